@@ -5,7 +5,7 @@ use crate::plan::assumptions::Assumptions;
 use crate::plan::pending::Reason;
 use crate::plan::place;
 use crate::plan::service::Service;
-use crate::scheduler::{FILTERS, Lack, Options};
+use crate::scheduler::{FILTERS, Lack, Options, Scheduled, schedule};
 use crate::source::{Named, Place, Spanned};
 use crate::swarm::spec::{Mode, Reservations, ServiceSpec};
 use crate::value::constraint::{self, Key, Operator};
@@ -73,12 +73,7 @@ impl PendingFixes<'_, '_> {
         found.extend(self.max_replicas(service, reasons));
         found.extend(self.add(service, reasons));
         found.retain(|it| it.leaves < before);
-        if let Mode::Replicated(_) = service.spec.mode {
-            let (now, most) = (service.wanted(), service.running() as u64);
-            if (1..now).contains(&most) && service.key.is_some() {
-                found.push(Remedy { fix: Fix::Replicas { now, most }, leaves: 0 });
-            }
-        }
+        found.extend(fewer_replicas(service));
         found.sort_by_key(|it| it.leaves);
         found
     }
@@ -90,6 +85,13 @@ impl PendingFixes<'_, '_> {
             .iter()
             .map(|it| spec.filter(|spec| spec.name == it.name).unwrap_or(it))
             .collect();
+        if cluster.tasks.as_ref().is_none_or(Vec::is_empty)
+            && cluster.services.as_ref().is_none_or(Vec::is_empty)
+        {
+            // Nothing is replaced or removed, so the first schedule is the last.
+            let schedule = schedule(&wanted, cluster, self.options);
+            return schedule.service(name).map_or(0, Scheduled::pending);
+        }
         place::place(&wanted, cluster, self.options, self.assumptions).waiting(name)
     }
 
@@ -128,6 +130,7 @@ impl PendingFixes<'_, '_> {
         nodes: &[u32],
         change: impl Fn(&mut Node),
     ) -> Option<(Vec<u32>, usize)> {
+        nodes.first()?;
         let mut cluster = self.cluster.clone();
         let mut best = None;
         for (count, it) in nodes.iter().take(MOST_NODES).enumerate() {
@@ -231,6 +234,14 @@ impl PendingFixes<'_, '_> {
         }
         best
     }
+}
+
+/// As many replicas as run: the one fix that needs no try.
+pub(super) fn fewer_replicas(service: &Service) -> Option<Remedy> {
+    let is_own = service.key.is_some() && matches!(service.spec.mode, Mode::Replicated(_));
+    let (now, most) = (service.wanted(), service.running() as u64);
+    let fix = Fix::Replicas { now, most };
+    (is_own && (1..now).contains(&most)).then_some(Remedy { fix, leaves: 0 })
 }
 
 /// The greatest amount below `now`, in steps, that fits; none where not even one step does.

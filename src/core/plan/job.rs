@@ -1,11 +1,10 @@
 //! How a job of the stack would go: its tasks end, and others take their turn.
 
-use crate::cluster::{Cluster, TaskState};
+use crate::cluster::TaskState;
 use crate::plan::assumptions::{Assumptions, usual};
 use crate::plan::service::Service;
-use crate::rollout::{self, Behaviour, Containers, Fault, FaultKind, Scenario, What};
-use crate::scheduler::Options;
-use crate::swarm::spec::{Mode, ServiceSpec};
+use crate::rollout::{Behaviour, Containers, Fault, FaultKind, Settled, What};
+use crate::swarm::spec::Mode;
 
 /// One run of a job.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,22 +25,16 @@ pub struct Job {
 const MOST_TASKS: u64 = 2_000;
 
 /// The runs of all jobs of the stack, beside everything else that runs.
-pub(super) fn jobs(
-    services: &[Service],
-    settled: &Cluster,
-    options: &Options,
-    assumptions: Assumptions,
-) -> Vec<Job> {
+pub(super) fn jobs(services: &[Service], settled: &Settled, assumptions: Assumptions) -> Vec<Job> {
     let own = services.iter().enumerate();
     let own = own.filter(|(_, it)| it.key.is_some() && it.spec.mode.is_job());
-    own.filter_map(|(index, it)| job(index, it, settled, options, assumptions)).collect()
+    own.filter_map(|(index, it)| job(index, it, settled, assumptions)).collect()
 }
 
 fn job(
     index: usize,
     service: &Service,
-    settled: &Cluster,
-    options: &Options,
+    settled: &Settled,
     assumptions: Assumptions,
 ) -> Option<Job> {
     let (at_once, total) = if let Mode::ReplicatedJob(it) = &service.spec.mode {
@@ -54,19 +47,11 @@ fn job(
     if total > MOST_TASKS {
         return None;
     }
-    // It runs from its start, so its own tasks are not there yet.
-    let mut cluster = settled.clone();
-    let is_own = |it: &str| it == service.name;
-    cluster.tasks.iter_mut().for_each(|them| them.retain(|it| !is_own(&it.service.value)));
-    let running = settled.services.iter().flatten().map(|it| &it.value.spec);
-    let running: Vec<&ServiceSpec> = running.filter(|it| !is_own(&it.name)).collect();
     let work = Fault { kind: FaultKind::Complete, after: assumptions.work, first: None };
     let times = Behaviour { fault: Some(work), ..usual(service.spec, assumptions) };
     let containers =
         Containers { services: [(service.name.to_owned(), times)].into(), ..Containers::default() };
-    let wanted = [service.spec];
-    let scenario = Scenario::of_deploy(&cluster, running, &wanted, &options.networks, containers);
-    let timeline = rollout::play(&scenario);
+    let timeline = settled.create(service.spec, containers);
     let at = timeline.services.iter().position(|it| it.service == service.name)? as u32;
     let ends = timeline.events.iter().filter(|it| {
         it.service == Some(at) && matches!(it.what, What::State(_, TaskState::Complete, ..))

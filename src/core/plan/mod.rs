@@ -11,6 +11,7 @@ mod data;
 mod deploy;
 pub mod diff;
 pub mod effect;
+mod effort;
 mod failure;
 mod fix;
 mod headroom;
@@ -63,6 +64,7 @@ use crate::plan::deploy::Deploy;
 use crate::plan::failure::Trial;
 use crate::plan::fix::PendingFixes;
 use crate::plan::place::Placed;
+use crate::rollout::Settled;
 use crate::scheduler::{self, Options, OrderMatters};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
@@ -159,8 +161,8 @@ pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> 
     let explained = if is_abridged { &[][..] } else { &placed.services };
     let whys = explained.iter().enumerate().map(|(at, it)| why::of(at, it, &schedule));
     let whys: Vec<Option<Why>> = whys.collect();
-    let updates = if is_abridged {
-        Vec::new()
+    let (updates, jobs) = if is_abridged {
+        (Vec::new(), Vec::new())
     } else {
         let deploy = Deploy {
             wanted: &wanted,
@@ -169,14 +171,11 @@ pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> 
             options: &options,
             assumptions,
         };
-        play::updates(&placed, &deploy, &schedule, watch)
+        let settled = Settled::new(&placed.settled, &schedule, &options.networks);
+        let updates = play::updates(&placed, &deploy, &schedule, &settled, watch);
+        (updates, job::jobs(&placed.services, &settled, assumptions))
     };
     drop(schedule);
-    let jobs = if is_abridged {
-        Vec::new()
-    } else {
-        job::jobs(&placed.services, &placed.settled, &options, assumptions)
-    };
 
     let quorum = Quorum::of(cluster);
     let Placed { mut services, settled, .. } = placed;

@@ -1,6 +1,7 @@
 //! Why tasks stay pending: Swarm's sentence, and every reason on every node.
 
-use crate::plan::fix::{PendingFixes, Remedy};
+use crate::plan::effort::most_fixed;
+use crate::plan::fix::{self, PendingFixes, Remedy};
 use crate::plan::place::Placed;
 use crate::plan::service::{Service, is_pending, is_running};
 use crate::scheduler::{FILTERS, Lack, Refusal, Schedule, Scheduled, Verdict};
@@ -25,14 +26,9 @@ pub struct Pending {
 
 #[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Pending {
-    fn new(
-        service: usize,
-        messages: Vec<(Sentence, usize)>,
-        reasons: Vec<Reason>,
-        remedies: Vec<Remedy>,
-    ) -> Self {
+    fn new(service: usize, messages: Vec<(Sentence, usize)>, reasons: Vec<Reason>) -> Self {
         let messages = messages.into_iter().map(|(it, tasks)| (it.into(), tasks)).collect();
-        Self { service, messages, reasons, remedies }
+        Self { service, messages, reasons, remedies: Vec::new() }
     }
 
     /// Swarm's words, each with the number of tasks that they are about.
@@ -74,10 +70,35 @@ pub(super) fn pending(
         // Tasks of global services have their node already.
         let own: Vec<u32> = waiting.iter().filter_map(|it| it.node).collect();
         let reasons = reasons(schedule, scheduled, &own);
-        let remedies = fixes.map(|it| it.remedies(service, &reasons)).unwrap_or_default();
-        found.push(Pending::new(index, messages, reasons, remedies));
+        found.push(Pending::new(index, messages, reasons));
+    }
+    let Some(fixes) = fixes else { return found };
+    let most = most_fixed(fixes.cluster, &placed.services);
+    for (turn, at) in turns(&found).into_iter().enumerate() {
+        let it = &mut found[at];
+        let service = &placed.services[it.service];
+        it.remedies = if turn < most {
+            fixes.remedies(service, &it.reasons)
+        } else {
+            fix::fewer_replicas(service).into_iter().collect()
+        };
     }
     found
+}
+
+/// The places in the order in which fixes are tried: a service for each filter that is nearest to admitting
+/// one, then a second one for each, and so on.
+fn turns(found: &[Pending]) -> Vec<usize> {
+    let mut seen = [0; FILTERS.len()];
+    let mut turns: Vec<(usize, usize)> = Vec::new();
+    for (at, it) in found.iter().enumerate() {
+        let nearest = it.reasons.first().and_then(|it| it.refusals.last());
+        let seen = &mut seen[nearest.map_or(0, |it| it.filter)];
+        turns.push((*seen, at));
+        *seen += 1;
+    }
+    turns.sort_unstable();
+    turns.into_iter().map(|it| it.1).collect()
 }
 
 /// What the nodes say to the extra task of an update: of a global service, those that run it.
@@ -104,12 +125,13 @@ fn reasons(schedule: &Schedule, service: &Scheduled, nodes: &[u32]) -> Vec<Reaso
 /// Nodes that say the same, in the order in which they are first found.
 pub(super) fn grouped(verdicts: impl IntoIterator<Item = Verdict>) -> Vec<Reason> {
     let mut reasons: Vec<Reason> = Vec::new();
-    let mut known: FxHashMap<String, usize> = FxHashMap::default();
+    let mut known: FxHashMap<Vec<Refusal>, usize> = FxHashMap::default();
     for Verdict { node, refusals } in verdicts {
-        let at = *known.entry(format!("{refusals:?}")).or_insert(reasons.len());
-        match reasons.get_mut(at) {
-            Some(it) => it.nodes.push(node),
-            None => reasons.push(Reason { nodes: vec![node], refusals }),
+        if let Some(&at) = known.get(&refusals) {
+            reasons[at].nodes.push(node);
+        } else {
+            known.insert(refusals.clone(), reasons.len());
+            reasons.push(Reason { nodes: vec![node], refusals });
         }
     }
     reasons

@@ -7,6 +7,7 @@ use crate::plan::assumptions::usual;
 use crate::plan::before::Before;
 use crate::plan::crash::{Crash, crash, crashing};
 use crate::plan::deploy::{Deploy, lots};
+use crate::plan::effort::most_fixed;
 use crate::plan::headroom::{self, Help};
 use crate::plan::pending;
 use crate::plan::place::Placed;
@@ -34,11 +35,13 @@ pub(super) fn updates(
     placed: &Placed,
     deploy: &Deploy,
     schedule: &Schedule,
+    settled: &Settled,
     watch: &dyn Fn(Progress),
 ) -> Vec<Update> {
-    let settled = Settled::new(&placed.settled, schedule, &deploy.options.networks);
     let courses = placed.timeline.iter().chain(&placed.others).map(Sorted::of).collect();
-    let play = Play { placed, deploy, settled, courses };
+    let size = placed.size();
+    let play = Play { placed, deploy, size, settled, courses };
+    let mut turns = 0..most_fixed(deploy.cluster, &placed.services);
     let mut found = Vec::new();
     for (index, service) in placed.services.iter().enumerate() {
         watch(Progress { stage: Stage::Updates, done: index, of: placed.services.len() });
@@ -49,7 +52,7 @@ pub(super) fn updates(
         let Some(mut update) = update else { continue };
         if update.never_ends() {
             update.reasons = pending::of_next(schedule, service);
-            if placed.size() <= MOST_TASKS {
+            if size <= MOST_TASKS && turns.next().is_some() {
                 let Help { remedies, less_is_no_help } = headroom::help(service, &update, deploy);
                 (update.remedies, update.less_is_no_help) = (remedies, less_is_no_help);
             }
@@ -78,8 +81,10 @@ pub(super) fn of_deploy(placed: &Placed) -> Vec<Update> {
 struct Play<'p> {
     placed: &'p Placed<'p>,
     deploy: &'p Deploy<'p>,
+    /// How many nodes and tasks there are.
+    size: usize,
     /// The swarm after the deploy.
-    settled: Settled<'p>,
+    settled: &'p Settled<'p>,
     /// The deploy, where it replaces any task: as it usually goes, then in other orders.
     courses: Vec<Sorted<'p>>,
 }
@@ -105,7 +110,7 @@ impl Play<'_> {
         let play = |choice| self.settled.update(&spec, containers.clone(), choice);
         let usual = play(Choice::ByName);
         // Each service has a share of the time that there is.
-        let lots = lots(self.placed.size() * self.placed.services.len());
+        let lots = lots(self.size * self.placed.services.len());
         let lots = (0..lots).map(|it| Choice::random(it as u64));
         let others = [Choice::Reverse].into_iter().chain(lots).map(play);
         let worse = worse(usual.course(service.name)?, others, |it| it.course(service.name));
@@ -147,7 +152,7 @@ impl Play<'_> {
     fn crash_alone(&self, service: &Service) -> Crash {
         let spec = next(service.spec);
         let containers = crashing(self.containers(service), service.name, NEXT);
-        let play = |choice| self.settled.update(&spec, containers.clone(), choice);
+        let play = |choice| self.settled.crash(&spec, containers.clone(), choice);
         crash(&[service.spec], service, play)
     }
 

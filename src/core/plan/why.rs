@@ -94,18 +94,23 @@ fn spread(
     scheduled: &Scheduled,
     candidates: &[u32],
 ) -> Vec<Spread> {
-    if !matches!(service.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_)) {
+    let has_slots = matches!(service.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_));
+    if !has_slots || scheduled.demand.preferences.is_empty() {
         return Vec::new();
     }
+    let kinds = schedule.state.tasks_by_kind(&scheduled.live, candidates);
     let one = |preference: &Preference| {
         let mut values: BTreeMap<String, usize> = BTreeMap::new();
-        for &node in candidates {
-            let value = preference.value_of(schedule.state.nodes[node as usize].node);
-            *values.entry(value.to_owned()).or_default() += scheduled.live.on(node) as usize;
+        let mut idle = BTreeSet::new();
+        for &(node, tasks) in &kinds {
+            let value = preference.value_of(node);
+            match (tasks, values.get_mut(value)) {
+                (Some(tasks), Some(sum)) => *sum += tasks,
+                (Some(tasks), None) => _ = values.insert(value.to_owned(), tasks),
+                (None, _) => _ = idle.insert(value),
+            }
         }
-        let all = schedule.state.nodes.iter().map(|it| preference.value_of(it.node));
-        let all: BTreeSet<&str> = all.collect();
-        let idle = all.into_iter().filter(|it| !values.contains_key(*it));
+        let idle = idle.into_iter().filter(|it| !values.contains_key(*it));
         let idle = idle.map(str::to_owned).collect();
         Spread { label: preference.to_string(), values, idle }
     };

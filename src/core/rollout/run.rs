@@ -101,7 +101,7 @@ pub(super) struct Run<'a> {
     pub(super) world: World<'a>,
     pub(super) waiting: Waiting,
     pub(super) restarts: Restarts,
-    pub(super) updaters: BTreeMap<u32, Updater<'a>>,
+    pub(super) updaters: BTreeMap<u32, Box<Updater<'a>>>,
     /// Services whose updaters may have something to do.
     pub(super) due: BTreeSet<u32>,
     pub(super) reaper: Reaper,
@@ -139,6 +139,11 @@ impl<'a> Run<'a> {
     }
 
     pub(super) fn play(&mut self) {
+        self.play_until(&mut |_| false);
+    }
+
+    /// Plays to the end of the scenario, or to the first moment that is enough.
+    pub(super) fn play_until(&mut self, is_enough: &mut dyn FnMut(&Self) -> bool) {
         for (rank, &step) in self.order.iter().enumerate() {
             let at = self.scenario.steps[step].at;
             self.world.clock.after(at, Timer::Step { step: rank });
@@ -148,6 +153,9 @@ impl<'a> Run<'a> {
         let mut due = Vec::new();
         loop {
             self.settle();
+            if is_enough(self) {
+                break;
+            }
             self.world.clock.advance(self.scenario.until, &mut due);
             if due.is_empty() || self.is_cut {
                 break;

@@ -5,7 +5,7 @@
 use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
 use crate::rollout::run::Run;
-use crate::scheduler::FILTERS;
+use crate::scheduler::{FILTERS, Refused, unsuitable};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -19,7 +19,8 @@ const MEMORY: u64 = 300_000;
 /// What waits for a place.
 #[derive(Debug, Default)]
 pub(super) struct Waiting {
-    pub(super) tasks: BTreeSet<u32>,
+    /// By service and version; none is empty.
+    groups: BTreeMap<(u32, u32), Group>,
     /// Those that have their node already.
     pub(super) on_nodes: BTreeSet<u32>,
     /// Whether a change makes it worth while to look.
@@ -28,19 +29,34 @@ pub(super) struct Waiting {
     debounce: Option<(u64, u64)>,
 }
 
+/// Tasks that are placed together.
+#[derive(Debug, Default)]
+struct Group {
+    tasks: BTreeSet<u32>,
+    /// What the message of all of them says.
+    told: Option<Refused>,
+}
+
 impl Run<'_> {
     /// A task that may wait for a place has changed.
     pub(super) fn queue(&mut self, task: u32) {
         let it = &self.world.tasks[task as usize];
+        let key = (it.service, it.version);
         if it.is_deleted || it.is_over() {
-            self.waiting.tasks.remove(&task);
+            let group = self.waiting.groups.get_mut(&key);
+            if group.is_some_and(|it| it.tasks.remove(&task) && it.tasks.is_empty()) {
+                self.waiting.groups.remove(&key);
+            }
             self.waiting.on_nodes.remove(&task);
             self.waiting.is_due = true;
         } else if it.state == TaskState::Pending {
             if it.node.is_some() {
                 self.waiting.on_nodes.insert(task);
             } else {
-                self.waiting.tasks.insert(task);
+                let group = self.waiting.groups.entry(key).or_default();
+                if group.tasks.insert(task) {
+                    group.told = None;
+                }
                 self.waiting.is_due = true;
             }
         }
@@ -74,16 +90,12 @@ impl Run<'_> {
             self.place_on_node(task);
         }
         if std::mem::take(&mut self.waiting.is_due) {
-            let mut groups: BTreeMap<(u32, u32), Vec<u32>> = BTreeMap::new();
-            for &task in &self.waiting.tasks {
-                let it = &self.world.tasks[task as usize];
-                groups.entry((it.service, it.version)).or_default().push(task);
-            }
-            let mut groups: Vec<_> = groups.into_iter().collect();
+            let mut groups: Vec<_> = self.waiting.groups.keys().copied().collect();
             self.choice.arrange(&mut groups);
-            for ((service, version), tasks) in groups {
-                self.place_group(service, version, &tasks);
+            for (service, version) in groups {
+                self.place_group(service, version);
             }
+            self.waiting.groups.retain(|_, it| !it.tasks.is_empty());
         }
     }
 
@@ -102,21 +114,23 @@ impl Run<'_> {
         world.set(task, TaskState::Assigned, "");
     }
 
-    fn place_group(&mut self, service: u32, version: u32, tasks: &[u32]) {
+    fn place_group(&mut self, service: u32, version: u32) {
+        let Some(Group { tasks, told }) = self.waiting.groups.get_mut(&(service, version)) else {
+            return;
+        };
         let world = &mut self.world;
         let owner = &mut world.services[service as usize];
         if owner.is_removed {
-            self.waiting.tasks.retain(|it| !tasks.contains(it));
+            tasks.clear();
             return;
         }
         let failures = failures(&world.failures, version, &world.nodes, world.clock.now);
         let demand = &world.versions[version as usize].demand;
         let count = tasks.len() as u64;
-        let pass = world.state.pass(demand, &mut owner.live, &failures, count, &mut self.choice);
+        let (placed, refused) =
+            world.state.next_pass(demand, &mut owner.live, &failures, count, &mut self.choice);
         let is_old = owner.version > version;
-        let mut rest = tasks.iter().copied();
-        let message = Rc::from(&**pass.sentence());
-        for (held, task) in pass.placed.into_iter().zip(rest.by_ref()) {
+        for (held, task) in placed.into_iter().zip(std::iter::from_fn(|| tasks.pop_first())) {
             let node = world.machine_at(held.node);
             let it = &mut world.tasks[task as usize];
             if !it.is_wanted() {
@@ -124,18 +138,19 @@ impl Run<'_> {
             }
             it.node = node;
             it.held = Some(held);
-            self.waiting.tasks.remove(&task);
             world.set(task, TaskState::Assigned, "");
         }
-        for task in rest {
-            if !is_old {
-                world.explain(task, &message);
-                continue;
-            }
+        if is_old {
             // Of a service that was updated: nobody looks again.
-            self.waiting.tasks.remove(&task);
-            if !world.tasks[task as usize].is_wanted() {
-                world.set(task, TaskState::Shutdown, "");
+            for task in std::mem::take(tasks) {
+                if !world.tasks[task as usize].is_wanted() {
+                    world.set(task, TaskState::Shutdown, "");
+                }
+            }
+        } else if !tasks.is_empty() && told.replace(refused) != Some(refused) {
+            let message = Rc::from(String::from(unsuitable(&refused)));
+            for &task in &*tasks {
+                world.explain(task, &message);
             }
         }
     }

@@ -3,6 +3,8 @@
 
 use crate::cluster::{Availability, Cluster};
 use crate::rollout::container::Containers;
+use crate::rollout::crash_loop::CrashLoop;
+use crate::rollout::queues::Queues;
 use crate::rollout::replicated::is_lost;
 use crate::rollout::rivals::Rivals;
 use crate::rollout::run::Run;
@@ -13,6 +15,9 @@ use crate::scheduler::{Choice, Demand, Fate, Held, Live, NetworkDrivers, Schedul
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
+
+/// So many services that lack tasks are all played beside each update.
+const FEW: usize = 8;
 
 /// Services whose tasks run as a schedule says.
 #[derive(Debug)]
@@ -25,6 +30,8 @@ pub struct Settled<'a> {
     places: BTreeMap<&'a str, usize>,
     /// Services that something may happen to while another is updated.
     restless: BTreeSet<usize>,
+    /// Those that do nothing but wait for room, where there are many.
+    queues: Queues<'a>,
     /// How many lots are drawn for the slots of the services before each one, the restless aside.
     drawn: Vec<usize>,
     pub(super) rivals: Rivals,
@@ -59,11 +66,13 @@ impl<'a> Settled<'a> {
             services: Vec::new(),
             places: BTreeMap::new(),
             restless: BTreeSet::new(),
+            queues: Queues::default(),
             drawn: vec![0],
             rivals: Rivals::default(),
         };
         for (index, it) in schedule.services.iter().enumerate() {
             let demand = Demand::of(it.spec, networks);
+            settled.state.prepare(&demand);
             let mut live = Live::default();
             let running = it.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
             let running = running.filter_map(|it| Some((it.slot.unwrap_or_default(), it.node?)));
@@ -72,7 +81,8 @@ impl<'a> Settled<'a> {
                 .collect();
             let beside = Beside { spec: it.spec, live, tasks };
             let slots = beside.slots(&demand, cluster);
-            if slots.is_none() {
+            // The tasks of a job do not end while others are played, and those that ended are not missing.
+            if slots.is_none() && (!it.spec.mode.is_job() || it.pending() > 0) {
                 settled.restless.insert(index);
             }
             let drawn = settled.drawn[index] + slots.unwrap_or_default().saturating_sub(1);
@@ -81,13 +91,68 @@ impl<'a> Settled<'a> {
             settled.rivals.add(index as u32, it.spec);
             settled.services.push(beside);
         }
+        if settled.restless.len() > FEW {
+            let mut restless = std::mem::take(&mut settled.restless);
+            restless.retain(|&it| !settled.queue(it, schedule.services[it].pending()));
+            settled.restless = restless;
+        }
         settled
+    }
+
+    /// Queues a service if its `waiting` tasks may go to any node, and none has room; says whether it did.
+    fn queue(&mut self, index: usize, waiting: usize) -> bool {
+        let Beside { spec, live, tasks } = &self.services[index];
+        if waiting == 0 || matches!(spec.mode, Mode::Global(_) | Mode::GlobalJob(_)) {
+            return false;
+        }
+        let replicas = (tasks.len() + waiting) as u64;
+        let demand = Demand::of(spec, self.networks);
+        self.state.remember(&demand);
+        let waits = self.state.refuses(&demand, live).is_some();
+        if waits {
+            self.queues.add(index, demand, waiting, replicas);
+        }
+        waits
     }
 
     /// Gives one service another spec; the others and all nodes stay as they are.
     ///
     /// The time to look at is long enough for an update that goes well.
     pub fn update(&self, spec: &ServiceSpec, containers: Containers, choice: Choice) -> Timeline {
+        self.play(spec, Action::Update(&spec.name, spec), containers, |run| {
+            run.choice = choice;
+            run.play();
+        })
+    }
+
+    /// The same where the new version crashes and no other does. It ends as soon as it is known how the
+    /// update ends, how many old tasks are left, and how few tasks run at worst.
+    pub(crate) fn crash(
+        &self,
+        spec: &ServiceSpec,
+        containers: Containers,
+        choice: Choice,
+    ) -> Timeline {
+        self.play(spec, Action::Update(&spec.name, spec), containers, |run| {
+            run.choice = choice;
+            let mut own = run.world.service(&spec.name).map(CrashLoop::new);
+            run.play_until(&mut |run| own.as_mut().is_some_and(|it| it.has_begun(run)));
+        })
+    }
+
+    /// Creates one of the services anew, as if only the others were there.
+    pub(crate) fn create(&self, spec: &ServiceSpec, containers: Containers) -> Timeline {
+        self.play(spec, Action::Create(spec), containers, |run| run.play())
+    }
+
+    /// The timeline of one action on a service; empty where there is no such service.
+    fn play(
+        &self,
+        spec: &ServiceSpec,
+        action: Action,
+        containers: Containers,
+        go: impl FnOnce(&mut Run),
+    ) -> Timeline {
         let Some(&own) = self.places.get(spec.name.as_str()) else { return Timeline::default() };
         let scenario = Scenario {
             cluster: self.cluster,
@@ -97,19 +162,20 @@ impl<'a> Settled<'a> {
             networks: self.networks,
             until: horizon(spec, self.services[own].tasks.len() as u64, &containers),
             containers,
-            steps: vec![Step { at: 0, action: Action::Update(&spec.name, spec) }],
+            steps: vec![Step { at: 0, action }],
         };
-        let mut run = Run::new(&scenario, World::beside(self, own));
-        run.choice = choice;
-        run.play();
+        let mut run = Run::new(&scenario, World::beside(&scenario, self, own));
+        go(&mut run);
         run.finish()
     }
 
     /// The services to be played when one is updated, and how many lots are drawn after them.
     pub(super) fn played(&self, own: usize) -> (Vec<Played>, usize) {
-        let all = self.restless.iter().copied().filter(|it| *it != own);
-        let mut all: Vec<usize> = all.chain([own]).collect();
+        let demand = Demand::of(self.services[own].spec, self.networks);
+        let mut all = self.queues.served((own, &demand), &self.services, &self.state);
+        all.extend(self.restless.iter().chain([&own]));
         all.sort_unstable();
+        all.dedup();
         let mut done = 0;
         let mut played = Vec::new();
         for service in all {

@@ -109,8 +109,10 @@ impl Run<'_> {
         }
         let is_rollback = state == UpdateState::RollbackStarted;
         let turn = self.world.clock.turn();
-        self.updaters
-            .insert(service, Updater::new(service, version, spec, is_rollback, dirty, turn));
+        self.updaters.insert(
+            service,
+            Box::new(Updater::new(service, version, spec, is_rollback, dirty, turn)),
+        );
         self.due.insert(service);
     }
 
@@ -181,7 +183,7 @@ impl Run<'_> {
 
     pub(super) fn watched(&mut self, service: u32, turn: u64) {
         let is_it = |it: &Updater| it.turn == turn && it.phase == Phase::Watching;
-        if self.updaters.get(&service).is_some_and(is_it)
+        if self.updaters.get(&service).is_some_and(|it| is_it(it))
             && let Some(mut updater) = self.updaters.remove(&service)
         {
             self.end(&mut updater);

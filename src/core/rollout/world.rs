@@ -3,7 +3,7 @@
 use crate::cluster::{Cluster, Node, TaskState};
 use crate::rollout::clock::Clock;
 use crate::rollout::rivals::Rivals;
-use crate::rollout::scenario::{Older, Scenario, Start};
+use crate::rollout::scenario::{Action, Older, Scenario, Start};
 use crate::rollout::settled::Settled;
 use crate::rollout::task::{Service, Task, Version};
 use crate::rollout::timeline::{Course, Event, Place, Status, TaskName, UpdateState};
@@ -89,14 +89,26 @@ impl<'a> World<'a> {
         world
     }
 
-    /// One service of a settled swarm, and those that something may happen to meanwhile.
-    pub(super) fn beside(settled: &'a Settled<'a>, own: usize) -> Self {
+    /// One service of a settled swarm, and those that something may happen to meanwhile. Where the
+    /// first step creates it, it is not there yet.
+    pub(super) fn beside(scenario: &Scenario, settled: &'a Settled<'a>, own: usize) -> Self {
         let clusters = std::slice::from_ref(settled.cluster);
         let mut world = Self::empty(clusters, settled.networks, &[], settled.state.clone());
         let (played, drawn) = settled.played(own);
         (world.beside, world.drawn) = (Some(settled), drawn);
+        let is_new =
+            scenario.steps.first().is_some_and(|it| matches!(it.action, Action::Create(_)));
         for it in played {
             let beside = &settled.services[it.service];
+            if is_new && it.service == own {
+                let demand = Demand::of(beside.spec, settled.networks);
+                let mut live = beside.live.clone();
+                for (_, held) in &beside.tasks {
+                    world.state.retire(held.node, &mut live);
+                    world.state.release(held, &demand);
+                }
+                continue;
+            }
             let service = world.add_service(beside.spec);
             for (slot, held) in &beside.tasks {
                 let task = world.add_running(service, *slot, held.node, TaskState::Running);

@@ -63,11 +63,10 @@ impl Amounts {
         if !demand.reserves() {
             return true;
         }
-        // These look at single nodes or at branches, which may be full while others are not.
-        let is_picky = demand.max_replicas > 0 || !demand.preferences.is_empty();
-        if is_picky || !matches!(service.mode, Mode::Replicated(_)) {
-            return false;
-        }
+        // Others want certain nodes. Preferences do not: what a full branch leaves goes to the rest.
+        let Mode::Replicated(mode) = &service.mode else { return false };
+        let others = mode.replicas.unwrap_or(1).saturating_sub(1);
+        let limited = others.checked_div(demand.max_replicas).unwrap_or_default();
         let screen = state.screen(demand);
         let (mut nodes, mut cpus, mut memory) = (0_u32, i64::MAX, i64::MAX);
         for (node, _) in state.nodes.iter().zip(screen.iter()).filter(|it| *it.1 == ADMITTED) {
@@ -83,6 +82,6 @@ impl Amounts {
             }
         }
         let filled = |asked: i64, spare: i64| asked as f64 / spare as f64;
-        nodes > 0 && filled(self.cpus, cpus) + filled(self.memory, memory) < f64::from(nodes)
+        filled(self.cpus, cpus) + filled(self.memory, memory) + (limited as f64) < f64::from(nodes)
     }
 }

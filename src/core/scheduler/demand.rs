@@ -4,7 +4,9 @@ use crate::scheduler::preference::Preference;
 use crate::scheduler::volumes::VolumeUse;
 use crate::swarm::spec::{PortConfig, Reservations, ServiceSpec, TaskSpec};
 use crate::value::constraint::{self, Constraint};
+use rustc_hash::FxHasher;
 use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
 
 /// Drivers of networks by the network's name or id.
 pub type NetworkDrivers = BTreeMap<String, String>;
@@ -31,7 +33,7 @@ pub struct Demand<'a> {
 }
 
 /// So many of a kind of resource.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct GenericDemand<'a> {
     pub kind: &'a str,
     /// None asks for one by its name, which no node can give.
@@ -89,6 +91,32 @@ impl<'a> Demand<'a> {
     /// Whether anything is kept for each task.
     pub fn reserves(&self) -> bool {
         self.nano_cpus != 0 || self.memory_bytes != 0 || !self.generic.is_empty()
+    }
+
+    /// Whether a node that runs neither service certainly says the same to both.
+    pub(crate) fn asks_the_same(&self, other: &Demand) -> bool {
+        (self.nano_cpus, self.memory_bytes) == (other.nano_cpus, other.memory_bytes)
+            && self.generic == other.generic
+            && self.volume_drivers == other.volume_drivers
+            && self.network_drivers == other.network_drivers
+            && self.log_driver == other.log_driver
+            && self.constraints == other.constraints
+            && self.platforms == other.platforms
+            && self.host_ports == other.host_ports
+            && self.volumes.is_empty()
+            && other.volumes.is_empty()
+    }
+
+    /// A number that is equal for demands that ask the same, and seldom for others.
+    pub(crate) fn fingerprint(&self) -> u64 {
+        let mut hasher = FxHasher::default();
+        (self.nano_cpus, self.memory_bytes, &self.generic, &self.host_ports).hash(&mut hasher);
+        (&self.volume_drivers, &self.network_drivers, self.log_driver).hash(&mut hasher);
+        self.platforms.hash(&mut hasher);
+        for it in &self.constraints {
+            (std::mem::discriminant(&it.operator), &it.value.text).hash(&mut hasher);
+        }
+        hasher.finish()
     }
 }
 

@@ -21,7 +21,7 @@ pub struct Verdict {
 }
 
 /// One filter that does not admit a node.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Refusal {
     /// Its place in Swarm's order.
     pub filter: usize,
@@ -91,7 +91,8 @@ impl State<'_> {
         Verdict { node, refusals: filters::ALL.iter().enumerate().filter_map(refusal).collect() }
     }
 
-    fn candidate(&self, index: u32, own_tasks: u32) -> Candidate<'_, '_> {
+    /// A node with so many tasks of a service, as filters see it.
+    pub(super) fn candidate(&self, index: u32, own_tasks: u32) -> Candidate<'_, '_> {
         let node = &self.nodes[index as usize];
         Candidate { node, index, own_tasks, volumes: &self.volumes }
     }
@@ -104,7 +105,7 @@ impl State<'_> {
 }
 
 /// Swarm's sentence for a task that may go to any node.
-pub(super) fn unsuitable(refused: &Refused) -> Sentence {
+pub(crate) fn unsuitable(refused: &Refused) -> Sentence {
     let explanation = explanation(refused);
     if explanation.is_empty() {
         return "no suitable node".into();

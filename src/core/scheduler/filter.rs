@@ -33,7 +33,7 @@ pub struct Candidate<'s, 'a> {
 }
 
 /// One thing that a node lacks.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Lack {
     /// The managers do not hear from it.
     Ready {

@@ -8,6 +8,7 @@ use crate::scheduler::filter::{Candidate, Filter};
 use crate::scheduler::filters;
 use crate::scheduler::leaf::Leaf;
 use crate::scheduler::screen::{ADMITTED, Screen};
+use crate::scheduler::spread::{Fill, spread};
 use crate::scheduler::state::{Held, Live, State};
 use crate::scheduler::tree::Tree;
 use std::collections::BTreeMap;
@@ -17,10 +18,10 @@ use std::sync::Arc;
 const MANY_FAILURES: u32 = 5;
 
 /// The place of the filter that turns lost nodes away: it comes before all others.
-const READY: u8 = 0;
+pub(super) const READY: u8 = 0;
 
 /// How many nodes each filter turned away.
-pub(super) type Refused = [usize; filters::ALL.len()];
+pub(crate) type Refused = [usize; filters::ALL.len()];
 
 /// How good a node is: less is better. Recent failures if there are many, tasks of the service,
 /// tasks at all. Free resources, images and roles do not matter to Swarm.
@@ -93,6 +94,10 @@ pub(super) fn place<'a>(
 ) -> Outcome<'a> {
     #[cfg(test)]
     GROUPS.set(GROUPS.get() + 1);
+    if let Some(refused) = state.refuses(demand, live) {
+        draw_in_vain(state, demand, live, count, choice);
+        return Outcome { refused, ..Outcome::default() };
+    }
     let many: Vec<(u32, u32)> =
         failures.iter().map(|it| (*it.0, *it.1)).filter(|it| it.1 >= MANY_FAILURES).collect();
     if count == 1
@@ -135,7 +140,39 @@ pub(super) fn place<'a>(
         group.run();
     }
     group.live.update(&group.outcome.placed, &group.own);
+    if group.outcome.placed.is_empty() {
+        group.state.remember(demand);
+    }
     group.outcome
+}
+
+/// Draws the lots that a look at all nodes would, none of which takes a task: what follows is the same
+/// whether their answers were kept or not.
+fn draw_in_vain<'a>(
+    state: &mut State<'a>,
+    demand: &Demand<'a>,
+    live: &Live,
+    count: u64,
+    choice: &mut Choice,
+) {
+    choice.pass(state.nodes.len());
+    if matches!(choice, Choice::Random(_)) && !demand.preferences.is_empty() {
+        let shape = state.shape(&demand.preferences);
+        spread(&shape, &shape.tasks(live), count, &mut Full(choice));
+    }
+}
+
+/// Branches without room.
+struct Full<'c>(&'c mut Choice);
+
+impl Fill for Full<'_> {
+    fn fill(&mut self, _: usize, _: u64) -> u64 {
+        0
+    }
+
+    fn choice(&mut self) -> &mut Choice {
+        self.0
+    }
 }
 
 impl<'a> Group<'_, 'a> {

@@ -2,6 +2,7 @@
 
 use crate::cluster::Node;
 use crate::scheduler::demand::Demand;
+use crate::scheduler::state::{Live, State};
 use crate::value::constraint::Key;
 use rustc_hash::FxHashMap;
 use std::hash::{Hash, Hasher};
@@ -21,6 +22,23 @@ impl Kinds {
     /// Gives each node the answer that the first of its kind got.
     pub(super) fn spread<T: Copy>(&self, answers: &[T]) -> Arc<[T]> {
         self.of.iter().map(|&kind| answers[kind as usize]).collect()
+    }
+}
+
+impl<'a> State<'a> {
+    /// A node of each kind, and the tasks on those of `nodes` that are of its kind; none where none is.
+    /// `nodes` are sorted.
+    pub(crate) fn tasks_by_kind(
+        &self,
+        live: &Live,
+        nodes: &[u32],
+    ) -> Vec<(&'a Node, Option<usize>)> {
+        let firsts = self.kinds.first.iter();
+        let mut kinds: Vec<_> = firsts.map(|&it| (self.nodes[it as usize].node, None)).collect();
+        for (node, tasks) in live.on_each(nodes.iter().copied()) {
+            *kinds[self.kinds.of[node as usize] as usize].1.get_or_insert(0) += tasks as usize;
+        }
+        kinds
     }
 }
 

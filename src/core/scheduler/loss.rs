@@ -3,10 +3,11 @@
 
 use crate::cluster::{Cluster, TaskState};
 use crate::scheduler::choice::Choice;
-use crate::scheduler::existing::{MOST_TASKS, is_restarted};
+use crate::scheduler::existing::{MOST_TASKS, Old, is_restarted};
 use crate::scheduler::explain::unsuitable;
 use crate::scheduler::filters;
 use crate::scheduler::node_state::NodeState;
+use crate::scheduler::orchestrate;
 use crate::scheduler::run::{Run, Service};
 use crate::scheduler::schedule::Options;
 use crate::scheduler::screen::ADMITTED;
@@ -14,6 +15,7 @@ use crate::scheduler::state::Live;
 use crate::scheduler::volumes::Volumes;
 use crate::sentence::Sentence;
 use crate::swarm::spec::{Mode, ServiceSpec};
+use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Services that run, from which nodes are taken away: one loss after the other, each as if there had
@@ -26,7 +28,7 @@ pub struct Standing<'a> {
     live: Vec<Live>,
     /// For each node the services that have tasks there, and the places of these tasks in their list.
     tasks: Vec<Vec<(usize, usize)>>,
-    /// Services of which something waits, or is too many, whether a node is lost or not.
+    /// Services of which tasks are placed or removed, whether a node is lost or not.
     restless: BTreeSet<usize>,
 }
 
@@ -56,7 +58,7 @@ impl<'a> Standing<'a> {
                 tasks[old.node as usize].push((service, task));
             }
         }
-        let restless = (0..run.services.len()).filter(|&it| run.is_restless(it)).collect();
+        let restless = (0..run.services.len()).filter(|&it| is_restless(&mut run, it)).collect();
         run.tells_ties = false;
         run.state.lost = vec![false; cluster.nodes.len()];
         Self {
@@ -97,6 +99,7 @@ impl<'a> Standing<'a> {
         let mut hit: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
         for &node in lost {
             self.run.state.lost[node as usize] = true;
+            self.run.state.scarce.touch(node);
             for &(service, task) in &self.tasks[node as usize] {
                 let it = &mut self.run.services[service];
                 // Who looks after jobs is not told of nodes.
@@ -132,8 +135,7 @@ impl<'a> Standing<'a> {
         let screen = self.run.state.screen(&it.demand);
         let mut nodes = screen.iter().zip(&self.run.state.lost);
         let is_full = nodes.any(|(screened, is_lost)| *screened == ADMITTED && !is_lost);
-        let limited = filters::ALL.iter().position(|it| it.name == "max-replicas");
-        let is_limited = limited.is_some_and(|filter| it.refused[filter] > 0);
+        let is_limited = it.refused[filters::MAX_REPLICAS] > 0;
         let waits = Next::Waits { message: unsuitable(&it.refused), is_full, is_limited };
         next.extend(it.slots.iter().map(|&slot| ((service, slot), waits.clone())));
     }
@@ -142,6 +144,7 @@ impl<'a> Standing<'a> {
     fn give_back(&mut self, lost: &[u32], hit: &BTreeMap<usize, Vec<usize>>) {
         for &node in lost {
             self.run.state.lost[node as usize] = false;
+            self.run.state.scarce.touch(node);
         }
         for (&service, tasks) in hit {
             for &task in tasks {
@@ -164,6 +167,7 @@ impl<'a> Standing<'a> {
             placed.iter().map(|it| it.1.node).chain(surplus.iter().map(|it| old[*it].node));
         for node in changed {
             live.restore(node, &self.live[service]);
+            self.run.state.scarce.touch(node);
             self.run.state.nodes[node as usize].clone_from(&self.nodes[node as usize]);
         }
         if placed.iter().any(|it| it.1.own.is_some()) {
@@ -171,4 +175,23 @@ impl<'a> Standing<'a> {
         }
         self.run.wait(service, Vec::new(), Vec::new());
     }
+}
+
+/// Whether something may be done for a service that loses no task. A loss frees nothing, so tasks that no
+/// node takes go on waiting.
+fn is_restless(run: &mut Run, index: usize) -> bool {
+    let Service { spec, demand, old, live, .. } = &run.services[index];
+    let work = orchestrate::work(spec, demand, old, run.cluster, MOST_TASKS);
+    if !work.slots.is_empty() {
+        run.state.remember(demand);
+        if run.state.refuses(demand, live).is_none() {
+            return true;
+        }
+    }
+    let has_slots = !matches!(spec.mode, Mode::Global(_) | Mode::GlobalJob(_));
+    let mut taken = FxHashSet::default();
+    let is_double = |it: &Old| it.live && !taken.insert(it.slot);
+    !work.surplus.is_empty()
+        || work.nodes.iter().any(|&it| run.state.first_refusal(demand, live, it).is_none())
+        || has_slots && old.iter().any(is_double)
 }

@@ -23,6 +23,7 @@ mod orchestrate;
 mod pass;
 mod preference;
 mod run;
+mod scarce;
 mod schedule;
 mod screen;
 mod sensitivity;
@@ -36,10 +37,12 @@ mod volumes;
 
 pub use choice::Choice;
 pub use demand::{Demand, GenericDemand, HostPort, NetworkDrivers};
+pub(crate) use explain::unsuitable;
 pub use explain::{Refusal, Room, Verdict};
 pub use filter::{Candidate, Filter, Lack};
 pub use filters::ALL as FILTERS;
 pub use generic::{Left, Named, Pool};
+pub(crate) use group::Refused;
 #[cfg(test)]
 pub(crate) use group::groups_so_far;
 pub use loss::{Next, Standing};

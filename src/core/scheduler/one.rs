@@ -32,6 +32,7 @@ impl<'a> State<'a> {
         }
         let screen = self.screen(demand);
         let shape = (!demand.preferences.is_empty()).then(|| self.shape(&demand.preferences));
+        let open = if shape.is_none() { self.open(demand, self.nodes.len() / DENSE) } else { None };
         let least = (u64::MAX, u32::MAX);
         let (has_passed_over, best) = (false, None);
         let mut search =
@@ -44,7 +45,11 @@ impl<'a> State<'a> {
         }
         let all = search.state.nodes.len();
         let without = live.without(all as u32);
-        if without * DENSE <= all {
+        if let Some(open) = open {
+            for node in open {
+                search.look(node, live.on(node));
+            }
+        } else if without * DENSE <= all {
             live.each_without(all as u32, &mut |it| search.look(it, 0));
             if search.best.is_none() {
                 live.all().for_each(|(node, own)| search.look(node, own));

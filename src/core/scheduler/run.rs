@@ -23,26 +23,21 @@ pub fn schedule<'a>(
     cluster: &'a Cluster,
     options: &'a Options,
 ) -> Schedule<'a> {
-    run(services, cluster, options, Choice::ByName)
+    Run::new(services, cluster, options, Choice::ByName).deploy(options)
 }
 
-/// The same with another order among equals.
+/// The same with another order among equals, for who does not ask which nodes were as good.
 pub(super) fn run<'a>(
     services: &[&'a ServiceSpec],
     cluster: &'a Cluster,
     options: &'a Options,
     choice: Choice,
 ) -> Schedule<'a> {
-    let mut run = Run::new(services, cluster, options, choice);
-    let deployed = services.len();
-    // What is there already has waited before.
-    run.step(deployed..run.services.len());
-    match options.deploy {
-        Deploy::Together => run.step(0..deployed),
-        Deploy::Sequential => (0..deployed).for_each(|it| run.step(it..it + 1)),
-    }
-    run.finish()
+    Run { tells_ties: false, ..Run::new(services, cluster, options, choice) }.deploy(options)
 }
+
+/// With so many services or fewer, tasks that wait are looked at again after each of them, as in Swarm.
+const FEW: usize = 50;
 
 /// A service on its way.
 pub(super) struct Service<'a> {
@@ -66,7 +61,7 @@ pub(super) struct Service<'a> {
 }
 
 pub(super) struct Run<'a> {
-    cluster: &'a Cluster,
+    pub(super) cluster: &'a Cluster,
     pub(super) state: State<'a>,
     pub(super) services: Vec<Service<'a>>,
     /// The services' places by name, and which of these places each service has.
@@ -166,6 +161,31 @@ impl<'a> Run<'a> {
         }
     }
 
+    /// Makes and places the tasks of all services.
+    pub(super) fn deploy(mut self, options: &Options) -> Schedule<'a> {
+        let deployed = self.services.partition_point(|it| it.is_deployed);
+        // What is there already has waited before.
+        self.step(deployed..self.services.len());
+        match options.deploy {
+            Deploy::Together => self.step(0..deployed),
+            Deploy::Sequential if self.services.len() <= FEW => {
+                (0..deployed).for_each(|it| self.step(it..it + 1));
+            }
+            Deploy::Sequential => {
+                // Nothing is freed here, so what waits goes on waiting. Only Swarm's words for it change.
+                let mut aside = Vec::new();
+                for it in 0..deployed {
+                    aside.extend(std::mem::take(&mut self.waiting));
+                    self.waiting_on_nodes.clear();
+                    self.step(it..it + 1);
+                }
+                self.waiting.extend(aside);
+                self.place_all();
+            }
+        }
+        self.finish()
+    }
+
     /// Makes the tasks of some services and places whatever can be placed.
     fn step(&mut self, services: std::ops::Range<usize>) {
         for index in services {
@@ -186,16 +206,6 @@ impl<'a> Run<'a> {
         }
         service.beyond = work.beyond;
         self.wait(index, work.slots, work.nodes);
-    }
-
-    /// Whether a service has other tasks than one in each slot, or on each node, that is to have any.
-    pub(super) fn is_restless(&self, index: usize) -> bool {
-        let Service { spec, demand, old, .. } = &self.services[index];
-        let work = orchestrate::work(spec, demand, old, self.cluster, MOST_TASKS);
-        let mut taken = FxHashSet::default();
-        let is_single = |it: &Old| taken.insert(it.slot);
-        let is_settled = work.slots.is_empty() && work.nodes.is_empty() && work.surplus.is_empty();
-        !(is_settled && old.iter().filter(|it| it.live).all(is_single))
     }
 
     /// Notes which slots of a service want a task, and which nodes want one of it.

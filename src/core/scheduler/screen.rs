@@ -24,7 +24,7 @@ const KEPT: usize = 32;
 /// What was asked already. It holds as long as the nodes are what they are.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Known<'a> {
-    screens: Vec<(Wish<'a>, Screen)>,
+    screens: Vec<(Arc<Wish<'a>>, Screen)>,
     shapes: Vec<(Vec<Preference<'a>>, Arc<Shape>)>,
 }
 
@@ -59,12 +59,22 @@ impl<'a> Wish<'a> {
 }
 
 impl<'a> State<'a> {
+    /// Works out what a demand needs while there is room to keep it, so that copies of the state need not.
+    pub(crate) fn prepare(&mut self, demand: &Demand<'a>) {
+        if self.known.screens.len() < KEPT {
+            self.screen(demand);
+        }
+        if !demand.preferences.is_empty() && self.known.shapes.len() < KEPT {
+            self.shape(&demand.preferences);
+        }
+    }
+
     pub(super) fn screen(&mut self, demand: &Demand<'a>) -> Screen {
         if let Some(known) = self.known_screen(demand) {
             return known;
         }
         let screen = self.new_screen(demand);
-        keep(&mut self.known.screens, (Wish::of(demand), screen.clone()));
+        keep(&mut self.known.screens, (Arc::new(Wish::of(demand)), screen.clone()));
         screen
     }
 

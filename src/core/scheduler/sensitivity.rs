@@ -3,7 +3,7 @@
 use crate::cluster::Cluster;
 use crate::scheduler::ample::is_ample;
 use crate::scheduler::choice::Choice;
-use crate::scheduler::run::run;
+use crate::scheduler::run::{Run, run};
 use crate::scheduler::schedule::{Deploy, Options, Schedule};
 use crate::swarm::spec::ServiceSpec;
 
@@ -46,7 +46,7 @@ pub fn by_lot<'a>(
     options: &'a Options,
     lot: u64,
 ) -> Schedule<'a> {
-    run(services, cluster, options, Choice::random(lot))
+    Run::new(services, cluster, options, Choice::random(lot)).deploy(options)
 }
 
 /// Two orders of deploying the services of which one leaves more tasks waiting.

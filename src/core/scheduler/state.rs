@@ -7,6 +7,7 @@ use crate::scheduler::demand::Demand;
 use crate::scheduler::generic::Named;
 use crate::scheduler::kind::{Kinds, Sorter};
 use crate::scheduler::node_state::NodeState;
+use crate::scheduler::scarce::Scarce;
 use crate::scheduler::screen::Known;
 use crate::scheduler::volumes::{Attached, Volumes};
 use crate::source;
@@ -25,6 +26,8 @@ pub struct State<'a> {
     pub(super) kinds: Kinds,
     /// What they said before.
     pub(super) known: Known<'a>,
+    /// What they say to tasks that wait. Whoever changes what a node has left tells it.
+    pub(super) scarce: Scarce<'a>,
     /// For each node whether it is lost for a while; empty where none is.
     pub(super) lost: Vec<bool>,
 }
@@ -175,6 +178,7 @@ impl<'a> State<'a> {
             ranks,
             kinds: kinds.finish(),
             known: Known::default(),
+            scarce: Scarce::default(),
             lost: Vec::new(),
         }
     }
@@ -194,6 +198,7 @@ impl<'a> State<'a> {
 
     pub(super) fn take(&mut self, node: u32, demand: &Demand) -> Held<'a> {
         let state = &mut self.nodes[node as usize];
+        self.scarce.touch(node);
         let names = state.take(demand);
         let volumes = if demand.volumes.is_empty() {
             Vec::new()
@@ -213,6 +218,7 @@ impl<'a> State<'a> {
 
     /// A task that was told to go is gone.
     pub fn release(&mut self, held: &Held<'a>, demand: &Demand<'a>) {
+        self.scarce.touch(held.node);
         let own = held.own.as_deref();
         self.nodes[held.node as usize].give(demand, own.map_or(&[], |it| &it.names));
         self.volumes.detach(own.map_or(&[], |it| &it.volumes));

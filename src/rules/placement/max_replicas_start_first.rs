@@ -53,17 +53,16 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Placement,
     severity: Severity::of(Cause::NextUpdateStuck),
     preset: Preset::Default,
-    check: Check::Placement(check),
+    check: Check::Cluster(check),
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    let placement = service.deploy.as_ref().map(|it| &it.placement);
-    if placement.is_none_or(|it| it.max_replicas_per_node.is_none()) {
-        return;
-    }
+fn check(deployment: &Deployment, found: &mut Findings) {
+    let is_meant = |it: &Named<Service>| {
+        it.deploy.as_ref().is_some_and(|it| it.placement.max_replicas_per_node.is_some())
+    };
     let why = "no node can run 1 more replica";
     let help = "use `order: stop-first`, or increase `max_replicas_per_node`";
     let causes = [(DeadEndKind::StartFirstMaxReplicas, why)];
-    report_blocked(service, deployment, &causes, help, found);
+    report_blocked(is_meant, deployment, &causes, help, found);
 }

@@ -56,19 +56,17 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Placement,
     severity: Severity::of(Cause::NextUpdateStuck),
     preset: Preset::Default,
-    check: Check::Placement(check),
+    check: Check::Cluster(check),
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &Deployment, found: &mut Findings) {
     // That rule knows without the nodes.
-    if host_port_start_first::blocked(service).is_some() {
-        return;
-    }
+    let is_meant = |it: &Named<Service>| host_port_start_first::blocked(it).is_none();
     let causes = [
         (DeadEndKind::StartFirstHostPort, "the old tasks use the port that it needs"),
         (DeadEndKind::StartFirstNoRoom, "no node can run 1 more task"),
     ];
     let help = "use `order: stop-first`, or keep resources free for 1 more task";
-    report_blocked(service, deployment, &causes, help, found);
+    report_blocked(is_meant, deployment, &causes, help, found);
 }

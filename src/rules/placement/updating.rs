@@ -1,12 +1,13 @@
 //! Updates that never end, for the rules that each name one cause.
 
-use crate::cluster::Cluster;
+use std::cell::OnceCell;
+
 use crate::edit::Patch;
-use crate::rollout::{Containers, DeadEnd, DeadEndKind, Scenario, dead_ends, play};
+use crate::rollout::{Containers, DeadEnd, DeadEndKind, Settled, dead_ends};
 use crate::rule::{Deployment, Findings};
 use crate::rules::placement::placing::cause;
 use crate::rules::words::code;
-use crate::scheduler::{Fate, NetworkDrivers, Schedule, Scheduled};
+use crate::scheduler::{Choice, Fate, Schedule, Scheduled};
 use crate::source::Named;
 use crate::stack::Service;
 use crate::swarm::spec::Mode;
@@ -14,10 +15,26 @@ use crate::swarm::spec::Mode;
 /// The most tasks of all services for which updates are played through: each takes its time.
 const MOST_TASKS: usize = 20_000;
 
-/// Reports an update with `start-first` that waits without limit for one of these causes.
+/// Reports each update with `start-first` that waits without limit for one of these causes, among the
+/// services that are meant.
 pub(super) fn report_blocked(
-    service: &Named<Service>,
+    is_meant: fn(&Named<Service>) -> bool,
     deployment: &Deployment,
+    causes: &[(DeadEndKind, &str)],
+    help: &str,
+    found: &mut Findings,
+) {
+    let settled = OnceCell::new();
+    for service in deployment.stack.services.iter().filter(|it| is_meant(it)) {
+        report(service, deployment, &settled, causes, help, found);
+    }
+}
+
+/// `settled` is the swarm after the deploy, once an update is played in it; none where it is too large.
+fn report<'a>(
+    service: &Named<Service>,
+    deployment: &Deployment<'a>,
+    settled: &OnceCell<Option<Settled<'a>>>,
     causes: &[(DeadEndKind, &str)],
     help: &str,
     found: &mut Findings,
@@ -34,7 +51,12 @@ pub(super) fn report_blocked(
     if cause(service, deployment).is_some() || !is_blocked(schedule, scheduled) {
         return;
     }
-    let end = dead_end(deployment.cluster, schedule, deployment.networks, scheduled);
+    let settled = settled.get_or_init(|| {
+        let tasks: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
+        (tasks <= MOST_TASKS)
+            .then(|| Settled::new(deployment.cluster, schedule, deployment.networks))
+    });
+    let end = settled.as_ref().and_then(|it| dead_end(it, scheduled));
     let why = |it: DeadEndKind| causes.iter().find(|cause| cause.0 == it).map(|it| it.1);
     let Some(end) = end else { return };
     let Some(why) = why(end.kind) else { return };
@@ -47,6 +69,7 @@ pub(super) fn report_blocked(
         order,
         format!("the next update of {} cannot finish: {why}", code(&service.name.value)),
     );
+    finding.service = Some(service.name.value.clone());
     finding.help(help).fix(fix).note(
         "`start-first` starts a new task before it stops an old one. Swarm waits forever and does \
          not roll back.",
@@ -67,22 +90,10 @@ fn is_blocked(schedule: &Schedule, scheduled: &Scheduled) -> bool {
 }
 
 /// What another update of the service runs into.
-fn dead_end(
-    cluster: &Cluster,
-    schedule: &Schedule,
-    networks: &NetworkDrivers,
-    scheduled: &Scheduled,
-) -> Option<DeadEnd> {
-    let tasks: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
-    if tasks > MOST_TASKS {
-        return None;
-    }
+fn dead_end(settled: &Settled, scheduled: &Scheduled) -> Option<DeadEnd> {
     let mut after = scheduled.spec.clone();
     after.task_template.force_update = after.task_template.force_update.wrapping_add(1);
-    let containers = Containers::default();
-    let scenario =
-        Scenario::of_update(cluster, schedule, networks, containers, scheduled.name, &after);
-    let timeline = play(&scenario);
+    let timeline = settled.update(&after, Containers::default(), Choice::ByName);
     let ends = dead_ends(&after, timeline.course(scheduled.name)?);
     ends.into_iter().next()
 }

@@ -13,6 +13,9 @@ mod volume;
 
 use crate::scheduler::filter::Filter;
 
+/// The place of the limit per node. Only cluster volumes are asked for after it.
+pub(super) const MAX_REPLICAS: usize = 6;
+
 pub static ALL: [Filter; 8] = [
     ready::FILTER,
     resource::FILTER,

@@ -53,16 +53,18 @@ pub(in crate::output::plan) fn tasks(plan: &Plan) -> u64 {
 
 /// What a plan of a large cluster does not tell.
 pub(in crate::output::plan) fn left_out(plan: &Plan) -> Option<String> {
-    let failures = match plan.failures_left_out {
-        0 => String::new(),
-        more => format!(", the failure of {}", count(more, "node")),
-    };
-    plan.is_abridged.then(|| {
-        format!(
-            "The swarm is large, so these are not simulated: updates, jobs, other orders of the \
-             deploy, reasons for the placement and fixes{failures}"
-        )
-    })
+    let mut parts = Vec::new();
+    if plan.is_abridged {
+        let all = "updates, jobs, other orders of the deploy, reasons for the placement and fixes";
+        parts.push(all.to_owned());
+    } else if let Some(most) = plan.fixes_limited_to() {
+        parts.push(format!("fixes for more than {}", count(most, "service")));
+    }
+    if plan.failures_left_out > 0 {
+        parts.push(format!("the failure of {}", count(plan.failures_left_out, "node")));
+    }
+    (!parts.is_empty())
+        .then(|| format!("The swarm is large, so these are not simulated: {}", parts.join(", ")))
 }
 
 /// One clause for each kind of problem.

@@ -1,0 +1,39 @@
+//! For how many services fixes are tried out. Each try places the whole stack again, so trying them for
+//! all would grow with the square of a large stack.
+
+use crate::cluster::Cluster;
+use crate::plan::Plan;
+use crate::plan::service::Service;
+
+/// Up to so many services, and so many nodes and tasks, they are tried for all.
+const SMALL: (usize, usize) = (50, 500);
+/// Above that, how many nodes and tasks are placed in all, counted once for each service whose fixes are tried.
+const WORK: usize = 10_000;
+/// As how many tasks a service counts.
+const SERVICE: usize = 5;
+/// How many times as much a deploy counts that replaces tasks: it is played through.
+const PLAYED: usize = 4;
+/// For so many services they are tried in any case.
+const LEAST: usize = 3;
+
+/// The most services with pending tasks, and the most with an update that cannot finish, for which fixes
+/// are tried out.
+pub(super) fn most_fixed(cluster: &Cluster, services: &[Service]) -> usize {
+    let size = cluster.nodes.len() + services.iter().map(|it| it.tasks.len()).sum::<usize>();
+    if services.len() <= SMALL.0 && size <= SMALL.1 {
+        return services.len();
+    }
+    let replaces = |it: &Service| it.change.as_ref().is_some_and(|it| it.replaced > 0);
+    let times = if services.iter().any(replaces) { PLAYED } else { 1 };
+    (WORK / ((size + SERVICE * services.len()) * times)).max(LEAST)
+}
+
+impl Plan<'_> {
+    /// For how many services with the same kind of problem fixes are tried out; none where that leaves out
+    /// no service.
+    pub fn fixes_limited_to(&self) -> Option<usize> {
+        let most = most_fixed(self.cluster, &self.services);
+        let stuck = self.updates.iter().filter(|it| it.never_ends()).count();
+        (self.pending.len().max(stuck) > most).then_some(most)
+    }
+}

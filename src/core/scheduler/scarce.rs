@@ -1,0 +1,155 @@
+//! Tasks that found no node: what each node said to them is kept, and only nodes that have changed since
+//! are asked again. In a full swarm that is all the work.
+
+use crate::scheduler::demand::Demand;
+use crate::scheduler::filter::{Candidate, Filter};
+use crate::scheduler::filters;
+use crate::scheduler::group::{READY, Refused};
+use crate::scheduler::screen::{ADMITTED, Screen};
+use crate::scheduler::state::{Held, Live, State};
+use rustc_hash::FxHashMap;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The answers to all demands that no node has met at some time.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Scarce<'a> {
+    /// By [`Demand::fingerprint`]. Copies of a state share those that they do not ask for.
+    answers: FxHashMap<u64, Arc<Answers<'a>>>,
+    /// A node for each change of one, since there are any answers.
+    changed: Vec<u32>,
+}
+
+/// What the nodes say to a task whose service has none there.
+#[derive(Clone, Debug)]
+struct Answers<'a> {
+    demand: Demand<'a>,
+    screen: Screen,
+    /// For each node the first filter that turns it away, or [`ADMITTED`].
+    said: Vec<u8>,
+    refused: Refused,
+    /// The nodes that are admitted.
+    open: BTreeSet<u32>,
+    /// How many of the changes are taken into account.
+    seen: usize,
+}
+
+impl Scarce<'_> {
+    /// Notes that a node may answer otherwise from now on.
+    pub(super) fn touch(&mut self, node: u32) {
+        if !self.answers.is_empty() {
+            self.changed.push(node);
+        }
+    }
+}
+
+impl<'a> State<'a> {
+    /// Keeps the answers to a demand from now on. Not with cluster volumes: one node takes them for all.
+    pub(crate) fn remember(&mut self, demand: &Demand<'a>) {
+        let key = demand.fingerprint();
+        if !demand.volumes.is_empty() || self.scarce.answers.contains_key(&key) {
+            return;
+        }
+        let mut answers = Answers {
+            demand: demand.clone(),
+            screen: self.screen(demand),
+            said: vec![READY; self.nodes.len()],
+            refused: Refused::default(),
+            open: BTreeSet::new(),
+            seen: 0,
+        };
+        answers.refused[READY as usize] = self.nodes.len();
+        answers.ask(&self.by_name, self);
+        self.scarce.answers.insert(key, Arc::new(answers));
+    }
+
+    /// How many nodes each filter turns away, where the answers are kept and no node takes a task.
+    pub(crate) fn refuses(&mut self, demand: &Demand, live: &Live) -> Option<Refused> {
+        let answers = self.answers(demand)?;
+        let limit = demand.max_replicas;
+        let is_limited = |it: &u32| limit > 0 && u64::from(live.on(*it)) >= limit;
+        answers.open.iter().all(is_limited).then(|| {
+            let mut refused = answers.refused;
+            refused[filters::MAX_REPLICAS] = answers.open.len();
+            refused
+        })
+    }
+
+    /// The only nodes that may take a task, where the answers are kept and these are `most` or fewer.
+    pub(super) fn open(&mut self, demand: &Demand, most: usize) -> Option<Vec<u32>> {
+        let answers = self.answers(demand)?;
+        (answers.open.len() <= most).then(|| answers.open.iter().copied().collect())
+    }
+
+    /// The answers as they are now, where they are kept.
+    fn answers(&mut self, demand: &Demand) -> Option<Arc<Answers<'a>>> {
+        if self.scarce.answers.is_empty() {
+            return None;
+        }
+        let key = demand.fingerprint();
+        let known = self.scarce.answers.get(&key).filter(|it| it.demand.asks_the_same(demand))?;
+        let changed = &self.scarce.changed[known.seen..];
+        if changed.is_empty() {
+            return Some(known.clone());
+        }
+        let mut known = self.scarce.answers.remove(&key)?;
+        let nodes = if changed.len() < self.nodes.len() { changed } else { &self.by_name };
+        Arc::make_mut(&mut known).ask(nodes, self);
+        self.scarce.answers.insert(key, known.clone());
+        Some(known)
+    }
+
+    /// At most how many tasks fit on the nodes of other tasks once those are gone; no more than `most` are
+    /// counted. `gone` is sorted by node. Cluster volumes are not given back.
+    pub(crate) fn room_without(
+        &self,
+        (other, gone): (&Demand<'a>, &[&Held<'a>]),
+        (demand, live): (&Demand, &Live),
+        most: usize,
+    ) -> usize {
+        let mut room = 0;
+        for tasks in gone.chunk_by(|a, b| a.node == b.node) {
+            let index = tasks[0].node;
+            let mut node = self.nodes[index as usize].clone();
+            for it in tasks {
+                node.give(other, it.own.as_deref().map_or(&[], |it| &it.names));
+            }
+            let (own_tasks, volumes) = (live.on(index), &self.volumes);
+            while room < most {
+                let candidate = Candidate { node: &node, index, own_tasks, volumes };
+                let mut asked = filters::ALL.iter().filter(|it| (it.applies)(demand));
+                if !asked.all(|it| (it.admits)(demand, &candidate)) {
+                    break;
+                }
+                node.take(demand);
+                room += 1;
+            }
+        }
+        room
+    }
+}
+
+impl Answers<'_> {
+    /// Asks these nodes again: no other has changed.
+    fn ask(&mut self, nodes: &[u32], state: &State) {
+        let demand = &self.demand;
+        let asked = (0..).zip(&filters::ALL).filter(|(_, it)| it.changes && (it.applies)(demand));
+        let asked: Vec<(u8, &Filter)> = asked.collect();
+        for &node in nodes {
+            let screened = if state.is_lost(node) { READY } else { self.screen[node as usize] };
+            let mut asked = asked.iter().take_while(|it| it.0 < screened);
+            let refusing = asked.find(|(_, it)| !(it.admits)(demand, &state.candidate(node, 0)));
+            let now = refusing.map_or(screened, |it| it.0);
+            match std::mem::replace(&mut self.said[node as usize], now) {
+                before if before == now => continue,
+                ADMITTED => _ = self.open.remove(&node),
+                before => self.refused[before as usize] -= 1,
+            }
+            match now {
+                ADMITTED => _ = self.open.insert(node),
+                _ => self.refused[now as usize] += 1,
+            }
+        }
+        self.seen = state.scarce.changed.len();
+    }
+}
