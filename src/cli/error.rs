@@ -8,22 +8,23 @@ use thiserror::Error;
 use crate::disk::decode::Undecodable;
 pub(super) use crate::disk::shown;
 use crate::engine;
+use crate::source::without_number;
 
 /// Completes `swarm-plan: …`.
 #[derive(Debug, Error)]
 pub enum Error {
     #[error("{0}")]
     Usage(String),
-    #[error("cannot read {}: {}", shown(path), plain(source))]
+    #[error("cannot read {}: {}", shown(path), without_number(source))]
     Read { path: PathBuf, source: io::Error },
     #[error("cannot read {}: {source}", shown(path))]
     Decode { path: PathBuf, source: Undecodable },
     /// A file that was to be fixed.
-    #[error("cannot fix {}: {}", shown(path), plain(source))]
+    #[error("cannot fix {}: {}", shown(path), without_number(source))]
     Fix { path: PathBuf, source: io::Error },
-    #[error("cannot write: {}", plain(.0))]
+    #[error("cannot write: {}", without_number(.0))]
     Write(#[from] io::Error),
-    #[error("cannot write {}: {}", shown(path), plain(source))]
+    #[error("cannot write {}: {}", shown(path), without_number(source))]
     Create { path: PathBuf, source: io::Error },
     /// A swarm that was to be asked.
     #[error(transparent)]
@@ -38,10 +39,4 @@ impl Error {
     pub(super) fn usage(text: impl Into<String>) -> Self {
         Self::Usage(text.into())
     }
-}
-
-/// An error's text without its number in the system.
-fn plain(error: &io::Error) -> String {
-    let text = error.to_string();
-    text.split(" (os error").next().unwrap_or_default().to_owned()
 }

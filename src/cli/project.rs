@@ -11,7 +11,7 @@ use crate::cli::error::Error;
 use crate::cli::job::{self, Job};
 use crate::cli::terminal;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::disk::{self, Remembered};
+use crate::disk::{self, ReadAhead, Remembered};
 use crate::output::{CheckFormat, CheckView, Checked};
 use crate::project::{
     self, Deployment, Failure, Inventories, Origin, Project, SettingsCache, SettingsFile, Tree,
@@ -41,6 +41,8 @@ pub(super) struct Projects<'a> {
     pub named_settings: Option<PathBuf>,
     by_root: FxHashMap<PathBuf, Project>,
     disk: Remembered,
+    /// Where the search for stacks reads.
+    pub texts: Arc<ReadAhead>,
     /// Apart from the repositories: outside of them each folder would be looked through for its own.
     settings: SettingsCache,
     inventories: Inventories,
@@ -58,6 +60,7 @@ impl<'a> Projects<'a> {
             here,
             named_settings,
             by_root: FxHashMap::default(),
+            texts: Arc::default(),
             disk: Remembered::default(),
             settings,
             inventories: Inventories::default(),
@@ -83,7 +86,7 @@ impl<'a> Projects<'a> {
             self.unreadable.retain(|it| !unreadable.contains(it));
             self.unreadable.extend(unreadable);
             let asked = asked.into_iter().collect();
-            let tree = Tree { root: root.clone(), files, texts: &self.disk, asked };
+            let tree = Tree { root: root.clone(), files, texts: &*self.texts, asked };
             let settings = self.settings.for_folder(&root, &self.disk);
             let project = settings.and_then(|it| Project::open_with(&tree, it));
             let project = project.map_err(unreadable_settings)?;

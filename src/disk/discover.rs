@@ -70,11 +70,7 @@ enum Seen {
 fn look(entry: Result<DirEntry, ignore::Error>) -> Option<Seen> {
     let entry = match entry {
         Ok(entry) => entry,
-        Err(error) => {
-            let text = error.to_string();
-            let text = text.split(" (os error").next().unwrap_or_default();
-            return Some(Seen::Unreadable(text.trim_start_matches("./").to_owned()));
-        }
+        Err(error) => return Some(Seen::Unreadable(super::walk::reason(&error.to_string()))),
     };
     let kind = kind_of(entry.file_name())?;
     if !entry.file_type().is_some_and(|it| it.is_file()) {

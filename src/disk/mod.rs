@@ -1,6 +1,7 @@
 //! Files from the disk: regular ones only, so that nothing ever blocks, and none of absurd size.
 //! `/dev/null` is an empty file.
 
+mod ahead;
 pub mod base;
 pub mod clock;
 pub mod decode;
@@ -20,6 +21,7 @@ use std::sync::OnceLock;
 use crate::output::escaped;
 use crate::source::Files;
 pub use crate::source::clean;
+pub(crate) use ahead::ReadAhead;
 pub use head::Head;
 pub use remembered::Remembered;
 

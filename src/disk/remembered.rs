@@ -1,9 +1,10 @@
 //! The disk as one run sees it: whether something is there is asked once. The folders above a thousand
 //! stacks are the same.
 
+use std::cell::RefCell;
+use std::ffi::OsString;
 use std::io::{self, ErrorKind};
-use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
+use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
@@ -12,7 +13,7 @@ use crate::source::Files;
 
 /// Remembers sizes, and what is a folder or not there at all.
 #[derive(Debug, Default)]
-pub struct Remembered(Mutex<FxHashMap<PathBuf, Result<u64, ErrorKind>>>);
+pub struct Remembered(RefCell<FxHashMap<OsString, Result<u64, ErrorKind>>>);
 
 impl Files for Remembered {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
@@ -20,8 +21,8 @@ impl Files for Remembered {
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
-        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(&known) = known.get(path) {
+        let mut known = self.0.borrow_mut();
+        if let Some(&known) = known.get(path.as_os_str()) {
             return known.map_err(io::Error::from);
         }
         let found = Disk.size(path);
@@ -29,7 +30,7 @@ impl Files for Remembered {
             Ok(size) => Ok(*size),
             Err(error) => Err(error.kind()),
         };
-        known.insert(path.to_owned(), answer);
+        known.insert(path.into(), answer);
         found
     }
 

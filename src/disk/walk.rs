@@ -8,6 +8,8 @@ use std::sync::mpsc;
 use ignore::gitignore::Gitignore;
 use ignore::{WalkBuilder, WalkState};
 
+use crate::source::without_number;
+
 /// Names what is passed over, in a repository or not.
 const IGNORE: &str = ".ignore";
 
@@ -78,9 +80,9 @@ fn slashed(path: &Path) -> Option<String> {
     Some(if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() })
 }
 
-fn reason(text: &str) -> String {
-    let text = text.split(" (os error").next().unwrap_or_default();
-    text.trim_start_matches("./").to_owned()
+/// What could not be looked at and why, in words.
+pub(super) fn reason(text: &str) -> String {
+    without_number(&text).trim_start_matches("./").to_owned()
 }
 
 #[cfg(test)]

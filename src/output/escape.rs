@@ -31,17 +31,35 @@ pub(super) fn push(text: &mut String, c: char) {
 /// Writes JSON over several lines. Strings may hold some control characters as they are; here all
 /// of them stand by their number.
 pub(super) fn write_json(out: &mut dyn io::Write, value: &impl Serialize) -> io::Result<()> {
-    let text = serde_json::to_string_pretty(value)?;
-    let mut rest = text.as_str();
-    while let Some(at) = rest.find(|c| ('\u{7f}'..='\u{9f}').contains(&c)) {
-        out.write_all(&rest.as_bytes()[..at])?;
-        rest = &rest[at..];
-        if let Some(c) = rest.chars().next() {
-            write!(out, "\\u{:04x}", u32::from(c))?;
-            rest = &rest[c.len_utf8()..];
+    // It hands on whole pieces, so no character is cut in two.
+    let mut out = io::BufWriter::with_capacity(1 << 16, Numbered(out));
+    serde_json::to_writer_pretty(&mut out, value)?;
+    out.into_inner().map(drop).map_err(io::IntoInnerError::into_error)
+}
+
+/// Takes JSON in whole characters, and writes those from U+007F to U+009F by their number.
+struct Numbered<'a>(&'a mut dyn io::Write);
+
+impl io::Write for Numbered<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let mut done = 0;
+        for at in memchr::memchr2_iter(0x7f, 0xc2, bytes) {
+            let (number, length) = match bytes[at..] {
+                [0x7f, ..] => (0x7f, 1),
+                [_, number @ 0x80..=0x9f, ..] => (number, 2),
+                _ => continue,
+            };
+            self.0.write_all(&bytes[done..at])?;
+            write!(self.0, "\\u{number:04x}")?;
+            done = at + length;
         }
+        self.0.write_all(&bytes[done..])?;
+        Ok(bytes.len())
     }
-    out.write_all(rest.as_bytes())
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.0.flush()
+    }
 }
 
 /// Control characters, and those that change the direction of writing or cannot be seen.
@@ -70,5 +88,14 @@ mod tests {
         let json = String::from_utf8(out).expect("JSON is a text");
         assert_eq!(json, "\"a\\u007fb\\u009b2J\\u001bé\u{a0}\"");
         assert_eq!(serde_json::from_str::<String>(&json).expect("JSON"), text);
+    }
+
+    #[test]
+    fn nor_does_a_long_one() {
+        let texts: Vec<String> = (0..700).chain([70_000]).map(|it| "\u{9b}".repeat(it)).collect();
+        let mut out = Vec::new();
+        write_json(&mut out, &texts).expect("a list takes everything");
+        assert!(out.is_ascii());
+        assert_eq!(serde_json::from_slice::<Vec<String>>(&out).expect("JSON"), texts);
     }
 }

@@ -1,7 +1,7 @@
 //! A name for each finding that stays the same when lines move and words change: from its rule, its
 //! file, its service and the keys above it.
 
-use std::collections::BTreeMap;
+use rustc_hash::FxHashMap;
 
 use crate::diagnostic::Diagnostic;
 use crate::output::outline::Outlines;
@@ -21,11 +21,11 @@ pub struct Prints {
 
 /// Names every finding of a report whose words show no secret.
 pub(super) fn fingerprints(report: CheckView) -> Vec<Prints> {
-    let mut counts = BTreeMap::new();
+    let mut counts = FxHashMap::default();
     report.stacks.iter().map(|stack| of_stack(report, stack, &mut counts)).collect()
 }
 
-fn of_stack(report: CheckView, stack: &Checked, counts: &mut BTreeMap<u128, u64>) -> Prints {
+fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64>) -> Prints {
     let mut outlines = Outlines::of(stack);
     let keys = stack.diagnostics.iter().map(|it| outlines.entry(it.span)).collect();
     let mut prints = Prints {
@@ -35,13 +35,10 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut BTreeMap<u128, u64>
     };
     // Whatever keeps the first of two from being reported must not rename the second.
     let silenced = stack.silenced.iter().map(|it| &it.diagnostic);
-    let mut all: Vec<(&Diagnostic, Option<&mut String>)> = (stack.diagnostics.iter())
-        .zip(prints.diagnostics.iter_mut().map(Some))
-        .chain(silenced.zip(prints.silenced.iter_mut().map(Some)))
-        .chain(stack.unshown.iter().map(|it| (it, None)))
-        .collect();
-    all.sort_by_key(|(it, _)| it.span);
-    for (it, print) in all {
+    let all = stack.diagnostics.iter().chain(silenced).chain(stack.unshown);
+    let mut all: Vec<(usize, &Diagnostic)> = all.enumerate().collect();
+    all.sort_by_key(|(_, it)| it.span);
+    for (at, it) in all {
         let mut hash = Hash::new();
         hash.add(it.rule);
         hash.add(&report.path(stack, it.span));
@@ -49,12 +46,15 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut BTreeMap<u128, u64>
             hash.add(cause);
         } else {
             hash.add(it.service.as_deref().unwrap_or_default());
-            hash.add(&outlines.entry(it.span));
+            match prints.keys.get(at) {
+                Some(key) => hash.add(key),
+                None => hash.add(&outlines.entry(it.span)),
+            }
         }
         let count = counts.entry(hash.0).or_default();
         hash.add(&count.to_string());
         *count += 1;
-        if let Some(print) = print {
+        if let Some(print) = prints.diagnostics.iter_mut().chain(&mut prints.silenced).nth(at) {
             *print = format!("{:032x}", hash.0);
         }
     }

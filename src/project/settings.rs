@@ -1,5 +1,6 @@
 //! Finds and reads `swarm-plan.toml`: the nearest one above a file, up to the repository's root.
 
+use std::ffi::OsString;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -85,7 +86,7 @@ pub struct SettingsCache {
     /// One for all folders, in place of the nearest: absolute.
     only: Option<PathBuf>,
     by_path: FxHashMap<PathBuf, Arc<SettingsFile>>,
-    by_folder: FxHashMap<PathBuf, Option<Arc<SettingsFile>>>,
+    by_folder: FxHashMap<OsString, Option<Arc<SettingsFile>>>,
 }
 
 impl SettingsCache {
@@ -106,7 +107,7 @@ impl SettingsCache {
         let found = self.of(folder, files)?;
         let mut other = Self::new(self.only.clone());
         other.by_path.extend(found.iter().map(|it| (it.path.clone(), it.clone())));
-        other.by_folder.insert(folder.to_owned(), found);
+        other.by_folder.insert(folder.into(), found);
         Ok(other)
     }
 
@@ -123,7 +124,7 @@ impl SettingsCache {
         if let Some(path) = self.only.clone() {
             return self.read(path, files).map(Some);
         }
-        if let Some(known) = self.by_folder.get(folder) {
+        if let Some(known) = self.by_folder.get(folder.as_os_str()) {
             return Ok(known.clone());
         }
         let own = folder.join(NAME);
@@ -134,7 +135,7 @@ impl SettingsCache {
         } else {
             folder.parent().map_or(Ok(None), |it| self.of(it, files))?
         };
-        self.by_folder.insert(folder.to_owned(), found.clone());
+        self.by_folder.insert(folder.into(), found.clone());
         Ok(found)
     }
 

@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 
 use crate::analysis::{self, Analysis, Subject};
 use crate::cli::error::Error;
-use crate::cli::job::{Job, Ready};
+use crate::cli::job::{Job, Ready, Texts};
 use crate::diagnostic::Diagnostic;
 use crate::hidden::{Clues, Hidden};
 use crate::output::{About, Checked};
@@ -67,11 +67,16 @@ impl Done {
 
 /// Checks stacks, several of them together. Returns those that could be read, and why the others could not.
 /// `alone` says that the process has nothing else to do.
-pub(super) fn check(jobs: Vec<Job>, alone: bool, show_secrets: bool) -> (Vec<Done>, Vec<Error>) {
+pub(super) fn check(
+    jobs: Vec<Job>,
+    texts: &Texts,
+    alone: bool,
+    show_secrets: bool,
+) -> (Vec<Done>, Vec<Error>) {
     let (mut read, mut errors) = (Vec::new(), Vec::new());
     for job in jobs {
         let about = job.about();
-        match job.read() {
+        match job.read_from(texts) {
             Ok(mut ready) => read.push((about, std::mem::take(&mut ready.sources), ready)),
             Err(error) => errors.push(error),
         }

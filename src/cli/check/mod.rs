@@ -24,7 +24,7 @@ use crate::cli::baseline::{self, Baseline};
 use crate::cli::check::done::Done;
 use crate::cli::check::fix::{Fixes, Stdout};
 use crate::cli::error::Error;
-use crate::cli::job::{self, Job};
+use crate::cli::job::{self, Job, Texts};
 use crate::cli::live::Swarm;
 use crate::cli::meter::Meter;
 use crate::cli::outcome::Outcome;
@@ -53,7 +53,9 @@ pub(super) fn run(
     neighbors::introduce(&mut work.jobs, are_named);
     let meter = Meter::new(work.jobs.len(), global.quiet);
     let mut fixes = Fixes::wanted(args, global);
-    let (mut checked, unread) = check_all(work.jobs, args, fixes.as_mut(), &meter, terminal);
+    let texts: Texts = work.texts;
+    let (mut checked, unread) =
+        check_all(work.jobs, &texts, args, fixes.as_mut(), &meter, terminal);
     meter.finish();
     let failed = unread || work.failed;
 
@@ -97,6 +99,8 @@ pub(super) fn run(
     if global.verbose {
         statistics::write(report, meter.elapsed(), &mut terminal::errors(global.color))?;
     }
+    // The process ends now, and gives all of it back at once.
+    std::mem::forget(checked);
     match (failed, fails) {
         (true, _) => terminal.finish().and(Err(Error::Told)),
         (false, true) => Ok(Outcome::Findings),
@@ -107,6 +111,7 @@ pub(super) fn run(
 /// Checks, or fixes, every stack; says whether one could not be read, which is told.
 fn check_all(
     jobs: Vec<Job>,
+    texts: &Texts,
     args: &Arguments,
     fixes: Option<&mut Fixes>,
     meter: &Meter,
@@ -124,7 +129,7 @@ fn check_all(
         let alone = jobs.len() == 1;
         let done = parallel::in_parallel(parallel::groups(jobs), |jobs| {
             let count = jobs.len();
-            let done = done::check(jobs, alone, args.stack.show_secrets);
+            let done = done::check(jobs, texts, alone, args.stack.show_secrets);
             meter.step(count);
             done
         });

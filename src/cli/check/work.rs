@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
@@ -16,7 +17,7 @@ use crate::cli::job::{self, Job};
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal;
 use crate::diagnostic::Severity;
-use crate::disk;
+use crate::disk::{self, ReadAhead};
 use crate::project::{Deployment, LeftOut};
 
 /// The root of a repository, and what tells one of its stacks from the others: files, env files, name.
@@ -26,6 +27,8 @@ type Key = (PathBuf, Vec<String>, Vec<String>, Option<String>);
 #[derive(Default)]
 pub(super) struct Work {
     pub jobs: Vec<Job>,
+    /// Where their files are read, as long as none is changed.
+    pub texts: Arc<ReadAhead>,
     /// What the settings say; the strictest of several.
     pub fail_on: Option<Severity>,
     /// Whether a search could not look everywhere, which is told.
@@ -63,11 +66,13 @@ pub(super) fn work(args: &Arguments, global: &Global) -> Result<Work, Error> {
         work.search(&here, &mut projects)?;
         work.keep_named(args);
     }
-    let folders: BTreeSet<_> = args.paths.iter().map(|it| it.parent()).collect();
-    let reach = if folders.len() > 1 { Reach::Several } else { Reach::Near };
-    let paths = args.paths.iter().filter(|_| !args.changed && args.stack.files.is_empty());
+    let paths = if args.changed || !args.stack.files.is_empty() { &[][..] } else { &args.paths };
+    let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
+    let reach = if is_one_folder { Reach::Near } else { Reach::Several };
+    work.texts = Arc::new(ReadAhead::of(paths));
+    projects.texts = work.texts.clone();
     for path in paths {
-        if path.is_dir() {
+        if work.texts.is_folder(path) {
             work.search(&job::folder_of(Some(&path.join("-")))?, &mut projects)?;
         } else {
             work.file(path, reach, &mut projects)?;
@@ -154,7 +159,7 @@ impl Work {
         stacks.iter().try_for_each(|it| self.take(&root, it, projects))?;
         // A path is shown as it was typed.
         for file in self.jobs[before..].iter_mut().flat_map(|it| &mut it.files) {
-            if disk::absolute(file)? == absolute {
+            if file.as_os_str() != path && disk::absolute(file)? == absolute {
                 path.clone_into(file);
             }
         }

@@ -102,10 +102,7 @@ impl From<&io::Error> for Unreadable {
             io::ErrorKind::NotADirectory => Self::NotDirectory,
             io::ErrorKind::FileTooLarge => Self::TooLarge,
             io::ErrorKind::Unsupported => Self::NotRegular,
-            _ => {
-                let text = error.to_string();
-                Self::Other(text.split(" (os error").next().unwrap_or_default().to_lowercase())
-            }
+            _ => Self::Other(without_number(error).to_lowercase()),
         }
     }
 }
@@ -113,6 +110,12 @@ impl From<&io::Error> for Unreadable {
 /// Whether a file was refused by [`Files`] and not by the system: Docker would go on and read it.
 pub fn is_ours(error: &io::Error) -> bool {
     Unreadable::from(error).is_ours()
+}
+
+/// An error's text without its number in the system.
+#[doc(hidden)]
+pub fn without_number(error: &dyn std::fmt::Display) -> String {
+    error.to_string().split(" (os error").next().unwrap_or_default().to_owned()
 }
 
 /// An error's text as Go prints it.

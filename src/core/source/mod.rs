@@ -6,7 +6,7 @@ mod json;
 use std::num::NonZeroU32;
 use std::ops::{Deref, Range};
 
-pub use files::{Files, NoFiles, Unreadable, clean, decode, go_error, is_ours};
+pub use files::{Files, NoFiles, Unreadable, clean, decode, go_error, is_ours, without_number};
 pub use json::read_json;
 
 /// Names one text in [`Sources`].

@@ -1,0 +1,45 @@
+//! Files that are read ahead: the search for stacks and their check both ask for those that the user names.
+
+use std::ffi::OsString;
+use std::io;
+use std::path::{Path, PathBuf};
+
+use rustc_hash::FxHashMap;
+
+use crate::disk::{Disk, absolute};
+use crate::source::Files;
+
+/// The disk, some of its files as they were at the start: by their absolute paths.
+#[derive(Debug, Default)]
+pub(crate) struct ReadAhead(FxHashMap<OsString, Vec<u8>>);
+
+impl ReadAhead {
+    /// Reads those that are regular files. Why another cannot be read is told to whoever asks for it.
+    pub(crate) fn of(paths: &[PathBuf]) -> Self {
+        let read = |it: &PathBuf| Some((absolute(it).ok()?.into(), Disk.read(it).ok()?));
+        Self(paths.iter().filter_map(read).collect())
+    }
+
+    /// Whether a path names a folder.
+    pub(crate) fn is_folder(&self, path: &Path) -> bool {
+        !absolute(path).is_ok_and(|it| self.0.contains_key(it.as_os_str())) && path.is_dir()
+    }
+}
+
+impl Files for ReadAhead {
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.0.get(path.as_os_str()).map_or_else(|| Disk.read(path), |it| Ok(it.clone()))
+    }
+
+    fn size(&self, path: &Path) -> io::Result<u64> {
+        self.0.get(path.as_os_str()).map_or_else(|| Disk.size(path), |it| Ok(it.len() as u64))
+    }
+
+    fn is_tracked(&self, path: &Path) -> bool {
+        Disk.is_tracked(path)
+    }
+
+    fn is_ignored(&self, path: &Path) -> bool {
+        Disk.is_ignored(path)
+    }
+}
