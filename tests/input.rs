@@ -75,6 +75,14 @@ fn an_env_file_is_read_as_a_shell_reads_it() {
 }
 
 #[test]
+fn lines_of_an_env_file_may_end_in_a_carriage_return_alone() {
+    let stack = "services:\n  web:\n    image: ${IMAGE}:${TAG}\n";
+    let it = Folder::with(&[("stack.yml", stack), ("prod.env", "# shop\rIMAGE=web\rTAG=1.4\r")]);
+    let said = it.run("config -c stack.yml --env-file prod.env");
+    assert!(said.out.contains("image: web:1.4\n"), "{said:?}");
+}
+
+#[test]
 fn no_line_of_an_env_file_is_repeated() {
     let stack = "services: {web: {image: web:1.4, env_file: app.env}}\n";
     let it = Folder::with(&[("stack.yml", stack), ("nodes.yml", "nodes: {a: }\n")]);

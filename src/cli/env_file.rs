@@ -30,7 +30,7 @@ pub(super) fn environment(
     let mut variables = BTreeMap::new();
     for file in sourced {
         let text = text(file, from)?;
-        let lines = text.trim_start_matches('\u{feff}').lines();
+        let lines = env_file::lines(&text);
         variables.extend(lines.filter_map(|it| env_file::parse(it).ok().flatten()));
     }
     for file in files {
@@ -63,7 +63,7 @@ fn read(path: &Path, from: &dyn Files) -> Result<Vec<(String, String)>, Error> {
         other => other,
     }?;
     let mut found = Vec::new();
-    for (at, line) in text.trim_start_matches('\u{feff}').lines().enumerate() {
+    for (at, line) in env_file::lines(&text).enumerate() {
         match env_file::parse(line) {
             Ok(variable) => found.extend(variable),
             Err(reason) => {

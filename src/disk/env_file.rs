@@ -1,5 +1,10 @@
 //! Lines of `NAME=value` that give variables to a stack.
 
+/// The lines of a file, however they end: in LF, in CR LF, or all of them in CR alone.
+pub(crate) fn lines(text: &str) -> impl DoubleEndedIterator<Item = &str> {
+    text.split(if text.trim_end().contains('\n') { '\n' } else { '\r' })
+}
+
 /// A line as a shell that sources the file would take it, as far as no shell is needed.
 pub fn parse(line: &str) -> Result<Option<(String, String)>, &'static str> {
     let line = line.trim_start_matches('\u{feff}').trim();

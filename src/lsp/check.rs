@@ -122,7 +122,7 @@ pub(super) fn environment(
     let mut variables = BTreeMap::new();
     for path in env_files {
         let text = text(path).unwrap_or_default();
-        let lines = text.trim_start_matches('\u{feff}').lines();
+        let lines = env_file::lines(&text);
         variables.extend(lines.filter_map(|it| env_file::parse(it).ok().flatten()));
     }
     variables.extend(base.iter().map(|(name, value)| (name.clone(), value.clone())));

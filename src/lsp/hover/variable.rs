@@ -47,7 +47,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
         let env_files = jobs.iter().flat_map(|it| it.env_files.iter().rev());
         env_files.into_iter().find_map(|file| {
             let text = files.text(file)?;
-            let lines = text.trim_start_matches('\u{feff}').lines();
+            let lines = crate::disk::env_file::lines(&text);
             let mut read = lines.filter_map(|it| crate::disk::env_file::parse(it).ok().flatten());
             let value = read.rfind(|it| it.0 == *name)?.1;
             let file = file.file_name()?.to_string_lossy().into_owned();
