@@ -1,5 +1,6 @@
 //! What holds of every plan, on random swarms and stacks. A failure names its seed.
 
+mod crowded;
 mod generator;
 mod naive;
 
@@ -224,6 +225,13 @@ fn only_the_tasks_of_a_lost_node_look_for_another() {
                     let told = if let Outcome::To(node) = it.outcome { Some(node) } else { None };
                     assert_eq!(told, next, "seed {seed}: {:?}", failure.lost);
                     moved += usize::from(told.is_some());
+                    if let Some(words) = it.outcome.message() {
+                        assert_eq!(
+                            Some(words),
+                            schedule.services[it.service].sentence(),
+                            "seed {seed}"
+                        );
+                    }
                 }
             }
         });

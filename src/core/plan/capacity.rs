@@ -85,7 +85,7 @@ fn capacity(
     if more.is_none() {
         limits.clear();
     }
-    for network in addresses.iter().filter(|it| it.services.contains(&index)) {
+    for network in addresses.iter().filter(|it| it.services.binary_search(&index).is_ok()) {
         let Some(free) = network.free() else { continue };
         if more.is_none_or(|it| free < it) {
             more = Some(free);

@@ -5,7 +5,7 @@ use crate::plan::assumptions::Assumptions;
 use crate::plan::pending::Reason;
 use crate::plan::place;
 use crate::plan::service::Service;
-use crate::scheduler::{FILTERS, Lack, Options, Scheduled, schedule};
+use crate::scheduler::{Bare, FILTERS, Lack, Options};
 use crate::source::{Named, Place, Spanned};
 use crate::swarm::spec::{Mode, Reservations, ServiceSpec};
 use crate::value::constraint::{self, Key, Operator};
@@ -56,13 +56,23 @@ const MOST_NODES: usize = 5;
 
 /// Whatever is tried out.
 pub(super) struct PendingFixes<'t, 'a> {
-    pub(super) wanted: &'t [&'a ServiceSpec],
+    wanted: &'t [&'a ServiceSpec],
     pub(super) cluster: &'a Cluster,
-    pub(super) options: &'t Options,
-    pub(super) assumptions: Assumptions,
+    bare: Bare<'a>,
+    options: &'t Options,
+    assumptions: Assumptions,
 }
 
-impl PendingFixes<'_, '_> {
+impl<'t, 'a> PendingFixes<'t, 'a> {
+    pub(super) fn new(
+        wanted: &'t [&'a ServiceSpec],
+        cluster: &'a Cluster,
+        options: &'t Options,
+        assumptions: Assumptions,
+    ) -> Self {
+        Self { wanted, cluster, bare: Bare::of(cluster), options, assumptions }
+    }
+
     /// What helps a service, the best first.
     pub(super) fn remedies(&self, service: &Service, reasons: &[Reason]) -> Vec<Remedy> {
         let mut found: Vec<Remedy> = Vec::new();
@@ -79,20 +89,13 @@ impl PendingFixes<'_, '_> {
     }
 
     /// How many tasks wait with another spec or cluster.
-    fn try_out(&self, name: &str, spec: Option<&ServiceSpec>, cluster: &Cluster) -> usize {
+    fn try_out(&self, name: &str, spec: Option<&ServiceSpec>, bare: &Bare) -> usize {
         let wanted: Vec<&ServiceSpec> = self
             .wanted
             .iter()
             .map(|it| spec.filter(|spec| spec.name == it.name).unwrap_or(it))
             .collect();
-        if cluster.tasks.as_ref().is_none_or(Vec::is_empty)
-            && cluster.services.as_ref().is_none_or(Vec::is_empty)
-        {
-            // Nothing is replaced or removed, so the first schedule is the last.
-            let schedule = schedule(&wanted, cluster, self.options);
-            return schedule.service(name).map_or(0, Scheduled::pending);
-        }
-        place::place(&wanted, cluster, self.options, self.assumptions).waiting(name)
+        place::waiting(name, &wanted, bare, self.options, self.assumptions)
     }
 
     fn activate(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
@@ -135,7 +138,7 @@ impl PendingFixes<'_, '_> {
         let mut best = None;
         for (count, it) in nodes.iter().take(MOST_NODES).enumerate() {
             change(&mut cluster.nodes[*it as usize].value);
-            let leaves = self.try_out(service.name, None, &cluster);
+            let leaves = self.try_out(service.name, None, &Bare::of(&cluster));
             if best.as_ref().is_none_or(|(_, least)| leaves < *least) {
                 best = Some((nodes[..=count].to_vec(), leaves));
             }
@@ -185,7 +188,7 @@ impl PendingFixes<'_, '_> {
             if let Some(it) = resources.and_then(|it| it.reservations.as_mut()) {
                 set(it, most);
             }
-            self.try_out(service.name, Some(&spec), self.cluster) == 0
+            self.try_out(service.name, Some(&spec), &self.bare) == 0
         })
     }
 
@@ -199,7 +202,7 @@ impl PendingFixes<'_, '_> {
         for least in now + 1..=now.saturating_add(8).min(service.wanted()) {
             let mut spec = service.spec.clone();
             spec.task_template.placement.as_mut()?.max_replicas = least;
-            let leaves = self.try_out(service.name, Some(&spec), self.cluster);
+            let leaves = self.try_out(service.name, Some(&spec), &self.bare);
             if best.as_ref().is_none_or(|it| leaves < it.leaves) {
                 best = Some(Remedy { fix: Fix::MaxReplicas { now, least }, leaves });
             }
@@ -224,7 +227,7 @@ impl PendingFixes<'_, '_> {
         let mut best: Option<Remedy> = None;
         for count in 1..=service.waiting().min(MOST_NODES) {
             cluster.nodes.push(another(&self.cluster.nodes[like as usize], count));
-            let leaves = self.try_out(service.name, None, &cluster);
+            let leaves = self.try_out(service.name, None, &Bare::of(&cluster));
             if best.as_ref().is_none_or(|it| leaves < it.leaves) {
                 best = Some(Remedy { fix: Fix::Nodes { count, like }, leaves });
             }

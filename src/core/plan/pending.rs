@@ -123,7 +123,8 @@ fn reasons(schedule: &Schedule, service: &Scheduled, nodes: &[u32]) -> Vec<Reaso
 }
 
 /// Nodes that say the same, in the order in which they are first found.
-pub(super) fn grouped(verdicts: impl IntoIterator<Item = Verdict>) -> Vec<Reason> {
+#[doc(hidden)]
+pub fn grouped(verdicts: impl IntoIterator<Item = Verdict>) -> Vec<Reason> {
     let mut reasons: Vec<Reason> = Vec::new();
     let mut known: FxHashMap<Vec<Refusal>, usize> = FxHashMap::default();
     for Verdict { node, refusals } in verdicts {

@@ -9,7 +9,7 @@ use crate::plan::older::Older;
 use crate::plan::service::{Change, Down, Service, is_pending};
 use crate::plan::settle;
 use crate::rollout::{Effect, Timeline};
-use crate::scheduler::{self, Choice, Fate, Options, Schedule};
+use crate::scheduler::{self, Bare, Choice, Fate, Options, Schedule};
 use crate::swarm::spec::ServiceSpec;
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
@@ -63,15 +63,54 @@ pub(super) fn place<'a>(
     options: &Options,
     assumptions: Assumptions,
 ) -> Placed<'a> {
+    let (wanted, befores) = accepted(wanted, cluster);
+    let first = scheduler::schedule(&wanted, cluster, options);
+    let deploy = Deploy { wanted: &wanted, befores: &befores, cluster, options, assumptions };
+    let (services, timeline) = run(&specs(&wanted, cluster), &deploy, &first);
+    let old = timeline.as_ref().map(|it| old(it, &befores)).unwrap_or_default();
+    let settled = settle::after(&services, cluster, &old);
+    Placed { services, settled, befores, timeline, others: Vec::new() }
+}
+
+/// How many tasks of one service find no node in that deploy.
+pub(super) fn waiting(
+    name: &str,
+    wanted: &[&ServiceSpec],
+    bare: &Bare,
+    options: &Options,
+    assumptions: Assumptions,
+) -> usize {
+    let cluster = bare.cluster;
+    let (wanted, befores) = accepted(wanted, cluster);
+    let first = bare.try_out(&wanted, options, Choice::ByName);
+    let deploy = Deploy { wanted: &wanted, befores: &befores, cluster, options, assumptions };
+    let (services, _) = run(&specs(&wanted, cluster), &deploy, &first);
+    services.iter().find(|it| it.name == name).map_or(0, Service::waiting)
+}
+
+/// The specs that the services have after the deploy, which are the old ones where Swarm refuses it; and
+/// what ran before.
+fn accepted<'a>(
+    wanted: &[&'a ServiceSpec],
+    cluster: &'a Cluster,
+) -> (Vec<&'a ServiceSpec>, Befores) {
     let befores = deploy::befores(wanted, cluster);
     let kept = |it: &&'a ServiceSpec| {
         let is_refused = befores.get(&it.name).is_some_and(|it| it.refused.is_some());
         let running = if is_refused { cluster.service(&it.name) } else { None };
         running.map_or(*it, |it| &it.value.spec)
     };
-    let wanted: &[&ServiceSpec] = &wanted.iter().map(kept).collect::<Vec<_>>();
-    let first = scheduler::schedule(wanted, cluster, options);
-    let specs = specs(wanted, cluster);
+    (wanted.iter().map(kept).collect(), befores)
+}
+
+/// The services with the tasks that they have in the end, from the first schedule on; and how the deploy
+/// goes, where it replaces any task.
+fn run<'a>(
+    specs: &BTreeMap<&str, &'a ServiceSpec>,
+    deploy: &Deploy,
+    first: &Schedule,
+) -> (Vec<Service<'a>>, Option<Timeline>) {
+    let Deploy { wanted, befores, cluster, options, .. } = *deploy;
     let mut services: Vec<Service<'a>> =
         first.services.iter().filter_map(|it| Some(Service::of(it, specs.get(it.name)?))).collect();
     for service in &mut services {
@@ -85,8 +124,7 @@ pub(super) fn place<'a>(
             refused: before.refused,
         });
     }
-    let timeline = deploy::is_played(&befores, wanted, cluster).then(|| {
-        let deploy = Deploy { wanted, befores: &befores, cluster, options, assumptions };
+    let timeline = deploy::is_played(befores, wanted, cluster).then(|| {
         let timeline = deploy.play(None, &deploy.containers(), Choice::ByName);
         deploy::take_over(&mut services, &timeline, cluster);
         timeline
@@ -94,20 +132,18 @@ pub(super) fn place<'a>(
     for service in &mut services {
         service.down = down(service, cluster);
     }
-    let old = timeline.as_ref().map(|it| old(it, &befores)).unwrap_or_default();
     let is_freed =
         |it: &Service| it.tasks.iter().any(|it| matches!(it.fate, Fate::Removed | Fate::Leaving));
-    let mut settled = settle::after(&services, cluster, &old);
     if timeline.is_none()
         && services.iter().any(is_freed)
         && services.iter().any(|it| it.waiting() > 0)
     {
         let all: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
+        let settled = settle::after(&services, cluster, &BTreeMap::new());
         let second = scheduler::schedule(&all, &settled, options);
         take_over(&mut services, &second);
-        settled = settle::after(&services, cluster, &old);
     }
-    Placed { services, settled, befores, timeline, others: Vec::new() }
+    (services, timeline)
 }
 
 /// Whether it is known of which version its tasks are.

@@ -107,7 +107,7 @@ impl Plan<'_> {
 
     /// How many tasks of a service are missing: those of a job that ends only wait for their turn.
     fn missing(&self, at: usize) -> usize {
-        let ends = self.jobs.iter().any(|it| it.service == at && it.done_at.is_some());
+        let ends = self.job_of(at).is_some_and(|it| it.done_at.is_some());
         if ends { 0 } else { self.services[at].missing() }
     }
 

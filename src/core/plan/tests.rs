@@ -7,15 +7,18 @@ use crate::source::SourceId;
 use crate::swarm::spec::Specs;
 use serde_json::json;
 
-fn specs(services: usize, image: &str) -> Specs {
+fn specs(services: usize, image: &str, nano_cpus: usize) -> Specs {
     let service = |at| {
         let name = format!("service-{at:04}");
-        let reserved = json!({ "NanoCPUs": 10_000_000, "MemoryBytes": 32 << 20 });
+        let reserved = json!({ "NanoCPUs": nano_cpus, "MemoryBytes": 32 << 20 });
+        // Other orders are tried until each service has moved in one. With one that cannot, all are tried.
+        let constraints = if at == 0 { vec!["node.hostname==n0"] } else { Vec::new() };
         let spec = json!({
             "Name": name,
             "Mode": { "Replicated": { "Replicas": 1 } },
             "TaskTemplate": {
                 "ContainerSpec": { "Image": image },
+                "Placement": { "Constraints": constraints },
                 "Resources": { "Reservations": reserved },
             },
         });
@@ -33,7 +36,7 @@ fn nodes() -> Cluster {
 }
 
 /// How often a plan places a group of tasks.
-fn work(specs: &Specs, cluster: &Cluster) -> u64 {
+fn work(specs: &Specs, cluster: &Cluster, waiting: usize) -> u64 {
     let before = groups_so_far();
     let (policy, what_if) = (Policy::default(), WhatIf::default());
     let plan = plan(&Request {
@@ -44,19 +47,28 @@ fn work(specs: &Specs, cluster: &Cluster) -> u64 {
         what_if: &what_if,
         assumptions: Assumptions::default(),
     });
-    assert!(plan.succeeds() && plan.services.len() == specs.services.len());
+    assert_eq!((plan.succeeds(), plan.waiting()), (waiting == 0, waiting));
+    assert_eq!(plan.services.len(), specs.services.len());
     groups_so_far() - before
 }
 
 #[test]
 fn three_times_the_services_are_three_times_the_work() {
     let works = |services| {
-        let (first, second) = (specs(services, "web:1"), specs(services, "web:2"));
+        let (first, second) =
+            (specs(services, "web:1", 10_000_000), specs(services, "web:2", 10_000_000));
         let running = deployed(&first, Cluster { tasks: Some(Vec::new()), ..nodes() });
-        (work(&first, &nodes()), work(&second, &running))
+        (work(&first, &nodes(), 0), work(&second, &running, 0))
     };
     let (few, many) = (works(40), works(120));
     let grows = |few: u64, many: u64| many as f64 / few as f64;
-    assert!(grows(few.0, many.0) < 3.3, "a first deploy: {few:?}, {many:?}");
+    assert!(grows(few.0, many.0) < 3.1, "a first deploy: {few:?}, {many:?}");
     assert!(grows(few.1, many.1) < 3.3, "an update: {few:?}, {many:?}");
+}
+
+#[test]
+fn and_so_they_are_where_a_fifth_of_them_finds_no_room() {
+    let works = |count| work(&specs(count, "web:1", 100_000_000_000 / count), &nodes(), count / 5);
+    let (few, many) = (works(100), works(300));
+    assert!((many as f64) < 3.3 * few as f64, "{few}, {many}");
 }

@@ -36,14 +36,11 @@ impl<'a> Queues<'a> {
         let is_limited = (1..replicas).contains(&demand.max_replicas);
         let at =
             if is_limited { new } else { *self.places.entry(demand.fingerprint()).or_insert(new) };
-        match self.all.get_mut(at).filter(|it| it.demand.asks_the_same(&demand)) {
-            Some(queue) => {
-                queue.services.push((service, waiting));
-                queue.tasks += waiting;
-            }
-            None => {
-                self.all.push(Queue { demand, services: vec![(service, waiting)], tasks: waiting })
-            }
+        if let Some(queue) = self.all.get_mut(at).filter(|it| it.demand.asks_the_same(&demand)) {
+            queue.services.push((service, waiting));
+            queue.tasks += waiting;
+        } else {
+            self.all.push(Queue { demand, services: vec![(service, waiting)], tasks: waiting });
         }
     }
 

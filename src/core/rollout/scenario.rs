@@ -84,8 +84,12 @@ impl<'a> Scenario<'a> {
                 && (TaskState::Assigned..=TaskState::Running).contains(&it.state)
         };
         let others = others.iter().filter(is_live).map(|it| it.node).collect();
+        let mut counts: FxHashMap<&str, usize> = FxHashMap::default();
+        for it in &tasks {
+            *counts.entry(it.service).or_default() += 1;
+        }
         let until = wanted.iter().map(|spec| {
-            let own = tasks.iter().filter(|it| it.service == spec.name).count() as u64;
+            let own = counts.get(spec.name.as_str()).map_or(0, |it| *it as u64);
             horizon(spec, own, &containers)
         });
         let until = until.max().unwrap_or_default();

@@ -82,7 +82,8 @@ impl<'a> Settled<'a> {
             let beside = Beside { spec: it.spec, live, tasks };
             let slots = beside.slots(&demand, cluster);
             // The tasks of a job do not end while others are played, and those that ended are not missing.
-            if slots.is_none() && (!it.spec.mode.is_job() || it.pending() > 0) {
+            let may_end = it.spec.mode.is_job() || it.tasks.iter().any(|it| it.fate == Fate::Ended);
+            if slots.is_none() && (!may_end || it.pending() > 0) {
                 settled.restless.insert(index);
             }
             let drawn = settled.drawn[index] + slots.unwrap_or_default().saturating_sub(1);
@@ -142,7 +143,9 @@ impl<'a> Settled<'a> {
 
     /// Creates one of the services anew, as if only the others were there.
     pub(crate) fn create(&self, spec: &ServiceSpec, containers: Containers) -> Timeline {
-        self.play(spec, Action::Create(spec), containers, |run| run.play())
+        self.play(spec, Action::Create(spec), containers, |run| {
+            run.play();
+        })
     }
 
     /// The timeline of one action on a service; empty where there is no such service.

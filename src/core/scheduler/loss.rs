@@ -2,6 +2,7 @@
 //! nodes look for another.
 
 use crate::cluster::{Cluster, TaskState};
+use crate::scheduler::bare::Bare;
 use crate::scheduler::choice::Choice;
 use crate::scheduler::existing::{MOST_TASKS, Old, is_restarted};
 use crate::scheduler::explain::unsuitable;
@@ -51,7 +52,7 @@ pub enum Next {
 impl<'a> Standing<'a> {
     /// The cluster lists the tasks of all services.
     pub fn new(services: &[&'a ServiceSpec], cluster: &'a Cluster, options: &'a Options) -> Self {
-        let mut run = Run::new(services, cluster, options, Choice::ByName);
+        let mut run = Run::new(services, Bare::of(cluster), options, Choice::ByName);
         let mut tasks = vec![Vec::new(); cluster.nodes.len()];
         for (service, it) in run.services.iter().enumerate() {
             for (task, old) in it.old.iter().enumerate().filter(|(_, old)| old.live) {

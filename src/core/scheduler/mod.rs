@@ -5,6 +5,7 @@
 //! outcome is one of Swarm's own and always the same. [`varies`] says which services that concerns.
 
 mod ample;
+mod bare;
 mod choice;
 mod demand;
 mod existing;
@@ -35,6 +36,7 @@ mod tests;
 mod tree;
 mod volumes;
 
+pub(crate) use bare::Bare;
 pub use choice::Choice;
 pub use demand::{Demand, GenericDemand, HostPort, NetworkDrivers};
 pub(crate) use explain::unsuitable;

@@ -4,6 +4,7 @@
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
 use crate::cluster::{Cluster, TaskState};
+use crate::scheduler::bare::Bare;
 use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
 use crate::scheduler::existing::{self, MOST_TASKS, Old};
@@ -23,17 +24,7 @@ pub fn schedule<'a>(
     cluster: &'a Cluster,
     options: &'a Options,
 ) -> Schedule<'a> {
-    Run::new(services, cluster, options, Choice::ByName).deploy(options)
-}
-
-/// The same with another order among equals, for who does not ask which nodes were as good.
-pub(super) fn run<'a>(
-    services: &[&'a ServiceSpec],
-    cluster: &'a Cluster,
-    options: &'a Options,
-    choice: Choice,
-) -> Schedule<'a> {
-    Run { tells_ties: false, ..Run::new(services, cluster, options, choice) }.deploy(options)
+    Run::new(services, Bare::of(cluster), options, Choice::ByName).deploy(options)
 }
 
 /// With so many services or fewer, tasks that wait are looked at again after each of them, as in Swarm.
@@ -80,7 +71,7 @@ pub(super) struct Run<'a> {
 impl<'a> Run<'a> {
     pub(super) fn new(
         services: &[&'a ServiceSpec],
-        cluster: &'a Cluster,
+        Bare { cluster, state }: Bare<'a>,
         options: &'a Options,
         choice: Choice,
     ) -> Self {
@@ -119,7 +110,7 @@ impl<'a> Run<'a> {
         }
         let mut run = Self {
             cluster,
-            state: State::new(cluster),
+            state,
             services,
             by_name,
             ranks,

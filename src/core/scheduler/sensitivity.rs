@@ -2,8 +2,9 @@
 
 use crate::cluster::Cluster;
 use crate::scheduler::ample::is_ample;
+use crate::scheduler::bare::Bare;
 use crate::scheduler::choice::Choice;
-use crate::scheduler::run::{Run, run};
+use crate::scheduler::run::Run;
 use crate::scheduler::schedule::{Deploy, Options, Schedule};
 use crate::swarm::spec::ServiceSpec;
 
@@ -24,9 +25,10 @@ pub fn varies(
     schedule: &Schedule,
 ) -> Vec<bool> {
     let mut varies = vec![false; schedule.services.len()];
+    let bare = Bare::of(cluster);
     let orders = (0..ORDERS).map(Choice::random);
     for choice in std::iter::once(Choice::Reverse).chain(orders) {
-        let other = run(services, cluster, options, choice);
+        let other = bare.try_out(services, options, choice);
         for (index, service) in schedule.services.iter().enumerate() {
             let other = &other.services[index];
             varies[index] |= service.live != other.live || service.pending() != other.pending();
@@ -46,7 +48,7 @@ pub fn by_lot<'a>(
     options: &'a Options,
     lot: u64,
 ) -> Schedule<'a> {
-    Run::new(services, cluster, options, Choice::random(lot)).deploy(options)
+    Run::new(services, Bare::of(cluster), options, Choice::random(lot)).deploy(options)
 }
 
 /// Two orders of deploying the services of which one leaves more tasks waiting.
@@ -81,11 +83,12 @@ pub fn order_matters(
         return None;
     }
     let options = Options { deploy: Deploy::Sequential, ..options.clone() };
+    let bare = &Bare::of(cluster);
     let tried: Vec<Tried> = orders(services)
         .into_iter()
-        .map(|order| Tried::of(order, services, cluster, &options, Choice::ByName))
+        .map(|order| Tried::of(order, services, bare, &options, Choice::ByName))
         .collect();
-    matters(&tried).or_else(|| matters_by_lot(services, cluster, &options))
+    matters(&tried).or_else(|| matters_by_lot(services, bare, &options))
 }
 
 /// Orders of the services, the one by name first: all that there are, or some that differ.
@@ -137,12 +140,12 @@ impl Tried {
     fn of(
         order: Vec<usize>,
         services: &[&ServiceSpec],
-        cluster: &Cluster,
+        bare: &Bare,
         options: &Options,
         choice: Choice,
     ) -> Self {
         let ordered: Vec<_> = order.iter().map(|&it| services[it]).collect();
-        let schedule = run(&ordered, cluster, options, choice);
+        let schedule = bare.try_out(&ordered, options, choice);
         let waits = order.iter().zip(&schedule.services).map(|(at, it)| (*at, it.pending()));
         let mut waiting: Vec<_> = waits.filter(|it| it.1 > 0).collect();
         waiting.sort_unstable();
@@ -177,11 +180,11 @@ const PROOFS: u64 = 16;
 /// not whatever the luck.
 fn matters_by_lot(
     services: &[&ServiceSpec],
-    cluster: &Cluster,
+    bare: &Bare,
     options: &Options,
 ) -> Option<OrderMatters> {
     let by_lot = |order: &[usize], lot: u64| {
-        Tried::of(order.to_vec(), services, cluster, options, Choice::random(lot))
+        Tried::of(order.to_vec(), services, bare, options, Choice::random(lot))
     };
     let mut tried: Vec<Tried> = Vec::new();
     let mut lots = if services.len() > 1 { LOTS } else { 0 };
@@ -190,7 +193,7 @@ fn matters_by_lot(
         let mut order: Vec<usize> = (0..services.len()).collect();
         Choice::random(lot).arrange(&mut order);
         let it = by_lot(&order, lot);
-        lots = lots.min(LOTS * 100 / (it.tasks + cluster.nodes.len()).max(100));
+        lots = lots.min(LOTS * 100 / (it.tasks + bare.cluster.nodes.len()).max(100));
         tried.push(it);
     }
     let mut found = matters(&tried)?;

@@ -224,8 +224,7 @@ impl Work<'_, '_> {
 
 /// The update of a service that the deploy makes.
 fn made<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
-    let name = |it: &Update| plan.services.get(it.service).map(|it| it.name);
-    plan.updates.iter().find(|it| it.is_deploy && name(it) == Some(service))
+    plan.update_of(plan.place_of(service)?).filter(|it| it.is_deploy)
 }
 
 /// How an update goes on the nodes that there are: `4 tasks, 1 at a time, no downtime, ~2m45s`.

@@ -54,7 +54,7 @@ fn pending(plan: &Plan, change: &Change) -> Option<String> {
     let at = place(plan, change)?;
     let service = &plan.services[at];
     let waiting = service.missing();
-    let it = plan.pending.iter().find(|it| it.service == at).filter(|_| waiting > 0)?;
+    let it = plan.pending_of(at).filter(|_| waiting > 0)?;
     let why = nowhere(plan, it);
     let all = service.wanted();
     if waiting as u64 == all {
@@ -65,7 +65,7 @@ fn pending(plan: &Plan, change: &Change) -> Option<String> {
 
 /// The service's place in the plan.
 fn place(plan: &Plan, change: &Change) -> Option<usize> {
-    plan.services.iter().position(|it| it.name == change.name)
+    plan.place_of(&change.name)
 }
 
 fn what(change: &Change) -> String {
@@ -105,7 +105,7 @@ fn scaled(change: &Change) -> Option<String> {
 /// `~51s`, of an update that the deploy makes.
 fn duration(plan: &Plan, change: &Change) -> Option<String> {
     let at = place(plan, change)?;
-    let update = plan.updates.iter().find(|it| it.service == at && it.is_deploy)?;
+    let update = plan.update_of(at).filter(|it| it.is_deploy)?;
     if update.never_ends() {
         return Some("cannot finish".to_owned());
     }

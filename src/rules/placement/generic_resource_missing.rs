@@ -45,7 +45,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::placement::placing::{Cause, cause, eligible, missing_kinds};
+use crate::rules::placement::placing::{Cause, eligible, has_cause, missing_kinds};
 use crate::rules::words::{code, guess, nearest};
 use crate::source::Named;
 use crate::stack::Service;
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    if cause(service, deployment) != Some(Cause::Generic) {
+    if !has_cause(service, deployment, Cause::Generic) {
         return;
     }
     let nodes = eligible(service, deployment.cluster);

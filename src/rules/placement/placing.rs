@@ -7,7 +7,7 @@ use crate::rules::amounts::{bytes, cpus};
 use crate::rules::constraints::{Written, each};
 use crate::rules::placement::constraint_unsatisfiable::{ALIASES, contradict};
 use crate::rules::words::code;
-use crate::scheduler::Preference;
+use crate::scheduler::{Fate, Preference, Scheduled};
 use crate::source::{Named, Place};
 use crate::stack::Service;
 use crate::stack::model::GenericResource;
@@ -69,6 +69,16 @@ pub(super) fn cause(service: &Named<Service>, deployment: &Deployment) -> Option
     }
     let most = most_replicas(service, deployment, &eligible);
     most.is_some_and(|(most, replicas)| replicas > most).then_some(Cause::MaxReplicas)
+}
+
+/// Whether that is this cause, which is not [`Cause::Told`]. Where all tasks have just found a node, the nodes
+/// need not be asked.
+pub(super) fn has_cause(service: &Named<Service>, deployment: &Deployment, which: Cause) -> bool {
+    let is_placed = |it: &Scheduled| {
+        it.beyond == 0 && !it.tasks.is_empty() && it.tasks.iter().all(|it| it.fate == Fate::Placed)
+    };
+    !deployment.scheduled(service).is_some_and(is_placed)
+        && cause(service, deployment) == Some(which)
 }
 
 /// The nodes that take new tasks.

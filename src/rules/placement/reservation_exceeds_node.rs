@@ -40,7 +40,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::placement::placing::{Cause, cause, eligible, exceeded};
+use crate::rules::placement::placing::{Cause, eligible, exceeded, has_cause};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    if cause(service, deployment) != Some(Cause::Reservation) {
+    if !has_cause(service, deployment, Cause::Reservation) {
         return;
     }
     let nodes = eligible(service, deployment.cluster);

@@ -42,12 +42,12 @@
 //! SwarmKit, `manager/scheduler/filter.go`.
 
 use crate::diagnostic::Severity;
-use crate::plan::Cause;
+use crate::plan::{Cause, Reason, grouped};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::amounts::{bytes, count, cpus, nodes_named};
 use crate::rules::placement::placing::cause;
 use crate::rules::words::{code, listed};
-use crate::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled, Verdict};
+use crate::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled};
 use crate::source::{Named, Place};
 use crate::stack::Service;
 use std::collections::{BTreeMap, BTreeSet};
@@ -94,14 +94,17 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
             .at_most(Severity::Info)
             .note("They can start when other tasks of the job have ended.");
     }
-    let mut reasons: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    let mut reasons: BTreeMap<String, Vec<u32>> = BTreeMap::new();
     for it in &verdicts {
         let words: Vec<_> = it.refusals.iter().flat_map(|it| &it.lacks).map(why).collect();
-        let name = deployment.cluster.nodes[it.node as usize].name.value.as_str();
-        reasons.entry(words.join("; ")).or_default().push(name);
+        reasons.entry(words.join("; ")).or_default().extend(&it.nodes);
     }
     let more = reasons.len().saturating_sub(MOST_REASONS);
-    for (reason, nodes) in reasons.into_iter().filter(|it| !it.0.is_empty()).take(MOST_REASONS) {
+    for (reason, mut nodes) in reasons.into_iter().filter(|it| !it.0.is_empty()).take(MOST_REASONS)
+    {
+        nodes.sort_unstable();
+        let name = |it: &u32| deployment.cluster.nodes[*it as usize].name.value.as_str();
+        let nodes: Vec<&str> = nodes.iter().map(name).collect();
         finding.note(format!("{}: {reason}", nodes_named(nodes)));
     }
     if more > 0 {
@@ -110,14 +113,14 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     finding.note(format!("Docker's message: {sentence}")).help(blame.help);
 }
 
-/// What the nodes say that a waiting task may go to.
-fn verdicts(schedule: &Schedule, scheduled: &Scheduled) -> Vec<Verdict> {
+/// What the nodes say that a waiting task may go to, those that say the same together.
+fn verdicts(schedule: &Schedule, scheduled: &Scheduled) -> Vec<Reason> {
     let bound = scheduled.tasks.iter().filter(|it| matches!(it.fate, Fate::Pending(..)));
     let bound: BTreeSet<u32> = bound.filter_map(|it| it.node).collect();
     if bound.is_empty() {
-        return schedule.verdicts(scheduled);
+        return grouped(schedule.verdicts(scheduled));
     }
-    bound.into_iter().map(|it| schedule.verdict(scheduled, it)).collect()
+    grouped(bound.into_iter().map(|it| schedule.verdict(scheduled, it)))
 }
 
 /// Filters whose answer does not depend on what runs on a node.
@@ -129,7 +132,7 @@ struct Blame {
 }
 
 /// The one value that the tasks wait for, where all nodes that may run them say the same.
-fn blame(service: &Named<Service>, verdicts: &[Verdict]) -> Blame {
+fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
     let mut names = BTreeSet::new();
     for it in verdicts {
         let reasons: Vec<_> = it.refusals.iter().map(Refusal::name).collect();
@@ -167,12 +170,12 @@ fn first_reservation(it: &crate::stack::model::Resource) -> Place {
 }
 
 /// What every node lacks that may run the task, where it is the same for all.
-fn shared(verdicts: &[Verdict]) -> Option<String> {
+fn shared(verdicts: &[Reason]) -> Option<String> {
     let is_fixed = |it: &Refusal| FIXED.contains(&it.name());
     let able: Vec<_> = verdicts.iter().filter(|it| !it.refusals.iter().any(is_fixed)).collect();
     let node = if able.len() == verdicts.len() { "no node" } else { "no suitable node" };
     let reason =
-        |it: &&Verdict| match it.refusals.iter().flat_map(|it| &it.lacks).collect::<Vec<_>>()[..] {
+        |it: &&Reason| match it.refusals.iter().flat_map(|it| &it.lacks).collect::<Vec<_>>()[..] {
             [Lack::Cpus { wanted, .. }] => Some(format!("{node} has {} free", cpus(*wanted))),
             [Lack::Memory { wanted, .. }] => {
                 Some(format!("{node} has {} of free memory", bytes(*wanted)))

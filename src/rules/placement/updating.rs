@@ -48,7 +48,7 @@ fn report<'a>(
     if order.value != "start-first" || scheduled.pending() > 0 || scheduled.spec.mode.is_job() {
         return;
     }
-    if cause(service, deployment).is_some() || !is_blocked(schedule, scheduled) {
+    if !is_blocked(schedule, scheduled) || cause(service, deployment).is_some() {
         return;
     }
     let settled = settled.get_or_init(|| {
@@ -85,7 +85,7 @@ fn is_blocked(schedule: &Schedule, scheduled: &Scheduled) -> bool {
     let refuses = |node: u32| !schedule.verdict(scheduled, node).refusals.is_empty();
     match scheduled.spec.mode {
         Mode::Global(_) => own().filter_map(|it| it.node).any(refuses),
-        _ => own().next().is_some() && (0..schedule.state.nodes.len() as u32).all(refuses),
+        _ => own().next().is_some() && schedule.candidates(scheduled).all(|it| !it.is_free),
     }
 }
 

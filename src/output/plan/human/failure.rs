@@ -128,9 +128,7 @@ fn is_worse(plan: &Plan, it: &Failure) -> bool {
     }
     let singles = plan.failures.iter().filter(|one| matches!(one.lost, Lost::Node(_)));
     let own: Vec<&Failure> = singles.filter(|one| it.nodes.contains(&one.nodes[0])).collect();
-    let left = |it: &Failure, service: usize| {
-        it.hits.iter().find(|it| it.service == service).map(|it| (it.at_once, it.after))
-    };
+    let left = |it: &Failure, service: usize| it.hit_of(service).map(|it| (it.at_once, it.after));
     let is_worse = |hit: &Hit| {
         let of_nodes = own.iter().filter_map(|it| left(it, hit.service));
         let (at_once, after): (Vec<_>, Vec<_>) = of_nodes.unzip();

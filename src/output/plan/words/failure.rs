@@ -48,7 +48,7 @@ pub(in crate::output::plan) fn hit(plan: &Plan, it: &Failure, hit: &Hit) -> Stri
         (at_once, after) if after == before => format!("{}, all again{back}", tasks(at_once)),
         (at_once, after) => format!("{}, {after}{back}", tasks(at_once)),
     };
-    let own = it.moves.iter().filter(|it| it.service == hit.service);
+    let own = it.moves_of(hit.service).iter();
     let reasons: BTreeSet<String> = own.filter_map(|it| reason(plan, it)).collect();
     match reasons.len() {
         0 => text,

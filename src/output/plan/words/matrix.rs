@@ -46,10 +46,10 @@ pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure]) -> Mat
 }
 
 fn cell(plan: &Plan, it: &Failure, service: usize) -> Cell {
-    let Some(hit) = it.hits.iter().find(|it| it.service == service) else {
+    let Some(hit) = it.hit_of(service) else {
         return Cell { text: plan.services[service].running().to_string(), is_bad: false };
     };
-    let is_bad = !it.moves.iter().filter(|it| it.service == service).all(is_harmless);
+    let is_bad = !it.moves_of(service).iter().all(is_harmless);
     let sign = if is_bad { " ✗" } else { "" };
     let text = if hit.at_once == hit.after {
         format!("{}{sign}", hit.after)

@@ -75,9 +75,7 @@ fn problem(plan: &Plan, it: &Problem) -> Option<Told> {
         Cause::NoQuorum => no_quorum(plan),
         Cause::Refused => refused(plan, it.at),
         Cause::Rejected => rejected(&plan.services[it.at])?,
-        Cause::Pending | Cause::OthersPending => {
-            pending(plan, plan.pending.iter().find(|other| other.service == it.at)?)
-        }
+        Cause::Pending | Cause::OthersPending => pending(plan, plan.pending_of(it.at)?),
         Cause::UpdateStuck | Cause::NextUpdateStuck => stuck(plan, &plan.updates[it.at]),
         Cause::NoAddresses | Cause::AddressesInUpdate => addresses(&plan.addresses[it.at]),
         Cause::Policy => Told {

@@ -34,26 +34,27 @@ pub(in crate::output::plan) fn replaces(plan: &Plan) -> bool {
 /// The rows of the stack's services, those with a problem first.
 pub(in crate::output::plan) fn rows(plan: &Plan) -> Vec<Row> {
     let own = (0..plan.services.len()).filter(|it| plan.services[*it].key.is_some());
-    let mut rows: Vec<Row> = own.map(|it| row(plan, it)).collect();
+    let (is_deploy, worst) = (replaces(plan), worst(plan));
+    let mut rows: Vec<Row> = own.map(|it| row(plan, it, is_deploy, worst[it])).collect();
     rows.sort_by_key(|it| !it.is_bad);
     rows
 }
 
-fn row(plan: &Plan, at: usize) -> Row {
+fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
     let service = &plan.services[at];
     let down = service.down.as_ref().map_or(0, |it| it.tasks.saturating_sub(it.running) as usize);
     let running = service.running().saturating_sub(down);
     let running = if service.rejected.is_some() { 0 } else { running };
     let count = format!("{running}/{}", service.wanted());
-    let waits = plan.jobs.iter().any(|it| it.service == at && it.done_at.is_some());
+    let waits = plan.job_of(at).is_some_and(|it| it.done_at.is_some());
     let tasks = if (service.missing() > 0 || service.rejected.is_some()) && !waits {
         Cell::signed(&format!("{count} ✗"), Sign::Fails)
     } else {
         Cell::from(count)
     };
-    let update = update(plan, at);
+    let update = update(plan, at, is_deploy);
     // Swarm waits for the node of a job's task, and no task of a job is to run on.
-    let failure = worst(plan, at)
+    let failure = worst
         .filter(|_| !service.spec.mode.is_job() && service.rejected.is_none())
         .map(|(it, hit)| (name(plan, it), outcome(plan, it, hit)));
     Row {
@@ -82,19 +83,18 @@ fn places(plan: &Plan, at: usize) -> Vec<String> {
     counts.into_iter().map(place).collect()
 }
 
-fn update(plan: &Plan, at: usize) -> Cell {
+fn update(plan: &Plan, at: usize, is_deploy: bool) -> Cell {
     let service = &plan.services[at];
     if service.is_refused() {
         return Cell::signed("✗ refused", Sign::Fails);
     }
-    if let Some(it) = plan.jobs.iter().find(|it| it.service == at) {
+    if let Some(it) = plan.job_of(at) {
         return Cell::from(format!("job: {}", job(it)));
     }
-    let is_deploy = replaces(plan);
     if service.missing() > 0 || service.rejected.is_some() {
         return Cell::from("-");
     }
-    let Some(update) = plan.updates.iter().find(|it| it.service == at) else {
+    let Some(update) = plan.update_of(at) else {
         return Cell::from("-");
     };
     if update.never_ends() {
@@ -119,20 +119,30 @@ fn update(plan: &Plan, at: usize) -> Cell {
     }
 }
 
-/// The single node whose failure is the worst for a service.
-fn worst<'p>(plan: &'p Plan, at: usize) -> Option<(&'p Failure, &'p Hit)> {
-    let singles = plan.failures.iter().filter(|it| matches!(it.lost, Lost::Node(_)));
-    let hits = singles.filter_map(|it| Some((it, it.hits.iter().find(|it| it.service == at)?)));
-    hits.min_by_key(|(it, hit)| {
-        let keeps_data = !loses_data(it, at);
+/// The single node whose failure is the worst for a service, and what it does.
+type Worst<'p> = Option<(&'p Failure, &'p Hit)>;
+
+/// That of each service; the first of equals.
+fn worst<'p>(plan: &'p Plan) -> Vec<Worst<'p>> {
+    let weigh = |(it, hit): (&Failure, &Hit)| {
+        let keeps_data = !loses_data(it, hit.service);
         (keeps_data, hit.after, hit.at_once, Reverse(hit.back_after))
-    })
+    };
+    let mut all: Vec<Worst> = vec![None; plan.services.len()];
+    for it in plan.failures.iter().filter(|it| matches!(it.lost, Lost::Node(_))) {
+        for hit in &it.hits {
+            if all[hit.service].is_none_or(|worst| weigh((it, hit)) < weigh(worst)) {
+                all[hit.service] = Some((it, hit));
+            }
+        }
+    }
+    all
 }
 
 /// Whether tasks start again without what the old ones wrote.
 fn loses_data(it: &Failure, at: usize) -> bool {
     let is_empty = |it: &Move| matches!(it.outcome, Outcome::To(_)) && !it.left_behind.is_empty();
-    it.moves.iter().any(|it| it.service == at && is_empty(it))
+    it.moves_of(at).iter().any(is_empty)
 }
 
 fn name(plan: &Plan, it: &Failure) -> String {
@@ -158,13 +168,14 @@ fn outcome(plan: &Plan, it: &Failure, hit: &Hit) -> String {
 /// together. Without a quorum nothing recovers, which is told of the managers.
 pub(in crate::output::plan) fn unrecovered(plan: &Plan) -> Vec<String> {
     let mut found: Vec<(String, String, String, Vec<&str>)> = Vec::new();
+    let worst = worst(plan);
     for (at, service) in plan.services.iter().enumerate().filter(|it| it.1.key.is_some()) {
-        let Some((failure, hit)) = worst(plan, at) else { continue };
+        let Some((failure, hit)) = worst[at] else { continue };
         let is_lost = loses_data(failure, at);
         if !failure.has_quorum || service.spec.mode.is_job() || (hit.after > 0 && !is_lost) {
             continue;
         }
-        let mut own = failure.moves.iter().filter(|it| it.service == at);
+        let mut own = failure.moves_of(at).iter();
         let Some(why) = own.find_map(|it| reason(plan, it)) else { continue };
         let what = if is_lost { "without data" } else { "" };
         let key = (what.to_owned(), name(plan, failure), why);

@@ -6,7 +6,7 @@ use crate::edit::Patch;
 use crate::rule::{Deployment, Findings};
 use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::{Written, each};
-use crate::rules::placement::placing::{Cause, cause, ready};
+use crate::rules::placement::placing::{Cause, has_cause, ready};
 use crate::rules::words::{change_to, code, guess, listed, nearest};
 use crate::source::Named;
 use crate::stack::Service;
@@ -15,7 +15,7 @@ use crate::value::shell;
 use std::collections::BTreeSet;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    if cause(service, deployment) != Some(Cause::Constraints) {
+    if !has_cause(service, deployment, Cause::Constraints) {
         return;
     }
     let cluster = deployment.cluster;

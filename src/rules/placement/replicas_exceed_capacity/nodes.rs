@@ -2,7 +2,7 @@
 
 use crate::rule::{Deployment, Findings};
 use crate::rules::amounts::count;
-use crate::rules::placement::placing::{Cause, cause, eligible, most_replicas};
+use crate::rules::placement::placing::{Cause, eligible, has_cause, most_replicas};
 use crate::rules::services::has_one_node;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -10,7 +10,7 @@ use crate::stack::Service;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     // Of one node it is told without an inventory.
-    if has_one_node(service) || cause(service, deployment) != Some(Cause::MaxReplicas) {
+    if has_one_node(service) || !has_cause(service, deployment, Cause::MaxReplicas) {
         return;
     }
     let nodes = eligible(service, deployment.cluster);
