@@ -130,6 +130,7 @@ impl Run<'_> {
         let (placed, refused) =
             world.state.next_pass(demand, &mut owner.live, &failures, count, &mut self.choice);
         let is_old = owner.version > version;
+        let is_bystander = world.beside.is_some() && owner.status.is_none();
         for (held, task) in placed.into_iter().zip(std::iter::from_fn(|| tasks.pop_first())) {
             let node = world.machine_at(held.node);
             let it = &mut world.tasks[task as usize];
@@ -149,7 +150,9 @@ impl Run<'_> {
             }
         } else if !tasks.is_empty() && told.replace(refused) != Some(refused) {
             let message = Rc::from(String::from(unsuitable(&refused)));
-            for &task in &*tasks {
+            // Nobody reads what those beside an update are told: one of them wakes the scheduler as all do.
+            let first = tasks.last().copied().filter(|_| is_bystander).unwrap_or_default();
+            for &task in tasks.range(first..) {
                 world.explain(task, &message);
             }
         }
