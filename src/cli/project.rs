@@ -1,6 +1,7 @@
 //! The repositories that a command looks at, each opened once; what is wrong with their settings is
 //! told.
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -39,7 +40,7 @@ pub(super) struct Projects<'a> {
     pub here: PathBuf,
     /// The settings file that the user names, which replaces the nearest one. Its path is absolute.
     pub named_settings: Option<PathBuf>,
-    by_root: FxHashMap<PathBuf, Project>,
+    by_root: FxHashMap<OsString, Box<Project>>,
     disk: Remembered,
     /// Where the search for stacks reads.
     pub texts: Arc<ReadAhead>,
@@ -71,7 +72,7 @@ impl<'a> Projects<'a> {
     /// The repository around a folder, given as an absolute path.
     pub(super) fn around(&mut self, folder: &Path, reach: Reach) -> Result<&mut Project, Error> {
         let root = project::root_of(folder, &self.disk);
-        let known = self.by_root.get(&root);
+        let known = self.by_root.get(root.as_os_str());
         if known.is_none_or(|it| !it.covers(folder) || reach == Reach::Whole && !it.is_whole()) {
             // One folder is asked for alone; who asks for a second one may go on to ask for all.
             let is_one = reach == Reach::Near && known.is_none();
@@ -90,10 +91,10 @@ impl<'a> Projects<'a> {
             let settings = self.settings.for_folder(&root, &self.disk);
             let project = settings.and_then(|it| Project::open_with(&tree, it));
             let project = project.map_err(unreadable_settings)?;
-            self.by_root.insert(root.clone(), project);
+            self.by_root.insert(root.clone().into(), Box::new(project));
         }
         // It was put in above.
-        Ok(self.by_root.entry(root).or_default())
+        Ok(self.by_root.entry(root.into()).or_default())
     }
 
     /// The settings that apply to a folder; their mistakes are told.

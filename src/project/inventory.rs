@@ -1,5 +1,6 @@
 //! The inventory of the stacks in a folder: the one that the settings name, else the nearest `nodes.yml`.
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
@@ -24,7 +25,7 @@ pub fn is_named_inventory(path: &Path) -> bool {
 
 /// The inventories of one run, each looked for once.
 #[derive(Debug, Default)]
-pub struct Inventories(FxHashMap<PathBuf, Option<PathBuf>>);
+pub struct Inventories(FxHashMap<OsString, Option<PathBuf>>);
 
 impl Inventories {
     /// The inventory for the stacks of a folder, given with the settings that apply there. Both paths are
@@ -43,14 +44,14 @@ impl Inventories {
 
     /// The nearest above a folder, looked for as far up as settings are.
     fn nearest(&mut self, folder: &Path, files: &dyn Files) -> Option<PathBuf> {
-        if let Some(known) = self.0.get(folder) {
+        if let Some(known) = self.0.get(folder.as_os_str()) {
             return known.clone();
         }
         let mut own = NAMES.iter().map(|it| folder.join(it));
         let own = own.find(|it| is_inventory(it, files));
         let above = folder.parent().filter(|_| own.is_none() && !is_repository(folder, files));
         let found = own.or_else(|| self.nearest(above?, files));
-        self.0.insert(folder.to_owned(), found.clone());
+        self.0.insert(folder.into(), found.clone());
         found
     }
 }

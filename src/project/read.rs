@@ -72,8 +72,9 @@ fn one(tree: &Tree, path: &str, kind: Kind) -> Option<(String, Found)> {
     }
     let text = tree.text(path)?;
     if kind == Kind::Yaml
-        && let Some(stack_file) = StackFile::glance(&text)
-            .filter(|_| !tree.is_asked(path))
+        && let Some(stack_file) = (!tree.is_asked(path))
+            .then(|| StackFile::glance(&text))
+            .flatten()
             .or_else(|| StackFile::read(&text))
     {
         return Some((path.to_owned(), Found::StackFile(stack_file)));
