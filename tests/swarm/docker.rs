@@ -237,7 +237,8 @@ impl Swarm {
     /// Everything as the lab made it: five active nodes, and nothing on them.
     pub fn reset(&self) {
         self.clear();
-        self.sweep();
+        self.wait_until("tasks stay", is_of_a_job);
+        self.remove_networks();
         self.wait_for(5);
     }
 
@@ -335,19 +336,39 @@ impl Swarm {
         }
     }
 
-    /// Waits until nothing is left of services that were taken away.
-    fn sweep(&self) {
+    /// Removes the networks of all stacks, and waits until none is listed. The manager lists a removed network
+    /// while its own node still has it, and answers "not found" to `network rm`: so only the list counts.
+    fn remove_networks(&self) {
         let start = Instant::now();
-        self.wait_until("tasks stay", is_of_a_job);
         let own = "com.docker.stack.namespace";
-        for network in list(&self.get("/networks")).filter(|it| it["Labels"][own].is_string()) {
-            let id = text(&network["Id"]);
-            while self.docker(&["network", "rm", &id]).is_err() {
-                assert!(start.elapsed() < Duration::from_secs(60), "networks stay");
+        loop {
+            let networks = self.get("/networks");
+            let left = list(&networks).filter(|it| it["Labels"][own].is_string());
+            let ids: Vec<&str> = left.filter_map(|it| it["Id"].as_str()).collect();
+            if ids.is_empty() {
+                return;
+            }
+            let said = self.docker(&[&["network", "rm"], &ids[..]].concat());
+            assert!(start.elapsed() < Duration::from_secs(60), "networks stay: {said:?}");
+            if said.is_err() {
                 sleep(Duration::from_millis(200));
             }
         }
     }
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn the_lab_is_cleaned_while_a_removed_network_is_still_listed() {
+    let swarm = Swarm::of_the_lab();
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let service = "image: lab/busybox:1, deploy: {placement: {constraints: [node.role==manager]}}";
+    std::fs::write(&file, format!("services: {{web: {{{service}}}}}")).unwrap();
+    swarm.deploy("removed", file.path()).unwrap();
+    swarm.settled();
+    swarm.docker(&["stack", "rm", "removed"]).unwrap();
+    swarm.remove_networks();
+    assert!(list(&swarm.get("/networks")).all(|it| it["Name"] != "removed_default"));
 }
 
 fn is_of_a_job(task: &Value) -> bool {
