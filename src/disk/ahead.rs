@@ -14,7 +14,7 @@ use crate::source::Files;
 pub(crate) struct ReadAhead(FxHashMap<OsString, Vec<u8>>);
 
 impl ReadAhead {
-    /// Reads those that are regular files. Why another cannot be read is told to whoever asks for it.
+    /// Reads those that are regular files. For the others, a later `read` gives the error.
     pub(crate) fn of(paths: &[PathBuf]) -> Self {
         let read = |it: &PathBuf| Some((absolute(it).ok()?.into(), Disk.read(it).ok()?));
         Self(paths.iter().filter_map(read).collect())

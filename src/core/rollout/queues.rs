@@ -1,8 +1,8 @@
 //! Services that wait for room while another is updated. An update frees little, and those at the head of
 //! the queue take it: the rest need not be played.
 
-use crate::rollout::settled::Beside;
-use crate::scheduler::{Demand, Held, State};
+use crate::rollout::settled::Settled;
+use crate::scheduler::{Demand, Held};
 use rustc_hash::FxHashMap;
 
 /// Replicated services and jobs that no node has room for, those that ask the same in one queue.
@@ -46,12 +46,12 @@ impl<'a> Queues<'a> {
 
     /// The places of the services that may get what the tasks of `own` leave: so many from both ends of each
     /// queue that some of their tasks still wait.
-    pub(super) fn served(
-        &self,
-        (own, demand): (usize, &Demand<'a>),
-        services: &[Beside<'a>],
-        state: &State<'a>,
-    ) -> Vec<usize> {
+    pub(super) fn served(&self, own: usize, settled: &Settled<'a>) -> Vec<usize> {
+        if self.all.is_empty() {
+            return Vec::new();
+        }
+        let Settled { services, state, networks, .. } = settled;
+        let demand = &Demand::of(services[own].spec, networks);
         let mut gone: Vec<&Held> = services[own].tasks.iter().map(|it| &it.1).collect();
         gone.sort_unstable_by_key(|it| it.node);
         let mut served = Vec::new();

@@ -5,7 +5,7 @@
 use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
 use crate::rollout::run::Run;
-use crate::scheduler::{FILTERS, Refused, unsuitable};
+use crate::scheduler::{FILTERS, Outcome, Refused, place, unsuitable};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -127,8 +127,9 @@ impl Run<'_> {
         let failures = failures(&world.failures, version, &world.nodes, world.clock.now);
         let demand = &world.versions[version as usize].demand;
         let count = tasks.len() as u64;
-        let (placed, refused) =
-            world.state.next_pass(demand, &mut owner.live, &failures, count, &mut self.choice);
+        let (state, choice) = (&mut world.state, &mut self.choice);
+        let Outcome { placed, refused, .. } =
+            place(state, demand, &mut owner.live, &failures, count, choice, false);
         let is_old = owner.version > version;
         let is_bystander = world.beside.is_some() && owner.status.is_none();
         for (held, task) in placed.into_iter().zip(std::iter::from_fn(|| tasks.pop_first())) {

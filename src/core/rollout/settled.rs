@@ -141,7 +141,7 @@ impl<'a> Settled<'a> {
         })
     }
 
-    /// Creates one of the services anew, as if only the others were there.
+    /// Creates one of the services in a swarm that runs only the others.
     pub(crate) fn create(&self, spec: &ServiceSpec, containers: Containers) -> Timeline {
         self.play(spec, Action::Create(spec), containers, |run| {
             run.play();
@@ -174,8 +174,7 @@ impl<'a> Settled<'a> {
 
     /// The services to be played when one is updated, and how many lots are drawn after them.
     pub(super) fn played(&self, own: usize) -> (Vec<Played>, usize) {
-        let demand = Demand::of(self.services[own].spec, self.networks);
-        let mut all = self.queues.served((own, &demand), &self.services, &self.state);
+        let mut all = self.queues.served(own, self);
         all.extend(self.restless.iter().chain([&own]));
         all.sort_unstable();
         all.dedup();

@@ -1,4 +1,4 @@
-//! The nodes without any task: looked at once, however many deploys are tried on them.
+//! The nodes without any task: read once, and shared by all deploys that are tried on them.
 
 use crate::cluster::Cluster;
 use crate::scheduler::choice::Choice;

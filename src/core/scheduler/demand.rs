@@ -93,15 +93,20 @@ impl<'a> Demand<'a> {
         self.nano_cpus != 0 || self.memory_bytes != 0 || !self.generic.is_empty()
     }
 
-    /// Whether a node that runs neither service certainly says the same to both.
-    pub(crate) fn asks_the_same(&self, other: &Demand) -> bool {
-        (self.nano_cpus, self.memory_bytes) == (other.nano_cpus, other.memory_bytes)
-            && self.generic == other.generic
-            && self.volume_drivers == other.volume_drivers
+    /// Whether the filters whose answer never changes say the same to both.
+    pub(super) fn allows_the_same_nodes(&self, other: &Demand) -> bool {
+        self.volume_drivers == other.volume_drivers
             && self.network_drivers == other.network_drivers
             && self.log_driver == other.log_driver
             && self.constraints == other.constraints
             && self.platforms == other.platforms
+    }
+
+    /// Whether a node that runs neither service certainly says the same to both.
+    pub(crate) fn asks_the_same(&self, other: &Demand) -> bool {
+        (self.nano_cpus, self.memory_bytes) == (other.nano_cpus, other.memory_bytes)
+            && self.generic == other.generic
+            && self.allows_the_same_nodes(other)
             && self.host_ports == other.host_ports
             && self.volumes.is_empty()
             && other.volumes.is_empty()
@@ -114,7 +119,8 @@ impl<'a> Demand<'a> {
         (&self.volume_drivers, &self.network_drivers, self.log_driver).hash(&mut hasher);
         self.platforms.hash(&mut hasher);
         for it in &self.constraints {
-            (std::mem::discriminant(&it.operator), &it.value.text).hash(&mut hasher);
+            (&it.key_part.text, std::mem::discriminant(&it.operator), &it.value.text)
+                .hash(&mut hasher);
         }
         hasher.finish()
     }

@@ -29,11 +29,11 @@ pub(super) type Key = (u32, u32, u32);
 
 /// What became of a group.
 #[derive(Debug, Default)]
-pub(super) struct Outcome<'a> {
+pub(crate) struct Outcome<'a> {
     /// In the order in which they were placed.
-    pub(super) placed: Vec<Held<'a>>,
+    pub(crate) placed: Vec<Held<'a>>,
     /// Nodes turned away since a node was last admitted, by filter: Swarm's count for its message.
-    pub(super) refused: Refused,
+    pub(crate) refused: Refused,
     /// Of nodes that got more than others that were as good, how many those were, by the nodes'
     /// places. Empty where nothing is a tie.
     ties: Vec<u32>,
@@ -83,7 +83,7 @@ pub(crate) fn groups_so_far() -> u64 {
 ///
 /// `failures` counts the recent failures of the service on nodes. `tells_ties` says whether anybody
 /// wants to know of nodes that were as good.
-pub(super) fn place<'a>(
+pub(crate) fn place<'a>(
     state: &mut State<'a>,
     demand: &Demand<'a>,
     live: &mut Live,

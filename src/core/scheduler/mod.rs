@@ -44,9 +44,9 @@ pub use explain::{Refusal, Room, Verdict};
 pub use filter::{Candidate, Filter, Lack};
 pub use filters::ALL as FILTERS;
 pub use generic::{Left, Named, Pool};
-pub(crate) use group::Refused;
 #[cfg(test)]
 pub(crate) use group::groups_so_far;
+pub(crate) use group::{Outcome, Refused, place};
 pub use loss::{Next, Standing};
 pub use node_state::NodeState;
 pub use pass::Pass;

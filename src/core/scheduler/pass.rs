@@ -3,7 +3,7 @@
 use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
 use crate::scheduler::explain::unsuitable;
-use crate::scheduler::group::{self, Refused};
+use crate::scheduler::group;
 use crate::scheduler::scarce::Scarce;
 use crate::scheduler::state::{Held, Live, State};
 use crate::sentence::Sentence;
@@ -33,22 +33,8 @@ impl<'a> State<'a> {
     ) -> Pass<'a> {
         // A program may have changed the nodes by hand.
         self.scarce = Scarce::default();
-        let (placed, refused) = self.next_pass(demand, live, failures, count, choice);
-        Pass::new(placed, unsuitable(&refused))
-    }
-
-    /// The same where nodes were changed by methods of the state alone. Gives the placed tasks, and how many
-    /// nodes each filter turned away from the rest.
-    pub(crate) fn next_pass(
-        &mut self,
-        demand: &Demand<'a>,
-        live: &mut Live,
-        failures: &BTreeMap<u32, u32>,
-        count: u64,
-        choice: &mut Choice,
-    ) -> (Vec<Held<'a>>, Refused) {
         let outcome = group::place(self, demand, live, failures, count, choice, false);
-        (outcome.placed, outcome.refused)
+        Pass::new(outcome.placed, unsuitable(&outcome.refused))
     }
 }
 

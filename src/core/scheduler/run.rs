@@ -28,6 +28,7 @@ pub fn schedule<'a>(
 }
 
 /// With so many services or fewer, tasks that wait are looked at again after each of them, as in Swarm.
+/// That places none of them, but it draws lots, and so decides which random orders a small stack gets.
 const FEW: usize = 50;
 
 /// A service on its way.

@@ -9,7 +9,6 @@ use crate::scheduler::kind::asks_for_names;
 use crate::scheduler::preference::Preference;
 use crate::scheduler::shape::Shape;
 use crate::scheduler::state::State;
-use crate::value::constraint::Constraint;
 use std::sync::Arc;
 
 /// For each node the place of the first filter that never admits it, or [`ADMITTED`].
@@ -24,38 +23,8 @@ const KEPT: usize = 32;
 /// What was asked already. It holds as long as the nodes are what they are.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Known<'a> {
-    screens: Vec<(Arc<Wish<'a>>, Screen)>,
+    screens: Vec<(Arc<Demand<'a>>, Screen)>,
     shapes: Vec<(Vec<Preference<'a>>, Arc<Shape>)>,
-}
-
-/// Everything of a demand that the filters look at whose answer never changes.
-#[derive(Clone, Debug, PartialEq)]
-struct Wish<'a> {
-    volume_drivers: Vec<&'a str>,
-    network_drivers: Vec<&'a str>,
-    log_driver: Option<&'a str>,
-    constraints: Vec<Constraint>,
-    platforms: Vec<(&'a str, &'a str)>,
-}
-
-impl<'a> Wish<'a> {
-    fn of(demand: &Demand<'a>) -> Self {
-        Self {
-            volume_drivers: demand.volume_drivers.clone(),
-            network_drivers: demand.network_drivers.clone(),
-            log_driver: demand.log_driver,
-            constraints: demand.constraints.clone(),
-            platforms: demand.platforms.clone(),
-        }
-    }
-
-    fn is_of(&self, demand: &Demand) -> bool {
-        self.volume_drivers == demand.volume_drivers
-            && self.network_drivers == demand.network_drivers
-            && self.log_driver == demand.log_driver
-            && self.constraints == demand.constraints
-            && self.platforms == demand.platforms
-    }
 }
 
 impl<'a> State<'a> {
@@ -74,7 +43,7 @@ impl<'a> State<'a> {
             return known;
         }
         let screen = self.new_screen(demand);
-        keep(&mut self.known.screens, (Arc::new(Wish::of(demand)), screen.clone()));
+        keep(&mut self.known.screens, (Arc::new(demand.clone()), screen.clone()));
         screen
     }
 
@@ -84,7 +53,7 @@ impl<'a> State<'a> {
     }
 
     fn known_screen(&self, demand: &Demand) -> Option<Screen> {
-        let known = self.known.screens.iter().find(|it| it.0.is_of(demand));
+        let known = self.known.screens.iter().find(|it| it.0.allows_the_same_nodes(demand));
         known.map(|it| it.1.clone())
     }
 

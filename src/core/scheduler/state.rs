@@ -26,7 +26,7 @@ pub struct State<'a> {
     pub(super) kinds: Kinds,
     /// What they said before.
     pub(super) known: Known<'a>,
-    /// What they say to tasks that wait. Whoever changes what a node has left tells it.
+    /// What they say to tasks that wait. Each change of a node must call [`Scarce::touch`].
     pub(super) scarce: Scarce<'a>,
     /// For each node whether it is lost for a while; empty where none is.
     pub(super) lost: Vec<bool>,
