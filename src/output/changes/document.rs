@@ -12,7 +12,7 @@ use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, advice, left, words};
 use crate::output::escape::write_json;
 use crate::output::place;
-use crate::output::plan::plan_json;
+use crate::output::plan::PlanJson;
 use crate::plan::diff::{self, Object};
 use crate::plan::effect::Unit;
 use crate::source::Span;
@@ -31,7 +31,7 @@ pub(super) struct Document<'a> {
     /// The version of each running service, where it is known.
     versions: BTreeMap<&'a str, u64>,
     /// As the schema `plan` has it.
-    plan: Option<Value>,
+    plan: Option<PlanJson<'a>>,
     /// Where the whole swarm is compared: the stacks that run and that no file has.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub(super) undeclared: Vec<Undeclared<'a>>,
@@ -186,7 +186,7 @@ impl<'a> Document<'a> {
                 .map(|it| Volume { name: &it.name, service: &it.service, note: left::volume(it) })
                 .collect(),
             versions: diff.running.versions(),
-            plan: it.plan.map(plan_json),
+            plan: it.plan.map(PlanJson),
             undeclared: Vec::new(),
         }
     }

@@ -7,7 +7,7 @@ use termcolor::{ColorSpec, WriteColor};
 use crate::output::changes::answer::{AHEAD, Answer, Entry, POSSIBLE, Row};
 use crate::output::changes::{View, left};
 use crate::output::escaped;
-use crate::output::plan::{causes, placement, problems};
+use crate::output::plan::{causes, left_out, placement, problems};
 use crate::output::text::wrap_to;
 use crate::plan::Plan;
 
@@ -35,6 +35,9 @@ pub(super) fn write(
     problems(plan, out)?;
     if view.placement {
         placement(plan, out)?;
+    }
+    if let Some(text) = left_out(plan) {
+        writeln!(out, "\n{}", wrap(&format!("{text}."), 0, 0, width))?;
     }
     Ok(())
 }

@@ -15,11 +15,10 @@ pub(in crate::output) use amount::{count, cpus, memory_written, time};
 pub(in crate::output) use html::{STYLE, escaped as escaped_html};
 pub(in crate::output) use human::{placement, problems};
 pub use inventory::write_nodes;
-pub(in crate::output) use json::value as plan_json;
+pub(in crate::output) use json::PlanJson;
 pub(in crate::output) use page::{Cell, Page, Table};
 pub use view::{PlanSection, PlanView};
-pub(in crate::output) use words::nowhere;
-pub(in crate::output) use words::resumes;
+pub(in crate::output) use words::{left_out, nowhere, resumes};
 
 use std::io;
 

@@ -127,9 +127,13 @@ pub(super) fn write(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
     writeln!(out)
 }
 
-/// The same as a value.
-pub(in crate::output) fn value(plan: &Plan) -> serde_json::Value {
-    with(plan, |printed| serde_json::to_value(printed).unwrap_or_default())
+/// The same as a part of another document. Nothing is worked out before it is written.
+pub(in crate::output) struct PlanJson<'a>(pub(in crate::output) &'a Plan<'a>);
+
+impl Serialize for PlanJson<'_> {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        with(self.0, |printed| printed.serialize(serializer))
+    }
 }
 
 fn with<T>(plan: &Plan, work: impl FnOnce(&Printed) -> T) -> T {

@@ -52,7 +52,7 @@ pub(in crate::output::plan) fn tasks(plan: &Plan) -> u64 {
 }
 
 /// What a plan of a large cluster does not tell.
-pub(in crate::output::plan) fn left_out(plan: &Plan) -> Option<String> {
+pub(in crate::output) fn left_out(plan: &Plan) -> Option<String> {
     let mut parts = Vec::new();
     if plan.is_abridged {
         let all = "updates, jobs, other orders of the deploy, reasons for the placement and fixes";
