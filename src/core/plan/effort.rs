@@ -16,10 +16,15 @@ const PLAYED: usize = 4;
 /// For so many services they are tried in any case.
 const LEAST: usize = 3;
 
+/// How many nodes and tasks there are.
+pub(super) fn size(cluster: &Cluster, services: &[Service]) -> usize {
+    cluster.nodes.len() + services.iter().map(|it| it.tasks.len()).sum::<usize>()
+}
+
 /// The most services with pending tasks, and the most with an update that cannot finish, for which fixes
 /// are tried out.
 pub(super) fn most_fixed(cluster: &Cluster, services: &[Service]) -> usize {
-    let size = cluster.nodes.len() + services.iter().map(|it| it.tasks.len()).sum::<usize>();
+    let size = size(cluster, services);
     if services.len() <= SMALL.0 && size <= SMALL.1 {
         return services.len();
     }

@@ -2,10 +2,10 @@
 //! leave behind. Without a quorum nothing moves at all; and what moved never moves back.
 
 use crate::cluster::{Cluster, NodeStatus};
-use crate::plan::Quorum;
 use crate::plan::assumptions::{self, Assumptions};
 use crate::plan::data::left_behind;
 use crate::plan::service::{Service, is_running};
+use crate::plan::{Policy, Quorum};
 use crate::scheduler::{Next, Options, Standing};
 use crate::sentence::Sentence;
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -143,9 +143,9 @@ const MOST_WORK: usize = 50_000_000;
 const PAIRED: usize = 30;
 
 /// What would be lost one after the other, and how many failures are left out: those of single
-/// workers, where there are too many.
-pub(super) fn candidates(cluster: &Cluster, services: &[Service]) -> (Vec<Lost>, usize) {
-    let size = cluster.nodes.len() + services.iter().map(|it| it.tasks.len()).sum::<usize>();
+/// workers, where there are too many. What the policy wants survived is never left out. `size` counts nodes
+/// and tasks.
+pub(super) fn candidates(cluster: &Cluster, size: usize, policy: &Policy) -> (Vec<Lost>, usize) {
     let room = MOST_WORK / size.max(1);
     let zones: BTreeSet<&str> =
         cluster.nodes.iter().filter_map(|it| Some(it.zone.as_ref()?.value.as_str())).collect();
@@ -170,8 +170,8 @@ pub(super) fn candidates(cluster: &Cluster, services: &[Service]) -> (Vec<Lost>,
         is_there && managers.binary_search(it).is_err()
     };
     found.extend((0..cluster.nodes.len() as u32).filter(is_left).map(Lost::Node));
-    let left_out = found.len().saturating_sub(room);
-    found.truncate(room);
+    let rest = room.min(found.len())..;
+    let left_out = found.extract_if(rest, |it| policy.covering(it, cluster).is_none()).count();
     found.sort();
     (found, left_out)
 }

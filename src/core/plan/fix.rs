@@ -57,7 +57,6 @@ const MOST_NODES: usize = 5;
 /// Whatever is tried out.
 pub(super) struct PendingFixes<'t, 'a> {
     wanted: &'t [&'a ServiceSpec],
-    pub(super) cluster: &'a Cluster,
     bare: Bare<'a>,
     options: &'t Options,
     assumptions: Assumptions,
@@ -70,7 +69,7 @@ impl<'t, 'a> PendingFixes<'t, 'a> {
         options: &'t Options,
         assumptions: Assumptions,
     ) -> Self {
-        Self { wanted, cluster, bare: Bare::of(cluster), options, assumptions }
+        Self { wanted, bare: Bare::of(cluster), options, assumptions }
     }
 
     /// What helps a service, the best first.
@@ -117,7 +116,7 @@ impl<'t, 'a> PendingFixes<'t, 'a> {
         nodes.retain(|it| first.nodes.contains(it));
         // A label that means something else there is better left alone.
         let has = |it: &u32| {
-            let node = &self.cluster.nodes[*it as usize];
+            let node = &self.bare.cluster.nodes[*it as usize];
             labels.iter().any(|(name, _)| node.labels.contains_key(name))
         };
         nodes.sort_by_key(|it| (has(it), *it));
@@ -134,7 +133,7 @@ impl<'t, 'a> PendingFixes<'t, 'a> {
         change: impl Fn(&mut Node),
     ) -> Option<(Vec<u32>, usize)> {
         nodes.first()?;
-        let mut cluster = self.cluster.clone();
+        let mut cluster = self.bare.cluster.clone();
         let mut best = None;
         for (count, it) in nodes.iter().take(MOST_NODES).enumerate() {
             change(&mut cluster.nodes[*it as usize].value);
@@ -218,15 +217,15 @@ impl<'t, 'a> PendingFixes<'t, 'a> {
         let is_full = |it: &&Reason| it.refusals.iter().all(|it| FILTERS[it.filter].changes);
         let nodes = reasons.iter().filter(is_full).flat_map(|it| &it.nodes);
         let size = |it: &&u32| {
-            let node = &self.cluster.nodes[**it as usize];
+            let node = &self.bare.cluster.nodes[**it as usize];
             let amount = |it: &Option<Spanned<i64>>| it.as_ref().map_or(i64::MAX, |it| it.value);
             (amount(&node.memory_bytes), amount(&node.nano_cpus), std::cmp::Reverse(**it))
         };
         let like = *nodes.max_by_key(size)?;
-        let mut cluster = self.cluster.clone();
+        let mut cluster = self.bare.cluster.clone();
         let mut best: Option<Remedy> = None;
         for count in 1..=service.waiting().min(MOST_NODES) {
-            cluster.nodes.push(another(&self.cluster.nodes[like as usize], count));
+            cluster.nodes.push(another(&self.bare.cluster.nodes[like as usize], count));
             let leaves = self.try_out(service.name, None, &Bare::of(&cluster));
             if best.as_ref().is_none_or(|it| leaves < it.leaves) {
                 best = Some(Remedy { fix: Fix::Nodes { count, like }, leaves });

@@ -137,7 +137,7 @@ pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> 
     let wanted: Vec<&ServiceSpec> = specs.services.values().collect();
     let options = Options::of(specs, cluster);
     let mut placed = place::of_stack(request, &wanted, &options);
-    let size = cluster.nodes.len() + placed.services.iter().map(|it| it.tasks.len()).sum::<usize>();
+    let size = placed.size();
     let is_abridged = size > LARGE;
     let mut order = None;
     if !is_abridged && placed.timeline.is_none() {
@@ -185,7 +185,7 @@ pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> 
         service.why = why;
         service.rejected = rejected::of(service, cluster);
     }
-    let (candidates, failures_left_out) = failure::candidates(cluster, &services);
+    let (candidates, failures_left_out) = failure::candidates(cluster, size, policy);
     let mut trial = Trial::new(&settled, &services, &options, &quorum, assumptions);
     let of = candidates.len();
     let mut failures: Vec<Failure> = Vec::with_capacity(of);

@@ -73,7 +73,7 @@ pub(super) fn pending(
         found.push(Pending::new(index, messages, reasons));
     }
     let Some(fixes) = fixes else { return found };
-    let most = most_fixed(fixes.cluster, &placed.services);
+    let most = most_fixed(&placed.settled, &placed.services);
     for (turn, at) in turns(&found).into_iter().enumerate() {
         let it = &mut found[at];
         let service = &placed.services[it.service];

@@ -5,6 +5,7 @@ use crate::cluster::running::RunningService;
 use crate::plan::Request;
 use crate::plan::assumptions::Assumptions;
 use crate::plan::deploy::{self, Befores, Deploy};
+use crate::plan::effort;
 use crate::plan::older::Older;
 use crate::plan::service::{Change, Down, Service, is_pending};
 use crate::plan::settle;
@@ -34,7 +35,7 @@ impl Placed<'_> {
 
     /// How many nodes and tasks there are.
     pub(super) fn size(&self) -> usize {
-        self.settled.nodes.len() + self.services.iter().map(|it| it.tasks.len()).sum::<usize>()
+        effort::size(&self.settled, &self.services)
     }
 
     /// How many tasks of the service find no node.

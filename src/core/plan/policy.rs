@@ -43,6 +43,13 @@ pub enum Breach {
     Update { service: usize, wanted: u64, least: u64, lasts: Option<u64> },
 }
 
+impl Policy {
+    /// The first entry of `survive` that is about a loss.
+    pub(super) fn covering(&self, lost: &Lost, cluster: &Cluster) -> Option<&Survive> {
+        self.survive.iter().find(|it| it.covers(lost, cluster))
+    }
+}
+
 impl Survive {
     /// The words of the settings that name no node.
     pub const WORDS: [&str; 5] =
@@ -88,7 +95,12 @@ impl Survive {
             | (Self::AnyZone, Lost::Zone(_))
             | (Self::AnyHost, Lost::Host(_)) => true,
             (Self::AnyManager, Lost::Node(it)) => is_manager(*it),
-            (Self::Node(name), Lost::Node(it)) => cluster.node(name) == Some(*it as usize),
+            (Self::Node(name), Lost::Node(it)) => {
+                // Only a node with this name is worth the search: another may have it, too, and come first.
+                let node = &cluster.nodes[*it as usize];
+                [&node.name, &node.id, &node.hostname].iter().any(|it| it.value == *name)
+                    && cluster.node(name) == Some(*it as usize)
+            }
             (Self::Zone(name), Lost::Zone(it)) => name == it,
             _ => false,
         }
@@ -123,8 +135,7 @@ pub(super) fn breaches(
         }
     }
     for (number, failure) in failures.iter().enumerate() {
-        let covering = policy.survive.iter().find(|it| it.covers(&failure.lost, cluster));
-        let Some(covering) = covering else { continue };
+        let Some(covering) = policy.covering(&failure.lost, cluster) else { continue };
         if !failure.is_survived() {
             let policy = covering.word().to_owned();
             found.push(Breach::Failure { policy, failure: number });
