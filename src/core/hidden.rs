@@ -89,6 +89,7 @@ impl Clues {
             add(file.source, secret::suspects(text));
             add(file.source, secret::shapes(text));
             if file.is_misread {
+                add(file.source, given_in_lines(text));
                 let leaks = exposure::in_file(file.source, text, Section::Config);
                 add(file.source, leaks.iter().map(|it| it.span.range()).collect());
             }
@@ -104,9 +105,9 @@ impl Clues {
     }
 }
 
-/// Values under `secrets` that do not describe a secret. They are most likely the secret itself.
-fn given(root: &Node) -> Vec<Span> {
-    const DESCRIBED: [&str; 8] = [
+/// Whether a key of a secret says something about it, and not what it holds.
+fn describes(key: &str) -> bool {
+    const KEYS: [&str; 8] = [
         "driver",
         "driver_opts",
         "environment",
@@ -116,17 +117,56 @@ fn given(root: &Node) -> Vec<Span> {
         "name",
         "template_driver",
     ];
+    KEYS.contains(&key) || key.starts_with("x-")
+}
+
+/// Values under `secrets` that do not describe a secret. They are most likely the secret itself.
+fn given(root: &Node) -> Vec<Span> {
     let secrets = root.as_map().and_then(|it| it.get("secrets")?.as_map());
     let mut found = Vec::new();
     for entry in secrets.iter().flat_map(|it| &it.entries) {
         match &entry.node.value {
             Value::Null => {}
             Value::Map(map) => {
-                let own = map.entries.iter().filter(|it| !DESCRIBED.contains(&&*it.key.text));
-                let own = own.filter(|it| !it.key.text.starts_with("x-") && !it.node.is_null());
+                let own =
+                    map.entries.iter().filter(|it| !describes(&it.key.text) && !it.node.is_null());
                 found.extend(own.map(|it| it.node.span()));
             }
             _ => found.push(entry.node.span()),
+        }
+    }
+    found
+}
+
+/// The same by the lines of a text, in bytes, for what YAML reads otherwise than it is meant: `NAME=VALUE`,
+/// `NAME:VALUE`, items of a list, and lines that are indented with no-break spaces.
+fn given_in_lines(text: &str) -> Vec<Range<usize>> {
+    let (mut found, mut end, mut is_inside) = (Vec::new(), 0, false);
+    // The indentation of a key that describes, while the lines are below it.
+    let mut described = None;
+    for line in text.split_inclusive(['\n', '\r']) {
+        let start = end;
+        end += line.len();
+        let line = line.split(" #").next().unwrap_or_default().trim_end();
+        let entry = line.trim_start_matches(|it: char| it.is_whitespace() || it == '-');
+        if entry.is_empty() || entry.starts_with('#') {
+            continue;
+        }
+        let depth = line[..line.len() - entry.len()].chars().count();
+        if depth == 0 {
+            (is_inside, described) = (entry.trim_start_matches('\u{feff}') == "secrets:", None);
+        } else if is_inside
+            && described.is_none_or(|it| depth <= it)
+            && let Some((key, value)) = entry.split_once([':', '='])
+        {
+            described = describes(key.trim_matches(['"', '\'', ' ', '{'])).then_some(depth);
+            let value = value.trim_start();
+            // A password may begin like an alias or an anchor.
+            let value = value.strip_prefix(['*', '&']).filter(|it| is_odd(it)).unwrap_or(value);
+            if described.is_none() && !value.is_empty() && !value.starts_with(['{', '[', '*', '&'])
+            {
+                found.push(start + line.len() - value.len()..start + line.len());
+            }
         }
     }
     found
