@@ -24,6 +24,9 @@ pub use swarm_plan_core::{
 /// What we tell people: a message, places, a fix.
 pub mod diagnostic;
 
+/// Characters that cannot be seen, as the cause of an error.
+mod invisible;
+
 /// Edits that keep every other byte: how a rule says what a fix does.
 pub mod edit;
 

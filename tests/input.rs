@@ -3,55 +3,14 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::{Command, Stdio};
 
 use regex::Regex;
-use serde_json::{Value, json};
-use tempfile::TempDir;
+use serde_json::json;
+
+use crate::support::{Folder, Said};
 
 /// Stands where a secret does.
 const SECRET: &str = "MARKx9f8e7d";
-
-struct Folder(TempDir);
-
-/// What a command says, and how it ends.
-#[derive(Debug, PartialEq)]
-struct Said {
-    code: i32,
-    out: String,
-    err: String,
-}
-
-impl Folder {
-    fn with(files: &[(&str, &str)]) -> Self {
-        let it = Self(tempfile::tempdir().unwrap());
-        for (name, text) in files {
-            it.write(name, text);
-        }
-        it
-    }
-
-    fn path(&self) -> &Path {
-        self.0.path()
-    }
-
-    fn write(&self, name: &str, content: impl AsRef<[u8]>) {
-        fs::write(self.path().join(name), content).unwrap();
-    }
-
-    fn run(&self, words: &str) -> Said {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
-        command.current_dir(self.path()).args(words.split(' ')).env_clear().stdin(Stdio::null());
-        let output = command.output().unwrap();
-        let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
-        let code = output.status.code().expect("the program was killed");
-        Said { code, out: text(output.stdout), err: text(output.stderr) }
-    }
-
-    fn json(&self, words: &str) -> Value {
-        serde_json::from_str(&self.run(&format!("{words} --format json")).out).unwrap()
-    }
-}
 
 const STACK: &str = "services:\n  web:\n    image: nginx:1.27\n";
 
@@ -92,6 +51,7 @@ fn no_line_of_an_env_file_is_repeated() {
         (line("DB_PASSWORD="), "save the file as UTF-8"),
         (format!("={SECRET}\n").into_bytes(), "NAME=VALUE"),
         (format!("{SECRET} a=b\n").into_bytes(), "NAME=VALUE"),
+        (format!("\u{a0}a b={SECRET}\n").into_bytes(), "NAME=VALUE"),
     ] {
         it.write("app.env", [b"LOG_LEVEL=info\n", line.as_slice()].concat());
         for words in [
@@ -125,6 +85,7 @@ fn what_an_inventory_says_is_understood_or_refused() {
     for enough in [
         "w1: {memory: 200Gi}",
         "w1: {RAM: 200 GiB}",
+        "w1: {memory: 200\u{a0}GB}",
         "w1: {Memory: 204800Mi}",
         "w1: {memory: 2e11}",
         "w1: {memory_bytes: 200000000000.0}",
@@ -167,6 +128,33 @@ fn a_value_under_secrets_is_starred() {
         assert!(!out.contains(SECRET) && !err.contains(SECRET), "{words}: {out}{err}");
     }
     assert!(it.run("check stack.yml").out.contains("db: {content: ***"));
+}
+
+#[test]
+fn a_value_under_secrets_is_starred_where_the_line_is_mistyped() {
+    for lines in [
+        "  db:~",
+        "  db:\u{a0}~",
+        "  db=~ # new",
+        "- db=~",
+        "- db: ~",
+        "\u{a0} db: ~",
+        "  db: *~",
+        "  db:\n\u{a0}   value: ~",
+        "  api:\n    external: true\n\n# more\n  db=~",
+    ] {
+        let stack = format!("{STACK}secrets:\n{}\n", lines.replace('~', SECRET));
+        let it = Folder::with(&[("stack.yml", &stack)]);
+        for words in ["check stack.yml", "config -c stack.yml", "check --format json stack.yml"] {
+            let Said { code, out, err } = it.run(words);
+            assert_eq!(code, 1, "{words}: {lines}");
+            assert!(!out.contains(SECRET) && !err.contains(SECRET), "{words}: {out}{err}");
+        }
+    }
+    let stack =
+        format!("secrets:\n  db:\n    labels:\n      shared: true\n{STACK}    init: 12345\n");
+    let out = Folder::with(&[("stack.yml", &stack)]).run("check stack.yml").out;
+    assert!(out.contains("shared: true") && out.contains("init: 12345"), "{out}");
 }
 
 #[test]
@@ -316,4 +304,54 @@ fn settings_know_their_words_in_any_letters() {
     }
     it.write("swarm-plan.toml", "preset = \"Pedantic\"\n[rules]\nimage-latest-tag = \"OFF\"\n");
     assert!(!it.run("check stack.yml").out.contains("image-latest-tag"));
+}
+
+#[test]
+fn an_invisible_character_is_named_where_docker_refuses_it() {
+    for (character, name) in [
+        ("\u{a0}", "this is a no-break space (U+00A0)"),
+        ("\u{3000}", "replace each U+3000 with a normal space"),
+        ("\u{200b}", "remove each U+200B"),
+    ] {
+        for stack in [
+            "services:\n~~web:\n~~~~image:~web:1.4\n",
+            "services:\n  web:\n    image: web:1.4\n~ ~ init: true\n",
+            "services:\n  web:\n    image:~web:1.4\n",
+            "services:\n  web:\n    image:~web:1.4\n    init: true\n",
+            "services:\n  web:\n    image: web:1.4~\n",
+            "services:\n  web:\n    image~: web:1.4\n",
+            "services:\n  web:\n    image: web:1.4\n    ports:\n    -~80:80\n",
+            "services:\n  web:\n    image: web:1.4\n    networks: [default,~a]\nnetworks: {a: }\n",
+        ] {
+            let it = Folder::with(&[("stack.yml", &stack.replace('~', character))]);
+            let said = it.run("check stack.yml");
+            assert!(said.code == 1 && said.out.contains(name), "{stack}{}", said.out);
+        }
+    }
+}
+
+#[test]
+fn a_no_break_space_in_a_text_is_not_blamed_for_another_error() {
+    for line in ["comand: echo a\u{a0}", "init: 10\u{a0}km", "init: 1 # a:\u{a0}b"] {
+        let it = Folder::with(&[("stack.yml", &format!("\u{feff}a: b\n{STACK}    {line}\n"))]);
+        let said = it.run("check stack.yml");
+        assert!(said.out.contains("2 errors") && !said.out.contains("U+"), "{}", said.out);
+    }
+}
+
+#[test]
+fn a_no_break_space_is_named_in_an_inventory_an_env_file_and_settings() {
+    let nodes = "nodes:\n  a: {role: manager}\n\u{a0} b: {}\n";
+    let it = Folder::with(&[("stack.yml", STACK), ("nodes.yml", nodes)]);
+    let said = it.run("plan -s shop -c stack.yml -n nodes.yml");
+    assert_eq!((said.code, said.out.as_str()), (2, ""));
+    assert!(said.err.contains("nodes.yml:3:1: this is a no-break space"), "{}", said.err);
+    assert!(it.run("check stack.yml -n nodes.yml").out.contains("this is a no-break space"));
+    it.write("prod.env", "export\u{a0}TAG=1.4\n");
+    let said = it.run("check stack.yml --env-file prod.env");
+    assert!(said.err.contains("prod.env:1: there is a no-break space"), "{}", said.err);
+    for line in ["preset\u{a0}= \"all\"\n", "preset =\u{a0}\"all\"\n"] {
+        it.write("swarm-plan.toml", line);
+        assert!(it.run("check stack.yml").err.contains("this is a no-break space"), "{line}");
+    }
 }

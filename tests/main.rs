@@ -27,6 +27,7 @@ mod fix;
 mod formats;
 mod hidden;
 mod input;
+mod large;
 mod live;
 mod lsp;
 mod manual;

@@ -6,7 +6,7 @@ use crate::analysis::comments::{directives, judge, take_refused};
 use crate::analysis::deploy::deploy;
 use crate::analysis::doubt::Doubt;
 use crate::analysis::problems::{drop_consequences, is_known};
-use crate::analysis::sift::{adjust, drop_covered, keep_the_first};
+use crate::analysis::sift::{adjust, drop_covered, explain_invisible, keep_the_first};
 use crate::analysis::{Analysis, Request, Subject};
 use crate::found::{self, Found, place};
 use crate::rule::{Rule, Subjects};
@@ -127,6 +127,7 @@ impl<'a> Known<'a> {
             found.listed_mut().retain(|it| !may_come(it.rule));
             found.unlisted_mut().retain(|it| !may_come(it.rule));
         }
+        explain_invisible(&mut found, sources);
         found.listed_mut().retain_mut(|it| adjust(it.rule, &mut it.severity, levels));
         found.unlisted_mut().retain_mut(|it| adjust(it.rule, &mut it.severity, levels));
 

@@ -4,10 +4,11 @@ use rustc_hash::FxHashMap;
 
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::found::{Found, Unlisted};
+use crate::invisible;
 use crate::rule::Group;
 use crate::rules;
 use crate::settings::Levels;
-use crate::source::SourceId;
+use crate::source::{SourceId, Sources};
 use crate::stack::Stack;
 
 /// The most syntax errors of one text that are told: the first ones cause the others.
@@ -35,6 +36,21 @@ pub(super) fn keep_the_first(found: &mut Found, stack: &Stack) {
 
 /// The rule about what cannot be read.
 const UNREADABLE: &str = "yaml-syntax";
+
+/// Names the invisible characters because of which Docker refuses a stack, or an inventory cannot be read.
+pub(super) fn explain_invisible(found: &mut Found, sources: &Sources) {
+    for it in found.listed_mut().iter_mut().filter(|it| !sources.get(it.span.source).is_ascii()) {
+        let is_about_spelling = rules::find(it.rule).is_some_and(|of| match of.rule.group {
+            Group::Yaml | Group::Compose | Group::References | Group::Swarm => {
+                it.severity == Severity::Error
+            }
+            group => group == Group::Inventory,
+        });
+        if is_about_spelling {
+            invisible::explain(it, sources);
+        }
+    }
+}
 
 /// Drops what another finding says about the same place already.
 pub(super) fn drop_covered(found: &mut Found) {

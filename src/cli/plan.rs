@@ -14,6 +14,7 @@ use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cluster::{Cluster, Kind};
+use crate::invisible::Invisible;
 use crate::output::{PlanFormat, PlanSection, PlanView};
 use crate::plan::{self, Assumptions, Policy, Request, Survive, WhatIf};
 use crate::rules;
@@ -221,6 +222,11 @@ pub(super) fn inventory(ready: &mut Ready) -> Option<Cluster> {
     for it in &ready.inventory {
         terminal::complain(&format!("{}: {}", job::place(&ready.sources, it.span), it.message()));
         usable &= !(it.kind.is_unreadable() || is_misspelt(&it.kind));
+        if let Some(cause) = Invisible::at(&ready.sources, it.span) {
+            let place = job::place(&ready.sources, cause.span);
+            terminal::complain(&format!("{place}: this is {cause}; {}", cause.help()));
+            usable &= !matches!(it.kind, Kind::UnknownKey { .. });
+        }
     }
     ready.cluster.take().filter(|_| usable)
 }

@@ -13,6 +13,7 @@ use crate::cli::job::{self, Job};
 use crate::cli::terminal;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::{self, ReadAhead, Remembered};
+use crate::invisible;
 use crate::output::{CheckFormat, CheckView, Checked};
 use crate::project::{
     self, Deployment, Failure, Inventories, Origin, Project, SettingsCache, SettingsFile, Tree,
@@ -196,17 +197,18 @@ pub(super) fn unreadable_settings((path, reason): Failure) -> Error {
 }
 
 fn tell(sources: &Sources, mistakes: &[Mistake], global: &Global) -> Result<(), Error> {
-    let diagnostics: Vec<_> = mistakes.iter().map(diagnostic).collect();
+    let diagnostics: Vec<_> = mistakes.iter().map(|it| diagnostic(it, sources)).collect();
     let stacks = &[Checked::new(sources, &diagnostics)];
     let mut out = terminal::errors(global.color);
     CheckFormat::Human.write(CheckView::of(stacks), &mut *out)?;
     Ok(())
 }
 
-fn diagnostic(it: &Mistake) -> Diagnostic {
+fn diagnostic(it: &Mistake, sources: &Sources) -> Diagnostic {
     let mut found = Diagnostic::new("settings", Severity::Error, it.span, &it.message);
     if let Some(help) = &it.help {
         found.help(help);
     }
+    invisible::explain(&mut found, sources);
     found
 }

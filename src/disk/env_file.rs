@@ -14,6 +14,9 @@ pub fn parse(line: &str) -> Result<Option<(String, String)>, &'static str> {
     let export = line.strip_prefix("export").filter(|it| it.starts_with([' ', '\t']));
     let line = export.unwrap_or(line).trim_start();
     let (name, value) = line.split_once('=').ok_or("expected `NAME=value`")?;
+    if name.contains('\u{a0}') {
+        return Err("there is a no-break space (U+00A0) before the `=`");
+    }
     if name.is_empty() || name.contains(char::is_whitespace) {
         return Err("expected a name without spaces before the `=`");
     }

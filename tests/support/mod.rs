@@ -2,6 +2,7 @@
 
 mod dice;
 mod examples;
+mod folder;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -28,6 +29,7 @@ use swarm_plan::swarm::convert::{self, Existing};
 
 pub use dice::Dice;
 pub use examples::examples;
+pub use folder::{Folder, Said};
 
 pub fn root() -> PathBuf {
     env!("CARGO_MANIFEST_DIR").into()

@@ -252,6 +252,11 @@ impl Source {
         self.line_starts.partition_point(|&start| start as usize <= offset) - 1
     }
 
+    /// Whether the text has ASCII characters only.
+    pub fn is_ascii(&self) -> bool {
+        self.is_ascii
+    }
+
     pub fn lines(&self) -> usize {
         self.line_starts.len()
     }

@@ -35,8 +35,8 @@ pub(super) fn word(written: &str) -> Option<&'static str> {
 
 /// An amount of memory as Docker reads it: `8Gi`, as Kubernetes writes it, is `8GiB`.
 pub(super) fn memory(written: &str) -> String {
-    let text = written.trim();
-    if text.ends_with(['i', 'I']) { format!("{text}B") } else { text.to_owned() }
+    let text = written.trim().replace(char::is_whitespace, " ");
+    if text.ends_with(['i', 'I']) { format!("{text}B") } else { text }
 }
 
 /// A count of processors without its unit.
