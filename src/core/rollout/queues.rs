@@ -2,7 +2,7 @@
 //! the queue take it: the rest need not be played.
 
 use crate::rollout::settled::Settled;
-use crate::scheduler::{Demand, Held};
+use crate::scheduler::{Choice, Demand, Held};
 use rustc_hash::FxHashMap;
 
 /// Replicated services and jobs that no node has room for, those that ask the same in one queue.
@@ -44,9 +44,9 @@ impl<'a> Queues<'a> {
         }
     }
 
-    /// The places of the services that may get what the tasks of `own` leave: so many from both ends of each
-    /// queue that some of their tasks still wait.
-    pub(super) fn served(&self, own: usize, settled: &Settled<'a>) -> Vec<usize> {
+    /// The places of the services that may get what the tasks of `own` leave: so many of each queue that some
+    /// of their tasks still wait, from the end at which this order begins, or from both.
+    pub(super) fn served(&self, own: usize, settled: &Settled<'a>, choice: &Choice) -> Vec<usize> {
         if self.all.is_empty() {
             return Vec::new();
         }
@@ -60,8 +60,12 @@ impl<'a> Queues<'a> {
             let room = state.room_without((demand, &gone), (&queue.demand, live), queue.tasks);
             if room > 0 {
                 let others = queue.services.iter().copied().filter(|it| it.0 != own);
-                served.extend(head(others.clone(), room));
-                served.extend(head(others.rev(), room));
+                if !matches!(choice, Choice::Reverse) {
+                    served.extend(head(others.clone(), room));
+                }
+                if !matches!(choice, Choice::ByName) {
+                    served.extend(head(others.rev(), room));
+                }
             }
         }
         served

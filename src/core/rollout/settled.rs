@@ -120,8 +120,7 @@ impl<'a> Settled<'a> {
     ///
     /// The time to look at is long enough for an update that goes well.
     pub fn update(&self, spec: &ServiceSpec, containers: Containers, choice: Choice) -> Timeline {
-        self.play(spec, Action::Update(&spec.name, spec), containers, |run| {
-            run.choice = choice;
+        self.play(spec, Action::Update(&spec.name, spec), containers, choice, |run| {
             run.play();
         })
     }
@@ -134,8 +133,7 @@ impl<'a> Settled<'a> {
         containers: Containers,
         choice: Choice,
     ) -> Timeline {
-        self.play(spec, Action::Update(&spec.name, spec), containers, |run| {
-            run.choice = choice;
+        self.play(spec, Action::Update(&spec.name, spec), containers, choice, |run| {
             let mut own = run.world.service(&spec.name).map(CrashLoop::new);
             run.play_until(&mut |run| own.as_mut().is_some_and(|it| it.has_begun(run)));
         })
@@ -143,7 +141,7 @@ impl<'a> Settled<'a> {
 
     /// Creates one of the services in a swarm that runs only the others.
     pub(crate) fn create(&self, spec: &ServiceSpec, containers: Containers) -> Timeline {
-        self.play(spec, Action::Create(spec), containers, |run| {
+        self.play(spec, Action::Create(spec), containers, Choice::ByName, |run| {
             run.play();
         })
     }
@@ -154,6 +152,7 @@ impl<'a> Settled<'a> {
         spec: &ServiceSpec,
         action: Action,
         containers: Containers,
+        choice: Choice,
         go: impl FnOnce(&mut Run),
     ) -> Timeline {
         let Some(&own) = self.places.get(spec.name.as_str()) else { return Timeline::default() };
@@ -167,14 +166,15 @@ impl<'a> Settled<'a> {
             containers,
             steps: vec![Step { at: 0, action }],
         };
-        let mut run = Run::new(&scenario, World::beside(&scenario, self, own));
+        let mut run = Run::new(&scenario, World::beside(&scenario, self, own, &choice));
+        run.choice = choice;
         go(&mut run);
         run.finish()
     }
 
     /// The services to be played when one is updated, and how many lots are drawn after them.
-    pub(super) fn played(&self, own: usize) -> (Vec<Played>, usize) {
-        let mut all = self.queues.served(own, self);
+    pub(super) fn played(&self, own: usize, choice: &Choice) -> (Vec<Played>, usize) {
+        let mut all = self.queues.served(own, self, choice);
         all.extend(self.restless.iter().chain([&own]));
         all.sort_unstable();
         all.dedup();

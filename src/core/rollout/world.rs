@@ -7,7 +7,7 @@ use crate::rollout::scenario::{Action, Older, Scenario, Start};
 use crate::rollout::settled::Settled;
 use crate::rollout::task::{Service, Task, Version};
 use crate::rollout::timeline::{Course, Event, Place, Status, TaskName, UpdateState};
-use crate::scheduler::{Demand, Live, NetworkDrivers, State};
+use crate::scheduler::{Choice, Demand, Live, NetworkDrivers, State};
 use crate::source::Named;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashMap;
@@ -91,10 +91,15 @@ impl<'a> World<'a> {
 
     /// One service of a settled swarm, and those that something may happen to meanwhile. Where the
     /// first step creates it, it is not there yet.
-    pub(super) fn beside(scenario: &Scenario, settled: &'a Settled<'a>, own: usize) -> Self {
+    pub(super) fn beside(
+        scenario: &Scenario,
+        settled: &'a Settled<'a>,
+        own: usize,
+        choice: &Choice,
+    ) -> Self {
         let clusters = std::slice::from_ref(settled.cluster);
         let mut world = Self::empty(clusters, settled.networks, &[], settled.state.clone());
-        let (played, drawn) = settled.played(own);
+        let (played, drawn) = settled.played(own, choice);
         (world.beside, world.drawn) = (Some(settled), drawn);
         let is_new =
             scenario.steps.first().is_some_and(|it| matches!(it.action, Action::Create(_)));
