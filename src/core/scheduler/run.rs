@@ -28,7 +28,7 @@ pub fn schedule<'a>(
 }
 
 /// With so many services or fewer, tasks that wait are looked at again after each of them, as in Swarm.
-/// That places none of them, but it draws lots, and so decides which random orders a small stack gets.
+/// That places no task, but it uses random numbers: without it, small stacks would get other random orders.
 const FEW: usize = 50;
 
 /// A service on its way.
