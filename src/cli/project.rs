@@ -44,7 +44,7 @@ pub(super) struct Projects<'a> {
     by_root: FxHashMap<OsString, Box<Project>>,
     disk: Remembered,
     /// Where the search for stacks reads.
-    pub texts: Arc<ReadAhead>,
+    texts: Arc<ReadAhead>,
     /// Apart from the repositories: outside of them each folder would be looked through for its own.
     settings: SettingsCache,
     inventories: Inventories,
@@ -70,6 +70,18 @@ impl<'a> Projects<'a> {
         })
     }
 
+    /// Reads the files that the user names, and lists their folders.
+    pub(super) fn read_ahead(&mut self, paths: &[PathBuf]) -> Arc<ReadAhead> {
+        let mut texts = ReadAhead::default();
+        for path in paths {
+            if let Some(folder) = texts.add(path).as_deref().and_then(Path::parent) {
+                self.disk.list(folder);
+            }
+        }
+        self.texts = Arc::new(texts);
+        self.texts.clone()
+    }
+
     /// The repository around a folder, given as an absolute path.
     pub(super) fn around(&mut self, folder: &Path, reach: Reach) -> Result<&mut Project, Error> {
         let root = project::root_of(folder, &self.disk);
@@ -81,9 +93,9 @@ impl<'a> Projects<'a> {
             let asked = asked.map(|it| it.display().to_string().replace('\\', "/"));
             let is_shallow = reach != Reach::Whole && !is_repository(&root, &self.disk);
             let (files, unreadable) =
-                if is_shallow { disk::walk::beside(&root) } else { disk::walk::files(&root) };
-            let here = format!("{}/", self.here.display());
-            let shown = |it: String| it.strip_prefix(&here).map(str::to_owned).unwrap_or(it);
+                if is_shallow { self.disk.beside(&root) } else { disk::walk::files(&root) };
+            let here = || format!("{}/", self.here.display());
+            let shown = |it: String| it.strip_prefix(&here()).map(str::to_owned).unwrap_or(it);
             let unreadable: Vec<_> = unreadable.into_iter().map(shown).collect();
             self.unreadable.retain(|it| !unreadable.contains(it));
             self.unreadable.extend(unreadable);

@@ -14,10 +14,11 @@ use crate::source::Files;
 pub(crate) struct ReadAhead(FxHashMap<OsString, Vec<u8>>);
 
 impl ReadAhead {
-    /// Reads those that are regular files. For the others, a later `read` gives the error.
-    pub(crate) fn of(paths: &[PathBuf]) -> Self {
-        let read = |it: &PathBuf| Some((absolute(it).ok()?.into(), Disk.read(it).ok()?));
-        Self(paths.iter().filter_map(read).collect())
+    /// Reads a regular file and returns its absolute path. For anything else, a later `read` gives the error.
+    pub(crate) fn add(&mut self, path: &Path) -> Option<PathBuf> {
+        let absolute = absolute(path).ok()?;
+        self.0.insert(absolute.clone().into(), Disk.read(path).ok()?);
+        Some(absolute)
     }
 
     /// Whether a path names a folder.

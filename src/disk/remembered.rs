@@ -3,17 +3,71 @@
 
 use std::cell::RefCell;
 use std::ffi::OsString;
+use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
-use crate::disk::Disk;
+use crate::disk::{Disk, walk};
 use crate::source::Files;
+
+/// In a folder with more entries, asking for a few names is faster than listing all.
+const MOST_ENTRIES: usize = 32;
 
 /// Remembers sizes, and what is a folder or not there at all.
 #[derive(Debug, Default)]
-pub struct Remembered(RefCell<FxHashMap<OsString, Result<u64, ErrorKind>>>);
+pub struct Remembered {
+    sizes: RefCell<FxHashMap<OsString, Result<u64, ErrorKind>>>,
+    /// The entries of folders; none where a folder is large or cannot be listed.
+    folders: FxHashMap<OsString, Option<Vec<Entry>>>,
+}
+
+#[derive(Debug)]
+struct Entry {
+    name: String,
+    /// Whether it is a regular file, and not a link to one.
+    is_file: bool,
+}
+
+impl Remembered {
+    /// Lists a small folder, so that the disk is not asked for each name that it lacks.
+    pub(crate) fn list(&mut self, folder: &Path) {
+        self.folders.entry(folder.into()).or_insert_with(|| entries(folder));
+    }
+
+    /// What [`walk::beside`] returns.
+    pub(crate) fn beside(&self, folder: &Path) -> (Vec<String>, Vec<String>) {
+        let Some(entries) = self.listed(folder) else { return walk::beside(folder) };
+        let files = entries.iter().filter(|it| it.is_file).map(|it| it.name.clone());
+        (walk::without_ignored(folder, files.collect()), Vec::new())
+    }
+
+    fn listed(&self, folder: &Path) -> Option<&[Entry]> {
+        self.folders.get(folder.as_os_str())?.as_deref()
+    }
+
+    /// Whether the list of its folder shows that a file is not there, also on a disk that ignores case.
+    fn lacks(&self, path: &Path) -> bool {
+        let parts = path.to_str().and_then(|it| it.rsplit_once(std::path::is_separator));
+        let Some((folder, name)) = parts else { return false };
+        let lacks = |all: &[Entry]| !all.iter().any(|it| it.name.eq_ignore_ascii_case(name));
+        name.is_ascii()
+            && !matches!(name, "" | "." | "..")
+            && self.listed(Path::new(folder)).is_some_and(lacks)
+    }
+}
+
+/// None where they are too many, or one cannot be read.
+fn entries(folder: &Path) -> Option<Vec<Entry>> {
+    let mut found = Vec::new();
+    for it in fs::read_dir(folder).ok()? {
+        let it = it.ok().filter(|_| found.len() < MOST_ENTRIES)?;
+        let is_file = it.file_type().ok()?.is_file();
+        found.push(Entry { name: it.file_name().into_string().ok()?, is_file });
+    }
+    Some(found)
+}
 
 impl Files for Remembered {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
@@ -21,7 +75,10 @@ impl Files for Remembered {
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
-        let mut known = self.0.borrow_mut();
+        if self.lacks(path) {
+            return Err(ErrorKind::NotFound.into());
+        }
+        let mut known = self.sizes.borrow_mut();
         if let Some(&known) = known.get(path.as_os_str()) {
             return known.map_err(io::Error::from);
         }
@@ -40,5 +97,34 @@ impl Files for Remembered {
 
     fn is_ignored(&self, path: &Path) -> bool {
         Disk.is_ignored(path)
+    }
+}
+
+#[cfg(test)]
+#[expect(clippy::unwrap_used, reason = "a test may panic")]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_listed_folder_answers_as_the_disk_does() {
+        for others in [0, MOST_ENTRIES] {
+            let folder = tempfile::TempDir::new().unwrap();
+            let folder = folder.path();
+            fs::create_dir(folder.join(".git")).unwrap();
+            let names = ["a.yml", "b.yml", "Nodes.yml", ".ignore"].map(str::to_owned);
+            for it in (0..others).map(|it| it.to_string()).chain(names) {
+                fs::write(folder.join(it), "b.*\n").unwrap();
+            }
+            #[cfg(unix)]
+            std::os::unix::fs::symlink("a.yml", folder.join("link.yml")).unwrap();
+            let mut disk = Remembered::default();
+            disk.list(folder);
+            assert_eq!(disk.lacks(&folder.join("absent")), others == 0);
+            assert_eq!(disk.beside(folder), walk::beside(folder));
+            for it in ["b.yml", "nodes.yml", "link.yml", ".git", "absent", "", ".", ".."] {
+                let size = |disk: &dyn Files| disk.size(&folder.join(it)).map_err(|it| it.kind());
+                assert_eq!(size(&disk), size(&Disk), "{it}");
+            }
+        }
     }
 }

@@ -66,12 +66,17 @@ pub fn beside(folder: &Path) -> (Vec<String>, Vec<String>) {
         Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {}
         Err(error) => add(Err(error)),
     }
+    (without_ignored(folder, found), unreadable)
+}
+
+/// The names of a folder's files that its `.ignore` does not name, sorted.
+pub(super) fn without_ignored(folder: &Path, mut found: Vec<String>) -> Vec<String> {
     if found.iter().any(|it| it == IGNORE) {
         let (ignore, _) = Gitignore::new(folder.join(IGNORE));
         found.retain(|it| !ignore.matched(it, false).is_ignore());
     }
     found.sort_unstable();
-    (found, unreadable)
+    found
 }
 
 /// A path in the form that Git and scripts write on every system.

@@ -58,7 +58,7 @@ impl Inventories {
 
 /// Whether a file has the nodes of a swarm: other programs have a `nodes.yml`, too.
 fn is_inventory(path: &Path, files: &dyn Files) -> bool {
-    let text = files.read(path).ok().and_then(|it| decode(it).ok());
+    let text = files.size(path).and_then(|_| files.read(path)).ok().and_then(|it| decode(it).ok());
     let Some(text) = text else { return false };
     let (cluster, problems) = inventory::read(SourceId::default(), &text);
     let foreign = problems.iter().filter(|it| match &it.kind {

@@ -69,8 +69,9 @@ pub(super) fn work(args: &Arguments, global: &Global) -> Result<Work, Error> {
     let paths = if args.changed || !args.stack.files.is_empty() { &[][..] } else { &args.paths };
     let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
     let reach = if is_one_folder { Reach::Near } else { Reach::Several };
-    work.texts = Arc::new(ReadAhead::of(paths));
-    projects.texts = work.texts.clone();
+    work.texts = projects.read_ahead(paths);
+    work.jobs.reserve(paths.len());
+    work.taken.reserve(paths.len());
     for path in paths {
         if work.texts.is_folder(path) {
             work.search(&job::folder_of(Some(&path.join("-")))?, &mut projects)?;
