@@ -141,12 +141,18 @@ fn given(root: &Node) -> Vec<Span> {
 /// The same by the lines of a text, in bytes, for what YAML reads otherwise than it is meant: `NAME=VALUE`,
 /// `NAME:VALUE`, items of a list, and lines that are indented with no-break spaces.
 fn given_in_lines(text: &str) -> Vec<Range<usize>> {
+    if !text.contains("secrets:") {
+        return Vec::new();
+    }
     let (mut found, mut end, mut is_inside) = (Vec::new(), 0, false);
     // The indentation of a key that describes, while the lines are below it.
     let mut described = None;
     for line in text.split_inclusive(['\n', '\r']) {
         let start = end;
         end += line.len();
+        if !is_inside && line.starts_with(' ') {
+            continue;
+        }
         let line = line.split(" #").next().unwrap_or_default().trim_end();
         let entry = line.trim_start_matches(|it: char| it.is_whitespace() || it == '-');
         if entry.is_empty() || entry.starts_with('#') {

@@ -56,7 +56,8 @@ pub(super) fn is_any(stack: &Stack, found: &Findings, is_so: impl Fn(&str) -> bo
     stack.files.iter().any(|it| is_so(found.whole_text(it.document.root.span())))
 }
 
-/// Calls back for every variable that a text of the files uses, with the text and where it stands.
+/// Calls back for every variable in a text that may give one a default or a message, with the text and where it
+/// stands.
 pub(super) fn each_variable(
     stack: &Stack,
     found: &mut Findings,
@@ -67,7 +68,7 @@ pub(super) fn each_variable(
     }
     self::each(stack, &mut |_, item| {
         let Item::Text(text, node) = item else { return };
-        if !text.contains('$') {
+        if !text.split_once('$').is_some_and(|it| it.1.contains(['-', '?'])) {
             return;
         }
         for it in &substitute(text, &|_| None).uses {

@@ -107,7 +107,7 @@ pub(super) fn path(path: &str) -> String {
 }
 
 fn cut(word: &str, most: usize) -> String {
-    let mut line = String::new();
+    let mut line = String::with_capacity(word.len().min(most));
     for (count, c) in word.chars().enumerate() {
         if count == most {
             line.push('…');
@@ -121,7 +121,7 @@ fn cut(word: &str, most: usize) -> String {
         }
     }
     // Backticks inside would end the code.
-    if line.contains('`') { format!("`` {line} ``") } else { format!("`{line}`") }
+    if line.contains('`') { ["`` ", &line, " ``"].concat() } else { ["`", &line, "`"].concat() }
 }
 
 /// What to do about a path as it is written, where there is no such file; Git may ignore it.

@@ -67,13 +67,16 @@ fn sql(line: &str) -> Place {
         return None;
     }
     let lower = line.to_ascii_lowercase();
-    let at =
-        ["identified by ", " password "].iter().find_map(|it| Some(lower.find(it)? + it.len()))?;
     let is_sql = ["create ", "alter ", "grant ", "set ", "identified "]
         .iter()
         .any(|it| lower.trim_start().starts_with(it));
+    if !is_sql {
+        return None;
+    }
+    let at =
+        ["identified by ", " password "].iter().find_map(|it| Some(lower.find(it)? + it.len()))?;
     let rest = line[at..].trim_start();
-    let quote = rest.chars().next().filter(|it| matches!(it, '\'' | '"') && is_sql)?;
+    let quote = rest.chars().next().filter(|it| matches!(it, '\'' | '"'))?;
     let start = line.len() - rest.len() + 1;
     let length = line[start..].find(quote)?;
     Some(("password", start..start + length))
@@ -123,6 +126,9 @@ fn postfix(line: &str) -> Place {
 
 /// `name : PSK "word"`
 fn ipsec(line: &str) -> Place {
+    if !line.as_bytes().windows(3).any(|it| matches!(it, [b'A'..=b'Z', b' ', b'"'])) {
+        return None;
+    }
     let at = [": PSK \"", ": EAP \"", ": XAUTH \""]
         .iter()
         .find_map(|it| Some(line.find(it)? + it.len()))?;

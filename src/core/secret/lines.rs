@@ -33,6 +33,7 @@ pub(super) fn find(context: Context, written: &Written, found: &mut Findings) {
     let mut named: Option<&str> = None;
     // Services of one file repeat each other's lines, and what held nothing holds nothing again.
     let mut quiet: FxHashSet<&str> = FxHashSet::default();
+    quiet.reserve(text.len().min(LONGEST) / 32);
     for line in text.split('\n') {
         let range = start..start + line.len();
         start += line.len() + 1;
@@ -85,6 +86,7 @@ fn is_program(text: &str) -> bool {
 /// The command of a line of a crontab.
 fn scheduled(line: &str) -> Option<&str> {
     let is_time = |it: &str| it.bytes().all(|it| it.is_ascii_digit() || b"*/,-".contains(&it));
+    line.get(..1).filter(|it| is_time(it))?;
     let mut fields = line.splitn(6, ' ');
     let is_job = fields.by_ref().take(5).filter(|it| !it.is_empty() && is_time(it)).count() == 5;
     fields.next().filter(|_| is_job)

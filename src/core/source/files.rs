@@ -24,7 +24,7 @@ pub trait Files {
 
 /// A path without `.` and `..`, as far as it says what they mean. Nothing is looked up.
 pub fn clean(path: &Path) -> PathBuf {
-    let mut found = PathBuf::new();
+    let mut found = PathBuf::with_capacity(path.as_os_str().len());
     for part in path.components() {
         match part {
             Component::CurDir => {}

@@ -48,19 +48,19 @@ impl Interpolation<'_> {
         self.node(node, &mut Vec::new())
     }
 
-    fn node(&mut self, node: &Node, path: &mut Vec<String>) -> Node {
+    fn node<'n>(&mut self, node: &'n Node, path: &mut Vec<&'n str>) -> Node {
         let value = match &node.value {
             Value::Text(text) if text.contains('$') => return self.text(text, node.place, path),
             Value::List(items) => {
-                path.push("[]".to_owned());
+                path.push("[]");
                 let items = items.iter().map(|it| self.node(it, path)).collect();
                 path.pop();
                 Value::List(items)
             }
             // Go keeps a map with other keys apart, and Docker does not look into it.
             Value::Map(map) if map.entries.iter().all(|it| it.key.is_text) => {
-                let entry = |it: &Entry| {
-                    path.push(it.key.text.clone());
+                let entry = |it: &'n Entry| {
+                    path.push(&it.key.text);
                     let node = self.node(&it.node, path);
                     path.pop();
                     Entry { key: it.key.clone(), node }
@@ -72,7 +72,7 @@ impl Interpolation<'_> {
         Node::new(value, node.place)
     }
 
-    fn text(&mut self, text: &str, place: Place, path: &[String]) -> Node {
+    fn text(&mut self, text: &str, place: Place, path: &[&str]) -> Node {
         let (done, given) = self.substitute(text);
         let mut search = Search::default();
         for it in &done.uses {
@@ -90,7 +90,7 @@ impl Interpolation<'_> {
                     it.operator,
                     Some(Operator::DefaultIfUnset | Operator::DefaultIfEmpty)
                 ),
-                path: path.to_vec(),
+                path: path.iter().map(|&it| it.to_owned()).collect(),
             });
         }
         let joined = path.join(".");
@@ -160,9 +160,9 @@ impl Interpolation<'_> {
 
     /// A text of which only the deploy knows a part: nothing stands there, save in an image's name,
     /// which must be one.
-    fn incomplete(&mut self, value: &str, place: Place, path: &[String]) -> Node {
+    fn incomplete(&mut self, value: &str, place: Place, path: &[&str]) -> Node {
         self.given.push(place.span);
-        let is_image = matches!(path, [section, _, key] if section == "services" && key == "image");
+        let is_image = matches!(path, ["services", _, "image"]);
         let (value, unset) = match is_image.then(|| with_unknown_tag(value)).flatten() {
             Some(value) => (value, false),
             None if is_image => (value.replace(UNKNOWN, "given"), true),
@@ -173,7 +173,7 @@ impl Interpolation<'_> {
         Node::new(if is_cast { Value::Null } else { Value::Text(value) }, place)
     }
 
-    fn refuse(&mut self, error: &Error, text: &str, place: Place, path: &[String]) {
+    fn refuse(&mut self, error: &Error, text: &str, place: Place, path: &[&str]) {
         let range = error.range.clone();
         let fact = match &error.kind {
             ErrorKind::Required { name, message } => {
@@ -188,12 +188,10 @@ impl Interpolation<'_> {
         self.push(fact, Place { span, ..place }, path);
     }
 
-    fn push(&mut self, fact: Fact, place: Place, path: &[String]) {
+    fn push(&mut self, fact: Fact, place: Place, path: &[&str]) {
         let mut problem = Problem::new(fact, place);
-        if let [section, service, ..] = path
-            && section == "services"
-        {
-            problem.service = Some(service.clone());
+        if let ["services", service, ..] = *path {
+            problem.service = Some(service.to_owned());
         }
         let step = Step::File(self.file, FileStep::Interpolate);
         self.problems.push(problem.refused_at(self.environment.release(), step, path.join(".")));

@@ -72,7 +72,9 @@ impl Cast {
                 .all(|it| parts.next().is_some_and(|part| it == "*" || it == part));
             fits && parts.next().is_none()
         };
-        CASTS.iter().find(|(pattern, _)| matches(pattern)).map(|(_, cast)| *cast)
+        let last = path.rsplit('.').next().unwrap_or_default();
+        let mut likely = CASTS.iter().filter(|it| it.0.ends_with(last) || it.0.ends_with('*'));
+        likely.find(|(pattern, _)| matches(pattern)).map(|(_, cast)| *cast)
     }
 
     /// The value, or why it is none.
