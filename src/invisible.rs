@@ -74,6 +74,7 @@ fn is_space(it: char) -> bool {
     matches!(it, '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}')
 }
 
-fn has_no_width(it: char) -> bool {
+/// Whether a character looks like nothing. Joiners are left out: emoji and some scripts need them.
+pub(crate) fn has_no_width(it: char) -> bool {
     matches!(it, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2060}' | '\u{feff}')
 }

@@ -350,6 +350,9 @@ fn a_no_break_space_is_named_in_an_inventory_an_env_file_and_settings() {
     it.write("prod.env", "export\u{a0}TAG=1.4\n");
     let said = it.run("check stack.yml --env-file prod.env");
     assert!(said.err.contains("prod.env:1: there is a no-break space"), "{}", said.err);
+    it.write("prod.env", "A=1\nTAG\u{200b}=1.4\n");
+    let said = it.run("check stack.yml --env-file prod.env");
+    assert!(said.err.contains("prod.env:2: there is an invisible character"), "{}", said.err);
     for line in ["preset\u{a0}= \"all\"\n", "preset =\u{a0}\"all\"\n"] {
         it.write("swarm-plan.toml", line);
         assert!(it.run("check stack.yml").err.contains("this is a no-break space"), "{line}");

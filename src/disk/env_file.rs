@@ -1,5 +1,7 @@
 //! Lines of `NAME=value` that give variables to a stack.
 
+use crate::invisible;
+
 /// The lines of a file, however they end: in LF, in CR LF, or all of them in CR alone.
 pub(crate) fn lines(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split(if text.trim_end().contains('\n') { '\n' } else { '\r' })
@@ -16,6 +18,9 @@ pub fn parse(line: &str) -> Result<Option<(String, String)>, &'static str> {
     let (name, value) = line.split_once('=').ok_or("expected `NAME=value`")?;
     if name.contains('\u{a0}') {
         return Err("there is a no-break space (U+00A0) before the `=`");
+    }
+    if name.contains(invisible::has_no_width) {
+        return Err("there is an invisible character before the `=`; type the name again");
     }
     if name.is_empty() || name.contains(char::is_whitespace) {
         return Err("expected a name without spaces before the `=`");
