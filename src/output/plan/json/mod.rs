@@ -123,20 +123,20 @@ struct Order<'a> {
 }
 
 pub(super) fn write(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
-    with(plan, |printed| write_json(out, printed))?;
+    write_json(out, &PlanJson(plan))?;
     writeln!(out)
 }
 
-/// The same as a part of another document. Nothing is worked out before it is written.
+/// A plan, alone or as a part of another document. Nothing is worked out before it is written.
 pub(in crate::output) struct PlanJson<'a>(pub(in crate::output) &'a Plan<'a>);
 
 impl Serialize for PlanJson<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        with(self.0, |printed| printed.serialize(serializer))
+        printed(self.0, &words::verdict(self.0)).serialize(serializer)
     }
 }
 
-fn with<T>(plan: &Plan, work: impl FnOnce(&Printed) -> T) -> T {
+fn printed<'a>(plan: &'a Plan, verdict: &'a words::Verdict) -> Printed<'a> {
     let names = |them: &[usize]| them.iter().map(|it| plan.services[*it].name).collect();
     let order = plan.order.as_ref().map(|order| Order {
         better: names(&order.better),
@@ -150,8 +150,7 @@ fn with<T>(plan: &Plan, work: impl FnOnce(&Printed) -> T) -> T {
         text: words::order(plan, order),
         remedies: plan.order_remedies.iter().map(|it| words::remedy(plan, it)).collect(),
     });
-    let verdict = words::verdict(plan);
-    let printed = Printed {
+    Printed {
         schema: "swarm-plan/plan/1",
         version: env!("CARGO_PKG_VERSION"),
         stack: plan.stack,
@@ -202,6 +201,5 @@ fn with<T>(plan: &Plan, work: impl FnOnce(&Printed) -> T) -> T {
         addresses: plan.addresses.iter().map(limits::addresses).collect(),
         capacity: plan.capacities.iter().map(|it| limits::capacity(plan, it)).collect(),
         breaches: plan.breaches.iter().map(|it| words::breach(plan, it)).collect(),
-    };
-    work(&printed)
+    }
 }

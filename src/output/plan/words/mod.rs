@@ -29,8 +29,8 @@ pub(super) use row::{Row, replaces, rows, unrecovered};
 pub(super) use update::{
     assumed, availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
 };
+pub(super) use verdict::{Verdict, mark, partly_known, resumed, tasks, verdict};
 pub(in crate::output) use verdict::{left_out, resumes};
-pub(super) use verdict::{mark, partly_known, resumed, tasks, verdict};
 pub(super) use why::{RULE, why};
 
 use crate::output::text::column;
