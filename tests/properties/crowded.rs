@@ -89,8 +89,18 @@ fn a_crash_ends_as_where_the_whole_swarm_is_played() {
 #[test]
 fn services_that_wait_take_what_an_update_frees_as_where_all_of_them_are_played() {
     let (mut robbed, options) = (0, Options::default());
-    for seed in 0..8 {
-        let (stack, cluster) = (stack(&mut Dice::new(seed), 40), nodes(4));
+    for seed in 0..32 {
+        let dice = &mut Dice::new(seed);
+        let (mut stack, cluster) = (stack(dice, 40), nodes(4));
+        for it in stack.services.values_mut().map(|it| &mut it.task_template) {
+            if seed & 8 != 0 {
+                let reserved = it.resources.as_mut().unwrap().reservations.as_mut().unwrap();
+                reserved.nano_cpus += dice.below(500) as i64 * 1_000_000;
+            }
+            if seed & 16 != 0 {
+                it.placement.as_mut().unwrap().max_replicas = 1 + dice.below(2);
+            }
+        }
         let all: Vec<_> = stack.services.values().collect();
         let (schedule, networks) = (schedule(&all, &cluster, &options), &options.networks);
         let settled = Settled::new(&cluster, &schedule, networks);

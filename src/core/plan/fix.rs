@@ -55,21 +55,21 @@ pub enum Fix {
 const MOST_NODES: usize = 5;
 
 /// Whatever is tried out.
-pub(super) struct PendingFixes<'t, 'a> {
-    wanted: &'t [&'a ServiceSpec],
+pub(super) struct PendingFixes<'a> {
+    wanted: &'a [&'a ServiceSpec],
     bare: Bare<'a>,
-    options: &'t Options,
+    options: &'a Options,
     assumptions: Assumptions,
 }
 
-impl<'t, 'a> PendingFixes<'t, 'a> {
+impl<'a> PendingFixes<'a> {
     pub(super) fn new(
-        wanted: &'t [&'a ServiceSpec],
+        wanted: &'a [&'a ServiceSpec],
         cluster: &'a Cluster,
-        options: &'t Options,
+        options: &'a Options,
         assumptions: Assumptions,
     ) -> Self {
-        Self { wanted, bare: Bare::of(cluster), options, assumptions }
+        Self { wanted, bare: Bare::with(cluster, wanted, options), options, assumptions }
     }
 
     /// What helps a service, the best first.
@@ -137,7 +137,7 @@ impl<'t, 'a> PendingFixes<'t, 'a> {
         let mut best = None;
         for (count, it) in nodes.iter().take(MOST_NODES).enumerate() {
             change(&mut cluster.nodes[*it as usize].value);
-            let leaves = self.try_out(service.name, None, &Bare::of(&cluster));
+            let leaves = self.try_out(service.name, None, &self.bare.on(&cluster));
             if best.as_ref().is_none_or(|(_, least)| leaves < *least) {
                 best = Some((nodes[..=count].to_vec(), leaves));
             }
@@ -226,7 +226,7 @@ impl<'t, 'a> PendingFixes<'t, 'a> {
         let mut best: Option<Remedy> = None;
         for count in 1..=service.waiting().min(MOST_NODES) {
             cluster.nodes.push(another(&self.bare.cluster.nodes[like as usize], count));
-            let leaves = self.try_out(service.name, None, &Bare::of(&cluster));
+            let leaves = self.try_out(service.name, None, &self.bare.on(&cluster));
             if best.as_ref().is_none_or(|it| leaves < it.leaves) {
                 best = Some(Remedy { fix: Fix::Nodes { count, like }, leaves });
             }

@@ -8,7 +8,7 @@ use crate::plan::service::Service;
 use crate::plan::update::Update;
 use crate::plan::{place, play};
 use crate::rollout::DeadEndKind;
-use crate::scheduler::{self, Lack};
+use crate::scheduler::{Bare, Lack};
 use crate::swarm::spec::{Mode, Reservations, ServiceSpec, UpdateConfig};
 
 /// The most other services that are made smaller.
@@ -28,7 +28,8 @@ pub(super) fn help(service: &Service, stuck: &Update, deploy: &Deploy) -> Help {
         change(&mut spec);
         spec
     };
-    let fixes = UpdateFixes { service, deploy };
+    let bare = Bare::with(deploy.cluster, deploy.wanted, deploy.options);
+    let fixes = UpdateFixes { service, deploy, bare };
     let mut remedies = Vec::new();
     let mut offer = |fix: Option<Fix>| {
         remedies.extend(fix.map(|fix| Remedy { fix, leaves: 0 }));
@@ -80,6 +81,7 @@ pub(super) fn help(service: &Service, stuck: &Update, deploy: &Deploy) -> Help {
 struct UpdateFixes<'b, 'a> {
     service: &'b Service<'a>,
     deploy: &'b Deploy<'b>,
+    bare: Bare<'b>,
 }
 
 impl UpdateFixes<'_, '_> {
@@ -119,12 +121,12 @@ impl UpdateFixes<'_, '_> {
     /// The fewest tasks that run, where the update ends with other specs or another cluster.
     fn ends(&self, others: &[&ServiceSpec], cluster: Option<&Cluster>) -> Option<u64> {
         let name = self.service.name;
-        let cluster = cluster.unwrap_or(self.deploy.cluster);
+        let bare = cluster.map_or_else(|| self.bare.clone(), |it| self.bare.on(it));
         let changed = |it: &ServiceSpec| others.iter().copied().find(|other| other.name == it.name);
         let wanted: Vec<&ServiceSpec> =
             self.deploy.wanted.iter().map(|it| changed(it).unwrap_or(it)).collect();
         let Deploy { options, assumptions, .. } = *self.deploy;
-        let placed = place::place(&wanted, cluster, options, assumptions);
+        let placed = place::place_on(Some(&bare), &wanted, bare.cluster, options, assumptions);
         if placed.waiting(name) > 0 {
             return None;
         }
@@ -133,7 +135,7 @@ impl UpdateFixes<'_, '_> {
             return it.done_at.map(|_| it.min_running);
         }
         let specs = placed.specs();
-        let schedule = scheduler::schedule(&specs, &placed.settled, options);
+        let schedule = bare.later(&placed.settled).schedule(&specs, options);
         let next = play::next(wanted.iter().find(|it| it.name == name)?);
         let timeline = play::play_next(&placed.settled, &schedule, self.deploy, &next);
         let course = timeline.course(name)?;

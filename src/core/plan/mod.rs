@@ -66,7 +66,7 @@ use crate::plan::failure::Trial;
 use crate::plan::fix::PendingFixes;
 use crate::plan::place::Placed;
 use crate::rollout::Settled;
-use crate::scheduler::{self, Options, OrderMatters};
+use crate::scheduler::{self, Bare, Options, OrderMatters};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
 /// What to plan.
@@ -155,7 +155,7 @@ pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> 
     let loads = load::loads(cluster, &placed.services, &options);
     let addresses = address::addresses(&placed.services, specs, cluster);
     let specs = placed.specs();
-    let schedule = scheduler::schedule(&specs, &placed.settled, &options);
+    let schedule = Bare::with(&placed.settled, &specs, &options).schedule(&specs, &options);
     let has_fixes = !is_abridged && placed.services.iter().any(|it| it.waiting() > 0);
     let fixes = has_fixes.then(|| PendingFixes::new(&wanted, cluster, &options, assumptions));
     let pending = pending::pending(&placed, &schedule, fixes.as_ref());

@@ -64,8 +64,22 @@ pub(super) fn place<'a>(
     options: &Options,
     assumptions: Assumptions,
 ) -> Placed<'a> {
+    place_on(None, wanted, cluster, options, assumptions)
+}
+
+/// The same; with the bare nodes of the cluster it is faster, and does not count the ties of tasks.
+pub(super) fn place_on<'a>(
+    bare: Option<&Bare>,
+    wanted: &[&'a ServiceSpec],
+    cluster: &'a Cluster,
+    options: &Options,
+    assumptions: Assumptions,
+) -> Placed<'a> {
     let (wanted, befores) = accepted(wanted, cluster);
-    let first = scheduler::schedule(&wanted, cluster, options);
+    let first = match bare {
+        Some(it) => it.schedule(&wanted, options),
+        None => scheduler::schedule(&wanted, cluster, options),
+    };
     let deploy = Deploy { wanted: &wanted, befores: &befores, cluster, options, assumptions };
     let (services, timeline) = run(&specs(&wanted, cluster), &deploy, &first);
     let old = timeline.as_ref().map(|it| old(it, &befores)).unwrap_or_default();
@@ -84,6 +98,14 @@ pub(super) fn waiting(
     let cluster = bare.cluster;
     let (wanted, befores) = accepted(wanted, cluster);
     let first = bare.try_out(&wanted, options, Choice::ByName);
+    // In an empty swarm no task is replaced or removed, so nothing changes later.
+    if befores.is_empty()
+        && cluster.tasks.as_ref().is_none_or(Vec::is_empty)
+        && let Some(service) = wanted.iter().position(|it| it.name == name)
+    {
+        return first.pending(service);
+    }
+    let first = first.finish();
     let deploy = Deploy { wanted: &wanted, befores: &befores, cluster, options, assumptions };
     let (services, _) = run(&specs(&wanted, cluster), &deploy, &first);
     services.iter().find(|it| it.name == name).map_or(0, Service::waiting)
@@ -211,7 +233,7 @@ pub(super) fn varies(
     options: &Options,
     services: &mut [Service],
 ) {
-    let schedule = scheduler::schedule(wanted, cluster, options);
+    let schedule = Bare::of(cluster).schedule(wanted, options);
     let varies = scheduler::varies(wanted, cluster, options, &schedule);
     for (service, varies) in services.iter_mut().zip(varies) {
         service.varies = varies;

@@ -72,3 +72,17 @@ fn and_so_they_are_where_a_fifth_of_them_finds_no_room() {
     let (few, many) = (works(100), works(300));
     assert!((many as f64) < 3.3 * few as f64, "{few}, {many}");
 }
+
+#[test]
+fn and_where_no_two_of_those_that_wait_reserve_the_same() {
+    let works = |count| {
+        let mut specs = specs(count, "web:1", 100_000_000_000 / count);
+        for (it, bytes) in specs.services.values_mut().zip(0..) {
+            let resources = it.task_template.resources.get_or_insert_default();
+            resources.reservations.get_or_insert_default().memory_bytes += bytes;
+        }
+        work(&specs, &nodes(), count / 5)
+    };
+    let (few, many) = (works(100), works(300));
+    assert!((many as f64) < 3.3 * few as f64, "{few}, {many}");
+}

@@ -4,7 +4,7 @@
 use crate::plan::pending::{self, Reason};
 use crate::plan::service::{Service, is_running};
 use crate::scheduler::Fate;
-use crate::scheduler::{FILTERS, Lack, Preference, Schedule, Scheduled, Verdict};
+use crate::scheduler::{FILTERS, Lack, Preference, Room, Schedule, Scheduled};
 use crate::swarm::spec::Mode;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -49,27 +49,25 @@ pub(super) fn of(place: usize, service: &Service, schedule: &Schedule) -> Option
 fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
     let mut why = Why::default();
     let mut constraints: BTreeMap<String, usize> = BTreeMap::new();
-    let mut roomless: Vec<Verdict> = Vec::new();
+    let mut roomless: Vec<Room> = Vec::new();
     let mut most = 0;
-    let mut candidates = schedule.candidates(scheduled).peekable();
-    for node in 0..schedule.state.nodes.len() as u32 {
-        if let Some(it) = candidates.next_if(|it| it.node == node) {
-            why.candidates.push(node);
-            most = most.max(it.own_tasks);
-            roomless.extend((!it.is_free).then(|| schedule.verdict(scheduled, node)));
-            continue;
-        }
+    for it in schedule.candidates(scheduled) {
+        why.candidates.push(it.node);
+        most = most.max(it.own_tasks);
+        roomless.extend((!it.is_free).then_some(it));
+    }
+    for (node, count) in schedule.state.excluded(&scheduled.demand) {
         let verdict = schedule.verdict(scheduled, node);
         let lasting = verdict.refusals.iter().filter(|it| !FILTERS[it.filter].changes);
         // What a drained node lacks besides says more than that it is drained.
-        why.closed += usize::from(lasting.clone().all(|it| it.name() == "ready"));
+        why.closed += count * usize::from(lasting.clone().all(|it| it.name() == "ready"));
         for lack in lasting.flat_map(|it| &it.lacks) {
             match lack {
                 Lack::Ready { .. } | Lack::Active { .. } => {}
-                Lack::Constraint { text } => *constraints.entry(text.clone()).or_default() += 1,
+                Lack::Constraint { text } => *constraints.entry(text.clone()).or_default() += count,
                 other => match why.lacks.iter_mut().find(|it| it.0 == *other) {
-                    Some((_, nodes)) => *nodes += 1,
-                    None => why.lacks.push((other.clone(), 1)),
+                    Some((_, nodes)) => *nodes += count,
+                    None => why.lacks.push((other.clone(), count)),
                 },
             }
         }
@@ -79,9 +77,8 @@ fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
     why.constraints = told.filter_map(|it| constraints.remove_entry(&it)).collect();
     why.spread = spread(service, schedule, scheduled, &why.candidates);
     if matches!(service.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_)) {
-        let own = |node: u32| scheduled.live.on(node);
-        roomless.retain(|it| most > 0 && (own(it.node) == 0 || own(it.node) + 1 < most));
-        why.full = pending::grouped(roomless);
+        roomless.retain(|it| most > 0 && (it.own_tasks == 0 || it.own_tasks + 1 < most));
+        why.full = pending::grouped(roomless.iter().map(|it| schedule.verdict(scheduled, it.node)));
     }
     let mut running = service.tasks.iter().filter(|it| is_running(it)).peekable();
     why.stays = running.peek().is_some() && running.all(|it| it.fate == Fate::Kept);

@@ -2,6 +2,7 @@
 //! in virtual time. A function of specs, nodes and stated assumptions about containers.
 
 mod agent;
+mod claims;
 mod clock;
 mod container;
 mod control;

@@ -6,6 +6,7 @@ use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
 use crate::rollout::run::Run;
 use crate::scheduler::{FILTERS, Outcome, Refused, place, unsuitable};
+use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -27,6 +28,8 @@ pub(super) struct Waiting {
     pub(super) is_due: bool,
     /// Since when it waits for more, and which timer matters.
     debounce: Option<(u64, u64)>,
+    /// Swarm's words for each count of refusals so far.
+    messages: FxHashMap<Refused, Rc<str>>,
 }
 
 /// Tasks that are placed together.
@@ -150,11 +153,12 @@ impl Run<'_> {
                 }
             }
         } else if !tasks.is_empty() && told.replace(refused) != Some(refused) {
-            let message = Rc::from(String::from(unsuitable(&refused)));
+            let words = || String::from(unsuitable(&refused)).into();
+            let message = self.waiting.messages.entry(refused).or_insert_with(words);
             // Nobody reads what those beside an update are told: one of them wakes the scheduler as all do.
             let first = tasks.last().copied().filter(|_| is_bystander).unwrap_or_default();
             for &task in tasks.range(first..) {
-                world.explain(task, &message);
+                world.explain(task, message);
             }
         }
     }

@@ -15,6 +15,7 @@ use crate::scheduler::{Choice, Demand, Fate, Held, Live, NetworkDrivers, Schedul
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// So many services that lack tasks are all played beside each update.
 const FEW: usize = 8;
@@ -41,6 +42,7 @@ pub struct Settled<'a> {
 #[derive(Debug)]
 pub(super) struct Beside<'a> {
     pub(super) spec: &'a ServiceSpec,
+    pub(super) demand: Arc<Demand<'a>>,
     pub(super) live: Live,
     /// The slots of the tasks, and what each has taken of its node.
     pub(super) tasks: Vec<(u64, Held<'a>)>,
@@ -62,7 +64,7 @@ impl<'a> Settled<'a> {
         let mut settled = Self {
             cluster,
             networks,
-            state: State::new(cluster),
+            state: schedule.state.emptied(cluster),
             services: Vec::new(),
             places: BTreeMap::new(),
             restless: BTreeSet::new(),
@@ -71,7 +73,7 @@ impl<'a> Settled<'a> {
             rivals: Rivals::default(),
         };
         for (index, it) in schedule.services.iter().enumerate() {
-            let demand = Demand::of(it.spec, networks);
+            let demand = Arc::new(Demand::of(it.spec, networks));
             settled.state.prepare(&demand);
             let mut live = Live::default();
             let running = it.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
@@ -79,8 +81,8 @@ impl<'a> Settled<'a> {
             let tasks: Vec<_> = running
                 .map(|(slot, node)| (slot, settled.state.put(node, &demand, Some(&mut live))))
                 .collect();
-            let beside = Beside { spec: it.spec, live, tasks };
-            let slots = beside.slots(&demand, cluster);
+            let beside = Beside { spec: it.spec, demand, live, tasks };
+            let slots = beside.slots(cluster);
             // The tasks of a job do not end while others are played, and those that ended are not missing.
             let may_end = it.spec.mode.is_job() || it.tasks.iter().any(|it| it.fate == Fate::Ended);
             if slots.is_none() && (!may_end || it.pending() > 0) {
@@ -92,6 +94,10 @@ impl<'a> Settled<'a> {
             settled.rivals.add(index as u32, it.spec);
             settled.services.push(beside);
         }
+        settled.state.sort_by_tasks();
+        for &it in &settled.restless {
+            settled.state.remember(&settled.services[it].demand);
+        }
         if settled.restless.len() > FEW {
             let mut restless = std::mem::take(&mut settled.restless);
             restless.retain(|&it| !settled.queue(it, schedule.services[it].pending()));
@@ -102,16 +108,14 @@ impl<'a> Settled<'a> {
 
     /// Queues a service if its `waiting` tasks may go to any node, and none has room; says whether it did.
     fn queue(&mut self, index: usize, waiting: usize) -> bool {
-        let Beside { spec, live, tasks } = &self.services[index];
+        let Beside { spec, demand, live, tasks } = &self.services[index];
         if waiting == 0 || matches!(spec.mode, Mode::Global(_) | Mode::GlobalJob(_)) {
             return false;
         }
         let replicas = (tasks.len() + waiting) as u64;
-        let demand = Demand::of(spec, self.networks);
-        self.state.remember(&demand);
-        let waits = self.state.refuses(&demand, live).is_some();
+        let waits = self.state.refuses(demand, live).is_some();
         if waits {
-            self.queues.add(index, demand, waiting, replicas);
+            self.queues.add(index, demand.clone(), waiting, replicas);
         }
         waits
     }
@@ -191,7 +195,7 @@ impl<'a> Settled<'a> {
 impl Beside<'_> {
     /// How many slots there are, where each has its one task and none is missing: then nothing is done
     /// for the service.
-    fn slots(&self, demand: &Demand, cluster: &Cluster) -> Option<usize> {
+    fn slots(&self, cluster: &Cluster) -> Option<usize> {
         match &self.spec.mode {
             Mode::Replicated(it) => {
                 let slots: FxHashSet<u64> = self.tasks.iter().map(|it| it.0).collect();
@@ -199,18 +203,19 @@ impl Beside<'_> {
                     && slots.len() as u64 == it.replicas.unwrap_or(1);
                 is_full.then_some(slots.len())
             }
-            Mode::Global(_) => self.nodes(demand, cluster),
+            Mode::Global(_) => self.nodes(cluster),
             Mode::ReplicatedJob(_) | Mode::GlobalJob(_) => None,
         }
     }
 
     /// The same of a service that has a task on each node.
-    fn nodes(&self, demand: &Demand, cluster: &Cluster) -> Option<usize> {
+    fn nodes(&self, cluster: &Cluster) -> Option<usize> {
         let mut slots = 0;
         for (node, at) in cluster.nodes.iter().zip(0..) {
             let (facts, tasks) = (node.facts(), self.live.on(at));
             let is_lost = is_lost(Some(node));
-            let is_allowed = !is_lost && demand.constraints.iter().all(|it| it.matches(&facts));
+            let is_allowed =
+                !is_lost && self.demand.constraints.iter().all(|it| it.matches(&facts));
             let is_paused = node.availability.value == Availability::Pause;
             match (is_allowed, is_paused, tasks) {
                 (false, _, 0) | (true, true, _) => {}

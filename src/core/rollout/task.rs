@@ -8,6 +8,7 @@ use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use std::sync::Arc;
 
 #[derive(Debug)]
 pub(super) struct Task<'a> {
@@ -47,7 +48,7 @@ impl Task<'_> {
 #[derive(Debug)]
 pub(super) struct Version<'a> {
     pub(super) spec: &'a ServiceSpec,
-    pub(super) demand: Demand<'a>,
+    pub(super) demand: Arc<Demand<'a>>,
     pub(super) image: Rc<str>,
 }
 

@@ -13,6 +13,7 @@ use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// What others are told of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,18 +104,23 @@ impl<'a> World<'a> {
         (world.beside, world.drawn) = (Some(settled), drawn);
         let is_new =
             scenario.steps.first().is_some_and(|it| matches!(it.action, Action::Create(_)));
+        world.services.reserve(played.len());
         for it in played {
             let beside = &settled.services[it.service];
             if is_new && it.service == own {
-                let demand = Demand::of(beside.spec, settled.networks);
                 let mut live = beside.live.clone();
                 for (_, held) in &beside.tasks {
                     world.state.retire(held.node, &mut live);
-                    world.state.release(held, &demand);
+                    world.state.release(held, &beside.demand);
                 }
                 continue;
             }
-            let service = world.add_service(beside.spec);
+            let version = world.add_version_with(beside.spec, beside.demand.clone());
+            let service = world.add_service_of(version);
+            // No step names the others.
+            if it.service == own {
+                world.rivals.add(service, beside.spec);
+            }
             for (slot, held) in &beside.tasks {
                 let task = world.add_running(service, *slot, held.node, TaskState::Running);
                 world.tasks[task as usize].held = Some(held.clone());
@@ -217,13 +223,25 @@ impl<'a> World<'a> {
 
     /// A spec that nobody had before.
     pub(super) fn add_version(&mut self, spec: &'a ServiceSpec) -> u32 {
+        self.add_version_with(spec, Arc::new(Demand::of(spec, self.networks)))
+    }
+
+    fn add_version_with(&mut self, spec: &'a ServiceSpec, demand: Arc<Demand<'a>>) -> u32 {
         let image = Rc::from(spec.task_template.container_spec.image.as_str());
-        self.versions.push(Version { spec, demand: Demand::of(spec, self.networks), image });
+        self.versions.push(Version { spec, demand, image });
         self.versions.len() as u32 - 1
     }
 
     pub(super) fn add_service(&mut self, spec: &'a ServiceSpec) -> u32 {
         let version = self.add_version(spec);
+        let service = self.add_service_of(version);
+        self.rivals.add(service, spec);
+        service
+    }
+
+    /// A service that cannot be found by its name.
+    fn add_service_of(&mut self, version: u32) -> u32 {
+        let spec = self.versions[version as usize].spec;
         self.services.push(Service {
             spec,
             version,
@@ -240,7 +258,6 @@ impl<'a> World<'a> {
             drawn: 0,
         });
         let service = self.services.len() as u32 - 1;
-        self.rivals.add(service, spec);
         self.changes.push_back(Change::Service(service));
         service
     }

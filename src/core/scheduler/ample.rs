@@ -69,7 +69,7 @@ impl Amounts {
         let limited = others.checked_div(demand.max_replicas).unwrap_or_default();
         let screen = state.screen(demand);
         let (mut nodes, mut cpus, mut memory) = (0_u32, i64::MAX, i64::MAX);
-        for (node, _) in state.nodes.iter().zip(screen.iter()).filter(|it| *it.1 == ADMITTED) {
+        for (node, _) in state.nodes.iter().zip(screen.said.iter()).filter(|it| *it.1 == ADMITTED) {
             // What must be taken of a node until it refuses the next task.
             let spare = |has: Option<i64>, wants: i64| has.map_or(i64::MAX, |has| has - wants);
             let spares = (

@@ -3,7 +3,7 @@
 use crate::scheduler::preference::Preference;
 use crate::scheduler::volumes::VolumeUse;
 use crate::swarm::spec::{PortConfig, Reservations, ServiceSpec, TaskSpec};
-use crate::value::constraint::{self, Constraint};
+use crate::value::constraint::{self, Constraint, Operator};
 use rustc_hash::FxHasher;
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
@@ -94,11 +94,11 @@ impl<'a> Demand<'a> {
     }
 
     /// Whether the filters whose answer never changes say the same to both.
-    pub(super) fn allows_the_same_nodes(&self, other: &Demand) -> bool {
+    pub(crate) fn allows_the_same_nodes(&self, other: &Demand) -> bool {
         self.volume_drivers == other.volume_drivers
             && self.network_drivers == other.network_drivers
             && self.log_driver == other.log_driver
-            && self.constraints == other.constraints
+            && self.constraints.iter().map(meaning).eq(other.constraints.iter().map(meaning))
             && self.platforms == other.platforms
     }
 
@@ -116,14 +116,25 @@ impl<'a> Demand<'a> {
     pub(crate) fn fingerprint(&self) -> u64 {
         let mut hasher = FxHasher::default();
         (self.nano_cpus, self.memory_bytes, &self.generic, &self.host_ports).hash(&mut hasher);
+        self.nodes_fingerprint().hash(&mut hasher);
+        hasher.finish()
+    }
+
+    /// A number that is equal for demands that allow the same nodes, and seldom for others.
+    pub(super) fn nodes_fingerprint(&self) -> u64 {
+        let mut hasher = FxHasher::default();
         (&self.volume_drivers, &self.network_drivers, self.log_driver).hash(&mut hasher);
         self.platforms.hash(&mut hasher);
         for it in &self.constraints {
-            (&it.key_part.text, std::mem::discriminant(&it.operator), &it.value.text)
-                .hash(&mut hasher);
+            meaning(it).hash(&mut hasher);
         }
         hasher.finish()
     }
+}
+
+/// What a constraint says, with or without spaces.
+fn meaning(it: &Constraint) -> (&str, bool, &str) {
+    (&it.key_part.text, it.operator == Operator::Equal, &it.value.text)
 }
 
 fn generic(reserved: &Reservations) -> Vec<GenericDemand<'_>> {

@@ -3,7 +3,7 @@
 //! `SwarmKit`: `manager/scheduler/pipeline.go`.
 
 use crate::scheduler::demand::Demand;
-use crate::scheduler::filter::{Candidate, Filter, Lack};
+use crate::scheduler::filter::{Candidate, Changing, Filter, Lack};
 use crate::scheduler::filters;
 use crate::scheduler::group::Refused;
 use crate::scheduler::schedule::{Schedule, Scheduled};
@@ -61,14 +61,13 @@ impl Schedule<'_> {
     /// The nodes that may run the tasks of a service, whether they have room or not.
     pub fn candidates<'s>(&'s self, service: &'s Scheduled) -> impl Iterator<Item = Room> + 's {
         let demand = &service.demand;
-        let filters = filters::ALL.iter().filter(|it| it.changes && (it.applies)(demand));
-        let filters: Vec<&Filter> = filters.collect();
+        let filters = Changing::of(demand);
         let screen = self.state.screen_of(demand);
         let nodes = service.live.on_each(0..self.state.nodes.len() as u32);
-        let nodes = nodes.filter(move |it| screen[it.0 as usize] == ADMITTED);
+        let nodes = nodes.filter(move |it| screen.said[it.0 as usize] == ADMITTED);
         nodes.map(move |(node, own_tasks)| {
             let candidate = self.state.candidate(node, own_tasks);
-            let is_free = filters.iter().all(|it| (it.admits)(demand, &candidate));
+            let is_free = filters.admit(demand, &candidate);
             Room { node, own_tasks, is_free }
         })
     }

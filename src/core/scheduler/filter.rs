@@ -3,7 +3,9 @@
 //! `SwarmKit`: `manager/scheduler/pipeline.go`.
 
 use crate::scheduler::demand::{Demand, HostPort};
+use crate::scheduler::filters::ALL;
 use crate::scheduler::node_state::NodeState;
+use crate::scheduler::screen::ADMITTED;
 use crate::scheduler::volumes::Volumes;
 
 /// One of Swarm's filters.
@@ -30,6 +32,36 @@ pub struct Candidate<'s, 'a> {
     /// Live tasks of the same service there.
     pub own_tasks: u32,
     pub volumes: &'s Volumes<'a>,
+}
+
+/// The filters that apply to a demand and whose answer changes when tasks are placed: a bit for each place in
+/// Swarm's order.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Changing(u16);
+
+impl Changing {
+    pub(super) fn of(demand: &Demand) -> Self {
+        let all = (0..).zip(&ALL).filter(|(_, it)| it.changes && (it.applies)(demand));
+        Self(all.fold(0, |bits, (at, _)| bits | 1 << at))
+    }
+
+    /// The place of the first one that turns a node away, or [`ADMITTED`].
+    #[inline]
+    pub(super) fn refusing(self, demand: &Demand, node: &Candidate) -> u8 {
+        for (at, it) in ALL.iter().enumerate() {
+            // `changes` is a constant: the compiler leaves the other filters out, and inlines these.
+            if it.changes && self.0 & 1 << at != 0 && !(it.admits)(demand, node) {
+                return at as u8;
+            }
+        }
+        ADMITTED
+    }
+
+    /// Whether none turns a node away.
+    #[inline]
+    pub(super) fn admit(self, demand: &Demand, node: &Candidate) -> bool {
+        self.refusing(demand, node) == ADMITTED
+    }
 }
 
 /// One thing that a node lacks.

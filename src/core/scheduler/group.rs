@@ -4,7 +4,8 @@
 
 use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
-use crate::scheduler::filter::{Candidate, Filter};
+use crate::scheduler::few::Equals;
+use crate::scheduler::filter::{Candidate, Changing};
 use crate::scheduler::filters;
 use crate::scheduler::leaf::Leaf;
 use crate::scheduler::screen::{ADMITTED, Screen};
@@ -59,13 +60,13 @@ pub(super) struct Group<'g, 'a> {
     /// How many tasks wait.
     pub(super) size: u64,
     pub(super) left: u64,
-    /// What the filters say whose answer never changes.
-    pub(super) screen: Screen,
-    /// The others that apply, with their places in Swarm's order.
-    filters: Vec<(u8, &'static Filter)>,
+    pub(super) screen: Arc<Screen>,
+    filters: Changing,
     pub(super) outcome: Outcome<'a>,
     /// Whether any node was turned away since one was admitted.
     has_refused: bool,
+    /// Whether any node was admitted when it was asked again.
+    has_admitted: bool,
 }
 
 #[cfg(test)]
@@ -107,43 +108,9 @@ pub(crate) fn place<'a>(
         let placed = vec![state.put(node, demand, Some(live))];
         return Outcome { placed, ..Outcome::default() };
     }
-    let mut own = vec![0; state.nodes.len()];
-    for (node, count) in live.all() {
-        own[node as usize] = count;
-    }
-    let mut counts = Vec::new();
-    if !many.is_empty() {
-        counts = vec![0; own.len()];
-        for (node, count) in many {
-            if let Some(it) = counts.get_mut(node as usize) {
-                *it = count;
-            }
-        }
-    }
-    let filters = (0..).zip(&filters::ALL).filter(|(_, it)| it.changes && (it.applies)(demand));
-    let filters = filters.collect();
-    let mut group = Group {
-        screen: state.screen(demand),
-        state,
-        demand,
-        live,
-        own,
-        failures: counts,
-        choice,
-        size: count,
-        left: count,
-        filters,
-        outcome: Outcome::default(),
-        has_refused: false,
-    };
-    if tells_ties || !group.place_few() {
-        group.run();
-    }
-    group.live.update(&group.outcome.placed, &group.own);
-    if group.outcome.placed.is_empty() {
-        group.state.remember(demand);
-    }
-    group.outcome
+    let group = Group::new(state, demand, live, &many, count, choice);
+    let equals = group.equals(tells_ties);
+    group.run(equals, tells_ties)
 }
 
 /// Draws the lots that a look at all nodes would, none of which takes a task: what follows is the same
@@ -175,40 +142,111 @@ impl Fill for Full<'_> {
     }
 }
 
-impl<'a> Group<'_, 'a> {
-    fn run(&mut self) {
-        let mut nodes = self.state.by_name.clone();
-        if !matches!(self.choice, Choice::ByName) {
-            self.choice.arrange(Arc::make_mut(&mut nodes));
+impl<'g, 'a> Group<'g, 'a> {
+    /// `count` tasks that wait. `fails` are the nodes on which their service fails, and how often.
+    pub(super) fn new(
+        state: &'g mut State<'a>,
+        demand: &'g Demand<'a>,
+        live: &'g mut Live,
+        fails: &[(u32, u32)],
+        count: u64,
+        choice: &'g mut Choice,
+    ) -> Self {
+        let mut own = vec![0; state.nodes.len()];
+        for (node, count) in live.all() {
+            own[node as usize] = count;
         }
-        let (nodes, size) = (nodes.iter().copied(), self.size);
-        if self.demand.preferences.is_empty() {
-            let mut leaf = Leaf::default();
-            leaf.nodes.reserve(nodes.len());
-            leaf.nodes.extend(nodes.filter(|&it| self.admits(it, true)));
-            leaf.place(size, self);
-            leaf.tell_ties(0, self);
-        } else {
-            let mut tree = Tree::new(self.state.shape(&self.demand.preferences), self.live);
-            for node in nodes.filter(|&it| self.admits(it, true)) {
-                tree.leaf(node).nodes.push(node);
+        let mut failures = if fails.is_empty() { Vec::new() } else { vec![0; own.len()] };
+        for &(node, count) in fails {
+            if let Some(it) = failures.get_mut(node as usize) {
+                *it = count;
             }
-            tree.place(size, self);
-            tree.tell_ties(self);
+        }
+        Self {
+            screen: state.screen(demand),
+            state,
+            demand,
+            live,
+            own,
+            failures,
+            choice,
+            size: count,
+            left: count,
+            filters: Changing::of(demand),
+            outcome: Outcome::default(),
+            has_refused: false,
+            has_admitted: false,
         }
     }
 
-    /// Whether a node can take a task. `at_first` says that it was not asked before, so that the
-    /// filters whose answer never changes are asked too.
-    pub(super) fn admits(&mut self, node: u32, at_first: bool) -> bool {
-        let screened = match at_first {
-            true if self.state.is_lost(node) => READY,
-            true => self.screen[node as usize],
-            false => ADMITTED,
-        };
-        let mut asked = self.filters.iter().take_while(|it| it.0 < screened);
-        let refusing = asked.find(|(_, it)| !(it.admits)(self.demand, &self.candidate(node)));
-        let refusing = refusing.map_or(screened, |it| it.0);
+    /// Places the tasks. Without `equals` all nodes are asked, as in Swarm; else only the best ones.
+    pub(super) fn run(mut self, equals: Option<Equals>, tells_ties: bool) -> Outcome<'a> {
+        if equals.is_some() {
+            let mut order = self.choice.clone();
+            self.choice.pass(self.own.len());
+            self.state.sort_by_tasks();
+            self.fill(Vec::new(), equals, tells_ties);
+            if self.left > 0 && !self.has_admitted {
+                self.count_last_refusals(&self.state.in_order(&mut order));
+            }
+        } else {
+            let mut nodes = self.state.in_order(self.choice);
+            self.count_last_refusals(&nodes);
+            nodes.retain(|&it| self.refusing(it) == ADMITTED);
+            self.fill(nodes, None, tells_ties);
+        }
+        self.live.update(&self.outcome.placed, &self.own);
+        if self.outcome.placed.is_empty() {
+            self.state.remember(self.demand);
+        }
+        self.outcome
+    }
+
+    /// Gives the tasks to these nodes, or with `equals` to the best of all.
+    fn fill(&mut self, nodes: Vec<u32>, equals: Option<Equals>, tells_ties: bool) {
+        if self.demand.preferences.is_empty() {
+            let mut leaf = Leaf::default();
+            leaf.nodes = equals.map_or(nodes, |mut it| self.best(&self.screen.allowed, &mut it));
+            leaf.place(self.size, self);
+            if tells_ties {
+                leaf.tell_ties(0, self);
+            }
+        } else {
+            let mut tree = Tree::new(self.state.shape(&self.demand.preferences), self.live);
+            for node in nodes {
+                tree.leaf(node).nodes.push(node);
+            }
+            tree.place(self.size, self, equals);
+            if tells_ties {
+                tree.tell_ties(self);
+            }
+        }
+    }
+
+    /// Swarm first asks all nodes, in this order, and counts those after the last one that it admits.
+    fn count_last_refusals(&mut self, nodes: &[u32]) {
+        for &node in nodes.iter().rev() {
+            let (refusing, own) = (self.refusing(node), self.own[node as usize]);
+            // One that has got a task since was admitted.
+            if refusing == ADMITTED || own > 0 && own > self.live.on(node) {
+                break;
+            }
+            self.outcome.refused[refusing as usize] += 1;
+            self.has_refused = true;
+        }
+    }
+
+    /// The place of the first filter that turns a node away, or [`ADMITTED`].
+    #[inline]
+    fn refusing(&self, node: u32) -> u8 {
+        let screened =
+            if self.state.is_lost(node) { READY } else { self.screen.said[node as usize] };
+        screened.min(self.filters.refusing(self.demand, &self.candidate(node)))
+    }
+
+    /// Whether a node can take one more task. Swarm counts the answer for its message.
+    pub(super) fn admits(&mut self, node: u32) -> bool {
+        let refusing = self.refusing(node);
         if refusing != ADMITTED {
             self.outcome.refused[refusing as usize] += 1;
             self.has_refused = true;
@@ -216,12 +254,14 @@ impl<'a> Group<'_, 'a> {
             self.outcome.refused = Refused::default();
             self.has_refused = false;
         }
+        self.has_admitted |= refusing == ADMITTED;
         refusing == ADMITTED
     }
 
     /// Whether a node could take one more; nobody counts it.
+    #[inline]
     pub(super) fn has_room(&self, node: u32) -> bool {
-        self.filters.iter().all(|(_, it)| (it.admits)(self.demand, &self.candidate(node)))
+        self.filters.admit(self.demand, &self.candidate(node))
     }
 
     fn candidate(&self, node: u32) -> Candidate<'_, 'a> {

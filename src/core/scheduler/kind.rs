@@ -2,8 +2,9 @@
 
 use crate::cluster::Node;
 use crate::scheduler::demand::Demand;
+use crate::scheduler::screen::ADMITTED;
 use crate::scheduler::state::{Live, State};
-use crate::value::constraint::Key;
+use crate::value::constraint::{Constraint, Key};
 use rustc_hash::FxHashMap;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -39,6 +40,28 @@ impl<'a> State<'a> {
             *kinds[self.kinds.of[node as usize] as usize].1.get_or_insert(0) += tasks as usize;
         }
         kinds
+    }
+
+    /// The nodes that may never run a task, in groups that lack the same: the first of each, and how many they
+    /// are.
+    pub(crate) fn excluded(&self, demand: &Demand) -> Vec<(u32, usize)> {
+        let facts = |node: u32| self.nodes[node as usize].node.facts();
+        let by_name: Vec<_> = demand.constraints.iter().filter(|it| is_by_name(it)).collect();
+        let are_alike =
+            |a, b| by_name.iter().all(|it| it.matches(&facts(a)) == it.matches(&facts(b)));
+        let mut groups: Vec<(u32, usize)> = Vec::new();
+        // For each kind its newest group.
+        let mut newest = vec![usize::MAX; self.kinds.first.len()];
+        for (node, _) in (0..).zip(&*self.screen_of(demand).said).filter(|it| *it.1 != ADMITTED) {
+            let newest = &mut newest[self.kinds.of[node as usize] as usize];
+            if let Some(group) = groups.get_mut(*newest).filter(|it| are_alike(it.0, node)) {
+                group.1 += 1;
+            } else {
+                *newest = groups.len();
+                groups.push((node, 1));
+            }
+        }
+        groups
     }
 }
 
@@ -93,5 +116,9 @@ impl Hash for Traits<'_> {
 
 /// Whether a constraint looks at what each node has for itself.
 pub(super) fn asks_for_names(demand: &Demand) -> bool {
-    demand.constraints.iter().any(|it| matches!(it.key, Key::Id | Key::Hostname | Key::Ip))
+    demand.constraints.iter().any(is_by_name)
+}
+
+fn is_by_name(it: &Constraint) -> bool {
+    matches!(it.key, Key::Id | Key::Hostname | Key::Ip)
 }

@@ -8,7 +8,7 @@ use crate::scheduler::group::{Group, Key};
 #[derive(Debug, Default)]
 pub(super) struct Leaf {
     pub(super) nodes: Vec<u32>,
-    visited: bool,
+    pub(super) visited: bool,
     /// How good the nodes were at the first visit, best first.
     ranked: Vec<(Key, u32)>,
     /// Nodes as good as the last of them that were left out because there are fewer tasks.
@@ -16,15 +16,10 @@ pub(super) struct Leaf {
 }
 
 /// A key and a place in the list, equals among keys in their order: one number is quickly compared.
-pub(super) type Rank = u128;
+type Rank = u128;
 
-pub(super) fn rank((failures, own, all): Key, at: u32) -> Rank {
+fn rank((failures, own, all): Key, at: u32) -> Rank {
     [failures, own, all, at].into_iter().fold(0, |rank, it| rank << 32 | Rank::from(it))
-}
-
-/// The key of a rank.
-pub(super) fn key_of(rank: Rank) -> Key {
-    ((rank >> 96) as u32, (rank >> 64) as u32, (rank >> 32) as u32)
 }
 
 /// What became of some nodes.
@@ -46,7 +41,7 @@ impl Leaf {
     pub(super) fn place(&mut self, wanted: u64, group: &mut Group) -> u64 {
         // The first time the nodes have just been asked.
         if self.visited {
-            self.nodes.retain(|&node| group.admits(node, false));
+            self.nodes.retain(|&node| group.admits(node));
         }
         group.choice.arrange(&mut self.nodes);
         let mut ranks: Vec<Rank> =
@@ -132,7 +127,7 @@ fn deal(nodes: &[u32], wanted: u64, group: &mut Group) -> u64 {
         }
         loop {
             let Some(turn) = turns.seek() else { return placed };
-            if group.admits(nodes[turn], false) {
+            if group.admits(nodes[turn]) {
                 break;
             }
             turns.drop_out(turn);

@@ -9,9 +9,10 @@ use crate::scheduler::explain::unsuitable;
 use crate::scheduler::filters;
 use crate::scheduler::node_state::NodeState;
 use crate::scheduler::orchestrate;
-use crate::scheduler::run::{Run, Service};
+use crate::scheduler::run::Run;
 use crate::scheduler::schedule::Options;
 use crate::scheduler::screen::ADMITTED;
+use crate::scheduler::service::Service;
 use crate::scheduler::state::Live;
 use crate::scheduler::volumes::Volumes;
 use crate::sentence::Sentence;
@@ -134,7 +135,7 @@ impl<'a> Standing<'a> {
             return;
         }
         let screen = self.run.state.screen(&it.demand);
-        let mut nodes = screen.iter().zip(&self.run.state.lost);
+        let mut nodes = screen.said.iter().zip(&self.run.state.lost);
         let is_full = nodes.any(|(screened, is_lost)| *screened == ADMITTED && !is_lost);
         let is_limited = it.refused[filters::MAX_REPLICAS] > 0;
         let waits = Next::Waits { message: unsuitable(&it.refused), is_full, is_limited };
@@ -169,6 +170,7 @@ impl<'a> Standing<'a> {
         for node in changed {
             live.restore(node, &self.live[service]);
             self.run.state.scarce.touch(node);
+            self.run.state.levels.touch(node);
             self.run.state.nodes[node as usize].clone_from(&self.nodes[node as usize]);
         }
         if placed.iter().any(|it| it.1.own.is_some()) {

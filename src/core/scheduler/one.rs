@@ -2,8 +2,8 @@
 
 use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
-use crate::scheduler::filter::Candidate;
-use crate::scheduler::filters;
+use crate::scheduler::filter::Changing;
+use crate::scheduler::node_set::NodeSet;
 use crate::scheduler::screen::{ADMITTED, Screen};
 use crate::scheduler::shape::Shape;
 use crate::scheduler::spread::{Fill, spread};
@@ -11,6 +11,8 @@ use crate::scheduler::state::{Live, State};
 
 /// Of so many nodes one at most may have no task of the service, for the others to be left out.
 const DENSE: usize = 8;
+/// Of so many nodes one at most may have a task of the service, for the emptiest nodes to be asked first.
+const SPARSE: usize = 4;
 
 /// How good a node is, less is better: tasks of the service and tasks at all, in one number, and the
 /// place by name.
@@ -30,25 +32,32 @@ impl<'a> State<'a> {
         if !demand.volumes.is_empty() || matches!(choice, Choice::Random(_)) {
             return None;
         }
-        let screen = self.screen(demand);
+        let screen = &*self.screen(demand);
         let shape = (!demand.preferences.is_empty()).then(|| self.shape(&demand.preferences));
         let open = if shape.is_none() { self.open(demand, self.nodes.len() / DENSE) } else { None };
+        let all = self.nodes.len();
+        let without = live.without(all as u32);
+        let is_sparse = (all - without) * SPARSE <= all;
+        if is_sparse {
+            self.sort_by_tasks();
+        }
         let least = (u64::MAX, u32::MAX);
-        let (has_passed_over, best) = (false, None);
+        let (filters, has_passed_over, best) = (Changing::of(demand), false, None);
         let mut search =
-            Search { state: self, demand, screen, fails, has_passed_over, best, least };
+            Search { state: self, demand, screen, filters, fails, has_passed_over, best, least };
         if let Some(shape) = shape {
             let choice = choice.clone();
-            let mut branches = Branches { search, live, shape: &shape, choice, is_sure: true };
+            let mut branches =
+                Branches { search, live, shape: &shape, choice, is_sparse, is_sure: true };
             spread(&shape, &shape.tasks(live), 1, &mut branches);
             return branches.search.best.filter(|_| branches.is_sure);
         }
-        let all = search.state.nodes.len();
-        let without = live.without(all as u32);
         if let Some(open) = open {
             for node in open {
                 search.look(node, live.on(node));
             }
+        } else if is_sparse {
+            search.look_at_emptiest(&screen.allowed, live);
         } else if without * DENSE <= all {
             live.each_without(all as u32, &mut |it| search.look(it, 0));
             if search.best.is_none() {
@@ -67,6 +76,8 @@ struct Branches<'b, 's, 'a> {
     live: &'b Live,
     shape: &'b Shape,
     choice: Choice,
+    /// Whether few nodes have a task of the service.
+    is_sparse: bool,
     /// Whether no branch was left out that may have had room on nodes on which the service fails.
     is_sure: bool,
 }
@@ -77,8 +88,13 @@ impl Fill for Branches<'_, '_, '_> {
         if self.search.best.is_some() {
             return 0;
         }
-        let nodes = self.shape.forks[branch].nodes.iter().copied();
-        self.live.on_each(nodes).for_each(|(node, own)| self.search.look(node, own));
+        let fork = &self.shape.forks[branch];
+        if self.is_sparse {
+            self.search.look_at_emptiest(&fork.among(&self.search.screen.allowed), self.live);
+        } else {
+            let nodes = self.live.on_each(fork.nodes.iter().copied());
+            nodes.for_each(|(node, own)| self.search.look(node, own));
+        }
         let found = self.search.best.is_some();
         self.is_sure &= found || !self.search.has_passed_over;
         u64::from(found)
@@ -92,7 +108,8 @@ impl Fill for Branches<'_, '_, '_> {
 struct Search<'s, 'a> {
     state: &'s State<'a>,
     demand: &'s Demand<'a>,
-    screen: Screen,
+    screen: &'s Screen,
+    filters: Changing,
     /// Nodes on which the service fails, and how often.
     fails: &'s [(u32, u32)],
     /// Whether one of these was left out that may have had room.
@@ -103,6 +120,21 @@ struct Search<'s, 'a> {
 }
 
 impl Search<'_, '_> {
+    /// Looks at nodes in the order of their tasks, up to the first that has room and none of the service.
+    fn look_at_emptiest(&mut self, among: &NodeSet, live: &Live) {
+        let mut level = NodeSet::default();
+        for it in self.state.levels.ascending() {
+            level.intersect(among, it);
+            for node in level.places().map(|it| self.state.by_name[it as usize]) {
+                let own = live.on(node);
+                self.look(node, own);
+                if own == 0 && self.best == Some(node) {
+                    return;
+                }
+            }
+        }
+    }
+
     /// Most nodes are no better than the best one so far, and that is all that has to be known of them.
     #[inline]
     fn look(&mut self, node: u32, own_tasks: u32) {
@@ -117,17 +149,14 @@ impl Search<'_, '_> {
     #[inline(never)]
     fn ask(&mut self, index: u32, own_tasks: u32, key: Key) {
         let at = index as usize;
-        if self.screen[at] != ADMITTED || self.state.is_lost(index) {
+        if self.screen.said[at] != ADMITTED || self.state.is_lost(index) {
             return;
         }
         if self.fails.iter().any(|it| it.0 == index) {
             self.has_passed_over = true;
             return;
         }
-        let node = &self.state.nodes[at];
-        let candidate = Candidate { node, index, own_tasks, volumes: &self.state.volumes };
-        let mut asked = filters::ALL.iter().filter(|it| it.changes && (it.applies)(self.demand));
-        if asked.all(|it| (it.admits)(self.demand, &candidate)) {
+        if self.filters.admit(self.demand, &self.state.candidate(index, own_tasks)) {
             (self.best, self.least) = (Some(index), key);
         }
     }

@@ -90,6 +90,7 @@ fn replicated(spec: &ServiceSpec, old: &[Old], replicas: u64, room: u64) -> Work
     let planned = missing.min(room.saturating_sub(made.len() as u64));
     work.beyond = missing - planned;
     let free = (1..).filter(|number| !slots.contains_key(number));
+    made.reserve(planned as usize);
     made.extend(free.take(planned as usize));
     made.sort_unstable();
     work.slots = made;

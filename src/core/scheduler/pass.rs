@@ -4,6 +4,7 @@ use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
 use crate::scheduler::explain::unsuitable;
 use crate::scheduler::group;
+use crate::scheduler::levels::Levels;
 use crate::scheduler::scarce::Scarce;
 use crate::scheduler::state::{Held, Live, State};
 use crate::sentence::Sentence;
@@ -32,7 +33,7 @@ impl<'a> State<'a> {
         choice: &mut Choice,
     ) -> Pass<'a> {
         // A program may have changed the nodes by hand.
-        self.scarce = Scarce::default();
+        (self.scarce, self.levels) = (Scarce::default(), Levels::default());
         let outcome = group::place(self, demand, live, failures, count, choice, false);
         Pass::new(outcome.placed, unsuitable(&outcome.refused))
     }

@@ -3,16 +3,15 @@
 //!
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
-use crate::cluster::{Cluster, TaskState};
+use crate::cluster::Cluster;
 use crate::scheduler::bare::Bare;
 use crate::scheduler::choice::Choice;
-use crate::scheduler::demand::Demand;
-use crate::scheduler::existing::{self, MOST_TASKS, Old};
-use crate::scheduler::explain::{refused_by, unsuitable};
-use crate::scheduler::group::{self, Refused};
+use crate::scheduler::existing::{self, MOST_TASKS};
+use crate::scheduler::group;
 use crate::scheduler::orchestrate;
-use crate::scheduler::schedule::{Deploy, Fate, Options, Schedule, Scheduled, Task};
-use crate::scheduler::state::{Held, Live, State};
+use crate::scheduler::schedule::{Deploy, Options, Schedule};
+use crate::scheduler::service::Service;
+use crate::scheduler::state::State;
 use crate::swarm::spec::ServiceSpec;
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,35 +23,15 @@ pub fn schedule<'a>(
     cluster: &'a Cluster,
     options: &'a Options,
 ) -> Schedule<'a> {
-    Run::new(services, Bare::of(cluster), options, Choice::ByName).deploy(options)
+    Run::new(services, Bare::of(cluster), options, Choice::ByName).deploy(options).finish()
 }
 
 /// With so many services or fewer, tasks that wait are looked at again after each of them, as in Swarm.
 /// That places no task, but it uses random numbers: without it, small stacks would get other random orders.
 const FEW: usize = 50;
 
-/// A service on its way.
-pub(super) struct Service<'a> {
-    pub(super) spec: &'a ServiceSpec,
-    pub(super) demand: Demand<'a>,
-    /// What its old tasks were made from, where that is known to be something else.
-    old_demand: Option<Demand<'a>>,
-    is_deployed: bool,
-    pub(super) old: Vec<Old<'a>>,
-    pub(super) surplus: BTreeSet<usize>,
-    pub(super) live: Live,
-    failures: BTreeMap<u32, u32>,
-    /// Slots that wait, the last first.
-    pub(super) slots: Vec<u64>,
-    /// Nodes whose task waits.
-    pub(super) nodes: Vec<u32>,
-    pub(super) placed: Vec<(Option<u64>, Held<'a>, u32)>,
-    pub(super) refused: Refused,
-    one_by_one: bool,
-    beyond: u64,
-}
-
-pub(super) struct Run<'a> {
+/// A deploy while its tasks are placed.
+pub(crate) struct Run<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) state: State<'a>,
     pub(super) services: Vec<Service<'a>>,
@@ -72,11 +51,15 @@ pub(super) struct Run<'a> {
 impl<'a> Run<'a> {
     pub(super) fn new(
         services: &[&'a ServiceSpec],
-        Bare { cluster, state }: Bare<'a>,
+        bare: Bare<'a>,
         options: &'a Options,
         choice: Choice,
     ) -> Self {
-        let names: FxHashSet<&str> = services.iter().map(|it| it.name.as_str()).collect();
+        let cluster = bare.cluster;
+        // Names are looked up only for what is there already.
+        let sought =
+            if cluster.services.is_some() || cluster.tasks.is_some() { services } else { &[] };
+        let names: FxHashSet<&str> = sought.iter().map(|it| it.name.as_str()).collect();
         let running: BTreeMap<&str, &ServiceSpec> = cluster
             .services
             .iter()
@@ -90,7 +73,7 @@ impl<'a> Run<'a> {
         // Those deployed win over those that run.
         let jobs: FxHashMap<&str, bool> = running
             .values()
-            .chain(services.iter().rev())
+            .chain(sought.iter().rev())
             .map(|it| (it.name.as_str(), it.mode.is_job()))
             .collect();
         let mut old = existing::tasks(cluster, |name| jobs.get(name).is_some_and(|it| *it));
@@ -99,7 +82,8 @@ impl<'a> Run<'a> {
             Service {
                 old: old.remove(&spec.name).unwrap_or_default(),
                 one_by_one: options.one_by_one.contains(&spec.name),
-                ..Service::new(spec, before.copied(), index < services.len(), options)
+                old_demand: before.map(|it| bare.demand(it, options)),
+                ..Service::new(spec, bare.demand(spec, options), index < services.len(), options)
             }
         });
         let services: Vec<Service> = services.collect();
@@ -111,7 +95,7 @@ impl<'a> Run<'a> {
         }
         let mut run = Self {
             cluster,
-            state,
+            state: State { has_many_services: services.len() > FEW, ..bare.state },
             services,
             by_name,
             ranks,
@@ -135,7 +119,7 @@ impl<'a> Run<'a> {
             return;
         }
         let services = self.services.iter_mut();
-        let mut them: Vec<_> = services.map(|it| (&it.demand, &mut it.old)).collect();
+        let mut them: Vec<_> = services.map(|it| (&*it.demand, &mut it.old)).collect();
         existing::enforce(self.cluster, &mut them);
     }
 
@@ -154,7 +138,7 @@ impl<'a> Run<'a> {
     }
 
     /// Makes and places the tasks of all services.
-    pub(super) fn deploy(mut self, options: &Options) -> Schedule<'a> {
+    pub(super) fn deploy(mut self, options: &Options) -> Self {
         let deployed = self.services.partition_point(|it| it.is_deployed);
         // What is there already has waited before.
         self.step(deployed..self.services.len());
@@ -175,7 +159,7 @@ impl<'a> Run<'a> {
                 self.place_all();
             }
         }
-        self.finish()
+        self
     }
 
     /// Makes the tasks of some services and places whatever can be placed.
@@ -276,6 +260,7 @@ impl<'a> Run<'a> {
         let mut outcome =
             group::place(state, &it.demand, &mut it.live, &it.failures, count, choice, tells_ties);
         it.refused = outcome.refused;
+        it.placed.reserve(outcome.placed.len());
         let moved = !outcome.placed.is_empty();
         for held in std::mem::take(&mut outcome.placed) {
             let ties = outcome.ties(held.node);
@@ -286,89 +271,15 @@ impl<'a> Run<'a> {
         moved
     }
 
-    fn finish(self) -> Schedule<'a> {
+    /// How many tasks of a service wait, by its place in the list.
+    pub(crate) fn pending(&self, service: usize) -> usize {
+        self.services[service].pending()
+    }
+
+    /// Lists every task.
+    pub(crate) fn finish(self) -> Schedule<'a> {
         let state = self.state;
         let services = self.services.into_iter().map(|it| it.finish(&state)).collect();
         Schedule { services, state }
-    }
-}
-
-impl<'a> Service<'a> {
-    fn new(
-        spec: &'a ServiceSpec,
-        before: Option<&'a ServiceSpec>,
-        is_deployed: bool,
-        options: &'a Options,
-    ) -> Self {
-        let mut failures = BTreeMap::new();
-        for it in options.failures.iter().filter(|it| it.service == spec.name) {
-            let count: &mut u32 = failures.entry(it.node as u32).or_default();
-            *count = count.saturating_add(it.count);
-        }
-        Self {
-            spec,
-            demand: Demand::of(spec, &options.networks),
-            old_demand: before.map(|it| Demand::of(it, &options.networks)),
-            is_deployed,
-            old: Vec::new(),
-            surplus: BTreeSet::new(),
-            live: Live::default(),
-            failures,
-            slots: Vec::new(),
-            nodes: Vec::new(),
-            placed: Vec::new(),
-            refused: Refused::default(),
-            one_by_one: false,
-            beyond: 0,
-        }
-    }
-
-    #[expect(deprecated, reason = "the text is kept as programs know it")]
-    fn finish(self, state: &State<'a>) -> Scheduled<'a> {
-        let has_slots = matches!(
-            self.spec.mode,
-            crate::swarm::spec::Mode::Replicated(_) | crate::swarm::spec::Mode::ReplicatedJob(_)
-        );
-        let mut tasks = Vec::new();
-        for (index, old) in self.old.iter().enumerate() {
-            let fate = match old {
-                _ if self.surplus.contains(&index) => Fate::Removed,
-                it if it.live => Fate::Kept,
-                it if it.occupies() && it.state <= TaskState::Running => Fate::Leaving,
-                _ => Fate::Ended,
-            };
-            let slot = has_slots.then_some(old.slot);
-            tasks.push(Task::of(slot, old.held.as_ref(), Some(old.node), fate));
-        }
-        for (slot, held, ties) in &self.placed {
-            let task = Task::of(*slot, Some(held), Some(held.node), Fate::Placed);
-            tasks.push(Task { ties: *ties, ..task });
-        }
-        for &node in &self.nodes {
-            let filter = state.first_refusal(&self.demand, &self.live, node).unwrap_or_default();
-            let fate = Fate::Pending(Some(String::from(refused_by(filter)).into()));
-            tasks.push(Task::of(None, None, Some(node), fate));
-        }
-        let waiting = self.slots.iter().rev();
-        tasks.extend(waiting.map(|&it| Task::of(Some(it), None, None, Fate::Pending(None))));
-        tasks.sort_by_key(|it| (it.slot, it.node));
-        Scheduled {
-            name: &self.spec.name,
-            spec: self.spec,
-            message: (!self.slots.is_empty()).then(|| unsuitable(&self.refused).into()),
-            demand: self.demand,
-            is_deployed: self.is_deployed,
-            tasks,
-            live: self.live,
-            beyond: self.beyond,
-        }
-    }
-}
-
-impl Task {
-    fn of(slot: Option<u64>, held: Option<&Held>, node: Option<u32>, fate: Fate) -> Self {
-        let names = held.and_then(|it| it.own.as_deref()).map_or(&[][..], |it| &it.names);
-        let resources = names.iter().map(|it| (it.kind.to_owned(), it.name.to_owned())).collect();
-        Self { slot, node, fate, ties: 0, resources }
     }
 }

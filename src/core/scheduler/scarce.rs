@@ -2,11 +2,11 @@
 //! are asked again. In a full swarm that is all the work.
 
 use crate::scheduler::demand::Demand;
-use crate::scheduler::filter::{Candidate, Filter};
+use crate::scheduler::filter::Changing;
 use crate::scheduler::filters;
 use crate::scheduler::group::{READY, Refused};
 use crate::scheduler::screen::{ADMITTED, Screen};
-use crate::scheduler::state::{Held, Live, State};
+use crate::scheduler::state::{Live, State};
 use rustc_hash::FxHashMap;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ pub(super) struct Scarce<'a> {
 #[derive(Clone, Debug)]
 struct Answers<'a> {
     demand: Demand<'a>,
-    screen: Screen,
+    screen: Arc<Screen>,
     /// For each node the first filter that turns it away, or [`ADMITTED`].
     said: Vec<u8>,
     refused: Refused,
@@ -98,48 +98,17 @@ impl<'a> State<'a> {
         self.scarce.answers.insert(key, known.clone());
         Some(known)
     }
-
-    /// At most how many tasks fit on the nodes of other tasks once those are gone; no more than `most` are
-    /// counted. `gone` is sorted by node. Cluster volumes are not given back.
-    pub(crate) fn room_without(
-        &self,
-        (other, gone): (&Demand<'a>, &[&Held<'a>]),
-        (demand, live): (&Demand, &Live),
-        most: usize,
-    ) -> usize {
-        let mut room = 0;
-        for tasks in gone.chunk_by(|a, b| a.node == b.node) {
-            let index = tasks[0].node;
-            let mut node = self.nodes[index as usize].clone();
-            for it in tasks {
-                node.give(other, it.own.as_deref().map_or(&[], |it| &it.names));
-            }
-            let (own_tasks, volumes) = (live.on(index), &self.volumes);
-            while room < most {
-                let candidate = Candidate { node: &node, index, own_tasks, volumes };
-                let mut asked = filters::ALL.iter().filter(|it| (it.applies)(demand));
-                if !asked.all(|it| (it.admits)(demand, &candidate)) {
-                    break;
-                }
-                node.take(demand);
-                room += 1;
-            }
-        }
-        room
-    }
 }
 
 impl Answers<'_> {
     /// Asks these nodes again: no other has changed.
     fn ask(&mut self, nodes: &[u32], state: &State) {
         let demand = &self.demand;
-        let asked = (0..).zip(&filters::ALL).filter(|(_, it)| it.changes && (it.applies)(demand));
-        let asked: Vec<(u8, &Filter)> = asked.collect();
+        let filters = Changing::of(demand);
         for &node in nodes {
-            let screened = if state.is_lost(node) { READY } else { self.screen[node as usize] };
-            let mut asked = asked.iter().take_while(|it| it.0 < screened);
-            let refusing = asked.find(|(_, it)| !(it.admits)(demand, &state.candidate(node, 0)));
-            let now = refusing.map_or(screened, |it| it.0);
+            let screened =
+                if state.is_lost(node) { READY } else { self.screen.said[node as usize] };
+            let now = screened.min(filters.refusing(demand, &state.candidate(node, 0)));
             match std::mem::replace(&mut self.said[node as usize], now) {
                 before if before == now => continue,
                 ADMITTED => _ = self.open.remove(&node),

@@ -6,6 +6,7 @@ use crate::scheduler::bare::Bare;
 use crate::scheduler::choice::Choice;
 use crate::scheduler::run::Run;
 use crate::scheduler::schedule::{Deploy, Options, Schedule};
+use crate::scheduler::service::Service;
 use crate::swarm::spec::ServiceSpec;
 
 /// How many other orders are tried.
@@ -25,13 +26,14 @@ pub fn varies(
     schedule: &Schedule,
 ) -> Vec<bool> {
     let mut varies = vec![false; schedule.services.len()];
-    let bare = Bare::of(cluster);
+    let bare = Bare::with(cluster, services, options);
     let orders = (0..ORDERS).map(Choice::random);
     for choice in std::iter::once(Choice::Reverse).chain(orders) {
         let other = bare.try_out(services, options, choice);
         for (index, service) in schedule.services.iter().enumerate() {
             let other = &other.services[index];
-            varies[index] |= service.live != other.live || service.pending() != other.pending();
+            varies[index] =
+                varies[index] || service.live != other.live || service.pending() != other.pending();
         }
         if varies.iter().all(|it| *it) {
             break;
@@ -48,7 +50,7 @@ pub fn by_lot<'a>(
     options: &'a Options,
     lot: u64,
 ) -> Schedule<'a> {
-    Run::new(services, Bare::of(cluster), options, Choice::random(lot)).deploy(options)
+    Run::new(services, Bare::of(cluster), options, Choice::random(lot)).deploy(options).finish()
 }
 
 /// Two orders of deploying the services of which one leaves more tasks waiting.
@@ -83,7 +85,7 @@ pub fn order_matters(
         return None;
     }
     let options = Options { deploy: Deploy::Sequential, ..options.clone() };
-    let bare = &Bare::of(cluster);
+    let bare = &Bare::with(cluster, services, &options);
     let tried: Vec<Tried> = orders(services)
         .into_iter()
         .map(|order| Tried::of(order, services, bare, &options, Choice::ByName))
@@ -149,8 +151,9 @@ impl Tried {
         let waits = order.iter().zip(&schedule.services).map(|(at, it)| (*at, it.pending()));
         let mut waiting: Vec<_> = waits.filter(|it| it.1 > 0).collect();
         waiting.sort_unstable();
-        let pending = schedule.services.iter().map(crate::scheduler::Scheduled::pending).sum();
-        let tasks = schedule.services.iter().map(|it| it.tasks.len()).sum();
+        let pending: usize = schedule.services.iter().map(Service::pending).sum();
+        let tasks = pending
+            + schedule.services.iter().map(|it| it.old.len() + it.placed.len()).sum::<usize>();
         Self { order, pending, waiting, tasks }
     }
 }

@@ -4,6 +4,7 @@
 
 use crate::cluster::Node;
 use crate::scheduler::kind::Kinds;
+use crate::scheduler::node_set::NodeSet;
 use crate::scheduler::preference::Preference;
 use crate::scheduler::state::Live;
 use rustc_hash::FxHashMap;
@@ -25,12 +26,28 @@ pub(super) struct Fork {
     pub(super) children: Vec<usize>,
     /// Those of its nodes that are in none of the children.
     pub(super) nodes: Vec<u32>,
+    /// The same as a set.
+    set: NodeSet,
+}
+
+impl Fork {
+    /// Those of its own nodes that are among these.
+    pub(super) fn among(&self, nodes: &NodeSet) -> NodeSet {
+        let mut both = NodeSet::default();
+        both.intersect(&self.set, nodes);
+        both
+    }
 }
 
 impl Shape {
     /// Preferences by which no two nodes differ change nothing and are left out, so that the tree is
     /// no deeper than nodes have labels. `nodes` are the first of each kind.
-    pub(super) fn new(preferences: &[Preference], nodes: &[&Node], kinds: &Kinds) -> Self {
+    pub(super) fn new(
+        preferences: &[Preference],
+        nodes: &[&Node],
+        kinds: &Kinds,
+        by_name: &[u32],
+    ) -> Self {
         let mut levels: Vec<&Preference> = Vec::new();
         for it in preferences {
             let mut values = nodes.iter().map(|node| it.value_of(node));
@@ -64,6 +81,9 @@ impl Shape {
         let last = kinds.spread(&last);
         for (&branch, node) in last.iter().zip(0..) {
             forks[branch as usize].nodes.push(node);
+        }
+        for (&node, place) in by_name.iter().zip(0..) {
+            forks[last[node as usize] as usize].set.insert(place);
         }
         Self { forks, last }
     }

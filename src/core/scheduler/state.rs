@@ -3,9 +3,11 @@
 //! `SwarmKit`: `manager/scheduler/nodeset.go`.
 
 use crate::cluster::{Cluster, Node};
+use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
 use crate::scheduler::generic::Named;
 use crate::scheduler::kind::{Kinds, Sorter};
+use crate::scheduler::levels::Levels;
 use crate::scheduler::node_state::NodeState;
 use crate::scheduler::scarce::Scarce;
 use crate::scheduler::screen::Known;
@@ -28,6 +30,9 @@ pub struct State<'a> {
     pub(super) known: Known<'a>,
     /// What they say to tasks that wait. Each change of a node must call [`Scarce::touch`].
     pub(super) scarce: Scarce<'a>,
+    pub(super) levels: Levels,
+    /// Whether so many services are placed that shuffling all nodes for each would take long.
+    pub(super) has_many_services: bool,
     /// For each node whether it is lost for a while; empty where none is.
     pub(super) lost: Vec<bool>,
 }
@@ -179,8 +184,17 @@ impl<'a> State<'a> {
             kinds: kinds.finish(),
             known: Known::default(),
             scarce: Scarce::default(),
+            levels: Levels::default(),
+            has_many_services: false,
             lost: Vec::new(),
         }
+    }
+
+    /// All nodes, in this order.
+    pub(super) fn in_order(&self, choice: &mut Choice) -> Vec<u32> {
+        let mut nodes = self.by_name.to_vec();
+        choice.arrange(&mut nodes);
+        nodes
     }
 
     pub(super) fn is_lost(&self, node: u32) -> bool {
@@ -199,6 +213,7 @@ impl<'a> State<'a> {
     pub(super) fn take(&mut self, node: u32, demand: &Demand) -> Held<'a> {
         let state = &mut self.nodes[node as usize];
         self.scarce.touch(node);
+        self.levels.touch(node);
         let names = state.take(demand);
         let volumes = if demand.volumes.is_empty() {
             Vec::new()
@@ -212,6 +227,7 @@ impl<'a> State<'a> {
     /// A live task is told to go: it counts no more, but keeps what it has taken.
     pub fn retire(&mut self, node: u32, live: &mut Live) {
         live.remove(node);
+        self.levels.touch(node);
         let state = &mut self.nodes[node as usize];
         state.tasks = state.tasks.saturating_sub(1);
     }

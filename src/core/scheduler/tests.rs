@@ -4,8 +4,10 @@ use crate::cluster::{
     Amount, Availability, Cluster, Generic, Node, NodeStatus, Platform, Task as OldTask, TaskState,
 };
 use crate::scheduler::ample::is_ample;
+use crate::scheduler::bare::Bare;
 use crate::scheduler::filter::Candidate;
-use crate::scheduler::group;
+use crate::scheduler::group::{self, Group};
+use crate::scheduler::scarce::Scarce;
 use crate::scheduler::{
     Choice, Deploy, FILTERS, Fate, Live, Options, Schedule, Scheduled, by_lot, order_matters,
     schedule, varies,
@@ -208,25 +210,32 @@ proptest! {
 
     #[test]
     fn a_few_tasks_go_where_a_closer_look_sends_them(
-        nodes in fewer_nodes_than(20), old in old_tasks(), stack in stack(), reverse: bool,
-        lost in 0..9_usize, failing in 0..12_u32, count in 1..5_u64,
+        nodes in prop_oneof![fewer_nodes_than(20), fewer_nodes_than(150)], old in old_tasks(),
+        stack in stack(), reverse: bool, ties: bool,
+        lost in 0..9_usize, failing in 0..12_u32, count in prop_oneof![1..5_u64, 1..30_u64],
     ) {
         let cluster = cluster(nodes, old);
         let options = Options::default();
         let mut schedule = run(&stack, &cluster, &options);
         let choice = if reverse { Choice::Reverse } else { Choice::ByName };
         schedule.state.lost = (0..cluster.nodes.len()).map(|it| it == lost).collect();
+        schedule.state.scarce = Scarce::default();
         for service in &schedule.services {
             let place = |looks_closer| {
                 let (mut state, mut live) = (schedule.state.clone(), service.live.clone());
-                let (demand, mut choice) = (&service.demand, choice.clone());
-                let fails = BTreeMap::from([(failing, 6)]);
-                let outcome = group::place(
-                    &mut state, demand, &mut live, &fails, count, &mut choice, looks_closer,
-                );
-                let nodes: Vec<u32> = outcome.placed.iter().map(|it| it.node).collect();
+                let (demand, choice, fails) = (&service.demand, &mut choice.clone(), [(failing, 6)]);
+                if let Some((node, _)) = service.live.all().next() {
+                    state.retire(node, &mut live);
+                }
+                let outcome = if looks_closer {
+                    Group::new(&mut state, demand, &mut live, &fails, count, choice).run(None, ties)
+                } else {
+                    group::place(&mut state, demand, &mut live, &fails.into(), count, choice, ties)
+                };
+                let nodes: Vec<_> = outcome.placed.iter().map(|it| (it.node, outcome.ties(it.node))).collect();
+                let refused = (nodes.len() < count as usize).then_some(outcome.refused);
                 let left: Vec<_> = state.nodes.iter().map(|it| (it.tasks, it.nano_cpus)).collect();
-                (nodes, left, live)
+                (nodes, refused, left, live)
             };
             prop_assert_eq!(place(false), place(true));
         }
@@ -331,6 +340,25 @@ fn an_order_that_needs_luck_is_told() {
     assert_eq!((matters.better_pending, matters.worse_pending), (0, 1));
     assert_eq!(matters.worse, [2, 1, 0]);
     assert_eq!(order_matters(&services[..1], &cluster, &Options::default()), None);
+}
+
+#[test]
+fn a_random_order_favors_none_of_many_equal_nodes() {
+    // Of 1,100 nodes, 40 in a row have room; the first service takes 20 of them.
+    let cpus: Vec<i64> =
+        (0..1_100).map(|it| if (110..150).contains(&it) { 9 } else { 0 }).collect();
+    let (cluster, options) = (sized(&cpus), Options::default());
+    let (bare, stack) = (Bare::of(&cluster), [&replicas("a", 20, 1), &replicas("b", 2, 1)]);
+    let mut counts: BTreeMap<u32, u32> = BTreeMap::new();
+    for seed in 0..2_000 {
+        let run = bare.try_out(&stack, &options, Choice::random(seed));
+        for (node, tasks) in run.services[1].live.all() {
+            assert_eq!((tasks, run.services[0].live.on(node)), (1, 0));
+            *counts.entry(node).or_default() += 1;
+        }
+    }
+    assert!(counts.keys().copied().eq(110..150), "{counts:?}");
+    assert!(counts.values().all(|it| (65..135).contains(it)), "{counts:?}");
 }
 
 #[test]

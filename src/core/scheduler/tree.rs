@@ -3,6 +3,7 @@
 //! `SwarmKit`: `manager/scheduler/decision_tree.go`.
 
 use crate::scheduler::choice::Choice;
+use crate::scheduler::few::Equals;
 use crate::scheduler::group::Group;
 use crate::scheduler::leaf::{Gain, Leaf};
 use crate::scheduler::shape::Shape;
@@ -33,9 +34,11 @@ impl Tree {
         &mut self.leaves[self.shape.last[node as usize] as usize]
     }
 
-    /// Places up to `wanted` tasks.
-    pub(super) fn place(&mut self, wanted: u64, group: &mut Group) {
-        spread(&self.shape, &self.tasks, wanted, &mut Filling { leaves: &mut self.leaves, group });
+    /// Places up to `wanted` tasks. With `equals` the leaves are empty, and each finds its best nodes when it gets a
+    /// task.
+    pub(super) fn place(&mut self, wanted: u64, group: &mut Group, equals: Option<Equals>) {
+        let Self { shape, tasks, leaves } = self;
+        spread(shape, tasks, wanted, &mut Filling { shape, leaves, equals, group });
     }
 
     /// Tells which nodes got more than others that were as good, in their leaf or in a branch that
@@ -65,13 +68,20 @@ impl Tree {
 
 /// Many tasks, dealt out to the nodes of each branch.
 struct Filling<'t, 'g, 'a> {
+    shape: &'t Shape,
     leaves: &'t mut [Leaf],
+    equals: Option<Equals>,
     group: &'t mut Group<'g, 'a>,
 }
 
 impl Fill for Filling<'_, '_, '_> {
     fn fill(&mut self, branch: usize, wanted: u64) -> u64 {
-        self.leaves[branch].place(wanted, self.group)
+        let leaf = &mut self.leaves[branch];
+        if let Some(equals) = self.equals.as_mut().filter(|_| !leaf.visited) {
+            let among = self.shape.forks[branch].among(&self.group.screen.allowed);
+            leaf.nodes = self.group.best(&among, equals);
+        }
+        leaf.place(wanted, self.group)
     }
 
     fn choice(&mut self) -> &mut Choice {

@@ -70,16 +70,16 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     if replicas(service) != Some(1) || !may_have_one_node(service) {
         return;
     }
-    let nodes = eligible(service, deployment.cluster);
-    if nodes.len() < 2 {
-        return;
-    }
     // Caches and proxies can create their files again.
     let known = known(service).filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let data = known.and_then(|it| data_mount(service, &it));
     let written = service.volumes.iter().filter(|it| !is_true(&it.read_only));
     let mut mounts = data.into_iter().chain(written);
     let Some(volume) = mounts.find_map(|it| local_volume(it, deployment.stack)) else { return };
+    let nodes = eligible(service, deployment.cluster);
+    if nodes.len() < 2 {
+        return;
+    }
     let names = nodes_named(nodes.iter().map(|it| it.name.value.as_str()));
     let finding = found.report(
         volume,

@@ -173,6 +173,9 @@ impl Key {
 
 /// Go's `EqualFold`, exact where one text consists of the letters of keys and values.
 fn same(a: &str, b: &str) -> bool {
+    if a.is_ascii() && b.is_ascii() {
+        return a.eq_ignore_ascii_case(b);
+    }
     a.chars().map(fold).eq(b.chars().map(fold))
 }
 
