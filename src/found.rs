@@ -100,10 +100,16 @@ impl Found {
 
 impl Found {
     /// Of the findings of one rule, which begin at a number, tells the first by their place.
+    #[inline]
     pub fn settle(&mut self, from: usize) {
-        if self.listed().len() - from <= MOST {
-            return;
+        if self.listed().len() - from > MOST {
+            self.shorten(from);
         }
+    }
+
+    /// Lists only the first findings of those from this place on.
+    #[cold]
+    fn shorten(&mut self, from: usize) {
         let mut merged = merged(self.listed_mut().split_off(from));
         let rest = merged.split_off(merged.len().min(MOST));
         self.unlisted_mut().extend(rest.iter().map(Unlisted::from));

@@ -29,7 +29,7 @@ fn processors() -> usize {
 /// Does all of the work.
 pub(super) fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync) -> Vec<R> {
     let count = work.len();
-    let extra_threads = processors().min(count).min(MOST).saturating_sub(1);
+    let extra_threads = if count > 1 { processors().min(count).min(MOST) - 1 } else { 0 };
     let queue = Mutex::new(work.into_iter().enumerate());
     let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
     let work_off = || {

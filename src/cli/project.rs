@@ -10,6 +10,7 @@ use rustc_hash::FxHashMap;
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::job::{self, Job};
+use crate::cli::parallel::in_parallel;
 use crate::cli::terminal;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::{self, ReadAhead, Remembered};
@@ -21,6 +22,9 @@ use crate::project::{
 };
 use crate::settings::{Levels, Mistake};
 use crate::source::{Sources, Spanned};
+
+/// How many named files one thread reads at a time. It lists a folder that they share only once.
+const TOGETHER: usize = 128;
 
 /// How far a repository is looked through.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,11 +76,19 @@ impl<'a> Projects<'a> {
 
     /// Reads the files that the user names, and lists their folders.
     pub(super) fn read_ahead(&mut self, paths: &[PathBuf]) -> Arc<ReadAhead> {
-        let mut texts = ReadAhead::default();
-        for path in paths {
-            if let Some(folder) = texts.add(path).as_deref().and_then(Path::parent) {
-                self.disk.list(folder);
+        let parts = in_parallel(paths.chunks(TOGETHER).collect(), |paths| {
+            let (mut texts, mut disk) = (ReadAhead::default(), Remembered::default());
+            for path in paths {
+                if let Some(folder) = texts.add(path).as_deref().and_then(Path::parent) {
+                    disk.list(folder);
+                }
             }
+            (texts, disk)
+        });
+        let mut texts = ReadAhead::default();
+        for (more, disk) in parts {
+            texts.append(more);
+            self.disk.append(disk);
         }
         self.texts = Arc::new(texts);
         self.texts.clone()
@@ -197,7 +209,7 @@ impl<'a> Projects<'a> {
 
     /// A path as seen from the current folder, where it lies below.
     pub(super) fn shown(&self, path: PathBuf) -> PathBuf {
-        path.strip_prefix(&self.here).map(Path::to_owned).unwrap_or(path)
+        disk::below(&path, &self.here).map(Path::to_owned).unwrap_or(path)
     }
 }
 

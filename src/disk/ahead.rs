@@ -21,6 +21,11 @@ impl ReadAhead {
         Some(absolute)
     }
 
+    /// Takes over what another one has read.
+    pub(crate) fn append(&mut self, other: Self) {
+        self.0.extend(other.0);
+    }
+
     /// Whether a path names a folder.
     pub(crate) fn is_folder(&self, path: &Path) -> bool {
         !absolute(path).is_ok_and(|it| self.0.contains_key(it.as_os_str())) && path.is_dir()

@@ -9,20 +9,21 @@ pub mod discover;
 pub mod env_file;
 mod git;
 mod head;
+mod path;
 mod remembered;
 pub mod revision;
 pub mod walk;
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
-use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
+use std::path::Path;
 
 use crate::output::escaped;
 use crate::source::Files;
 pub use crate::source::clean;
 pub(crate) use ahead::ReadAhead;
 pub use head::Head;
+pub(crate) use path::{absolute, below, is_tidy};
 pub use remembered::Remembered;
 
 /// The disk.
@@ -63,24 +64,6 @@ impl Files for Disk {
     fn is_ignored(&self, path: &Path) -> bool {
         git::is_ignored(path)
     }
-}
-
-/// An absolute path. The current folder is asked for once, and not for each of a thousand stacks.
-pub(crate) fn absolute(path: &Path) -> io::Result<PathBuf> {
-    static HERE: OnceLock<PathBuf> = OnceLock::new();
-    let here = HERE.get_or_init(|| std::env::current_dir().unwrap_or_default());
-    // An empty path is none, and not the current folder.
-    let whole = if path.as_os_str().is_empty() { path.to_owned() } else { here.join(path) };
-    if is_tidy(&whole) { Ok(whole) } else { std::path::absolute(whole) }
-}
-
-/// Whether an absolute path certainly has no `.`, no `//` and no `/` at its end.
-fn is_tidy(path: &Path) -> bool {
-    let text = path.as_os_str().as_encoded_bytes();
-    cfg!(unix)
-        && text.starts_with(b"/")
-        && !text.ends_with(b"/")
-        && !text.windows(2).any(|it| matches!(it, b"//" | b"/."))
 }
 
 /// Whether a path stands for what another program writes, as a shell makes one of `<(…)`.

@@ -36,6 +36,11 @@ impl Remembered {
         self.folders.entry(folder.into()).or_insert_with(|| entries(folder));
     }
 
+    /// Takes over the folders that another one has listed.
+    pub(crate) fn append(&mut self, other: Self) {
+        self.folders.extend(other.folders);
+    }
+
     /// What [`walk::beside`] returns.
     pub(crate) fn beside(&self, folder: &Path) -> (Vec<String>, Vec<String>) {
         let Some(entries) = self.listed(folder) else { return walk::beside(folder) };

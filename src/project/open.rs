@@ -1,13 +1,14 @@
 //! A repository as every command and the editor see it: its stacks, each with the settings that apply.
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use globset::GlobSet;
 
-use crate::disk::{base, clean, stack_name};
+use crate::disk::{base, below, clean, is_tidy, stack_name};
 use crate::project::settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
 use crate::project::{Deployment, LeftOut, Origin, Reason, Tree, find};
 use crate::settings::StackSetting;
@@ -197,8 +198,8 @@ impl Project {
 
     /// The path from the root, where it lies below.
     pub fn relative(&self, path: &Path) -> String {
-        let path = clean(path);
-        let path = path.strip_prefix(&self.root).unwrap_or(&path).display().to_string();
+        let path = if is_tidy(path) { Cow::from(path) } else { clean(path).into() };
+        let path = below(&path, &self.root).unwrap_or(&path).to_string_lossy().into_owned();
         if cfg!(windows) { path.replace('\\', "/") } else { path }
     }
 

@@ -171,6 +171,7 @@ impl Levels {
 
     /// Whether a rule does not run at all: it is turned off, or the preset does not hold it and
     /// nothing turns it on.
+    #[inline]
     pub fn is_off(&self, rule: &Rule) -> bool {
         match (self.by_rule.get(rule.id), &self.selected) {
             (Some(Level::Off), _) if !rules::is_refusal(rule.id, rule.severity) => true,
@@ -209,6 +210,7 @@ impl Levels {
         &self.policy
     }
 
+    #[inline]
     pub fn options(&self, rule: &str) -> &Options {
         self.options.get(rule).unwrap_or(&self.silent)
     }

@@ -63,7 +63,7 @@ pub(crate) fn lower(c: char) -> char {
 
 /// The lower-case form Go gives a text, character by character.
 pub(crate) fn lower_text(text: &str) -> String {
-    text.chars().map(lower).collect()
+    if text.is_ascii() { text.to_ascii_lowercase() } else { text.chars().map(lower).collect() }
 }
 
 #[cfg(test)]

@@ -127,7 +127,7 @@ pub fn read(text: &str) -> Result<Image, Misfit<Reason>> {
             start..text.len() - length,
         ));
     }
-    let whole = format!("{domain}/{path}");
+    let whole = [domain, "/", &path].concat();
     let Some(groups) = groups(&whole) else {
         let lower = lower_text(&whole);
         let uppercase = REFERENCE.as_ref().is_some_and(|it| it.is_match(&lower));
@@ -192,7 +192,7 @@ fn groups(whole: &str) -> Option<Groups> {
 /// Registry, the rest, and where the registry ends if it is written.
 fn split_domain(text: &str) -> (&str, String, Option<usize>) {
     let Some((first, rest)) = text.split_once('/') else {
-        return (DEFAULT_DOMAIN, format!("{OFFICIAL}{text}"), None);
+        return (DEFAULT_DOMAIN, [OFFICIAL, text].concat(), None);
     };
     let hub = first == LEGACY_DOMAIN || first == DEFAULT_DOMAIN;
     if hub {
