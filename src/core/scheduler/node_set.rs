@@ -1,4 +1,4 @@
-//! Sets of nodes as bits, so that 64 nodes are compared at once.
+//! A set of nodes with one bit for each node. Intersections take one step for 64 nodes.
 
 /// Nodes by their places in the order of names. Each entry has the number of a word and its bits: bit `b` of
 /// word `w` stands for place `64 * w + b`. Sorted; no word is empty.

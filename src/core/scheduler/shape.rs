@@ -31,7 +31,7 @@ pub(super) struct Fork {
 }
 
 impl Fork {
-    /// Those of its own nodes that are among these.
+    /// The nodes of this fork that are also in `nodes`.
     pub(super) fn among(&self, nodes: &NodeSet) -> NodeSet {
         let mut both = NodeSet::default();
         both.intersect(&self.set, nodes);
