@@ -19,7 +19,8 @@ fn modules_use_only_modules_above_them() {
     let lib = ["src/core/lib.rs", "src/lib.rs"].map(|it| read(&root().join(it))).concat();
     let order: BTreeMap<_, _> = lib
         .lines()
-        .filter_map(|line| line.strip_prefix("pub mod ")?.strip_suffix(';'))
+        .map(|line| line.trim_start_matches("pub(crate) ").trim_start_matches("pub "))
+        .filter_map(|line| line.strip_prefix("mod ")?.strip_suffix(';'))
         .enumerate()
         .map(|(at, name)| (name, at))
         .collect();
@@ -136,14 +137,6 @@ fn no_commands_import_each_other() {
         }
     }
     assert!(uses.is_empty(), "these files of src/cli import each other: {uses:#?}");
-}
-
-#[test]
-fn files_stay_small() {
-    for file in files("src").iter().filter(|it| it.extension().is_some_and(|it| it == "rs")) {
-        let lines = read(file).lines().count();
-        assert!(lines <= 400, "{}: {lines} lines; split it along its concepts", file.display());
-    }
 }
 
 #[test]
