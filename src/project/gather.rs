@@ -4,6 +4,7 @@ use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
 
 use crate::project::deployment::{Deployment, Origin};
+use crate::project::facts::Discovered;
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script_facts::ScriptFacts;
@@ -14,39 +15,48 @@ use crate::project::world::World;
 const EXAMPLES: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
 const ENCRYPTED: [&str; 6] = ["enc", "gpg", "age", "asc", "sops", "vault"];
 
-/// Each combination of name, files and env files once, in the order of the files. What documents say
-/// counts where no script names the same files.
-pub(super) fn distinct(found: Vec<(Deployment, bool)>) -> Vec<Deployment> {
-    let sure: FxHashSet<String> =
-        found.iter().filter(|it| !it.1).flat_map(|it| it.0.files.clone()).collect();
-    let mut kept: Vec<Deployment> = Vec::new();
-    for (it, is_document) in found {
-        if is_document && it.files.iter().all(|it| sure.contains(it)) {
+/// Returns each combination of name, files and env files once, sorted by files. The flag marks a stack
+/// from a document, which counts only if no script deploys the same files.
+pub(super) fn distinct(found: Vec<(Discovered, bool)>) -> Vec<Discovered> {
+    let from_scripts = found.iter().filter(|(_, is_document)| !is_document);
+    let scripted: FxHashSet<String> =
+        from_scripts.flat_map(|(found, _)| found.stack.files.clone()).collect();
+    let mut kept: Vec<Discovered> = Vec::new();
+    for (new, is_document) in found {
+        if is_document && new.stack.files.iter().all(|it| scripted.contains(it)) {
             continue;
         }
-        let same = kept.iter_mut().find(|old| {
-            let is_named = old.name == it.name || old.name.is_none() || it.name.is_none();
-            let is_less = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
-            let is_env =
-                is_less(&old.env_files, &it.env_files) || is_less(&it.env_files, &old.env_files);
-            old.files == it.files && is_named && is_env
-        });
-        let Some(old) = same else {
-            kept.push(it);
-            continue;
-        };
-        old.given.names.extend(it.given.names);
-        old.given.others |= it.given.others;
-        if old.name.is_none() {
-            old.name = it.name;
-            old.from = it.from;
-        }
-        if old.env_files.len() < it.env_files.len() {
-            old.env_files = it.env_files;
+        match kept.iter_mut().find(|old| is_same(&old.stack, &new.stack)) {
+            Some(old) => merge(old, new),
+            None => kept.push(new),
         }
     }
-    kept.sort_by(|a, b| (&a.files, &a.name, &a.env_files).cmp(&(&b.files, &b.name, &b.env_files)));
+    kept.sort_by(|Discovered { stack: a, .. }, Discovered { stack: b, .. }| {
+        (&a.files, &a.name, &a.env_files).cmp(&(&b.files, &b.name, &b.env_files))
+    });
     kept
+}
+
+/// Returns whether two commands deploy the same stack, although one may show less of the deploy.
+fn is_same(a: &Deployment, b: &Deployment) -> bool {
+    let is_subset = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
+    a.files == b.files
+        && (a.name == b.name || a.name.is_none() || b.name.is_none())
+        && (is_subset(&a.env_files, &b.env_files) || is_subset(&b.env_files, &a.env_files))
+}
+
+fn merge(kept: &mut Discovered, Discovered { stack: new, facts }: Discovered) {
+    let old = &mut kept.stack;
+    old.given.names.extend(new.given.names);
+    old.given.others |= new.given.others;
+    if old.name.is_none() {
+        old.name = new.name;
+        old.from = new.from;
+    }
+    if old.env_files.len() < new.env_files.len() {
+        old.env_files = new.env_files;
+    }
+    kept.facts.unknown.partial = kept.facts.unknown.partial.take().or(facts.unknown.partial);
 }
 
 /// The folders with an example of an env file: `.env.example`, `env.example` or `example.env`.

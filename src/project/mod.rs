@@ -9,6 +9,7 @@
 
 mod deployment;
 mod earlier;
+mod facts;
 mod gather;
 mod inventory;
 mod kind;
@@ -31,6 +32,7 @@ mod world;
 
 pub use deployment::{Deployment, Found, LeftOut, Origin, Reason};
 pub use earlier::name_of;
+pub(crate) use facts::DeployFacts;
 pub use inventory::{Inventories, is_named_inventory};
 pub use made::WithMade;
 pub use neighbors::{Home, deployed_by, neighbors};
@@ -41,6 +43,7 @@ pub use tree::Tree;
 use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
 
+use crate::project::facts::Discovered;
 use crate::project::kind::Kind;
 use crate::project::look::Around;
 use crate::project::script::Script;
@@ -49,6 +52,12 @@ use crate::project::world::{Among, World};
 
 /// The stacks that the files of a tree deploy, and the files with services that are none.
 pub fn find(tree: &Tree) -> Found {
+    let (stacks, left_out) = discover(tree);
+    Found { deployments: stacks.into_iter().map(|it| it.stack).collect(), left_out }
+}
+
+/// Like [`find`], with the facts about each stack.
+fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
     let texts = read::read(tree);
     let shells = texts
         .scripts
@@ -75,10 +84,11 @@ pub fn find(tree: &Tree) -> Found {
     let around = around(&world, &facts, &deployments);
     let is_only = deployments.is_empty();
     if !tree.asked.is_empty() {
-        deployments.retain(|it| it.files.iter().any(|it| tree.is_asked(it)));
-        world.read_all(deployments.iter().flat_map(|it| &it.files));
+        deployments.retain(|it| it.stack.files.iter().any(|it| tree.is_asked(it)));
+        world.read_all(deployments.iter().flat_map(|it| &it.stack.files));
     }
-    let deployed: FxHashSet<String> = deployments.iter().flat_map(|it| it.files.clone()).collect();
+    let deployed: FxHashSet<String> =
+        deployments.iter().flat_map(|it| it.stack.files.clone()).collect();
     let others = world.stack_files.iter().filter(|it| it.1.has_services && tree.is_asked(it.0));
     let others = others.filter(|it| !deployed.contains(it.0));
     let others = others.map(|(path, stack_file)| {
@@ -86,7 +96,7 @@ pub fn find(tree: &Tree) -> Found {
         (path, made.or_else(|| look::reason(path, stack_file, &around)))
     });
     let (stacks, mut left_out) = look::stacks(&world, others.collect(), is_only);
-    deployments.extend(stacks);
+    deployments.extend(stacks.into_iter().map(Discovered::from));
     left_out.extend(texts.nameless);
     let bare =
         world.stack_files.iter().filter(|it| !it.1.has_services && look::is_called_stack(it.0));
@@ -95,14 +105,17 @@ pub fn find(tree: &Tree) -> Found {
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
     let with_examples = gather::with_examples(tree);
     for it in &mut deployments {
-        gather::complete(&world, &facts, &with_examples, it);
+        gather::complete(&world, &facts, &with_examples, &mut it.stack);
+        it.facts.unknown.variables = true;
+        it.facts.unknown.name = it.stack.name.is_none();
     }
-    deployments.sort_by(|a, b| a.files.cmp(&b.files));
-    Found { deployments, left_out }
+    deployments.sort_by(|a, b| a.stack.files.cmp(&b.stack.files));
+    (deployments, left_out)
 }
 
-fn around(world: &World, facts: &ScriptFacts, deployments: &[Deployment]) -> Around {
-    let folders = deployments.iter().flat_map(|it| &it.files).map(|it| path::folder(it).to_owned());
+fn around(world: &World, facts: &ScriptFacts, deployments: &[Discovered]) -> Around {
+    let folders =
+        deployments.iter().flat_map(|it| &it.stack.files).map(|it| path::folder(it).to_owned());
     let started = facts.started.iter().flat_map(|(_, it)| {
         let found = world.find(&it.folders, &it.path, Among::StackFiles);
         found.into_iter().take(1).map(|it| it.path)

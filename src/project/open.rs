@@ -9,8 +9,9 @@ use std::sync::Arc;
 use globset::GlobSet;
 
 use crate::disk::{base, below, clean, is_tidy, stack_name};
+use crate::project::facts::Discovered;
 use crate::project::settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
-use crate::project::{Deployment, LeftOut, Origin, Reason, Tree, find};
+use crate::project::{DeployFacts, Deployment, LeftOut, Origin, Reason, Tree, discover};
 use crate::settings::StackSetting;
 use crate::source::Files;
 
@@ -23,6 +24,8 @@ pub struct Project {
     pub stacks: Vec<Deployment>,
     /// Files with services that are in no stack, sorted by path.
     pub left_out: Vec<LeftOut>,
+    /// The facts about each of `stacks`, in the same order.
+    facts: Vec<DeployFacts>,
     settings: SettingsCache,
     /// The folders whose stacks were looked for, as paths from the root; all where there are none.
     asked: BTreeSet<String>,
@@ -89,23 +92,23 @@ impl Project {
                 listed.push(file);
             }
         }
-        let found = find(tree);
+        let (found, left_out) = discover(tree);
         let named = listed
             .iter()
             .flat_map(|it| it.settings.stacks.iter().map(|stack| project.listed(stack, it)));
-        let mut named: Vec<_> = named.collect();
-        project.left_out = found.left_out;
-        for it in &mut named {
-            // What the deploy gives, the settings do not take away.
-            let same = found.deployments.iter().filter(|found| found.files == it.files);
-            for found in same {
-                it.given.names.extend(found.given.names.iter().cloned());
-                it.given.others |= found.given.others;
-                it.made.extend(found.made.iter().cloned());
+        let mut named: Vec<_> = named.map(Discovered::from).collect();
+        project.left_out = left_out;
+        for Discovered { stack, .. } in &mut named {
+            // Listing a stack does not discard the facts from its deploy command.
+            for found in found.iter().filter(|it| it.stack.files == stack.files) {
+                stack.given.names.extend(found.stack.given.names.iter().cloned());
+                stack.given.others |= found.stack.given.others;
+                stack.made.extend(found.stack.made.iter().cloned());
             }
         }
-        project.take(found.deployments, &named, &listed, tree);
-        project.stacks.splice(0..0, named);
+        project.take(found, &named, &listed, tree);
+        project.facts.splice(0..0, named.iter().map(|it| it.facts.clone()));
+        project.stacks.splice(0..0, named.into_iter().map(|it| it.stack));
         name_neighbours(&mut project.stacks);
         for (at, stack) in project.stacks.iter().enumerate() {
             for file in stack.files.iter().collect::<BTreeSet<_>>() {
@@ -118,12 +121,12 @@ impl Project {
     /// Takes what was found, as far as the settings do not say it otherwise.
     fn take(
         &mut self,
-        found: Vec<Deployment>,
-        named: &[Deployment],
+        found: Vec<Discovered>,
+        named: &[Discovered],
         settings: &[Arc<SettingsFile>],
         tree: &Tree,
     ) {
-        let taken: BTreeSet<&String> = named.iter().flat_map(|it| &it.files).collect();
+        let taken: BTreeSet<&String> = named.iter().flat_map(|it| &it.stack.files).collect();
         self.left_out.retain(|it| !taken.contains(&it.path));
         let says = |globs: fn(&SettingsFile) -> &GlobSet, path: &str| {
             let path = tree.path(path);
@@ -131,15 +134,16 @@ impl Project {
                 .iter()
                 .any(|it| path.strip_prefix(&it.folder).is_ok_and(|path| globs(it).is_match(path)))
         };
-        for it in found {
-            if it.files.iter().all(|file| taken.contains(file)) {
+        for Discovered { stack, facts } in found {
+            if stack.files.iter().all(|file| taken.contains(file)) {
                 continue;
             }
-            if it.files.iter().any(|file| says(|it| &it.settings.exclude, file)) {
+            if stack.files.iter().any(|file| says(|it| &it.settings.exclude, file)) {
                 let left = |path: &String| LeftOut { path: path.clone(), reason: Reason::Excluded };
-                self.left_out.extend(it.files.iter().map(left));
+                self.left_out.extend(stack.files.iter().map(left));
             } else {
-                self.stacks.push(it);
+                self.stacks.push(stack);
+                self.facts.push(facts);
             }
         }
         if settings.iter().all(|it| it.settings.include.is_empty()) {
@@ -155,6 +159,15 @@ impl Project {
         self.left_out.retain(|it| !wanted.contains(&it.path));
         let alone = |it: String| Deployment { files: vec![it], ..Deployment::default() };
         self.stacks.extend(wanted.into_iter().map(alone));
+        self.facts.resize_with(self.stacks.len(), DeployFacts::default);
+    }
+
+    /// Returns the facts about one of [`Self::stacks`], or the default for any other stack.
+    #[expect(dead_code, reason = "the commands do not read the facts yet")]
+    pub(crate) fn facts(&self, stack: &Deployment) -> DeployFacts {
+        let indexes = stack.files.first().and_then(|it| self.by_file.get(it));
+        let index = indexes.into_iter().flatten().find(|it| self.stacks.get(**it) == Some(stack));
+        index.and_then(|it| self.facts.get(*it)).cloned().unwrap_or_default()
     }
 
     /// Whether the stacks of all folders were looked for.

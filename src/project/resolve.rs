@@ -4,6 +4,7 @@ use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
 
 use crate::project::deployment::{Deployment, Origin};
+use crate::project::facts::{DeployFacts, Discovered};
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script_facts::{Deploy, ScriptFacts, Wanted};
@@ -19,7 +20,7 @@ const DEPTH: usize = 6;
 /// The stacks of one command, or files that are deployed with others which only the deploy makes.
 #[derive(Debug, Default)]
 pub(super) struct Resolved {
-    pub(super) deployments: Vec<Deployment>,
+    pub(super) deployments: Vec<Discovered>,
     /// The files, and the one that is made.
     pub(super) unmade: Vec<(Vec<String>, String)>,
 }
@@ -157,7 +158,7 @@ impl Resolver<'_, '_> {
         self.world.find(&source.folders, wanted, Among::Files).is_empty()
     }
 
-    fn deployment(&self, reading: Reading) -> Deployment {
+    fn deployment(&self, reading: Reading) -> Discovered {
         let deploy = self.deploy;
         let name = deploy.name.as_ref().map(|it| placeholder::bind(it, &reading.values));
         let name = name.as_deref().and_then(placeholder::settled).filter(|it| is_stack_name(it));
@@ -168,14 +169,15 @@ impl Resolver<'_, '_> {
         let mut files = reading.files;
         let mut seen = FxHashSet::default();
         files.retain(|it| seen.insert(it.clone()));
-        Deployment {
+        let stack = Deployment {
             name: name.map(std::borrow::Cow::into_owned),
             files,
             env_files,
             given: Given { names: deploy.given.clone(), others: reading.others },
             made: Vec::new(),
             from: Origin::Deployed { path: deploy.path.clone(), line: deploy.line },
-        }
+        };
+        Discovered { stack, facts: DeployFacts::default() }
     }
 }
 

@@ -5,6 +5,7 @@ use std::ops::Deref;
 use std::sync::{Arc, OnceLock};
 
 use crate::secret;
+use crate::stack::unknown::Unknown;
 use crate::value::day::Day;
 use crate::value::release::Release;
 
@@ -15,6 +16,7 @@ pub struct Environment {
     variables: Arc<Variables>,
     given: Arc<Given>,
     assumed: Arc<BTreeSet<String>>,
+    unknown: Arc<Unknown>,
     release: Release,
     today: Option<Day>,
 }
@@ -58,6 +60,18 @@ impl Environment {
     /// What has its value only when the stack is deployed.
     pub fn given(&self) -> &Given {
         &self.given
+    }
+
+    /// Returns the same environment for a deploy with unknown inputs.
+    #[doc(hidden)]
+    pub fn with_unknown(self, unknown: Unknown) -> Self {
+        Self { unknown: Arc::new(unknown), ..self }
+    }
+
+    /// Returns the inputs of the deploy that are unknown.
+    #[doc(hidden)]
+    pub fn unknown(&self) -> &Arc<Unknown> {
+        &self.unknown
     }
 
     /// The same variables, of which those that `sure` lacks are only assumed: a `.env` next to the stack sets

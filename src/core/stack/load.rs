@@ -36,6 +36,7 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
     stack.release = release;
     stack.today = input.environment.today();
     stack.assumed = input.environment.assumed().clone();
+    stack.unknown = input.environment.unknown().clone();
     for &source in input.files {
         let document = yaml::parse(source, &sources.get(source).text);
         read_problems(&document, release, &mut stack.problems);
@@ -71,6 +72,9 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
     stack.extras = merged.extras;
     image::read(&mut stack.services, release, &mut stack.problems);
     stack.given.sort_unstable();
+    let is_unknown = |it: &&VariableUse| it.is_set && !input.environment.contains_key(&it.name);
+    stack.unknown_variables =
+        stack.variables.iter().filter(is_unknown).map(|it| it.name.clone()).collect();
     let problems = std::mem::take(&mut stack.problems);
     stack.problems = stack.without_given(problems);
     stack

@@ -20,6 +20,8 @@ pub mod refused;
 mod search;
 mod show;
 mod support;
+#[doc(hidden)]
+pub mod unknown;
 mod verdict;
 mod version;
 
@@ -81,6 +83,15 @@ pub struct Stack {
     /// The variables that are only assumed to be set: see [`environment::Environment::assumed`].
     #[doc(hidden)]
     pub assumed: Arc<BTreeSet<String>>,
+    /// The inputs of the deploy that are unknown.
+    #[doc(hidden)]
+    pub unknown: Arc<unknown::Unknown>,
+    /// The variables that the stack needs and whose values only the deploy knows.
+    #[doc(hidden)]
+    pub unknown_variables: BTreeSet<String>,
+    /// Absolute paths of the files that the stack names and that only the deploy has.
+    #[doc(hidden)]
+    pub files_elsewhere: BTreeSet<String>,
     /// The folder that relative paths start from.
     pub working_dir: String,
     /// Where in `services` each name is: filled when the first is looked up, from when on the
@@ -119,6 +130,12 @@ impl Stack {
             problems.retain(|it| !it.lacks_variable || !is_part(it.span));
         }
         problems
+    }
+
+    /// Returns the uses of variables whose values only the deploy knows.
+    #[doc(hidden)]
+    pub fn unknown_uses(&self) -> impl Iterator<Item = &VariableUse> {
+        self.variables.iter().filter(|it| it.is_set && self.unknown_variables.contains(&it.name))
     }
 
     /// Whether a part of a file cannot be read.

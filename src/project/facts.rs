@@ -1,0 +1,24 @@
+//! Facts about a discovered stack for which the public [`Deployment`] has no fields.
+
+use crate::project::deployment::Deployment;
+use crate::stack::unknown::Unknown;
+
+/// How a stack is deployed, and which inputs of that deploy are unknown.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct DeployFacts {
+    /// Empty for a stack that the settings list.
+    pub(crate) unknown: Unknown,
+}
+
+/// A stack together with its facts, while the repository is searched.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Discovered {
+    pub(super) stack: Deployment,
+    pub(super) facts: DeployFacts,
+}
+
+impl From<Deployment> for Discovered {
+    fn from(stack: Deployment) -> Self {
+        Self { stack, facts: DeployFacts::default() }
+    }
+}
