@@ -10,6 +10,8 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
+use crate::support::number;
+
 /// The swarm that `lab.sh up` made.
 pub struct Swarm {
     folder: PathBuf,
@@ -87,20 +89,22 @@ impl Task {
 impl Swarm {
     /// The lab, with nothing left of the test before.
     pub fn of_the_lab() -> Self {
-        let folder = std::env::var_os("SWARM_LAB_DIR");
-        let folder = folder.map_or_else(|| PathBuf::from("/tmp/swarm-plan-lab"), PathBuf::from);
-        let swarm = Self { folder };
+        let lab = number("SWARM_LAB").unwrap_or(0);
+        let swarm = Self { folder: format!("/tmp/swarm-plan-lab-{lab}").into() };
         assert!(swarm.socket("n1").exists(), "bring the lab up first: bash tests/swarm/lab.sh up");
         swarm.reset();
         for node in swarm.host_names().values() {
-            swarm.on(node, &["volume", "prune", "-f"]).unwrap();
+            // `volume prune` keeps named volumes, and its option `--all` needs Engine 23.
+            for volume in swarm.on(node, &["volume", "ls", "-q"]).unwrap().lines() {
+                let _ = swarm.on(node, &["volume", "rm", volume]);
+            }
         }
         swarm
     }
 
-    /// Asks the Engine.
+    /// Sends a `GET` request to the manager, in the newest version of its API.
     pub fn get(&self, path: &str) -> Value {
-        self.send("GET", &format!("/v1.41{path}"), &Value::Null).1
+        self.send("GET", path, &Value::Null).1
     }
 
     /// Sends something to the Engine: the status of its answer, and what it says.
@@ -120,6 +124,11 @@ impl Swarm {
         (status, said.unwrap_or_else(|error| panic!("{path}: {error}: {answer}")))
     }
 
+    /// The directory of the lab.
+    pub fn directory(&self) -> &Path {
+        &self.folder
+    }
+
     pub fn socket(&self, node: &str) -> PathBuf {
         self.folder.join(node).join("docker.sock")
     }
@@ -134,7 +143,8 @@ impl Swarm {
         said
     }
 
-    fn on(&self, node: &str, args: &[&str]) -> Result<String, String> {
+    /// Runs the Docker client against one node, and returns its output or its error message.
+    pub fn on(&self, node: &str, args: &[&str]) -> Result<String, String> {
         let host = format!("unix://{}", self.socket(node).display());
         let out = Command::new("docker").env("DOCKER_HOST", host).args(args).output().unwrap();
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).trim().to_owned();

@@ -1,25 +1,32 @@
 #!/usr/bin/env bash
-# A real swarm of five nodes on this machine, for the tests that ask Docker itself.
+# A real swarm of five nodes and two registries on this machine, for the tests that ask Docker itself.
 #
-#   lab.sh up         install what is missing, start the nodes, join them, make the images
-#   lab.sh test [ARG] the same, run the tests that need it, take everything away
-#   lab.sh down       take everything away, also what an aborted run left
-#   lab.sh kill N     stop node N's daemon without a word to the others
-#   lab.sh start N    start it again
-#   lab.sh cut N      cut node N off from the others
-#   lab.sh join N     let it hear them again
+#   lab.sh test [FILTER]   run the tests that need a swarm, spread over several labs
+#   lab.sh run COMMAND…    start a lab, run the command, and remove the lab
+#   lab.sh up              start a lab and leave it running
+#   lab.sh down            remove the lab, also what an aborted run left
+#   lab.sh kill N          kill the daemon of node N without notifying the other nodes
+#   lab.sh start N         start it again
+#   lab.sh cut N           disconnect node N from the other nodes
+#   lab.sh join N          connect it again
 #
-# Each node is a dockerd of its own in a network, host name and mount namespace of its own. Needs
-# root. The nodes differ in memory, processors, labels, and what they call `gpu`. Everything is in
-# SWARM_LAB_DIR; one lab at a time.
+#   SWARM_LAB         the number of the lab, 0 to 99; it selects the directory, bridge and subnet
+#   SWARM_LABS        how many labs `test` uses, numbered from SWARM_LAB; 3 by default
+#   SWARM_LAB_TESTS   a test binary that is already built; by default cargo builds it
+#   SWARM_LAB_SUITES  the Debian suites whose Engines are tried, newest first
+#
+# Each node is a dockerd in its own network, host name and mount namespaces. The nodes differ in
+# memory, CPUs, labels and generic resources. Needs root, Debian and the Docker client.
 set -euo pipefail
 
-lab="${SWARM_LAB_DIR:-/tmp/swarm-plan-lab}"
-bridge="${SWARM_LAB_BRIDGE:-swarmlab0}"
-net="${SWARM_LAB_NET:-10.213.77}"
+here=$(cd "$(dirname "$0")" && pwd)
+export SWARM_LAB="${SWARM_LAB:-0}"
+lab="/tmp/swarm-plan-lab-$SWARM_LAB"
+bridge="swarmlab$SWARM_LAB"
+net="10.213.$((77 + SWARM_LAB))"
 nodes="1 2 3 4 5"
 
-# What distinguishes the nodes: engine flags, memory in kB, processors, labels given by the manager.
+# The differences between the nodes: Engine flags, memory in kB, CPUs, and node labels.
 flags() {
     case "$1" in
     1) echo "--label rack=r1 --label storage=ssd" ;;
@@ -45,24 +52,21 @@ on() { local node=$1; shift; docker -H "unix://$lab/n$node/docker.sock" "$@"; }
 
 install_missing() {
     local missing=""
-    command -v dockerd >/dev/null || missing="$missing docker.io"
     command -v ip >/dev/null || missing="$missing iproute2"
     command -v iptables >/dev/null || missing="$missing iptables"
     [ -x /bin/busybox ] || missing="$missing busybox-static"
     [ -z "$missing" ] && return
     echo "installing$missing"
     apt-get update -qq
-    # No daemon of the machine's own is to start, hence the run level.
     # shellcheck disable=SC2086
-    RUNLEVEL=1 DEBIAN_FRONTEND=noninteractive \
-        apt-get install -y -qq --no-install-recommends $missing >/dev/null
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $missing >/dev/null
 }
 
 network() {
     ip link add "$bridge" type bridge
     ip addr add "$net.254/24" dev "$bridge"
     ip link set "$bridge" up
-    # A daemon of the machine's own would have what passes the bridge dropped.
+    # A Docker daemon on the host makes the firewall drop forwarded packets.
     sysctl -qw net.bridge.bridge-nf-call-iptables=0 2>/dev/null || true
     iptables -I FORWARD -i "$bridge" -o "$bridge" -j ACCEPT 2>/dev/null || true
     for node in $nodes; do
@@ -80,11 +84,11 @@ start() {
     local node=$1 at="$lab/n$1"
     mkdir -p "$at"
     sed "s/^MemTotal:.*/MemTotal: $(memory "$node") kB/" /proc/meminfo >"$at/meminfo"
-    # The image is there: asking a registry for it is to fail at once.
+    # The nodes already have the images, so requests to public registries should fail immediately.
     echo "nameserver 127.0.0.1" >"$at/resolv.conf"
     rm -f "$at/pid"
     # shellcheck disable=SC2016,SC2046
-    nohup setsid taskset -c "$(processors "$node")" \
+    PATH="$lab/engine:$PATH" nohup setsid taskset -c "$(processors "$node")" \
         nsenter --net="/run/netns/$bridge-n$node" unshare --uts --mount sh -c '
             at=$1 name=$2; shift 2
             hostname "$name"
@@ -96,21 +100,74 @@ start() {
             unset http_proxy https_proxy HTTP_PROXY HTTPS_PROXY
             exec dockerd --data-root "$at/data" --exec-root "$at/exec" --pidfile "$at/pid" \
                 -H "unix://$at/docker.sock" --log-level warn "$@"
-        ' sh "$at" "n$node" $(flags "$node") >>"$at/log" 2>&1 </dev/null 9>&- &
+        ' sh "$at" "n$node" --insecure-registry "$net.0/24" $(flags "$node") \
+        >>"$at/log" 2>&1 </dev/null 9>&- &
     disown
 }
 
 wait_for() {
-    for _ in $(seq 300); do
+    local deadline=$((SECONDS + 90))
+    while [ "$SECONDS" -lt "$deadline" ]; do
         on "$1" version >/dev/null 2>&1 && return
         sleep 0.2
     done
     echo "node $1 does not come up:" >&2
     tail -20 "$lab/n$1/log" >&2
-    exit 1
+    return 1
 }
 
-# One that runs, in three versions, and one that ends with an error after a second.
+# Starts node 1 with the newest Engine that runs on this machine, and links it as `$lab/engine`.
+choose_engine() {
+    local suite programs
+    for suite in ${SWARM_LAB_SUITES:-forky trixie bookworm}; do
+        if programs=$(bash "$here/engine.sh" "$suite" 9>&-) && "$programs/dockerd" --version >/dev/null; then
+            ln -sfn "$programs" "$lab/engine"
+            start 1
+            if wait_for 1; then
+                echo "lab $SWARM_LAB: Engine $(on 1 version --format '{{.Server.Version}}') from Debian $suite"
+                return
+            fi
+            end 1 KILL
+            end_all 1
+            rm -rf "$lab/n1"
+        fi
+        echo "the Engine of Debian $suite does not start on this machine" >&2
+    done
+    return 1
+}
+
+# Starts a registry on the bridge, and writes its address to `$lab/NAME/address`: NAME PORT [AUTH]
+start_registry() {
+    local at="$lab/$1" address="$net.254:$2"
+    mkdir -p "$at"
+    echo "$address" >"$at/address"
+    cat >"$at/config.yml" <<YAML
+version: 0.1
+log: {level: warn}
+storage: {filesystem: {rootdirectory: "$at/data"}, delete: {enabled: true}}
+http: {addr: "$address", secret: lab}
+${3:-}
+YAML
+    nohup "$lab/engine/docker-registry" serve "$at/config.yml" >>"$at/log" 2>&1 </dev/null 9>&- &
+    echo $! >"$at/pid"
+    disown
+    for _ in $(seq 300); do
+        (: <"/dev/tcp/$net.254/$2") 2>/dev/null && return
+        sleep 0.1
+    done
+    cat "$at/log" >&2
+    return 1
+}
+
+start_registries() {
+    # The user is `lab`, and the password is `lab-password`.
+    # shellcheck disable=SC2016
+    echo 'lab:$2b$04$M6jpDFROHtje9xTyR8zJhOsPphdabhc56csmfzD7jkiB7bcB5aoBO' >"$lab/htpasswd"
+    start_registry registry 5000
+    start_registry private-registry 5001 "auth: {htpasswd: {realm: lab, path: $lab/htpasswd}}"
+}
+
+# Creates an image that keeps running, with three tags, and one that fails after a second.
 make_images() {
     local root="$lab/root" runs='["/bin/sh","-c","trap exit TERM; sleep 2147483647 & wait"]'
     mkdir -p "$root/bin" "$root/tmp" "$root/etc"
@@ -135,7 +192,9 @@ up() {
     install_missing
     mkdir -p "$lab"
     network
-    for node in $nodes; do start "$node"; done
+    choose_engine
+    for node in $nodes; do [ "$node" = 1 ] || start "$node"; done
+    start_registries
     for node in $nodes; do wait_for "$node"; done
     make_images
     on 1 swarm init --advertise-addr "$net.1" >/dev/null
@@ -146,15 +205,13 @@ up() {
     done
     # shellcheck disable=SC2046
     for node in $nodes; do on 1 node update $(labels "$node") "n$node" >/dev/null; done
-    on 1 node ls
-    echo "DOCKER_HOST=unix://$lab/n1/docker.sock"
 }
 
-# Ends a node's daemon and waits until it is gone.
+# Sends a signal to a node's daemon and waits until it has exited: NODE SIGNAL
 end() {
     local pid
     pid=$(cat "$lab/n$1/pid" 2>/dev/null) || return 0
-    # After an aborted run the number may be another's.
+    # After an aborted run, the id can belong to another process.
     [ "$(cat "/proc/$pid/comm" 2>/dev/null)" = dockerd ] || return 0
     kill "-$2" "$pid" 2>/dev/null || return 0
     for _ in $(seq 100); do
@@ -164,19 +221,25 @@ end() {
     kill -KILL "$pid" 2>/dev/null || true
 }
 
-# Whatever a node leaves: what the daemon started in its namespace, and the containers.
+# Kills the processes in a node's network namespace, and its containers.
 end_all() {
     local id pid
     for pid in $(ip netns pids "$bridge-n$1" 2>/dev/null); do kill -KILL "$pid" 2>/dev/null || true; done
-    for id in $(ls "$lab/n$1/data/containers" 2>/dev/null); do
-        for pid in $(grep -l "$id" /proc/[0-9]*/cgroup 2>/dev/null | cut -d/ -f3); do
+    for id in "$lab/n$1/data/containers"/*; do
+        [ -d "$id" ] || continue
+        # shellcheck disable=SC2013
+        for pid in $(grep -l "${id##*/}" /proc/[0-9]*/cgroup 2>/dev/null | cut -d/ -f3); do
             kill -KILL "$pid" 2>/dev/null || true
         done
     done
 }
 
 down() {
-    local node jobs=""
+    local node pid registry jobs=""
+    for registry in registry private-registry; do
+        pid=$(cat "$lab/$registry/pid" 2>/dev/null) || continue
+        if grep -qs "$lab/$registry/" "/proc/$pid/cmdline"; then kill "$pid" || true; fi
+    done
     for node in $nodes; do
         [ -S "$lab/n$node/docker.sock" ] || continue
         timeout 20 docker -H "unix://$lab/n$node/docker.sock" swarm leave -f >/dev/null 2>&1 &
@@ -195,34 +258,106 @@ down() {
     rm -rf "$lab"
 }
 
-# What is left of the lab when this ends, however it ends.
+# Removes the lab however this script ends.
 finish() {
     local code=$?
     trap - EXIT
     if [ "$code" != 0 ] && [ -z "${is_up:-}" ]; then
-        echo "the lab does not come up; its nodes say:" >&2
+        echo "the lab does not start; the logs of its nodes end with:" >&2
         tail -n 20 "$lab"/n*/log >&2 || true
     fi
     down
     exit "$code"
 }
 
-run_tests() {
+run() {
     exec 9>"$lab.lock"
-    flock -w 900 9 || { echo "another lab is up for long: $lab" >&2; exit 1; }
+    flock -w 900 9 || { echo "lab $SWARM_LAB is in use; set SWARM_LAB to another number" >&2; exit 1; }
     trap finish EXIT
     trap 'exit 1' INT TERM HUP
     down
     up
     is_up=1
-    cd "$(dirname "$0")/../.."
-    SWARM_LAB_DIR="$lab" cargo test --quiet --test tests "swarm::$1" -- \
-        --ignored --nocapture --test-threads=1
+    "$@" 9>&-
+}
+
+# Runs each test of the directory QUEUE that no other lab has claimed. Stops at the first failure,
+# because a failed test can leave a node down.
+work() {
+    local queue=$1 name start
+    while read -r name; do
+        mkdir "$queue/$name" 2>/dev/null || continue
+        start=$SECONDS
+        if "$SWARM_LAB_TESTS" --exact "$name" --ignored --nocapture >"$queue/$name/log" 2>&1 </dev/null; then
+            touch "$queue/$name/passed"
+            printf '%4d s  ok      %s\n' $((SECONDS - start)) "$name"
+        else
+            printf '%4d s  FAILED  %s\n' $((SECONDS - start)) "$name"
+            return 1
+        fi
+    done <"$queue/names"
+}
+
+# Runs the tests in `$queue/names`, and starts a new lab after each failure: QUEUE LABS
+spread() {
+    local queue=$1 index
+    for index in $(seq 0 $(($2 - 1))); do
+        for _ in 1 2 3 4 5; do
+            if SWARM_LAB=$((SWARM_LAB + index)) bash "$here/lab.sh" run bash "$here/lab.sh" work "$queue"; then break; fi
+        done &
+    done
+    wait
+}
+
+# Prints the names of the tests in QUEUE that did not pass, and their logs to standard error.
+failures() {
+    local name
+    while read -r name; do
+        [ ! -e "$1/$name/passed" ] || continue
+        echo "$name"
+        { echo "--- $name" && cat "$1/$name/log"; } >&2 || true
+    done <"$1/names"
+}
+
+run_tests() {
+    local labs=${SWARM_LABS:-3} count
+    # The longest tests start first, so that the labs finish at about the same time.
+    local longest='::(random|update|placement|edits|loss|watched|unsettled)::'
+    cd "$here/../.."
+    if [ -z "${SWARM_LAB_TESTS:-}" ]; then
+        SWARM_LAB_TESTS=$(cargo test --no-run --test tests --message-format json-render-diagnostics |
+            sed -n 's|.*"executable":"\([^"]*/tests-[^"]*\)".*|\1|p')
+        export SWARM_LAB_TESTS
+    fi
+    install_missing
+    queues=$(mktemp -d)
+    trap 'rm -rf "$queues"' EXIT
+    mkdir "$queues/first" "$queues/second"
+    "$SWARM_LAB_TESTS" "swarm::$1" --ignored --list | sed -n 's/^\(swarm::.*\): test$/\1/p' >"$queues/all"
+    { grep -E "$longest" "$queues/all" || true; grep -vE "$longest" "$queues/all" || true; } >"$queues/first/names"
+    count=$(wc -l <"$queues/all")
+    [ "$count" -gt 0 ] || { echo "no test matches swarm::$1" >&2; exit 1; }
+    spread "$queues/first" $((count < labs ? count : labs))
+    failures "$queues/first" >"$queues/second/names"
+    if [ -s "$queues/second/names" ]; then
+        # The tests watch real timing, which other labs can disturb. A real difference fails again.
+        echo "running the failed tests once more, with one lab"
+        spread "$queues/second" 1
+        [ -z "$(failures "$queues/second")" ] || exit 1
+    fi
+    cat "$queues"/first/*/log | grep ' agreed, ' | sort || true
+    echo "$count tests passed, $(wc -l <"$queues/second/names") of them on the second try"
 }
 
 case "${1:-}" in
-up) up ;;
 test) run_tests "${2:-}" ;;
+run) run "${@:2}" ;;
+work) work "$2" ;;
+up)
+    up
+    on 1 node ls
+    echo "DOCKER_HOST=unix://$lab/n1/docker.sock"
+    ;;
 down) down ;;
 kill)
     end "$2" KILL
@@ -235,7 +370,7 @@ start)
 cut) ip link set "${bridge}v$2" down ;;
 join) ip link set "${bridge}v$2" up ;;
 *)
-    echo "usage: lab.sh up | test [NAME] | down | kill N | start N | cut N | join N" >&2
+    echo "usage: lab.sh test [FILTER] | run COMMAND… | up | down | kill N | start N | cut N | join N" >&2
     exit 2
     ;;
 esac

@@ -1,6 +1,7 @@
-//! A real swarm of five nodes against our predictions: `bash tests/swarm/lab.sh test`. To look at
-//! one case, `lab.sh up` and then `SWARM_LAB_ONLY=cpus cargo test swarm:: -- --ignored --nocapture
-//! --test-threads=1`.
+//! Compares our predictions with a real swarm of five nodes: `bash tests/swarm/lab.sh test`.
+//!
+//! To debug one case, run `lab.sh up` and then
+//! `SWARM_LAB_ONLY=cpus cargo test swarm:: -- --ignored --nocapture --test-threads=1`.
 
 mod case;
 mod difference;
@@ -18,6 +19,7 @@ mod placement;
 mod planned;
 mod random;
 mod refusal;
+mod registry;
 mod specs;
 mod stack;
 mod unsettled;
