@@ -1,4 +1,4 @@
-//! What nodes do with their tasks.
+//! The agent on each node, which prepares, starts and stops containers.
 //!
 //! `SwarmKit`: `agent/exec/controller.go`.
 
@@ -7,48 +7,49 @@ use crate::rollout::clock::Timer;
 use crate::rollout::container::{Behaviour, FaultKind};
 use crate::rollout::run::Run;
 
-/// How often a task is looked at that belongs to a node nobody hears from.
-const POLL: u64 = 100;
+/// The interval at which the agent of a node that is down retries a task, in milliseconds.
+const POLL_INTERVAL: u64 = 100;
 
-/// What a node is doing with a task.
+/// The agent's state for one task.
 #[derive(Debug, Default)]
 pub(super) struct Agent {
-    /// Which timer matters.
+    /// The token of the current timer. Timers with another token are stale.
     turn: u64,
     is_stopping: bool,
     fault: Option<(FaultKind, u64)>,
-    /// Since when there is something to do that nobody does, and whether a timer had ended.
+    /// Set while the node is down and work is pending: the time at which the wait began, and
+    /// whether a timer has fired since then.
     blocked: Option<(u64, bool)>,
 }
 
 impl Run<'_> {
-    /// A task or its node changed: whatever is to be done now is begun.
-    pub(super) fn attend(&mut self, task: u32) {
-        let it = &self.world.tasks[task as usize];
-        if it.is_deleted || !it.occupies() || it.agent.is_stopping {
+    /// Starts the next step for a task, after the task or its node has changed.
+    pub(super) fn drive_task(&mut self, task: u32) {
+        let record = &self.world.tasks[task as usize];
+        if record.is_deleted || !record.occupies() || record.agent.is_stopping {
             return;
         }
-        let is_to_stop = it.desired > TaskState::Complete;
-        let is_to_start = it.state == TaskState::Ready && it.desired >= TaskState::Running;
-        if !is_to_stop && !is_to_start && it.state != TaskState::Assigned {
+        let should_stop = record.desired > TaskState::Complete;
+        let should_start = record.state == TaskState::Ready && record.desired >= TaskState::Running;
+        if !should_stop && !should_start && record.state != TaskState::Assigned {
             return;
         }
-        if !self.hears(task) {
+        if !self.is_reachable(task) {
             self.block(task, false);
             return;
         }
         let behaviour = self.behaviour(task);
-        if is_to_stop {
+        if should_stop {
             self.world.tasks[task as usize].agent.is_stopping = true;
             self.wait(task, behaviour.stop);
-        } else if is_to_start {
+        } else if should_start {
             self.world.set(task, TaskState::Starting, "");
             let fault = self.world.tasks[task as usize].agent.fault;
             if !matches!(fault, Some((FaultKind::Hang, _))) {
                 self.wait(task, behaviour.start);
             }
         } else {
-            self.draw(task);
+            self.assign_fault(task);
             self.world.set(task, TaskState::Preparing, "");
             self.wait(task, behaviour.prepare);
         }
@@ -60,31 +61,31 @@ impl Run<'_> {
         self.scenario.containers.of(&self.world.services[service].spec.name, image)
     }
 
-    /// Whether the task has its image's fault.
-    fn draw(&mut self, task: u32) {
+    /// Decides whether a new task gets the fault that is configured for its image.
+    fn assign_fault(&mut self, task: u32) {
         let image = self.world.names[task as usize].image.clone();
         let Some(fault) = self.behaviour(task).fault else { return };
-        let drawn = self.drawn.entry(image).or_default();
-        *drawn += 1;
-        if fault.first.is_none_or(|it| *drawn <= it) {
+        let count = self.fault_counts.entry(image).or_default();
+        *count += 1;
+        if fault.first.is_none_or(|it| *count <= it) {
             self.world.tasks[task as usize].agent.fault = Some((fault.kind, fault.after));
         }
     }
 
-    /// Something on the node took its time and is done.
-    pub(super) fn act(&mut self, task: u32, turn: u64) {
-        let it = &self.world.tasks[task as usize];
-        if it.is_deleted || !it.occupies() || it.agent.turn != turn {
+    /// Completes the agent's current step for a task when its timer fires.
+    pub(super) fn finish_agent_step(&mut self, task: u32, turn: u64) {
+        let record = &self.world.tasks[task as usize];
+        if record.is_deleted || !record.occupies() || record.agent.turn != turn {
             return;
         }
-        if !self.hears(task) {
+        if !self.is_reachable(task) {
             self.block(task, true);
             return;
         }
-        let it = &self.world.tasks[task as usize];
+        let record = &self.world.tasks[task as usize];
         let failed = "task: non-zero exit (1)";
-        let (state, error) = match (it.state, it.agent.fault) {
-            _ if it.agent.is_stopping => (TaskState::Shutdown, ""),
+        let (state, error) = match (record.state, record.agent.fault) {
+            _ if record.agent.is_stopping => (TaskState::Shutdown, ""),
             (TaskState::Preparing, Some((FaultKind::Reject, _))) => {
                 (TaskState::Rejected, "No such image")
             }
@@ -109,8 +110,8 @@ impl Run<'_> {
         self.world.clock.after(wait, Timer::Agent { task, turn });
     }
 
-    /// Whether the managers hear from the task's node.
-    fn hears(&self, task: u32) -> bool {
+    /// Whether the task's node exists and is not down.
+    fn is_reachable(&self, task: u32) -> bool {
         let node = self.world.tasks[task as usize].node;
         let node = node.and_then(|it| self.world.node(it));
         node.is_some_and(|it| it.state.value != NodeStatus::Down)
@@ -123,29 +124,29 @@ impl Run<'_> {
         *blocked = Some((since, was_due || is_due));
     }
 
-    /// The managers hear from a node again.
+    /// Schedules a retry for each blocked task of a node that is reachable again.
     pub(super) fn unblock(&mut self, node: u32) {
         for task in 0..self.world.tasks.len() as u32 {
-            let it = &mut self.world.tasks[task as usize];
-            if it.node != Some(node) || it.is_deleted {
+            let record = &mut self.world.tasks[task as usize];
+            if record.node != Some(node) || record.is_deleted {
                 continue;
             }
-            if let Some((since, _)) = it.agent.blocked {
-                let wait = POLL - (self.world.clock.now - since) % POLL;
+            if let Some((since, _)) = record.agent.blocked {
+                let wait = POLL_INTERVAL - (self.world.clock.now - since) % POLL_INTERVAL;
                 let turn = self.world.clock.turn();
                 self.world.clock.after(wait, Timer::Wake { task, turn });
             }
         }
     }
 
-    /// A task is looked at again for the first time.
+    /// Resumes a task that was blocked while its node was down.
     pub(super) fn wake(&mut self, task: u32) {
-        let it = &mut self.world.tasks[task as usize];
-        let Some((_, is_due)) = it.agent.blocked.take() else { return };
-        let turn = it.agent.turn;
+        let record = &mut self.world.tasks[task as usize];
+        let Some((_, is_due)) = record.agent.blocked.take() else { return };
+        let turn = record.agent.turn;
         if is_due {
-            self.act(task, turn);
+            self.finish_agent_step(task, turn);
         }
-        self.attend(task);
+        self.drive_task(task);
     }
 }

@@ -1,30 +1,33 @@
-//! What an update frees goes to the first tasks that fit. Where smaller tasks come first and are enough to take
-//! all of it, a service gets nothing.
+//! Proves that a pending service gets none of the capacity that an update frees.
+//!
+//! Freed capacity goes to the first tasks that fit. If the smaller tasks ahead of a service are
+//! enough to use all of it, that service does not have to be simulated.
 
 use crate::scheduler::{Demand, Live, Vacated};
 
-/// Billionths of a processor, and bytes.
+/// CPU in billionths, and memory in bytes.
 type Amounts = [i64; 2];
 
-/// The waiting services that are played so far, and how much of the freed room each takes before a later one
-/// gets any.
+/// The pending services selected so far, with the share of the freed capacity that each one takes
+/// before a later service gets any.
 pub(super) struct Claims<'c> {
     vacated: &'c Vacated<'c>,
-    /// What is free on all vacated nodes together, and on the emptiest one.
+    /// The free capacity of all vacated nodes together. `most` is the maximum on a single node.
     total: Amounts,
     most: Amounts,
     all: Vec<Claim<'c>>,
 }
 
 struct Claim<'c> {
-    /// Lower turns are scheduled earlier.
+    /// The position in the scheduling order.
     turn: usize,
     demand: &'c Demand<'c>,
-    /// Whether it may run on each of the nodes.
+    /// Whether the service is eligible for every vacated node.
     is_everywhere: bool,
-    /// For each amount, the part of the total that all its waiting tasks take.
+    /// The fraction of the total free CPU and memory that all its pending tasks would take.
     of_total: [f64; 2],
-    /// The least part of one node's room that it takes before it reaches its limit there; none without a limit.
+    /// A lower bound on the fraction of one node's free capacity that the service takes before it
+    /// reaches `max_replicas_per_node`. `None` if the limit cannot be reached.
     of_node: Option<[f64; 2]>,
 }
 
@@ -40,9 +43,9 @@ impl<'c> Claims<'c> {
         Self { vacated, total, most, all: Vec::new() }
     }
 
-    /// Notes a service that is played. `waiting` of its tasks have no node.
+    /// Records a simulated service that has `waiting` pending tasks.
     pub(super) fn add(&mut self, turn: usize, demand: &'c Demand<'c>, live: &Live, waiting: usize) {
-        // It may be refused where a larger task is not.
+        // Such a task can be rejected by a node that accepts a larger one, so it proves nothing.
         if !demand.generic.is_empty() || !demand.host_ports.is_empty() {
             return;
         }
@@ -61,27 +64,29 @@ impl<'c> Claims<'c> {
         });
     }
 
-    /// Whether a service that comes at this turn, or later, certainly gets no task.
+    /// Whether a service that is scheduled at `turn` or later is certain to get no task placed.
     pub(super) fn exclude(&self, turn: usize, demand: &Demand) -> bool {
         let wanted = amounts(demand);
-        let mut ahead = self.all.iter().filter(|it| {
-            it.turn < turn
-                && is_within(amounts(it.demand), wanted)
-                && (it.is_everywhere || it.demand.allows_the_same_nodes(demand))
+        let mut ahead = self.all.iter().filter(|claim| {
+            claim.turn < turn
+                && is_within(amounts(claim.demand), wanted)
+                && (claim.is_everywhere || claim.demand.allows_the_same_nodes(demand))
         });
-        // For it to get a node, each one ahead must have placed all its tasks, or reached its limit there. The
-        // former share the total, the latter that node's room: together no more than two wholes.
+        // If a node accepts this task, it would also have accepted the smaller tasks ahead of it.
+        // So each of those services has either placed all its tasks or reached its limit on that
+        // node. The former fit in the total capacity, and the latter in the capacity of that node.
+        // Each group's fractions therefore add up to at most 1.
         let (mut unlimited, mut limited) = ([0.0; 2], [0.0; 2]);
-        let is_too_much = |it: &Claim| {
+        let exceeds_capacity = |claim: &Claim| {
             (0..2).any(|at| {
-                match it.of_node {
-                    Some(of_node) => limited[at] += of_node[at].min(it.of_total[at]),
-                    None => unlimited[at] += it.of_total[at],
+                match claim.of_node {
+                    Some(of_node) => limited[at] += of_node[at].min(claim.of_total[at]),
+                    None => unlimited[at] += claim.of_total[at],
                 }
                 unlimited[at] > 1.0 || unlimited[at] + limited[at] > 2.0
             })
         };
-        !is_within(wanted, self.most) || ahead.any(is_too_much)
+        !is_within(wanted, self.most) || ahead.any(exceeds_capacity)
     }
 }
 

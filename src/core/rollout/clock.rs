@@ -1,43 +1,43 @@
-//! Virtual time: what is due when.
+//! The virtual clock and its timers.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::collections::binary_heap::PeekMut;
 
-/// What happens at a certain time. Of those at the same time the first here comes first.
+/// A scheduled event. Timers that are due at the same time fire in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Timer {
-    /// The scheduler looks at what waits.
+    /// The scheduler's debounce interval has passed.
     Schedule {
         turn: u64,
     },
-    /// The agent of a task's node is done with something.
+    /// The agent has finished preparing, starting, running or stopping a task.
     Agent {
         task: u32,
         turn: u64,
     },
-    /// A node that was lost looks at a task again.
+    /// A node that was down retries a task.
     Wake {
         task: u32,
         turn: u64,
     },
-    /// A restart's delay is over.
+    /// The restart delay has passed.
     RestartDelayOver {
         task: u32,
         turn: u64,
     },
-    /// The task before has had its minute to stop.
+    /// The one-minute wait for the previous task to stop has timed out.
     OldTaskTimeout {
         task: u32,
         turn: u64,
     },
-    /// A worker of an updater has paused for the delay.
+    /// The update delay has passed for one worker.
     Worker {
         service: u32,
         turn: u64,
         worker: usize,
     },
-    /// An updater has watched for long enough.
+    /// The monitoring period at the end of an update has passed.
     Watched {
         service: u32,
         turn: u64,
@@ -45,13 +45,13 @@ pub(super) enum Timer {
     Step {
         step: usize,
     },
-    /// Old tasks are forgotten.
+    /// The task reaper runs.
     Reap {
         turn: u64,
     },
 }
 
-/// The time, and what is still to come.
+/// The current time in milliseconds, and the pending timers.
 #[derive(Debug, Default)]
 pub(super) struct Clock {
     pub(super) now: u64,
@@ -60,18 +60,19 @@ pub(super) struct Clock {
 }
 
 impl Clock {
-    /// Sets a timer in so many milliseconds.
+    /// Schedules `timer` to fire after `wait` milliseconds.
     pub(super) fn after(&mut self, wait: u64, timer: Timer) {
         self.timers.push(Reverse((self.now.saturating_add(wait), timer)));
     }
 
-    /// A number that was never given out, to know timers that no longer matter.
+    /// Returns a new unique token. A timer is stale if its owner has since stored a newer token.
     pub(super) fn turn(&mut self) -> u64 {
         self.turns += 1;
         self.turns
     }
 
-    /// Goes on to the next time at which anything is due, and adds that to the list.
+    /// Advances to the next timer, unless it is after `until`. Appends all timers of that instant
+    /// to `due`.
     pub(super) fn advance(&mut self, until: u64, due: &mut Vec<Timer>) {
         let Some(&Reverse((at, _))) = self.timers.peek() else { return };
         if at > until {
@@ -84,7 +85,7 @@ impl Clock {
     }
 }
 
-/// Milliseconds of a spec's nanoseconds.
+/// Converts nanoseconds to milliseconds, rounding up. Negative values become zero.
 pub(super) fn millis(nanoseconds: i64) -> u64 {
     u64::try_from(nanoseconds).unwrap_or_default().div_ceil(1_000_000)
 }

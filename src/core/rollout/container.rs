@@ -1,58 +1,58 @@
-//! How containers behave: what nobody knows before, so these are the stated assumptions.
+//! Assumptions about the behavior of containers, which cannot be known before a deploy.
 
 use std::collections::BTreeMap;
 
-/// How the containers of each image behave.
+/// The assumed behavior of all containers, with overrides per service and per image.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Containers {
     pub usual: Behaviour,
-    /// By the service's name.
+    /// Overrides by service name.
     pub services: BTreeMap<String, Behaviour>,
-    /// By the image as the spec names it.
+    /// Overrides by image, spelled as in the spec.
     pub images: BTreeMap<String, Behaviour>,
 }
 
 impl Containers {
-    /// An image's own behaviour counts before that of its service.
+    /// Returns the behavior of a container. An image override wins over a service override.
     pub fn of(&self, service: &str, image: &str) -> Behaviour {
         let own = self.images.get(image).or_else(|| self.services.get(service));
         own.copied().unwrap_or(self.usual)
     }
 }
 
-/// Times in milliseconds, and what goes wrong.
+/// The timing of a container in milliseconds, and an optional fault.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Behaviour {
-    /// To pull the image and make the container.
+    /// The time to pull the image and create the container.
     pub prepare: u64,
-    /// From the start until it runs, and is well where it has a health check.
+    /// The time from the start until the container runs, or is healthy if it has a health check.
     pub start: u64,
-    /// From the signal until it is gone, at most the grace period.
+    /// The time from the stop signal until the container exits. At most the grace period.
     pub stop: u64,
     pub fault: Option<Fault>,
 }
 
-/// What goes wrong.
+/// A simulated failure of a container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fault {
     pub kind: FaultKind,
-    /// For how long it runs before.
+    /// How long the container runs before it crashes or completes, in milliseconds.
     pub after: u64,
-    /// How many tasks have the fault; none: all.
+    /// Limits the fault to the first tasks of the image. `None` applies it to all.
     pub first: Option<u64>,
 }
 
-/// When a container fails, and how.
+/// The way in which a container fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultKind {
     /// The image cannot be pulled.
     Reject,
-    /// It does not come up, or never gets well.
+    /// The container does not start, or never becomes healthy.
     Start,
-    /// It ends with an error.
+    /// The container exits with an error.
     Crash,
-    /// It ends without one.
+    /// The container exits successfully.
     Complete,
-    /// It is started, and neither well nor unwell.
+    /// The container starts, but never becomes healthy or unhealthy.
     Hang,
 }

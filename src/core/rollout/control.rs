@@ -1,4 +1,4 @@
-//! What an operator asks the managers for, and what they refuse.
+//! The managers' control API, which applies or refuses the steps of a scenario.
 //!
 //! `SwarmKit`: `manager/controlapi/service.go`.
 
@@ -11,7 +11,7 @@ use crate::swarm::spec::{Mode, ServiceSpec, Specs};
 use crate::swarm::validate;
 
 impl<'a> Run<'a> {
-    pub(super) fn act_on(&mut self, step: usize) {
+    pub(super) fn apply_step(&mut self, step: usize) {
         let scenario = self.scenario;
         let action = &scenario.steps[step].action;
         let named = match action {
@@ -21,14 +21,14 @@ impl<'a> Run<'a> {
             }
             Action::Node(_) | Action::RemoveNode(_) => None,
         };
-        self.world.tell(named, None, What::Step(action.word()));
+        self.world.record(named, None, What::Step(action.word()));
         let refused = match action {
             Action::Create(spec) => self.create(spec),
             Action::Update(name, spec) => self.change(name, spec),
-            Action::Rollback(name) => self.go_back(name),
+            Action::Rollback(name) => self.roll_back_manually(name),
             Action::Remove(name) => self.remove(name),
             Action::Node(node) => {
-                let node = self.world.machine(&node.name.value);
+                let node = self.world.node_id(&node.name.value);
                 self.world.next_cluster();
                 self.world.changes.push_back(Change::Node(node));
                 None
@@ -39,7 +39,7 @@ impl<'a> Run<'a> {
             }
         };
         if let Some(words) = refused {
-            self.world.tell(named, None, What::Refused(words));
+            self.world.record(named, None, What::Refused(words));
         }
     }
 
@@ -66,27 +66,27 @@ impl<'a> Run<'a> {
             return refused("renaming services is not supported");
         }
         let version = self.world.add_version(spec);
-        self.world.rivals.add(service, spec);
-        let it = &mut self.world.services[service as usize];
-        it.previous = Some(it.version);
-        it.version = version;
-        it.spec = spec;
+        self.world.conflicts.add(service, spec);
+        let record = &mut self.world.services[service as usize];
+        record.previous = Some(record.version);
+        record.version = version;
+        record.spec = spec;
         self.world.report(service, None);
         None
     }
 
-    fn go_back(&mut self, name: &str) -> Option<String> {
+    fn roll_back_manually(&mut self, name: &str) -> Option<String> {
         let Some(service) = self.world.service(name) else { return Some(not_found(name)) };
-        let it = &mut self.world.services[service as usize];
-        let Some(previous) = it.previous else {
+        let record = &mut self.world.services[service as usize];
+        let Some(previous) = record.previous else {
             return Some(format!(
                 "rpc error: code = FailedPrecondition desc = service {name} does not have a \
                  previous spec"
             ));
         };
-        it.previous = Some(it.version);
-        it.version = previous;
-        it.spec = self.world.versions[previous as usize].spec;
+        record.previous = Some(record.version);
+        record.version = previous;
+        record.spec = self.world.versions[previous as usize].spec;
         let state = UpdateState::RollbackStarted;
         let status = Status::new(state, "manually requested rollback", None);
         self.world.report(service, Some(status));
@@ -107,11 +107,12 @@ impl<'a> Run<'a> {
     }
 
     fn remove_node(&mut self, name: &'a str) {
-        let node = self.world.machine(name);
-        // Nobody tells of these tasks any more.
+        let node = self.world.node_id(name);
+        // No agent will report on these tasks again.
         for task in 0..self.world.tasks.len() as u32 {
-            let it = &self.world.tasks[task as usize];
-            if it.node == Some(node) && !it.is_deleted && it.state < TaskState::Complete {
+            let record = &self.world.tasks[task as usize];
+            if record.node == Some(node) && !record.is_deleted && record.state < TaskState::Complete
+            {
                 self.world.set(task, TaskState::Orphaned, "");
             }
         }
@@ -119,23 +120,23 @@ impl<'a> Run<'a> {
         self.world.changes.push_back(Change::NodeGone(node));
     }
 
-    /// Swarm's words where it refuses a spec.
+    /// Returns Swarm's error message if it refuses `spec`.
     fn refusal(&self, spec: &ServiceSpec, own: Option<u32>) -> Option<String> {
         if let Some(refusal) = validate::service(spec).first() {
             return Some(refusal.to_string());
         }
-        let others: Vec<(u32, &ServiceSpec)> = if let Some(beside) = self.world.beside {
-            let rivals = beside.rivals.of(spec).into_iter();
-            let rivals = rivals.map(|it| (it, beside.services[it as usize].spec));
-            rivals.filter(|it| it.1.name != spec.name).collect()
+        let others: Vec<(u32, &ServiceSpec)> = if let Some(settled) = self.world.settled {
+            let conflicts = settled.conflicts.of(spec).into_iter();
+            let conflicts = conflicts.map(|it| (it, settled.services[it as usize].spec));
+            conflicts.filter(|it| it.1.name != spec.name).collect()
         } else {
-            let rivals = self.world.rivals.of(spec).into_iter().filter(|it| Some(*it) != own);
-            let rivals = rivals.map(|it| (it, &self.world.services[it as usize]));
-            rivals.filter(|it| !it.1.is_removed).map(|(at, it)| (at, it.spec)).collect()
+            let conflicts = self.world.conflicts.of(spec).into_iter().filter(|it| Some(*it) != own);
+            let conflicts = conflicts.map(|it| (it, &self.world.services[it as usize]));
+            conflicts.filter(|it| !it.1.is_removed).map(|(at, it)| (at, it.spec)).collect()
         };
         let others = others.into_iter().map(|(at, it)| (format!("{at:010}"), it.clone()));
         let mut services: std::collections::BTreeMap<_, _> = others.collect();
-        // Last, so that it is the one to be refused.
+        // This key sorts after the numeric ones, so a conflict is attributed to the new spec.
         let key = "new".to_owned();
         services.insert(key.clone(), spec.clone());
         let all = Specs { services, ..Specs::default() };

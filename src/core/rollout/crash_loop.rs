@@ -1,25 +1,26 @@
-//! The end of an update whose new version crashes: from some moment on its tasks only start and fail, again
-//! and again, and nothing is learned by playing on.
+//! Detects when an update to a crashing version has settled into a restart loop, so that the
+//! simulation can stop early.
 
 use crate::cluster::TaskState;
 use crate::rollout::run::Run;
 use crate::rollout::timeline::UpdateState;
 
-/// Watches one service, of which only the newest version fails, while nodes and specs stay as they are.
+/// Watches one service. Assumes that only its newest version fails, and that nodes and specs do not
+/// change.
 pub(super) struct CrashLoop {
     service: u32,
-    /// How many moments have passed since its update paused or completed.
+    /// The number of calls to `has_begun` since the update paused or completed.
     moments: u32,
 }
 
 impl CrashLoop {
-    /// `service` is its place among those that are played.
+    /// `service` is an index into the simulated services.
     pub(super) fn new(service: u32) -> Self {
         Self { service, moments: 0 }
     }
 
-    /// Whether the state of the update, the old tasks that run and the fewest tasks that ever run are final.
-    /// To be asked once for each moment.
+    /// Whether the update state, the surviving old tasks and the minimum number of running tasks
+    /// can no longer change. Call this once per simulated instant.
     pub(super) fn has_begun(&mut self, run: &Run) -> bool {
         let service = &run.world.services[self.service as usize];
         let state = service.status.as_ref().map(|it| it.state);
@@ -29,16 +30,16 @@ impl CrashLoop {
             return false;
         }
         self.moments += 1;
-        // A look at all tasks at each moment would cost more than it saves.
+        // Scanning all tasks at every instant would cost more than stopping early saves.
         if !self.moments.is_power_of_two() {
             return false;
         }
         let mut staying = 0;
-        for it in service.places.values().flatten().map(|&it| &run.world.tasks[it as usize]) {
-            if it.version == service.version || it.is_over() {
+        for task in service.places.values().flatten().map(|&it| &run.world.tasks[it as usize]) {
+            if task.version == service.version || task.is_over() {
                 continue;
             }
-            if (it.state, it.desired) != (TaskState::Running, TaskState::Running) {
+            if (task.state, task.desired) != (TaskState::Running, TaskState::Running) {
                 return false;
             }
             staying += 1;

@@ -1,4 +1,4 @@
-//! Updates that never end, or that do harm on their way.
+//! Classifies updates that never finish or that have a harmful side effect.
 
 use crate::cluster::TaskState;
 use crate::rollout::clock::millis;
@@ -8,53 +8,55 @@ use crate::sentence::Sentence;
 use crate::swarm::spec::{ServiceSpec, UpdateConfig};
 use std::rc::Rc;
 
-/// The manager lets a task stop for so long before it starts the next: a minute.
+/// How long the manager waits for an old task to stop before it starts the replacement, in
+/// milliseconds.
 pub const PATIENCE: u64 = 60_000;
 
-/// What an update runs into. Swarm neither fails nor goes back there: it waits without limit.
+/// A problem in an update. A stuck update neither fails nor rolls back: Swarm waits forever.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeadEnd {
     pub kind: DeadEndKind,
-    /// The task that the update waits for, in the timeline's list.
+    /// The task that the update is waiting for, as an index into the timeline's tasks.
     pub task: Option<u32>,
-    /// Swarm's words for why it waits; empty where it has none.
+    /// Swarm's message for the task, or an empty string.
     #[deprecated(note = "see `DeadEnd::sentence`")]
     pub message: Rc<str>,
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
+#[expect(deprecated, reason = "the field is part of the released API")]
 impl DeadEnd {
     fn new(kind: DeadEndKind, task: Option<u32>, message: Rc<str>) -> Self {
         Self { kind, task, message }
     }
 
-    /// Swarm's words for why the task waits; empty where it has none.
+    /// Returns Swarm's message for the task, which can be empty.
     pub fn sentence(&self) -> Sentence {
         (*self.message).into()
     }
 }
 
-/// Why an update does not end.
+/// The cause of a [`DeadEnd`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DeadEndKind {
-    /// `start-first`, and the old tasks hold the port of the node that the new ones need.
+    /// With `start-first`, the old tasks hold the host port that the new ones need.
     StartFirstHostPort,
-    /// `start-first`, and every node has as many tasks as it may have.
+    /// With `start-first`, every node has already reached `max_replicas_per_node`.
     StartFirstMaxReplicas,
-    /// `start-first`, and no node has room for one more beside the old ones.
+    /// With `start-first`, no node has the resources for a new task in addition to the old ones.
     StartFirstNoRoom,
-    /// No node takes the new task, whatever becomes of the old one.
+    /// No node accepts the new task, even after the old one stops.
     Pending,
-    /// The new task neither comes up nor fails.
+    /// The new task neither starts running nor fails.
     Silent,
-    /// Not an end: a grace period over a minute, after which old and new run side by side.
+    /// The update finishes, but old and new tasks can overlap because the grace period exceeds a
+    /// minute.
     Overlap,
 }
 
-/// What an update of a service runs into, from how it was played through.
+/// Returns the problems in the simulated update of a service.
 pub fn dead_ends(spec: &ServiceSpec, course: &Course) -> Vec<DeadEnd> {
     let start_first = is_start_first(spec.update_config.as_ref());
-    let mut found: Vec<DeadEnd> = course.stuck.iter().map(|it| of(it, start_first)).collect();
+    let mut found: Vec<DeadEnd> = course.stuck.iter().map(|it| classify(it, start_first)).collect();
     let grace = spec.task_template.container_spec.stop_grace_period.map_or(0, millis);
     if grace > PATIENCE && !start_first {
         found.push(DeadEnd::new(DeadEndKind::Overlap, None, Rc::from("")));
@@ -67,8 +69,8 @@ pub(super) fn is_start_first(config: Option<&UpdateConfig>) -> bool {
     config.is_some_and(|it| it.order == "start-first")
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
-fn of(stuck: &Stuck, start_first: bool) -> DeadEnd {
+#[expect(deprecated, reason = "the field is part of the released API")]
+fn classify(stuck: &Stuck, start_first: bool) -> DeadEnd {
     let refused = |name: &str| stuck.refused.iter().any(|&it| FILTERS[it].name == name);
     let kind = match stuck.state {
         TaskState::New | TaskState::Pending if !start_first => DeadEndKind::Pending,

@@ -1,4 +1,4 @@
-//! Which tasks an update replaces.
+//! Decides which tasks an update replaces. SwarmKit calls them dirty.
 //!
 //! `SwarmKit`: `manager/orchestrator/task.go`.
 
@@ -6,19 +6,19 @@ use crate::rollout::run::Run;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::constraint::{self, Constraint};
 
-/// What a service's new spec means for the tasks of an older one.
+/// The effect of a new spec on the tasks of an older one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// They stay.
+    /// All tasks keep running.
     Keep,
-    /// Those stay whose node meets the new constraints; published ports do not matter then, nor
-    /// preferences, limits per node and platforms.
+    /// A task keeps running if its node meets the new constraints. Swarm then ignores changes to
+    /// published ports, preferences, platforms and the limit per node.
     KeepWhereAllowed,
     Replace,
 }
 
-/// What becomes of running tasks when a service is updated: replicas, labels of the service and the
-/// ways of updating replace nothing.
+/// Returns the effect of an update on running tasks. Changing only the replicas, the service labels
+/// or the update config replaces no task.
 pub fn effect(old: &ServiceSpec, new: &ServiceSpec) -> Effect {
     let (mut before, after) = (old.task_template.clone(), &new.task_template);
     if before.placement != after.placement {
@@ -35,10 +35,10 @@ pub fn effect(old: &ServiceSpec, new: &ServiceSpec) -> Effect {
 }
 
 impl Run<'_> {
-    /// Whether a task is not what a version of its service asks for.
+    /// Whether `task` must be replaced to reach `version` of its service.
     pub(super) fn is_dirty(&mut self, task: u32, version: u32) -> bool {
-        let it = &self.world.tasks[task as usize];
-        let (old, node) = (it.version, it.node);
+        let record = &self.world.tasks[task as usize];
+        let (old, node) = (record.version, record.node);
         if old == version {
             return false;
         }
@@ -59,7 +59,7 @@ impl Run<'_> {
         let parsed: Result<Vec<Constraint>, _> =
             texts.iter().map(|it| constraint::read(it)).collect();
         let facts = node.facts();
-        // One that cannot be read switches them all off.
+        // One invalid constraint disables all of them.
         parsed.unwrap_or_default().iter().all(|it| it.matches(&facts))
     }
 }

@@ -1,4 +1,4 @@
-//! A node that changed loses the tasks that it may not have, or has no room for, any more.
+//! The constraint enforcer, which rejects tasks that no longer fit their node after it changes.
 //!
 //! `SwarmKit`: `manager/orchestrator/constraintenforcer/constraint_enforcer.go`.
 
@@ -8,22 +8,23 @@ use crate::scheduler::Demand;
 use std::collections::BTreeMap;
 
 impl Run<'_> {
-    /// Looks at the tasks of a node that is in use. Ports, platforms and limits per node are not
-    /// looked at again. Swarm takes the tasks in random order.
+    /// Checks the tasks of an active node against constraints and reservations. Ports, platforms
+    /// and the limit per node are not checked again. Swarm visits the tasks in random order.
     pub(super) fn enforce(&mut self, node: u32) {
         let Some(machine) = self.world.node(node) else { return };
         if machine.availability.value != Availability::Active {
             return;
         }
-        let mut room = Room::of(machine);
+        let mut room = FreeResources::of(machine);
         let mut rejected = Vec::new();
-        for (task, it) in (0..).zip(&self.world.tasks) {
+        for (task, record) in (0..).zip(&self.world.tasks) {
             let desired = TaskState::Assigned..=TaskState::Complete;
-            if it.node != Some(node) || it.is_deleted || !desired.contains(&it.desired) {
+            if record.node != Some(node) || record.is_deleted || !desired.contains(&record.desired)
+            {
                 continue;
             }
-            let version = self.world.services[it.service as usize].version;
-            let demand = &self.world.versions[it.version as usize].demand;
+            let version = self.world.services[record.service as usize].version;
+            let demand = &self.world.versions[record.version as usize].demand;
             if !self.allows(Some(node), version) || !room.take(demand) {
                 rejected.push(task);
             }
@@ -35,29 +36,29 @@ impl Run<'_> {
     }
 }
 
-/// What a node has left. What is not known is enough.
-struct Room<'a> {
+/// The unreserved resources of a node. An unknown capacity counts as unlimited.
+struct FreeResources<'a> {
     cpus: Option<i64>,
     memory: Option<i64>,
     generic: BTreeMap<&'a str, i64>,
 }
 
-impl<'a> Room<'a> {
+impl<'a> FreeResources<'a> {
     fn of(node: &'a Node) -> Self {
         let mut generic: BTreeMap<&str, i64> = BTreeMap::new();
-        for it in &node.generic_resources {
-            let amount = match &it.amount {
+        for resource in &node.generic_resources {
+            let amount = match &resource.amount {
                 Amount::Count(count) => *count,
                 Amount::Named(names) => names.len() as i64,
             };
-            let sum = generic.entry(&it.kind).or_default();
+            let sum = generic.entry(&resource.kind).or_default();
             *sum = sum.saturating_add(amount);
         }
         let cpus = node.nano_cpus.as_ref().map(|it| it.value);
         Self { cpus, memory: node.memory_bytes.as_ref().map(|it| it.value), generic }
     }
 
-    /// Takes what a task reserves, if there is as much.
+    /// Reserves the resources for a task. Returns `false` if they are not available.
     fn take(&mut self, demand: &Demand) -> bool {
         let has = |left: Option<i64>, wanted: i64| left.is_none_or(|it| wanted <= it);
         let left = |kind: &str| self.generic.get(kind).copied().unwrap_or_default();
@@ -69,9 +70,9 @@ impl<'a> Room<'a> {
         }
         self.cpus = self.cpus.map(|it| it.saturating_sub(demand.nano_cpus));
         self.memory = self.memory.map(|it| it.saturating_sub(demand.memory_bytes));
-        for it in &demand.generic {
-            if let Some(left) = self.generic.get_mut(it.kind) {
-                *left = left.saturating_sub(it.count.unwrap_or_default());
+        for resource in &demand.generic {
+            if let Some(left) = self.generic.get_mut(resource.kind) {
+                *left = left.saturating_sub(resource.count.unwrap_or_default());
             }
         }
         true

@@ -1,4 +1,4 @@
-//! One task of a global service on every node that is allowed.
+//! The orchestrator for global services, which keeps one task on every eligible node.
 //!
 //! `SwarmKit`: `manager/orchestrator/global/global.go`.
 
@@ -10,7 +10,7 @@ use crate::rollout::updater::Slot;
 use std::collections::BTreeMap;
 
 impl Run<'_> {
-    /// Compares a global service with what it is to be.
+    /// Creates, updates and shuts down tasks so that a global service matches its spec.
     pub(super) fn reconcile_global(&mut self, service: u32) {
         let version = self.world.services[service as usize].version;
         let mut present: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
@@ -22,19 +22,21 @@ impl Run<'_> {
         }
         let mut slots = Vec::new();
         for node in 0..self.world.nodes.len() as u32 {
-            let Some(it) = self.world.node(node).filter(|it| !is_lost(Some(it))) else { continue };
+            let Some(properties) = self.world.node(node).filter(|it| !is_lost(Some(it))) else {
+                continue;
+            };
             let tasks = present.remove(&node);
             if !self.allows(Some(node), version) {
                 self.shut_down(&tasks.unwrap_or_default());
-            } else if it.availability.value == Availability::Pause {
-                // Nothing new, and no update either.
+            } else if properties.availability.value == Availability::Pause {
+                // A paused node gets neither new tasks nor updates.
             } else if let Some(tasks) = tasks {
-                slots.push(Slot { place: Place::Node(node), tasks: self.seen(&tasks) });
+                slots.push(Slot { place: Place::Node(node), tasks: self.snapshot(&tasks) });
             } else {
                 self.world.create(service, Place::Node(node), TaskState::Running);
             }
         }
-        // On nodes that are lost.
+        // The remaining tasks are on lost nodes.
         for tasks in present.into_values() {
             self.shut_down(&tasks);
         }
@@ -44,13 +46,13 @@ impl Run<'_> {
         }
     }
 
-    /// A node changed: every global service looks at it alone, without its updater.
+    /// Reconciles every global service on a node that has changed. This bypasses the updater.
     pub(super) fn reconcile_node(&mut self, node: u32) {
         let services = 0..self.world.services.len() as u32;
         let globals: Vec<u32> = services
-            .filter(|&it| {
-                let it = &self.world.services[it as usize];
-                it.is_global() && !it.is_removed
+            .filter(|&index| {
+                let record = &self.world.services[index as usize];
+                record.is_global() && !record.is_removed
             })
             .collect();
         for service in globals {
@@ -60,9 +62,9 @@ impl Run<'_> {
 
     fn reconcile_on(&mut self, service: u32, node: u32) {
         let place = Place::Node(node);
-        let it = &self.world.services[service as usize];
-        let version = it.version;
-        let tasks = it.places.get(&place).cloned().unwrap_or_default();
+        let record = &self.world.services[service as usize];
+        let version = record.version;
+        let tasks = record.places.get(&place).cloned().unwrap_or_default();
         let Some(machine) = self.world.node(node) else { return };
         if is_lost(Some(machine)) {
             self.shut_down(&tasks);

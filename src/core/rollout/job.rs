@@ -1,6 +1,6 @@
-//! Jobs: tasks that are to end, so many at a time until so many have ended; or one on every node.
+//! The orchestrator for replicated and global jobs, whose tasks run to completion.
 //!
-//! `SwarmKit`: `manager/orchestrator/jobs/orchestrator.go`.
+//! `SwarmKit`: `manager/orchestrator/worker_states/orchestrator.go`.
 
 use crate::cluster::TaskState;
 use crate::rollout::run::{MOST_TASKS, Run};
@@ -9,7 +9,8 @@ use crate::swarm::spec::{JobMode, Mode};
 use rustc_hash::FxHashSet;
 
 impl Run<'_> {
-    /// Compares a job with what it is to be. Each update of the service is a run of its own.
+    /// Creates, restarts and removes the tasks of a job. Each update of the service starts a new
+    /// run.
     pub(super) fn reconcile_job(&mut self, service: u32) {
         match &self.world.services[service as usize].spec.mode {
             Mode::ReplicatedJob(mode) => self.reconcile_replicated_job(service, mode),
@@ -27,18 +28,18 @@ impl Run<'_> {
         let (mut failed, mut old) = (Vec::new(), Vec::new());
         let version = self.world.services[service as usize].version;
         for id in tasks {
-            let it = &self.world.tasks[id as usize];
-            if it.version != version {
-                if it.state <= TaskState::Running && it.desired != TaskState::Remove {
+            let task = &self.world.tasks[id as usize];
+            if task.version != version {
+                if task.state <= TaskState::Running && task.desired != TaskState::Remove {
                     old.push(id);
                 }
-            } else if it.state == TaskState::Complete {
+            } else if task.state == TaskState::Complete {
                 complete += 1;
-                taken.insert(it.place);
-            } else if it.is_wanted() {
+                taken.insert(task.place);
+            } else if task.is_wanted() {
                 running += 1;
-                taken.insert(it.place);
-                if it.state > TaskState::Complete {
+                taken.insert(task.place);
+                if task.state > TaskState::Complete {
                     failed.push(id);
                 }
             }
@@ -64,10 +65,10 @@ impl Run<'_> {
         let mut taken = FxHashSet::default();
         let mut failed = Vec::new();
         for id in self.tasks_of(service) {
-            let it = &self.world.tasks[id as usize];
-            if it.version == version && it.is_wanted() {
-                taken.insert(it.place);
-                if it.state > TaskState::Complete {
+            let task = &self.world.tasks[id as usize];
+            if task.version == version && task.is_wanted() {
+                taken.insert(task.place);
+                if task.state > TaskState::Complete {
                     failed.push(id);
                 }
             }

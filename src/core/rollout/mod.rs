@@ -1,9 +1,17 @@
-//! How an update proceeds: `SwarmKit`'s updater, orchestrators, restarts and agents played through
-//! in virtual time. A function of specs, nodes and stated assumptions about containers.
+//! Simulates rolling updates in virtual time, with a model of SwarmKit's updater, orchestrators,
+//! restart supervisor and agents. The inputs are specs, nodes and assumptions about containers.
+//!
+//! `world` holds the managers' state and queues an event for each change. `run` is the event loop:
+//! it delivers these events through `observe` until nothing is left to do, and then advances the
+//! `clock`. The result is a [`Timeline`].
+//!
+//! A task's [`Place`] is its slot, or its node if the service is global. All times are in
+//! milliseconds.
 
 mod agent;
 mod claims;
 mod clock;
+mod conflict_index;
 mod container;
 mod control;
 mod crash_loop;
@@ -13,24 +21,20 @@ mod enforce;
 mod global;
 mod job;
 mod observe;
-mod outcome;
 mod queues;
 mod reaper;
 mod replicated;
 mod restart;
-mod rivals;
 mod run;
 mod scenario;
 mod scheduling;
 mod settled;
-mod store;
 mod task;
 #[cfg(test)]
 #[expect(clippy::unwrap_used, reason = "a test may panic")]
 mod tests;
 mod timeline;
 mod updater;
-mod worker;
 mod world;
 
 pub use container::{Behaviour, Containers, Fault, FaultKind};

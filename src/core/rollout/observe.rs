@@ -1,4 +1,4 @@
-//! Who is told of what, and what the orchestrators make of it.
+//! Delivers state changes to the simulated components and runs the orchestrators.
 
 use crate::cluster::{Availability, NodeStatus, TaskState};
 use crate::rollout::replicated::is_lost;
@@ -8,7 +8,7 @@ use crate::rollout::world::Change;
 use crate::swarm::spec::Mode;
 
 impl Run<'_> {
-    /// Tells everyone who may want to know.
+    /// Notifies every component that is interested in `change`.
     pub(super) fn observe(&mut self, change: Change) {
         match change {
             Change::Created(task) => {
@@ -22,13 +22,13 @@ impl Run<'_> {
             Change::Deleted(task) => {
                 self.queue(task);
                 self.forget(task);
-                let it = &self.world.tasks[task as usize];
-                let place = it.place;
-                if it.desired <= TaskState::Running && matches!(place, Place::Slot(_)) {
-                    self.changed.insert(it.service);
+                let record = &self.world.tasks[task as usize];
+                let place = record.place;
+                if record.desired <= TaskState::Running && matches!(place, Place::Slot(_)) {
+                    self.changed.insert(record.service);
                 }
             }
-            Change::Started(task) => self.notice(task),
+            Change::Started(task) => self.notify_updater(task),
             Change::Service(service) => _ = self.changed.insert(service),
             Change::Removed(service) => _ = self.changed.remove(&service),
             Change::Node(node) => self.observe_node(node),
@@ -46,26 +46,26 @@ impl Run<'_> {
 
     fn observe_task(&mut self, task: u32) {
         self.queue(task);
-        self.notice(task);
-        let it = &self.world.tasks[task as usize];
-        if it.is_over() {
+        self.notify_updater(task);
+        let record = &self.world.tasks[task as usize];
+        if record.is_over() {
             self.stopped(task);
         }
-        let it = &self.world.tasks[task as usize];
-        let is_slot = matches!(it.place, Place::Slot(_));
+        let record = &self.world.tasks[task as usize];
+        let is_slot = matches!(record.place, Place::Slot(_));
         let lost = |node: u32| is_lost(self.world.node(node));
-        let is_job = self.world.services[it.service as usize].spec.mode.is_job();
-        if it.desired <= TaskState::Running
+        let is_job = self.world.services[record.service as usize].spec.mode.is_job();
+        if record.desired <= TaskState::Running
             && !is_job
-            && !it.is_deleted
-            && (it.is_over() || is_slot && it.node.is_some_and(lost))
+            && !record.is_deleted
+            && (record.is_over() || is_slot && record.node.is_some_and(lost))
         {
             self.ended.insert(task);
         }
-        if it.is_over() && is_job {
-            self.changed.insert(it.service);
+        if record.is_over() && is_job {
+            self.changed.insert(record.service);
         }
-        self.attend(task);
+        self.drive_task(task);
     }
 
     fn observe_node(&mut self, node: u32) {
@@ -83,55 +83,56 @@ impl Run<'_> {
         self.reconcile_node(node);
     }
 
-    /// Tasks of a lost node are followed by others elsewhere.
+    /// Queues the tasks of a lost node for replacement.
     fn end_tasks(&mut self, node: u32) {
-        for (task, it) in (0..).zip(&self.world.tasks) {
-            // Nobody looks after the tasks of jobs there.
-            let is_job = self.world.services[it.service as usize].spec.mode.is_job();
-            let is_slot = matches!(it.place, Place::Slot(_)) && !is_job;
-            if it.node == Some(node)
+        for (task, record) in (0..).zip(&self.world.tasks) {
+            // The job orchestrator does not watch node events.
+            let is_job = self.world.services[record.service as usize].spec.mode.is_job();
+            let is_slot = matches!(record.place, Place::Slot(_)) && !is_job;
+            if record.node == Some(node)
                 && is_slot
-                && !it.is_deleted
-                && it.desired <= TaskState::Running
+                && !record.is_deleted
+                && record.desired <= TaskState::Running
             {
                 self.ended.insert(task);
             }
         }
     }
 
-    /// The orchestrators do what they noted.
+    /// Runs the orchestrators for the queued tasks and services. Returns whether any were queued.
     pub(super) fn orchestrate(&mut self) -> bool {
         if self.ended.is_empty() && self.changed.is_empty() {
             return false;
         }
         for task in std::mem::take(&mut self.ended) {
-            let it = &self.world.tasks[task as usize];
-            if it.desired <= TaskState::Running && !it.is_deleted {
-                self.follow(task);
+            let record = &self.world.tasks[task as usize];
+            if record.desired <= TaskState::Running && !record.is_deleted {
+                self.replace_ended_task(task);
             }
         }
         for service in std::mem::take(&mut self.changed) {
-            let drawn = std::mem::take(&mut self.world.services[service as usize].drawn);
-            self.choice.pass(drawn + 1);
-            let it = &self.world.services[service as usize];
-            match (it.is_removed, &it.spec.mode) {
+            let skipped_draws =
+                std::mem::take(&mut self.world.services[service as usize].skipped_draws);
+            self.choice.pass(skipped_draws + 1);
+            let record = &self.world.services[service as usize];
+            match (record.is_removed, &record.spec.mode) {
                 (true, _) => {}
                 (false, Mode::Global(_)) => self.reconcile_global(service),
                 (false, Mode::Replicated(_)) => self.reconcile_replicated(service),
                 (false, Mode::ReplicatedJob(_) | Mode::GlobalJob(_)) => self.reconcile_job(service),
             }
         }
-        let drawn = std::mem::take(&mut self.world.drawn);
-        self.choice.pass(drawn + 1);
+        let skipped_draws = std::mem::take(&mut self.world.skipped_draws);
+        self.choice.pass(skipped_draws + 1);
         true
     }
 
-    /// A task ended, or lost its node. That of a global service is not followed by another on a
-    /// node that is not to have any.
-    fn follow(&mut self, task: u32) {
-        let it = &self.world.tasks[task as usize];
-        let version = self.world.services[it.service as usize].version;
-        if let Place::Node(node) = it.place {
+    /// Replaces a task that has ended or lost its node. A task of a global service is replaced only
+    /// if its node is still active and eligible.
+    fn replace_ended_task(&mut self, task: u32) {
+        let record = &self.world.tasks[task as usize];
+        let version = self.world.services[record.service as usize].version;
+        if let Place::Node(node) = record.place {
             let Some(machine) = self.world.node(node).filter(|it| !is_lost(Some(it))) else {
                 return;
             };

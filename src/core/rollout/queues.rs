@@ -1,5 +1,5 @@
-//! Services that wait for room while another is updated. An update frees little, and those at the head of
-//! the queue take it: the rest need not be played.
+//! Selects the pending services that can affect an update. An update frees little capacity, which
+//! goes to the services at the head of each queue. The others need not be simulated.
 
 use crate::rollout::claims::Claims;
 use crate::rollout::settled::Settled;
@@ -7,25 +7,26 @@ use crate::scheduler::{Choice, Demand, Vacated};
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
 
-/// Replicated services and jobs that no node has room for, those that ask the same in one queue.
+/// The replicated services and jobs that fit on no node, with one queue per distinct demand.
 #[derive(Debug, Default)]
 pub(super) struct Queues<'a> {
     all: Vec<Queue<'a>>,
-    /// The places of the queues that others may join, by the fingerprints of their demands.
+    /// Maps the fingerprint of a demand to the index of the queue that services with this demand
+    /// share.
     places: FxHashMap<u64, usize>,
 }
 
 #[derive(Debug)]
 struct Queue<'a> {
     demand: Arc<Demand<'a>>,
-    /// The services' places, in order, and how many tasks of each wait.
+    /// The services as `(index, number of pending tasks)`, sorted by index.
     services: Vec<(usize, usize)>,
-    /// How many wait of all of them.
+    /// The total number of pending tasks.
     tasks: usize,
 }
 
 impl<'a> Queues<'a> {
-    /// Puts a service at the end of its queue. `waiting` of its `replicas` have no node.
+    /// Appends a service to its queue. `waiting` of its `replicas` are pending.
     pub(super) fn add(
         &mut self,
         service: usize,
@@ -34,11 +35,14 @@ impl<'a> Queues<'a> {
         replicas: u64,
     ) {
         let new = self.all.len();
-        // With a limit per node it may leave room to those behind it.
+        // A service with a limit per node can leave capacity to later ones, so it gets its own
+        // queue.
         let is_limited = (1..replicas).contains(&demand.max_replicas);
         let at =
             if is_limited { new } else { *self.places.entry(demand.fingerprint()).or_insert(new) };
-        if let Some(queue) = self.all.get_mut(at).filter(|it| it.demand.asks_the_same(&demand)) {
+        if let Some(queue) =
+            self.all.get_mut(at).filter(|it| it.demand.has_same_requirements(&demand))
+        {
             queue.services.push((service, waiting));
             queue.tasks += waiting;
         } else {
@@ -46,9 +50,11 @@ impl<'a> Queues<'a> {
         }
     }
 
-    /// The places of the services that may get what the tasks of `own` leave: so many of each queue that some
-    /// of their tasks still wait, from the end at which this order begins, or from both. Those are left
-    /// out for which earlier services leave nothing.
+    /// Returns the indexes of the services that might get the capacity of the tasks of `own`.
+    ///
+    /// Takes services from each queue until they have more pending tasks than can fit. It starts at
+    /// the end that `choice` schedules first, or at both ends for a random order. Services for
+    /// which earlier ones leave nothing are omitted.
     pub(super) fn served(&self, own: usize, settled: &Settled<'a>, choice: &Choice) -> Vec<usize> {
         if self.all.is_empty() {
             return Vec::new();
@@ -57,7 +63,7 @@ impl<'a> Queues<'a> {
         let gone = services[own].tasks.iter().map(|it| &it.1).collect();
         let vacated = Vacated::of(state, &services[own].demand, gone);
         let mut claims = Claims::new(&vacated);
-        // The place of one of so many things in this order.
+        // Maps an index in a list of `all` items to its position in the scheduling order.
         let turn =
             |at: usize, all: usize| if let Choice::Reverse = choice { all - 1 - at } else { at };
         let mut heads = Vec::new();
@@ -79,21 +85,22 @@ impl<'a> Queues<'a> {
                 continue;
             }
             for (service, waiting) in head(others, room) {
-                let (it, turn) = (&services[service], turn(service, services.len()));
+                let (pending, turn) = (&services[service], turn(service, services.len()));
                 if claims.exclude(turn, demand) {
                     break;
                 }
-                claims.add(turn, &it.demand, &it.live, waiting);
+                claims.add(turn, &pending.demand, &pending.live, waiting);
                 heads.push(service);
             }
         }
-        // A later queue may have earlier services.
+        // A later queue can hold services that are scheduled earlier, so check the claims again.
         heads.retain(|&it| !claims.exclude(turn(it, services.len()), &services[it].demand));
         heads
     }
 }
 
-/// The first services, up to the one with which more tasks wait than there is room for.
+/// Returns the shortest prefix of `queue` that has more than `room` pending tasks, or the whole
+/// queue.
 fn head(
     queue: impl Iterator<Item = (usize, usize)>,
     room: usize,

@@ -1,4 +1,4 @@
-//! Old tasks are forgotten: all but the last of each slot, and those to be removed.
+//! The task reaper, which deletes removed tasks and trims the history of each slot.
 //!
 //! `SwarmKit`: `manager/orchestrator/taskreaper/task_reaper.go`.
 
@@ -8,12 +8,12 @@ use crate::rollout::run::Run;
 use crate::rollout::timeline::Place;
 use std::collections::BTreeSet;
 
-/// How many tasks of a slot are kept.
-const KEPT: usize = 5;
-/// How long it waits for more to come.
-const GAP: u64 = 250;
+/// The number of tasks kept per slot, which is Swarm's default task history limit.
+const HISTORY_LIMIT: usize = 5;
+/// How long the reaper waits for further events before it runs, in milliseconds.
+const DEBOUNCE: u64 = 250;
 
-/// What may have to be forgotten.
+/// The slots and tasks that the next run of the reaper has to examine.
 #[derive(Debug, Default)]
 pub(super) struct Reaper {
     places: BTreeSet<(u32, Place)>,
@@ -22,17 +22,17 @@ pub(super) struct Reaper {
 }
 
 impl Run<'_> {
-    /// A place has one task more.
+    /// Queues the slot or node of a newly created task.
     pub(super) fn reap_place(&mut self, task: u32) {
-        let it = &self.world.tasks[task as usize];
-        self.reaper.places.insert((it.service, it.place));
+        let record = &self.world.tasks[task as usize];
+        self.reaper.places.insert((record.service, record.place));
         self.reap_later();
     }
 
-    /// A task changed.
+    /// Queues a changed task for deletion if it is marked for removal and has stopped.
     pub(super) fn reap_task(&mut self, task: u32) {
-        let it = &self.world.tasks[task as usize];
-        if it.desired == TaskState::Remove && !it.is_deleted && !it.occupies() {
+        let record = &self.world.tasks[task as usize];
+        if record.desired == TaskState::Remove && !record.is_deleted && !record.occupies() {
             self.reaper.tasks.insert(task);
             self.reap_later();
         }
@@ -40,7 +40,7 @@ impl Run<'_> {
 
     fn reap_later(&mut self) {
         self.reaper.turn = self.world.clock.turn();
-        self.world.clock.after(GAP, Timer::Reap { turn: self.reaper.turn });
+        self.world.clock.after(DEBOUNCE, Timer::Reap { turn: self.reaper.turn });
     }
 
     pub(super) fn reap(&mut self, turn: u64) {
@@ -56,28 +56,28 @@ impl Run<'_> {
     }
 
     fn reap_history(&mut self, service: u32, place: Place) {
-        let it = &self.world.services[service as usize];
-        let policy = it.spec.task_template.restart_policy.as_ref();
+        let owner = &self.world.services[service as usize];
+        let policy = owner.spec.task_template.restart_policy.as_ref();
         let attempts = policy.and_then(|it| it.max_attempts).unwrap_or_default();
-        let kept = if attempts > 0 { (attempts as usize).saturating_add(1) } else { KEPT };
-        let tasks = it.places.get(&place).cloned().unwrap_or_default();
-        if it.is_removed || tasks.len() <= kept {
+        let kept = if attempts > 0 { (attempts as usize).saturating_add(1) } else { HISTORY_LIMIT };
+        let tasks = owner.places.get(&place).cloned().unwrap_or_default();
+        if owner.is_removed || tasks.len() <= kept {
             self.reaper.places.remove(&(service, place));
             return;
         }
         let mut running = 0;
         let mut surplus = tasks.len() - kept;
         for task in tasks {
-            let it = &self.world.tasks[task as usize];
+            let record = &self.world.tasks[task as usize];
             if surplus == 0 {
                 break;
             }
-            if !it.is_over() && it.desired <= TaskState::Running {
+            if !record.is_over() && record.desired <= TaskState::Running {
                 running += 1;
                 continue;
             }
-            // A task that still stops is not forgotten yet.
-            if it.is_over() || !it.occupies() {
+            // A task that is still shutting down is kept.
+            if record.is_over() || !record.occupies() {
                 self.world.delete(task);
                 surplus -= 1;
             }

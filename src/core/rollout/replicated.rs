@@ -1,4 +1,4 @@
-//! As many tasks as a service has replicas: which slots there are, which are missing or too many.
+//! The orchestrator for replicated services, which adds and removes slots to match `replicas`.
 //!
 //! `SwarmKit`: `manager/orchestrator/replicated/services.go`.
 
@@ -10,22 +10,22 @@ use crate::swarm::gosort;
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
 
-/// Whether a node keeps no tasks.
+/// Whether a node is removed, drained or down.
 pub(super) fn is_lost(node: Option<&Node>) -> bool {
-    node.is_none_or(|it| {
-        it.availability.value == Availability::Drain || it.state.value == NodeStatus::Down
+    node.is_none_or(|node| {
+        node.availability.value == Availability::Drain || node.state.value == NodeStatus::Down
     })
 }
 
 impl Run<'_> {
-    /// Compares a replicated service with what it is to be.
+    /// Creates, updates and removes tasks so that a replicated service matches its spec.
     pub(super) fn reconcile_replicated(&mut self, service: u32) {
         let mut slots: Vec<Slot> = Vec::new();
         let mut dead: BTreeMap<Place, Vec<u32>> = BTreeMap::new();
         let places = self.world.services[service as usize].places.clone();
         for (place, tasks) in places {
             match self.updatable(service, &tasks) {
-                Some(tasks) => slots.push(Slot { place, tasks: self.seen(&tasks) }),
+                Some(tasks) => slots.push(Slot { place, tasks: self.snapshot(&tasks) }),
                 None => _ = dead.insert(place, tasks),
             }
         }
@@ -34,7 +34,7 @@ impl Run<'_> {
         if wanted < have {
             let surplus = self.surplus(&mut slots, wanted as usize);
             self.update(service, slots);
-            self.bury(dead);
+            self.delete_tasks(dead);
             for task in surplus.iter().flat_map(|it| &it.tasks) {
                 self.world.want(task.id, TaskState::Remove);
             }
@@ -55,10 +55,11 @@ impl Run<'_> {
             }
         }
         self.is_cut |= missing > 0;
-        self.bury(dead);
+        self.delete_tasks(dead);
     }
 
-    /// The tasks that a place of a service has, or none where it is free.
+    /// Returns the tasks that occupy a slot or node, out of all its `tasks`. Returns `None` if it
+    /// is free.
     pub(super) fn updatable(&self, service: u32, tasks: &[u32]) -> Option<Vec<u32>> {
         let state = |it: &u32| &self.world.tasks[*it as usize];
         let wanted = |it: &&u32| state(it).desired <= TaskState::Running;
@@ -70,26 +71,26 @@ impl Run<'_> {
         if status.is_some_and(|it| it.state == UpdateState::RollbackStarted) {
             return None;
         }
-        // A task that is not followed by another keeps its place.
+        // A task that will not be restarted keeps its slot.
         let newest = tasks.last()?;
         (!self.may_restart(*newest)).then(|| vec![*newest])
     }
 
-    fn bury(&mut self, places: BTreeMap<Place, Vec<u32>>) {
+    fn delete_tasks(&mut self, places: BTreeMap<Place, Vec<u32>>) {
         for task in places.into_values().flatten() {
             self.world.delete(task);
         }
     }
 
-    /// Takes out the slots to give up: second copies on a node first, then those that do not run,
-    /// then those with high numbers.
+    /// Removes the surplus slots from `slots` and returns them. Swarm first removes additional
+    /// replicas on the same node, then slots that are not running, then the highest slot numbers.
     fn surplus(&self, slots: &mut Vec<Slot>, wanted: usize) -> Vec<Slot> {
         let task = |id: u32| &self.world.tasks[id as usize];
         let runs = |it: &Slot| it.tasks.iter().any(|it| task(it.id).state == TaskState::Running);
         slots.sort_by_key(|it| (!runs(it), it.place));
         let mut copies: FxHashMap<u32, u32> = FxHashMap::default();
-        let mut count = |it: &Slot| {
-            let [one] = it.tasks.as_slice() else { return None };
+        let mut count = |slot: &Slot| {
+            let [one] = slot.tasks.as_slice() else { return None };
             let copy = copies.entry(task(one.id).node?).or_default();
             *copy += 1;
             Some(*copy)

@@ -1,4 +1,4 @@
-//! Tasks that ended, or lost their node, are followed by others: when, and how often.
+//! The restart supervisor, which replaces ended tasks according to the restart policy.
 //!
 //! `SwarmKit`: `manager/orchestrator/restart/restart.go`.
 
@@ -12,27 +12,27 @@ use crate::swarm::spec::RestartPolicy;
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, VecDeque};
 
-/// Between a task's end and the start of the next where the policy does not say.
-const DELAY: u64 = 5_000;
+/// The default restart delay, in milliseconds.
+const DEFAULT_DELAY: u64 = 5_000;
 
-/// What is remembered of restarts.
+/// The state of the restart supervisor.
 #[derive(Debug, Default)]
 pub(super) struct Restarts {
-    /// By the task that is to be started.
+    /// The delayed starts, keyed by the task that will be started.
     pub(super) delays: BTreeMap<u32, Delay>,
-    /// Who waits for a task to stop.
+    /// Maps a stopping task to the tasks that are waiting for it.
     waiters: BTreeMap<u32, Vec<u32>>,
     history: FxHashMap<(u32, Place), History>,
 }
 
-/// What a task's start waits for.
+/// The conditions that a task is waiting for before it starts.
 #[derive(Debug)]
 pub(super) struct Delay {
     turn: u64,
     old: Option<u32>,
     is_delay_over: bool,
     is_old_stopped: bool,
-    /// Whether the task ended before it was started, and is to be followed by another.
+    /// Whether the task ended before it was started, so that it must itself be restarted.
     is_over: bool,
 }
 
@@ -40,24 +40,24 @@ pub(super) struct Delay {
 struct History {
     version: u32,
     total: u64,
-    /// When, where the policy has a window.
+    /// The times of the restarts. Recorded only if the policy has a window.
     at: VecDeque<u64>,
 }
 
 impl Run<'_> {
-    /// Ends a task for the managers, and makes the next one where the policy has one.
+    /// Shuts down a task, and creates its replacement if the restart policy allows it.
     pub(super) fn restart(&mut self, task: u32) {
         if let Some(delay) = self.restarts.delays.get_mut(&task) {
             delay.is_over = true;
             return;
         }
-        let it = &self.world.tasks[task as usize];
-        let service = &self.world.services[it.service as usize];
-        if it.is_deleted || !it.is_wanted() || service.is_removed {
+        let record = &self.world.tasks[task as usize];
+        let service = &self.world.services[record.service as usize];
+        if record.is_deleted || !record.is_wanted() || service.is_removed {
             return;
         }
-        let (place, owner, was_over) = (it.place, it.service, it.is_over());
-        let node = it.node.and_then(|node| self.world.node(node));
+        let (place, owner, was_over) = (record.place, record.service, record.is_over());
+        let node = record.node.and_then(|node| self.world.node(node));
         let is_drained = node.is_some_and(|it| it.availability.value == Availability::Drain);
         let is_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
         self.world.want(task, TaskState::Shutdown);
@@ -65,27 +65,28 @@ impl Run<'_> {
             return;
         }
         let next = self.world.create(owner, place, TaskState::Ready);
-        self.remember(next);
+        self.record_restart(next);
         let policy = self.world.spec_of(task).task_template.restart_policy.as_ref();
-        let delay = policy.and_then(|it| it.delay).map_or(DELAY, millis);
+        let delay = policy.and_then(|it| it.delay).map_or(DEFAULT_DELAY, millis);
         let delay = if is_drained { 0 } else { delay };
         self.delay(Some(task), next, delay, !is_down && !was_over);
     }
 
-    /// Whether a task that ends is followed by another.
+    /// Whether the restart policy allows `task` to be replaced.
     pub(super) fn may_restart(&self, task: u32) -> bool {
         let Some(policy) = &self.world.spec_of(task).task_template.restart_policy else {
             return true;
         };
-        let it = &self.world.tasks[task as usize];
+        let record = &self.world.tasks[task as usize];
         match policy.condition.as_str() {
             "none" => return false,
-            "on-failure" if it.state == TaskState::Complete => return false,
+            "on-failure" if record.state == TaskState::Complete => return false,
             _ => {}
         }
         let most = policy.max_attempts.unwrap_or_default();
-        let history = self.restarts.history.get(&(it.service, it.place));
-        let Some(history) = history.filter(|past| most > 0 && past.version == it.version) else {
+        let history = self.restarts.history.get(&(record.service, record.place));
+        let Some(history) = history.filter(|past| most > 0 && past.version == record.version)
+        else {
             return true;
         };
         let Some(window) = window(policy) else { return history.total < most };
@@ -94,25 +95,26 @@ impl Run<'_> {
         (recent.count() as u64) < most
     }
 
-    fn remember(&mut self, task: u32) {
+    fn record_restart(&mut self, task: u32) {
         let Some(policy) = &self.world.spec_of(task).task_template.restart_policy else { return };
         if policy.max_attempts.unwrap_or_default() == 0 {
             return;
         }
-        let it = &self.world.tasks[task as usize];
-        let new = || History { version: it.version, total: 0, at: VecDeque::new() };
-        let history = self.restarts.history.entry((it.service, it.place)).or_insert_with(new);
-        // Another spec has its own attempts.
-        if history.version != it.version {
+        let record = &self.world.tasks[task as usize];
+        let new = || History { version: record.version, total: 0, at: VecDeque::new() };
+        let history =
+            self.restarts.history.entry((record.service, record.place)).or_insert_with(new);
+        // A new spec resets the number of attempts.
+        if history.version != record.version {
             *history = new();
         }
         history.total += 1;
         if window(policy).is_some() {
-            history.at.push_back(it.created);
+            history.at.push_back(record.created);
         }
     }
 
-    /// Starts a task after a delay, and after the one before has stopped.
+    /// Starts `task` after `delay` milliseconds. If `waits` is set, also waits for `old` to stop.
     pub(super) fn delay(&mut self, old: Option<u32>, task: u32, delay: u64, waits: bool) {
         let before = self.restarts.delays.remove(&task);
         let runs = |old: &u32| !self.world.tasks[*old as usize].is_over();
@@ -134,25 +136,27 @@ impl Run<'_> {
     }
 
     pub(super) fn restart_delay_over(&mut self, task: u32, turn: u64) {
-        if let Some(it) = self.restarts.delays.get_mut(&task).filter(|it| it.turn == turn) {
-            it.is_delay_over = true;
+        if let Some(delay) = self.restarts.delays.get_mut(&task).filter(|it| it.turn == turn) {
+            delay.is_delay_over = true;
             self.start_if_due(task);
         }
     }
 
-    /// The task before had its minute.
+    /// Stops waiting for the previous task, because the timeout has passed.
     pub(super) fn old_task_timeout(&mut self, task: u32, turn: u64) {
-        if let Some(it) = self.restarts.delays.get_mut(&task).filter(|it| it.turn == turn) {
-            it.is_old_stopped = true;
+        if let Some(delay) = self.restarts.delays.get_mut(&task).filter(|it| it.turn == turn) {
+            delay.is_old_stopped = true;
             self.start_if_due(task);
         }
     }
 
-    /// A task stopped, or its node is lost.
+    /// Releases the tasks that are waiting for `old`, which has stopped or lost its node.
     pub(super) fn stopped(&mut self, old: u32) {
         for task in self.restarts.waiters.remove(&old).unwrap_or_default() {
-            if let Some(it) = self.restarts.delays.get_mut(&task).filter(|it| it.old == Some(old)) {
-                it.is_old_stopped = true;
+            if let Some(delay) =
+                self.restarts.delays.get_mut(&task).filter(|it| it.old == Some(old))
+            {
+                delay.is_old_stopped = true;
                 self.start_if_due(task);
             }
         }
@@ -183,10 +187,10 @@ impl Run<'_> {
         let is_over = delay.is_over;
         self.restarts.delays.remove(&task);
         self.world.changes.push_back(Change::Started(task));
-        let it = &self.world.tasks[task as usize];
-        let is_job = self.world.services[it.service as usize].spec.mode.is_job();
+        let record = &self.world.tasks[task as usize];
+        let is_job = self.world.services[record.service as usize].spec.mode.is_job();
         let wanted = if is_job { TaskState::Complete } else { TaskState::Running };
-        if it.desired < TaskState::Running {
+        if record.desired < TaskState::Running {
             self.world.want(task, wanted);
         }
         if is_over && self.world.tasks[task as usize].desired <= wanted {

@@ -1,4 +1,4 @@
-//! The course of events: what is due happens, and everyone reacts until nothing is left to do.
+//! The event loop of the simulation.
 
 use crate::cluster::Cluster;
 use crate::rollout::clock::Timer;
@@ -6,7 +6,7 @@ use crate::rollout::dirty::Effect;
 use crate::rollout::reaper::Reaper;
 use crate::rollout::restart::Restarts;
 use crate::rollout::scenario::{Action, Older, Scenario, Step};
-use crate::rollout::scheduling::Waiting;
+use crate::rollout::scheduling::SchedulerQueue;
 use crate::rollout::task::{Service, Task};
 use crate::rollout::timeline::{Left, Stuck, Timeline};
 use crate::rollout::updater::Updater;
@@ -16,27 +16,27 @@ use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The most tasks that are played through. Of what is more the timeline says that it is cut.
+/// The maximum number of tasks in a simulation. Beyond it, [`Timeline::is_cut`] is set.
 pub const MOST_TASKS: usize = 100_000;
-/// The most events.
-const MOST_EVENTS: usize = 1_000_000;
+/// The maximum number of events in a simulation.
+const MAX_EVENTS: usize = 1_000_000;
 
-/// Plays a scenario through. Pure: the same scenario has the same timeline.
+/// Simulates a scenario. The result is deterministic.
 ///
-/// Where Swarm takes what comes first in a map without order, the number of the slot or the name of
-/// the node decides, and managers see an end of a task before its updater does.
+/// If Swarm's order depends on the iteration of a Go map, this uses slot numbers and node names.
+/// The orchestrators see that a task has ended before the updater does.
 pub fn play(scenario: &Scenario) -> Timeline {
     play_by(scenario, Choice::ByName)
 }
 
-/// The same where slots, services, equal nodes and those who react come in another order, as they may
-/// in Swarm.
+/// Like [`play`], but orders slots, services, equally good nodes and concurrent components by
+/// `choice`.
 pub fn play_by(scenario: &Scenario, choice: Choice) -> Timeline {
     play_on(scenario, &[], choice)
 }
 
-/// The same where some tasks are older than their service is now: the update that made the others was
-/// paused, and goes on with the service's next update.
+/// Like [`play_by`], but some tasks start with an older spec, as after a paused update. The next
+/// update of their service replaces them.
 pub fn play_on(scenario: &Scenario, older: &[Older], choice: Choice) -> Timeline {
     let changes = |it: &Step| matches!(it.action, Action::Node(_) | Action::RemoveNode(_));
     let clusters = scenario.steps.iter().any(changes).then(|| clusters(scenario));
@@ -47,14 +47,14 @@ pub fn play_on(scenario: &Scenario, older: &[Older], choice: Choice) -> Timeline
     run.finish()
 }
 
-/// The steps as they come.
+/// Returns the indexes of the steps in chronological order.
 fn order(scenario: &Scenario) -> Vec<usize> {
     let mut order: Vec<usize> = (0..scenario.steps.len()).collect();
     order.sort_by_key(|&it| scenario.steps[it].at);
     order
 }
 
-/// The nodes at the start, and after every step that changes one.
+/// Returns the cluster at the start and after each step that changes a node.
 pub(super) fn clusters(scenario: &Scenario) -> Vec<Cluster> {
     let mut nodes = scenario.cluster.nodes.clone();
     let cluster =
@@ -76,12 +76,12 @@ pub(super) fn clusters(scenario: &Scenario) -> Vec<Cluster> {
     clusters
 }
 
-/// The tasks of a service that are not over.
-#[expect(deprecated, reason = "the text is kept as programs know it")]
+/// Returns the tasks that a service has at the end of the simulation.
+#[expect(deprecated, reason = "the field is part of the released API")]
 fn left(tasks: &[Task], service: &Service) -> Vec<Left> {
     let all = service.places.values().flatten();
     let all = all.map(|&task| (task, &tasks[task as usize]));
-    // A job's task that ended well is where it is to be.
+    // The ended tasks of a job count too, because they are meant to end.
     let is_left = |it: &Task| it.is_wanted() && (!it.is_over() || service.spec.mode.is_job());
     let left = all.filter(|(_, it)| is_left(it));
     left.map(|(task, it)| Left {
@@ -99,20 +99,20 @@ fn left(tasks: &[Task], service: &Service) -> Vec<Left> {
 pub(super) struct Run<'a> {
     pub(super) scenario: &'a Scenario<'a>,
     pub(super) world: World<'a>,
-    pub(super) waiting: Waiting,
+    pub(super) waiting: SchedulerQueue,
     pub(super) restarts: Restarts,
     pub(super) updaters: BTreeMap<u32, Box<Updater<'a>>>,
-    /// Services whose updaters may have something to do.
+    /// The services whose updaters may have work to do.
     pub(super) due: BTreeSet<u32>,
     pub(super) reaper: Reaper,
-    /// What a change from one version to another means for tasks.
+    /// Caches the [`Effect`] of each `(old version, new version)`.
     pub(super) effects: FxHashMap<(u32, u32), Effect>,
-    /// How many tasks of an image there were that may have its fault.
-    pub(super) drawn: FxHashMap<Rc<str>, u64>,
-    /// Tasks that are to be followed by others, if their policy says so.
+    /// The number of tasks started so far for each image that has a fault.
+    pub(super) fault_counts: FxHashMap<Rc<str>, u64>,
+    /// The tasks to replace, if their restart policy allows it.
     pub(super) ended: BTreeSet<u32>,
     pub(super) changed: BTreeSet<u32>,
-    /// What to take where Swarm takes anything.
+    /// Breaks the ties that Swarm breaks randomly.
     pub(super) choice: Choice,
     order: Vec<usize>,
     pub(super) is_cut: bool,
@@ -123,13 +123,13 @@ impl<'a> Run<'a> {
         Self {
             scenario,
             world,
-            waiting: Waiting::default(),
+            waiting: SchedulerQueue::default(),
             restarts: Restarts::default(),
             updaters: BTreeMap::new(),
             due: BTreeSet::new(),
             reaper: Reaper::default(),
             effects: FxHashMap::default(),
-            drawn: FxHashMap::default(),
+            fault_counts: FxHashMap::default(),
             ended: BTreeSet::new(),
             changed: BTreeSet::new(),
             choice: Choice::ByName,
@@ -142,7 +142,7 @@ impl<'a> Run<'a> {
         self.play_until(&mut |_| false);
     }
 
-    /// Plays to the end of the scenario, or to the first moment that is enough.
+    /// Runs until the scenario ends or `is_enough` returns `true`.
     pub(super) fn play_until(&mut self, is_enough: &mut dyn FnMut(&Self) -> bool) {
         for (rank, &step) in self.order.iter().enumerate() {
             let at = self.scenario.steps[step].at;
@@ -161,26 +161,26 @@ impl<'a> Run<'a> {
                 break;
             }
             for timer in due.drain(..) {
-                self.ring(timer);
+                self.fire(timer);
             }
         }
     }
 
-    fn ring(&mut self, timer: Timer) {
+    fn fire(&mut self, timer: Timer) {
         match timer {
             Timer::Schedule { turn } => self.debounced(turn),
-            Timer::Agent { task, turn } => self.act(task, turn),
+            Timer::Agent { task, turn } => self.finish_agent_step(task, turn),
             Timer::Wake { task, .. } => self.wake(task),
             Timer::RestartDelayOver { task, turn } => self.restart_delay_over(task, turn),
             Timer::OldTaskTimeout { task, turn } => self.old_task_timeout(task, turn),
             Timer::Worker { service, turn, worker } => self.paused(service, turn, worker),
             Timer::Watched { service, turn } => self.watched(service, turn),
-            Timer::Step { step } => self.act_on(self.order[step]),
+            Timer::Step { step } => self.apply_step(self.order[step]),
             Timer::Reap { turn } => self.reap(turn),
         }
     }
 
-    /// Everyone reacts until there is nothing to react to.
+    /// Processes changes at the current instant until no component has work left.
     fn settle(&mut self) {
         loop {
             let had_changes = !self.world.changes.is_empty();
@@ -190,7 +190,7 @@ impl<'a> Run<'a> {
             if had_changes {
                 self.debounce();
             }
-            self.is_cut |= self.world.events.len() > MOST_EVENTS;
+            self.is_cut |= self.world.events.len() > MAX_EVENTS;
             if self.is_cut {
                 return;
             }
@@ -200,15 +200,15 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Whether there was anything to do. Managers and updaters run at the same time in Swarm, and
-    /// either may see first that a task has ended.
+    /// Runs either the orchestrators or an updater, and returns whether there was any work. They
+    /// are concurrent in Swarm, so either can be the first to see that a task has ended.
     fn react(&mut self) -> bool {
-        let mut reactions = [Self::orchestrate, Self::go_on];
+        let mut reactions = [Self::orchestrate, Self::run_updaters];
         self.choice.arrange(&mut reactions);
         reactions.into_iter().any(|it| it(self))
     }
 
-    fn go_on(&mut self) -> bool {
+    fn run_updaters(&mut self) -> bool {
         while let Some(&service) = self.due.first() {
             if self.proceed(service) {
                 return true;
@@ -218,7 +218,7 @@ impl<'a> Run<'a> {
         false
     }
 
-    #[expect(deprecated, reason = "the text is kept as programs know it")]
+    #[expect(deprecated, reason = "the field is part of the released API")]
     pub(super) fn finish(mut self) -> Timeline {
         let end = if self.is_cut { self.world.clock.now } else { self.scenario.until };
         let mut services = Vec::new();
@@ -230,29 +230,29 @@ impl<'a> Run<'a> {
             let tasks = service.places.values().flatten();
             let wanted = tasks.filter(|&&it| self.world.tasks[it as usize].is_wanted());
             course.last = wanted
-                .map(|&it| {
-                    let image = self.world.names[it as usize].image.clone();
-                    (self.world.tasks[it as usize].state, image)
+                .map(|&task| {
+                    let image = self.world.names[task as usize].image.clone();
+                    (self.world.tasks[task as usize].state, image)
                 })
                 .collect();
             course.left = left(&self.world.tasks, service);
             let awaited = self.updaters.get(&index).into_iter().flat_map(|it| it.awaited.keys());
             course.stuck = awaited
                 .map(|&task| {
-                    let it = &self.world.tasks[task as usize];
+                    let record = &self.world.tasks[task as usize];
                     let refused = Vec::new();
-                    Stuck { task, state: it.state, message: it.message.clone(), refused }
+                    Stuck { task, state: record.state, message: record.message.clone(), refused }
                 })
                 .collect();
             services.push(course);
         }
-        // A service without tasks on certain nodes has no use for their names.
-        let is_told =
-            self.world.beside.is_none() || self.world.services.iter().any(Service::is_on_nodes);
+        // In a settled cluster, skip copying the node names unless a global service needs them.
+        let needs_node_names =
+            self.world.settled.is_none() || self.world.services.iter().any(Service::is_on_nodes);
         for stuck in services.iter_mut().flat_map(|it| &mut it.stuck) {
             stuck.refused = self.world.refusals(stuck.task);
         }
-        let nodes = self.world.nodes.iter().filter(|_| is_told);
+        let nodes = self.world.nodes.iter().filter(|_| needs_node_names);
         Timeline {
             events: self.world.events,
             services,

@@ -1,4 +1,4 @@
-//! What is played through: a cluster, what runs there, and what is done to it when.
+//! The input of a simulation: a cluster, its services, and timed actions.
 
 use crate::cluster::{Cluster, Node, TaskState};
 use crate::rollout::clock::millis;
@@ -11,35 +11,35 @@ use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
 
-/// What the managers need for one slot, at most.
-const SLACK: u64 = 2_000;
-/// For how long to look on after an update, to see what its tasks do: ten minutes.
-const WATCH: u64 = 600_000;
+/// An upper bound on the managers' overhead per slot, in milliseconds.
+const SLOT_OVERHEAD: u64 = 2_000;
+/// How long to keep simulating after an update should have finished: ten minutes.
+const OBSERVATION_TIME: u64 = 600_000;
 
-/// Everything that decides how a rollout goes. Times are milliseconds from the start.
+/// All inputs of a simulated rollout. Times are in milliseconds from the start.
 #[derive(Clone, Debug)]
 pub struct Scenario<'a> {
     pub cluster: &'a Cluster,
-    /// The services that run.
+    /// The services that exist at the start.
     pub services: Vec<&'a ServiceSpec>,
-    /// Their tasks.
+    /// The tasks that exist at the start.
     pub tasks: Vec<Start<'a>>,
-    /// The nodes of tasks of services that nobody knows: they count at least.
+    /// The node of each task whose service is unknown. These tasks only add to the node's load.
     pub others: Vec<u32>,
-    /// Which driver networks have.
+    /// The driver of each network.
     pub networks: &'a NetworkDrivers,
-    /// How long containers take, and which fail.
+    /// The assumed timing and failures of containers.
     pub containers: Containers,
     pub steps: Vec<Step<'a>>,
-    /// When to stop looking.
+    /// The time at which the simulation ends.
     pub until: u64,
 }
 
 impl<'a> Scenario<'a> {
-    /// One update of one service; the others and all nodes stay as they are.
+    /// Creates a scenario that updates one service and changes nothing else.
     ///
-    /// `schedule` says what runs where before. The time to look at is long enough for an update
-    /// that goes well.
+    /// `schedule` gives the initial placement. The scenario lasts long enough for a successful
+    /// update.
     pub fn of_update(
         cluster: &'a Cluster,
         schedule: &'a Schedule<'a>,
@@ -63,9 +63,9 @@ impl<'a> Scenario<'a> {
         }
     }
 
-    /// Several services created or updated at once, on top of what an inventory says.
+    /// Creates a scenario that creates or updates all `wanted` services at the same time.
     ///
-    /// `running` are the specs of the services that are there, whose tasks `cluster` lists.
+    /// `running` holds the specs of the existing services, whose tasks are listed in `cluster`.
     pub fn of_deploy(
         cluster: &'a Cluster,
         running: Vec<&'a ServiceSpec>,
@@ -79,23 +79,24 @@ impl<'a> Scenario<'a> {
             listed_as(cluster, |name| known.get(name).is_some_and(|is_job| *is_job))
                 .into_iter()
                 .partition(|it| known.contains_key(it.service));
-        let is_live = |it: &&Start| {
-            it.desired <= TaskState::Complete
-                && (TaskState::Assigned..=TaskState::Running).contains(&it.state)
+        let is_live = |task: &&Start| {
+            task.desired <= TaskState::Complete
+                && (TaskState::Assigned..=TaskState::Running).contains(&task.state)
         };
         let others = others.iter().filter(is_live).map(|it| it.node).collect();
         let mut counts: FxHashMap<&str, usize> = FxHashMap::default();
-        for it in &tasks {
-            *counts.entry(it.service).or_default() += 1;
+        for task in &tasks {
+            *counts.entry(task.service).or_default() += 1;
         }
         let until = wanted.iter().map(|spec| {
             let own = counts.get(spec.name.as_str()).map_or(0, |it| *it as u64);
             horizon(spec, own, &containers)
         });
         let until = until.max().unwrap_or_default();
-        let step = |it: &&'a ServiceSpec| {
-            let is_there = known.contains_key(it.name.as_str());
-            let action = if is_there { Action::Update(&it.name, it) } else { Action::Create(it) };
+        let step = |spec: &&'a ServiceSpec| {
+            let is_there = known.contains_key(spec.name.as_str());
+            let action =
+                if is_there { Action::Update(&spec.name, spec) } else { Action::Create(spec) };
             Step { at: 0, action }
         };
         let steps = wanted.iter().map(step).collect();
@@ -103,61 +104,62 @@ impl<'a> Scenario<'a> {
     }
 }
 
-/// Until when to look at an update of a service that has so many tasks: long enough for one that
-/// goes well.
+/// Returns a duration that is long enough for a successful update of a service with `own` tasks.
 pub(super) fn horizon(spec: &ServiceSpec, own: u64, containers: &Containers) -> u64 {
     let image = containers.of(&spec.name, &spec.task_template.container_spec.image);
     let config = spec.update_config.as_ref();
     let delay = config.map_or(0, |it| millis(it.delay));
     let monitor = config.map_or(0, |it| millis(it.monitor));
     let work = image.fault.map_or(0, |it| it.after);
-    let times = [image.prepare, image.start, image.stop.min(PATIENCE), delay, work, SLACK];
+    let times = [image.prepare, image.start, image.stop.min(PATIENCE), delay, work, SLOT_OVERHEAD];
     let slot = times.into_iter().fold(0, u64::saturating_add);
     let own = match &spec.mode {
         Mode::ReplicatedJob(it) => it.total_completions.or(it.max_concurrent).unwrap_or(1),
         _ => own,
     };
-    slot.saturating_mul(own.saturating_add(1)).saturating_add(monitor).saturating_add(WATCH)
+    slot.saturating_mul(own.saturating_add(1))
+        .saturating_add(monitor)
+        .saturating_add(OBSERVATION_TIME)
 }
 
-/// A task that is there at the start.
+/// A task that exists at the start of a scenario.
 #[derive(Clone, Debug)]
 pub struct Start<'a> {
     pub service: &'a str,
-    /// Of a replicated service.
+    /// The slot number. Ignored in the global modes.
     pub slot: u64,
-    /// The node's place in the list of nodes.
+    /// The index of the node in the cluster.
     pub node: u32,
     pub state: TaskState,
     pub desired: TaskState,
 }
 
-/// A task at the start of which the service was another version: an update did not come to its end.
+/// An initial task that still has an older spec, because an earlier update did not finish.
 #[derive(Clone, Copy, Debug)]
 pub struct Older<'a> {
-    /// Its place in the scenario's list of tasks.
+    /// The index of the task in [`Scenario::tasks`].
     pub task: usize,
-    /// What it was made from.
+    /// The spec from which the task was created.
     pub spec: &'a ServiceSpec,
 }
 
-/// Something that is done at a certain time.
+/// An action and its time.
 #[derive(Clone, Debug)]
 pub struct Step<'a> {
     pub at: u64,
     pub action: Action<'a>,
 }
 
-/// What an operator does, or what happens to a node.
+/// A command from the operator, or a change to a node.
 #[derive(Clone, Debug)]
 pub enum Action<'a> {
     Create(&'a ServiceSpec),
-    /// The service's name and what it is to be.
+    /// Updates the named service to a new spec.
     Update(&'a str, &'a ServiceSpec),
-    /// Back to the spec before.
+    /// Rolls the named service back to its previous spec.
     Rollback(&'a str),
     Remove(&'a str),
-    /// A node that is new, or changed: drained, down, with other labels.
+    /// Adds a node or replaces its properties, for example to drain it or change its labels.
     Node(Box<Named<Node>>),
     RemoveNode(&'a str),
 }
@@ -175,25 +177,25 @@ impl Action<'_> {
     }
 }
 
-/// The tasks that an inventory lists. Those without a slot get the free ones, in order.
+/// Returns the tasks that an inventory lists. Tasks without a slot get the lowest free one.
 pub fn listed(cluster: &Cluster) -> Vec<Start<'_>> {
     listed_as(cluster, |_| false)
 }
 
-/// The same where some services are jobs, whose slots count from 0.
+/// Like [`listed`], but numbers the slots of jobs from 0.
 fn listed_as(cluster: &Cluster, is_job: impl Fn(&str) -> bool) -> Vec<Start<'_>> {
     let all = || cluster.tasks.iter().flatten();
     let mut taken: FxHashMap<&str, FxHashSet<u64>> = FxHashMap::default();
-    for it in all() {
-        taken.entry(&it.service.value).or_default().extend(it.slot);
+    for entry in all() {
+        taken.entry(&entry.service.value).or_default().extend(entry.slot);
     }
     let mut next: BTreeMap<&str, u64> = BTreeMap::new();
     let mut tasks = Vec::new();
-    for it in all() {
-        let Some(node) = it.node_index else { continue };
-        let service = it.service.value.as_str();
-        for _ in 0..it.count.min((MOST_TASKS - tasks.len()) as u64) {
-            let slot = it.slot.unwrap_or_else(|| {
+    for entry in all() {
+        let Some(node) = entry.node_index else { continue };
+        let service = entry.service.value.as_str();
+        for _ in 0..entry.count.min((MOST_TASKS - tasks.len()) as u64) {
+            let slot = entry.slot.unwrap_or_else(|| {
                 let next = next.entry(service).or_insert(u64::from(!is_job(service)));
                 while taken.get(service).is_some_and(|it| it.contains(next)) {
                     *next += 1;
@@ -201,23 +203,23 @@ fn listed_as(cluster: &Cluster, is_job: impl Fn(&str) -> bool) -> Vec<Start<'_>>
                 *next += 1;
                 *next - 1
             });
-            let (node, state, desired) = (node as u32, it.state, it.desired);
+            let (node, state, desired) = (node as u32, entry.state, entry.desired);
             tasks.push(Start { service, slot, node, state, desired });
         }
     }
     tasks
 }
 
-/// The tasks of a schedule once they all run.
+/// Returns the kept and newly placed tasks of a schedule, in the running state.
 pub fn running<'s>(schedule: &'s Schedule) -> Vec<Start<'s>> {
     let mut tasks = Vec::new();
     for service in &schedule.services {
-        for it in &service.tasks {
-            let (Some(node), Fate::Kept | Fate::Placed) = (it.node, &it.fate) else { continue };
+        for task in &service.tasks {
+            let (Some(node), Fate::Kept | Fate::Placed) = (task.node, &task.fate) else { continue };
             if tasks.len() == MOST_TASKS {
                 return tasks;
             }
-            let slot = it.slot.unwrap_or_default();
+            let slot = task.slot.unwrap_or_default();
             let (state, desired) = (TaskState::Running, TaskState::Running);
             tasks.push(Start { service: service.name, slot, node, state, desired });
         }

@@ -1,82 +1,82 @@
-//! When the scheduler looks, and at what.
+//! Queues pending tasks and decides when the scheduler runs.
 //!
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
 use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
 use crate::rollout::run::Run;
-use crate::scheduler::{FILTERS, Outcome, Refused, place, unsuitable};
+use crate::scheduler::{FILTERS, Outcome, RejectionCounts, no_suitable_node, place};
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// How long it waits for more to come.
-const GAP: u64 = 50;
-/// How long it waits at most.
-const LATENCY: u64 = 1_000;
-/// For how long failures of a node count.
-const MEMORY: u64 = 300_000;
+/// How long the scheduler waits for further changes before it runs, in milliseconds.
+const DEBOUNCE: u64 = 50;
+/// The maximum time for which further changes can postpone a run, in milliseconds.
+const MAX_LATENCY: u64 = 1_000;
+/// How long a task failure counts against its node, in milliseconds.
+const FAILURE_WINDOW: u64 = 300_000;
 
-/// What waits for a place.
+/// The tasks that are waiting to be scheduled.
 #[derive(Debug, Default)]
-pub(super) struct Waiting {
-    /// By service and version; none is empty.
+pub(super) struct SchedulerQueue {
+    /// The non-empty groups, keyed by `(service, version)`.
     groups: BTreeMap<(u32, u32), Group>,
-    /// Those that have their node already.
+    /// The pending tasks that are bound to a node.
     pub(super) on_nodes: BTreeSet<u32>,
-    /// Whether a change makes it worth while to look.
+    /// Whether a change since the last run could let a group be placed.
     pub(super) is_due: bool,
-    /// Since when it waits for more, and which timer matters.
+    /// The start of the current debounce period, and the token of its latest timer.
     debounce: Option<(u64, u64)>,
-    /// Swarm's words for each count of refusals so far.
-    messages: FxHashMap<Refused, Rc<str>>,
+    /// Caches Swarm's message for each set of rejection counts.
+    messages: FxHashMap<RejectionCounts, Rc<str>>,
 }
 
 /// Tasks that are placed together.
 #[derive(Debug, Default)]
 struct Group {
     tasks: BTreeSet<u32>,
-    /// What the message of all of them says.
-    told: Option<Refused>,
+    /// The rejection counts behind the message that all these tasks currently have.
+    reported: Option<RejectionCounts>,
 }
 
 impl Run<'_> {
-    /// A task that may wait for a place has changed.
+    /// Adds a changed task to the scheduler's queues or removes it from them.
     pub(super) fn queue(&mut self, task: u32) {
-        let it = &self.world.tasks[task as usize];
-        let key = (it.service, it.version);
-        if it.is_deleted || it.is_over() {
+        let record = &self.world.tasks[task as usize];
+        let key = (record.service, record.version);
+        if record.is_deleted || record.is_over() {
             let group = self.waiting.groups.get_mut(&key);
             if group.is_some_and(|it| it.tasks.remove(&task) && it.tasks.is_empty()) {
                 self.waiting.groups.remove(&key);
             }
             self.waiting.on_nodes.remove(&task);
             self.waiting.is_due = true;
-        } else if it.state == TaskState::Pending {
-            if it.node.is_some() {
+        } else if record.state == TaskState::Pending {
+            if record.node.is_some() {
                 self.waiting.on_nodes.insert(task);
             } else {
                 let group = self.waiting.groups.entry(key).or_default();
                 if group.tasks.insert(task) {
-                    group.told = None;
+                    group.reported = None;
                 }
                 self.waiting.is_due = true;
             }
         }
     }
 
-    /// Something was stored: the scheduler waits for more to come.
+    /// Postpones the next run of the scheduler after a change, to batch it with further changes.
     pub(super) fn debounce(&mut self) {
         let now = self.world.clock.now;
         let since = self.waiting.debounce.map_or(now, |it| it.0);
-        if now - since > LATENCY {
+        if now - since > MAX_LATENCY {
             self.waiting.debounce = None;
             self.schedule();
             return;
         }
         let turn = self.world.clock.turn();
         self.waiting.debounce = Some((since, turn));
-        self.world.clock.after(GAP, Timer::Schedule { turn });
+        self.world.clock.after(DEBOUNCE, Timer::Schedule { turn });
     }
 
     pub(super) fn debounced(&mut self, turn: u64) {
@@ -104,10 +104,10 @@ impl Run<'_> {
 
     fn place_on_node(&mut self, task: u32) {
         let world = &mut self.world;
-        let it = &world.tasks[task as usize];
-        let Some(at) = it.node.and_then(|node| world.nodes[node as usize].at) else { return };
-        let demand = &world.versions[it.version as usize].demand;
-        let live = &world.services[it.service as usize].live;
+        let record = &world.tasks[task as usize];
+        let Some(at) = record.node.and_then(|node| world.nodes[node as usize].at) else { return };
+        let demand = &world.versions[record.version as usize].demand;
+        let live = &world.services[record.service as usize].live;
         if let Some(filter) = world.state.first_refusal(demand, live, at) {
             world.explain(task, &(FILTERS[filter].explain)(1).into());
             return;
@@ -118,7 +118,8 @@ impl Run<'_> {
     }
 
     fn place_group(&mut self, service: u32, version: u32) {
-        let Some(Group { tasks, told }) = self.waiting.groups.get_mut(&(service, version)) else {
+        let Some(Group { tasks, reported }) = self.waiting.groups.get_mut(&(service, version))
+        else {
             return;
         };
         let world = &mut self.world;
@@ -134,28 +135,29 @@ impl Run<'_> {
         let Outcome { placed, refused, .. } =
             place(state, demand, &mut owner.live, &failures, count, choice, false);
         let is_old = owner.version > version;
-        let is_bystander = world.beside.is_some() && owner.status.is_none();
+        let is_bystander = world.settled.is_some() && owner.status.is_none();
         for (held, task) in placed.into_iter().zip(std::iter::from_fn(|| tasks.pop_first())) {
-            let node = world.machine_at(held.node);
-            let it = &mut world.tasks[task as usize];
-            if !it.is_wanted() {
+            let node = world.node_id_at(held.node);
+            let record = &mut world.tasks[task as usize];
+            if !record.is_wanted() {
                 world.state.retire(held.node, &mut world.services[service as usize].live);
             }
-            it.node = node;
-            it.held = Some(held);
+            record.node = node;
+            record.held = Some(held);
             world.set(task, TaskState::Assigned, "");
         }
         if is_old {
-            // Of a service that was updated: nobody looks again.
+            // The service has a newer spec, so Swarm does not retry these tasks.
             for task in std::mem::take(tasks) {
                 if !world.tasks[task as usize].is_wanted() {
                     world.set(task, TaskState::Shutdown, "");
                 }
             }
-        } else if !tasks.is_empty() && told.replace(refused) != Some(refused) {
-            let words = || String::from(unsuitable(&refused)).into();
+        } else if !tasks.is_empty() && reported.replace(refused) != Some(refused) {
+            let words = || String::from(no_suitable_node(&refused)).into();
             let message = self.waiting.messages.entry(refused).or_insert_with(words);
-            // Nobody reads what those beside an update are told: one of them wakes the scheduler as all do.
+            // The messages of other services are never read, and one change is enough to wake the
+            // scheduler.
             let first = tasks.last().copied().filter(|_| is_bystander).unwrap_or_default();
             for &task in tasks.range(first..) {
                 world.explain(task, message);
@@ -164,15 +166,15 @@ impl Run<'_> {
     }
 }
 
-/// The recent failures of a version by the nodes' places.
+/// Returns the number of recent failures of `version`, keyed by node index.
 fn failures(
     all: &BTreeMap<u32, BTreeMap<u32, std::collections::VecDeque<u64>>>,
     version: u32,
-    nodes: &[crate::rollout::world::Machine<'_>],
+    nodes: &[crate::rollout::world::NodeHandle<'_>],
     now: u64,
 ) -> BTreeMap<u32, u32> {
     let nodes = all.get(&version).into_iter().flatten().filter_map(|(&node, times)| {
-        let old = times.partition_point(|it| now - it > MEMORY);
+        let old = times.partition_point(|it| now - it > FAILURE_WINDOW);
         Some((nodes[node as usize].at?, (times.len() - old) as u32))
     });
     nodes.collect()

@@ -1,12 +1,14 @@
-//! A swarm in which one service at a time is updated, each time from the same start. Services that have
-//! all their tasks do not change during an update. They are read once, and every update uses them.
+//! Simulates many single-service updates from the same initial state.
+//!
+//! A service that has all its tasks does not change while another one is updated. Its reservations
+//! are computed once, and it is left out of the event loop.
 
 use crate::cluster::{Availability, Cluster};
+use crate::rollout::conflict_index::ConflictIndex;
 use crate::rollout::container::Containers;
 use crate::rollout::crash_loop::CrashLoop;
 use crate::rollout::queues::Queues;
 use crate::rollout::replicated::is_lost;
-use crate::rollout::rivals::Rivals;
 use crate::rollout::run::Run;
 use crate::rollout::scenario::{Action, Scenario, Step, horizon};
 use crate::rollout::timeline::Timeline;
@@ -17,45 +19,47 @@ use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// So many services that lack tasks are all played beside each update.
-const FEW: usize = 8;
+/// The largest number of unsettled services that are all simulated with every update.
+const MAX_UNSETTLED: usize = 8;
 
-/// Services whose tasks run as a schedule says.
+/// A cluster whose tasks are running as placed by a schedule.
 #[derive(Debug)]
 pub struct Settled<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) networks: &'a NetworkDrivers,
-    /// The nodes with all tasks on them.
+    /// The scheduler state with all tasks placed.
     pub(super) state: State<'a>,
-    pub(super) services: Vec<Beside<'a>>,
+    pub(super) services: Vec<SettledService<'a>>,
     places: BTreeMap<&'a str, usize>,
-    /// Services that something may happen to while another is updated.
-    restless: BTreeSet<usize>,
-    /// Those that do nothing but wait for room, where there are many.
+    /// The services that may change while another one is updated.
+    unsettled: BTreeSet<usize>,
+    /// The services that only wait for capacity. Used if there are many unsettled services.
     queues: Queues<'a>,
-    /// How many lots are drawn for the slots of the services before each one, the restless aside.
-    drawn: Vec<usize>,
-    pub(super) rivals: Rivals,
+    /// Prefix sums of the random numbers that shuffling each settled service's slots would consume.
+    /// Skipping these numbers keeps random orders the same as in a full simulation.
+    skipped_draws: Vec<usize>,
+    pub(super) conflicts: ConflictIndex,
 }
 
 /// A service and its running tasks.
 #[derive(Debug)]
-pub(super) struct Beside<'a> {
+pub(super) struct SettledService<'a> {
     pub(super) spec: &'a ServiceSpec,
     pub(super) demand: Arc<Demand<'a>>,
     pub(super) live: Live,
-    /// The slots of the tasks, and what each has taken of its node.
+    /// The slot of each task, and the resources that it holds.
     pub(super) tasks: Vec<(u64, Held<'a>)>,
 }
 
-/// A service that is played, and how many lots are drawn for those before it that are not.
-pub(super) struct Played {
+/// A simulated service, with the count of random numbers to skip for the omitted services before
+/// it.
+pub(super) struct SimulatedService {
     pub(super) service: usize,
-    pub(super) drawn: usize,
+    pub(super) skipped_draws: usize,
 }
 
 impl<'a> Settled<'a> {
-    /// The cluster is the one of the schedule.
+    /// Creates the initial state. `cluster` must be the one for which `schedule` was computed.
     pub fn new(
         cluster: &'a Cluster,
         schedule: &'a Schedule<'a>,
@@ -64,73 +68,80 @@ impl<'a> Settled<'a> {
         let mut settled = Self {
             cluster,
             networks,
-            state: schedule.state.emptied(cluster),
+            state: schedule.state.without_tasks(cluster),
             services: Vec::new(),
             places: BTreeMap::new(),
-            restless: BTreeSet::new(),
+            unsettled: BTreeSet::new(),
             queues: Queues::default(),
-            drawn: vec![0],
-            rivals: Rivals::default(),
+            skipped_draws: vec![0],
+            conflicts: ConflictIndex::default(),
         };
-        for (index, it) in schedule.services.iter().enumerate() {
-            let demand = Arc::new(Demand::of(it.spec, networks));
+        for (index, scheduled) in schedule.services.iter().enumerate() {
+            let demand = Arc::new(Demand::of(scheduled.spec, networks));
             settled.state.prepare(&demand);
             let mut live = Live::default();
-            let running = it.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
+            let running =
+                scheduled.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
             let running = running.filter_map(|it| Some((it.slot.unwrap_or_default(), it.node?)));
             let tasks: Vec<_> = running
                 .map(|(slot, node)| (slot, settled.state.put(node, &demand, Some(&mut live))))
                 .collect();
-            let beside = Beside { spec: it.spec, demand, live, tasks };
-            let slots = beside.slots(cluster);
-            // The tasks of a job do not end while others are played, and those that ended are not missing.
-            let may_end = it.spec.mode.is_job() || it.tasks.iter().any(|it| it.fate == Fate::Ended);
-            if slots.is_none() && (!may_end || it.pending() > 0) {
-                settled.restless.insert(index);
+            let service = SettledService { spec: scheduled.spec, demand, live, tasks };
+            let slots = service.slots(cluster);
+            // A job does not progress during another service's update, and an ended task that is
+            // not replaced leaves nothing to do. Such services change only if they have pending
+            // tasks.
+            let may_end = scheduled.spec.mode.is_job()
+                || scheduled.tasks.iter().any(|it| it.fate == Fate::Ended);
+            if slots.is_none() && (!may_end || scheduled.pending() > 0) {
+                settled.unsettled.insert(index);
             }
-            let drawn = settled.drawn[index] + slots.unwrap_or_default().saturating_sub(1);
-            settled.drawn.push(drawn);
-            settled.places.entry(it.name).or_insert(index);
-            settled.rivals.add(index as u32, it.spec);
-            settled.services.push(beside);
+            let skipped_draws =
+                settled.skipped_draws[index] + slots.unwrap_or_default().saturating_sub(1);
+            settled.skipped_draws.push(skipped_draws);
+            settled.places.entry(scheduled.name).or_insert(index);
+            settled.conflicts.add(index as u32, scheduled.spec);
+            settled.services.push(service);
         }
         settled.state.sort_by_tasks();
-        for &it in &settled.restless {
-            settled.state.remember(&settled.services[it].demand);
+        for &index in &settled.unsettled {
+            settled.state.cache_rejections(&settled.services[index].demand);
         }
-        if settled.restless.len() > FEW {
-            let mut restless = std::mem::take(&mut settled.restless);
-            restless.retain(|&it| !settled.queue(it, schedule.services[it].pending()));
-            settled.restless = restless;
+        if settled.unsettled.len() > MAX_UNSETTLED {
+            let mut unsettled = std::mem::take(&mut settled.unsettled);
+            unsettled.retain(|&it| !settled.queue(it, schedule.services[it].pending()));
+            settled.unsettled = unsettled;
         }
         settled
     }
 
-    /// Queues a service if its `waiting` tasks may go to any node, and none has room; says whether it did.
+    /// Queues a service if its `waiting` tasks are not bound to nodes and fit nowhere. Returns
+    /// whether it was queued.
     fn queue(&mut self, index: usize, waiting: usize) -> bool {
-        let Beside { spec, demand, live, tasks } = &self.services[index];
+        let SettledService { spec, demand, live, tasks } = &self.services[index];
         if waiting == 0 || matches!(spec.mode, Mode::Global(_) | Mode::GlobalJob(_)) {
             return false;
         }
         let replicas = (tasks.len() + waiting) as u64;
-        let waits = self.state.refuses(demand, live).is_some();
+        let waits = self.state.rejection_counts(demand, live).is_some();
         if waits {
             self.queues.add(index, demand.clone(), waiting, replicas);
         }
         waits
     }
 
-    /// Gives one service another spec; the others and all nodes stay as they are.
+    /// Simulates updating one service to `spec`, while the other services and the nodes stay
+    /// unchanged.
     ///
-    /// The time to look at is long enough for an update that goes well.
+    /// The simulation lasts long enough for a successful update.
     pub fn update(&self, spec: &ServiceSpec, containers: Containers, choice: Choice) -> Timeline {
         self.play(spec, Action::Update(&spec.name, spec), containers, choice, |run| {
             run.play();
         })
     }
 
-    /// The same where the new version crashes and no other does. It ends as soon as it is known how the
-    /// update ends, how many old tasks are left, and how few tasks run at worst.
+    /// Like [`Self::update`], for the case that only the new version crashes. Stops as soon as the
+    /// outcome, the surviving old tasks and the minimum number of running tasks are known.
     pub(crate) fn crash(
         &self,
         spec: &ServiceSpec,
@@ -143,14 +154,14 @@ impl<'a> Settled<'a> {
         })
     }
 
-    /// Creates one of the services in a swarm that runs only the others.
+    /// Simulates creating one of the services while all others are already running.
     pub(crate) fn create(&self, spec: &ServiceSpec, containers: Containers) -> Timeline {
         self.play(spec, Action::Create(spec), containers, Choice::ByName, |run| {
             run.play();
         })
     }
 
-    /// The timeline of one action on a service; empty where there is no such service.
+    /// Simulates one action on a service. Returns an empty timeline if the service does not exist.
     fn play(
         &self,
         spec: &ServiceSpec,
@@ -170,37 +181,41 @@ impl<'a> Settled<'a> {
             containers,
             steps: vec![Step { at: 0, action }],
         };
-        let mut run = Run::new(&scenario, World::beside(&scenario, self, own, &choice));
+        let mut run = Run::new(&scenario, World::from_settled(&scenario, self, own, &choice));
         run.choice = choice;
         go(&mut run);
         run.finish()
     }
 
-    /// The services to be played when one is updated, and how many lots are drawn after them.
-    pub(super) fn played(&self, own: usize, choice: &Choice) -> (Vec<Played>, usize) {
+    /// Returns the services to simulate for an update of `own`, and the count of random numbers to
+    /// skip after the last one.
+    pub(super) fn simulated(&self, own: usize, choice: &Choice) -> (Vec<SimulatedService>, usize) {
         let mut all = self.queues.served(own, self, choice);
-        all.extend(self.restless.iter().chain([&own]));
+        all.extend(self.unsettled.iter().chain([&own]));
         all.sort_unstable();
         all.dedup();
         let mut done = 0;
-        let mut played = Vec::new();
+        let mut simulated = Vec::new();
         for service in all {
-            played.push(Played { service, drawn: self.drawn[service] - done });
-            done = self.drawn[service + 1];
+            simulated.push(SimulatedService {
+                service,
+                skipped_draws: self.skipped_draws[service] - done,
+            });
+            done = self.skipped_draws[service + 1];
         }
-        (played, self.drawn[self.services.len()] - done)
+        (simulated, self.skipped_draws[self.services.len()] - done)
     }
 }
 
-impl Beside<'_> {
-    /// How many slots there are, where each has its one task and none is missing: then nothing is done
-    /// for the service.
+impl SettledService<'_> {
+    /// Returns the number of slots if each has exactly one task and none is missing, which means
+    /// that the orchestrator has nothing to do.
     fn slots(&self, cluster: &Cluster) -> Option<usize> {
         match &self.spec.mode {
-            Mode::Replicated(it) => {
+            Mode::Replicated(mode) => {
                 let slots: FxHashSet<u64> = self.tasks.iter().map(|it| it.0).collect();
                 let is_full = slots.len() == self.tasks.len()
-                    && slots.len() as u64 == it.replicas.unwrap_or(1);
+                    && slots.len() as u64 == mode.replicas.unwrap_or(1);
                 is_full.then_some(slots.len())
             }
             Mode::Global(_) => self.nodes(cluster),
@@ -208,7 +223,7 @@ impl Beside<'_> {
         }
     }
 
-    /// The same of a service that has a task on each node.
+    /// Like [`Self::slots`], for a global service.
     fn nodes(&self, cluster: &Cluster) -> Option<usize> {
         let mut slots = 0;
         for (node, at) in cluster.nodes.iter().zip(0..) {

@@ -1,4 +1,4 @@
-//! A task and a service as the managers keep them.
+//! The managers' records of tasks and services.
 
 use crate::cluster::TaskState;
 use crate::rollout::agent::Agent;
@@ -14,23 +14,23 @@ use std::sync::Arc;
 pub(super) struct Task<'a> {
     pub(super) service: u32,
     pub(super) place: Place,
-    /// The spec it was made from.
+    /// The index of the version from which the task was created.
     pub(super) version: u32,
-    /// Its node, from the start for a global service.
+    /// The assigned node. A task of a global service has one from the start.
     pub(super) node: Option<u32>,
     pub(super) state: TaskState,
     pub(super) desired: TaskState,
-    /// Why it waits.
+    /// The reason why the task is pending.
     pub(super) message: Rc<str>,
     pub(super) created: u64,
-    /// What it has taken of its node.
+    /// The resources that the task holds on its node.
     pub(super) held: Option<Held<'a>>,
     pub(super) agent: Agent,
     pub(super) is_deleted: bool,
 }
 
 impl Task<'_> {
-    /// Whether Swarm wants it to run.
+    /// Whether the desired state is at most `Running`, or `Complete` for a job.
     pub(super) fn is_wanted(&self) -> bool {
         self.desired <= TaskState::Complete
     }
@@ -44,7 +44,7 @@ impl Task<'_> {
     }
 }
 
-/// One spec of a service, and what follows from it.
+/// One spec of a service, with the values derived from it.
 #[derive(Debug)]
 pub(super) struct Version<'a> {
     pub(super) spec: &'a ServiceSpec,
@@ -55,23 +55,23 @@ pub(super) struct Version<'a> {
 #[derive(Debug)]
 pub(super) struct Service<'a> {
     pub(super) spec: &'a ServiceSpec,
-    /// Its place in the list of versions: later ones are newer.
+    /// The index of the current version. Newer versions have higher indexes.
     pub(super) version: u32,
     pub(super) previous: Option<u32>,
     pub(super) status: Option<Status>,
     pub(super) is_removed: bool,
     pub(super) live: Live,
-    /// Its tasks by what they are for, the oldest first.
+    /// The tasks of each slot or node, oldest first.
     pub(super) places: BTreeMap<Place, Vec<u32>>,
-    /// How many tasks each place has had.
+    /// The number of tasks ever created for each slot or node.
     pub(super) numbers: FxHashMap<Place, u32>,
     pub(super) course: Course,
     pub(super) running: u64,
     pub(super) alive: u64,
-    /// When the number of running tasks last changed.
+    /// The time at which the number of running tasks last changed.
     pub(super) changed_at: u64,
-    /// How many lots are drawn before it for services that are not played.
-    pub(super) drawn: usize,
+    /// The count of random numbers to skip for the omitted services before this one.
+    pub(super) skipped_draws: usize,
 }
 
 impl Service<'_> {
@@ -79,12 +79,12 @@ impl Service<'_> {
         matches!(self.spec.mode, Mode::Global(_))
     }
 
-    /// Whether its tasks have a node each, and no slot.
+    /// Whether the tasks are identified by node and not by slot.
     pub(super) fn is_on_nodes(&self) -> bool {
         matches!(self.spec.mode, Mode::Global(_) | Mode::GlobalJob(_))
     }
 
-    /// Takes the time since the last change into account.
+    /// Adds the time since the last change to the time spent below the initial number of tasks.
     pub(super) fn count_time(&mut self, now: u64) {
         if self.running < self.course.initial_running {
             self.course.below_initial += now - self.changed_at;

@@ -1,4 +1,4 @@
-//! What holds of every rollout, and the dead ends one by one.
+//! Property tests for rollouts, and an example of each dead end.
 
 use crate::cluster::{Availability, Cluster, Node, NodeStatus, TaskState};
 use crate::rollout::run::{Run, clusters};
@@ -66,7 +66,7 @@ fn usual() -> Behaviour {
     Behaviour { prepare: 1_000, start: 2_000, stop: 1_000, fault: None }
 }
 
-/// An update of three tasks on some nodes.
+/// Simulates an update of a service with three replicas on `nodes` nodes.
 fn update(nodes: usize, old: &Value, change: &Value, fault: Option<FaultKind>) -> Outcome {
     let cluster = cluster(nodes);
     let before = spec(old);
@@ -108,7 +108,7 @@ fn host_port() -> Value {
 }
 
 #[test]
-fn an_update_that_goes_well_has_no_dead_end() {
+fn a_successful_update_has_no_dead_end() {
     let outcome = update(3, &json!({}), &json!({}), None);
     assert_eq!((outcome.state(), outcome.ends), (UpdateState::Completed, vec![]));
     let course = outcome.timeline.course("web").unwrap();
@@ -116,7 +116,7 @@ fn an_update_that_goes_well_has_no_dead_end() {
 }
 
 #[test]
-fn an_update_that_is_rolled_back_stays_so_whatever_swarm_says_later() {
+fn outcome_is_the_rollback_even_if_swarm_later_reports_completion() {
     let config = |order: &str, at_once: u64| json!({ "Parallelism": at_once, "Order": order, "FailureAction": "rollback", "MaxFailureRatio": 0 });
     let old = json!({
         "Mode": { "Replicated": { "Replicas": 4 } },
@@ -174,7 +174,7 @@ fn a_pending_task_never_triggers_the_failure_action() {
 }
 
 #[test]
-fn a_task_that_is_neither_well_nor_unwell_is_waited_for() {
+fn a_task_that_never_becomes_healthy_blocks_the_update() {
     let outcome = update(3, &json!({}), &json!({}), Some(FaultKind::Hang));
     assert_eq!(outcome.ends, [(DeadEndKind::Silent, String::new())]);
 }
@@ -190,7 +190,7 @@ fn a_grace_period_over_a_minute_lets_old_and_new_overlap() {
 }
 
 #[test]
-fn only_what_tasks_are_made_of_replaces_them() {
+fn only_task_and_endpoint_changes_replace_tasks() {
     let new = |change: Value| effect(&spec(&json!({})), &spec(&change));
     let placement = |it: Value| json!({ "TaskTemplate": { "Placement": it } });
     let limit = placement(json!({ "MaxReplicas": 1 }));
@@ -237,7 +237,7 @@ fn any_spec(mode: &'static str) -> impl Strategy<Value = ServiceSpec> {
             "global" => json!({ "Global": {} }),
             _ => json!({ "Replicated": { "Replicas": replicas } }),
         };
-        let mut it = json!({
+        let mut spec = json!({
             "Name": "web",
             "Mode": mode,
             "TaskTemplate": {
@@ -253,14 +253,14 @@ fn any_spec(mode: &'static str) -> impl Strategy<Value = ServiceSpec> {
             "RollbackConfig": rollback,
         });
         if has_port {
-            merge(&mut it, &host_port());
+            merge(&mut spec, &host_port());
         }
-        serde_json::from_value(it).unwrap()
+        serde_json::from_value(spec).unwrap()
     })
 }
 
-/// What is done: a kind, a time in steps of 50 milliseconds, which spec or node.
-fn deeds() -> impl Strategy<Value = Vec<(u8, u64, usize)>> {
+/// Generates steps as `(kind, time in units of 50 ms, index of a spec or node)`.
+fn actions() -> impl Strategy<Value = Vec<(u8, u64, usize)>> {
     prop::collection::vec((0..9_u8, 0..1_200_u64, 0..3_usize), 0..6)
 }
 
@@ -293,22 +293,27 @@ fn images() -> Containers {
     Containers { usual: usual(), images: images.into(), ..Containers::default() }
 }
 
-/// Plays a scenario, and looks at what the managers believe in the end.
-fn hold(scenario: &Scenario) -> Result<(), TestCaseError> {
+/// Checks that the timeline of a scenario is deterministic, ordered and consistent.
+fn check_timeline(scenario: &Scenario) -> Result<(), TestCaseError> {
     let timeline = play(scenario);
     prop_assert!(!timeline.is_cut);
     prop_assert!(timeline == play(scenario), "another timeline");
     prop_assert!(timeline.events.is_sorted_by_key(|it| it.at));
     prop_assert!(timeline.events.last().is_none_or(|it| it.at <= scenario.until));
-    for it in &timeline.services {
-        prop_assert!(it.min_running <= it.initial_running && it.initial_running <= it.max_running);
-        prop_assert!(it.max_running <= it.max_alive && it.below_initial <= scenario.until);
+    for course in &timeline.services {
+        prop_assert!(
+            course.min_running <= course.initial_running
+                && course.initial_running <= course.max_running
+        );
+        prop_assert!(
+            course.max_running <= course.max_alive && course.below_initial <= scenario.until
+        );
     }
     Ok(())
 }
 
-/// Whether what nodes are believed to have left is what their tasks leave.
-fn books(scenario: &Scenario) -> Result<(), TestCaseError> {
+/// Checks that the incrementally tracked resources match a recount from the tasks.
+fn check_accounting(scenario: &Scenario) -> Result<(), TestCaseError> {
     let clusters = clusters(scenario);
     let mut run = Run::new(scenario, World::new(scenario, &[], &clusters));
     run.play();
@@ -336,12 +341,12 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 1500, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn every_rollout_ends_and_is_always_the_same(
-        specs in select(vec!["global", "replicated"]).prop_flat_map(|it| {
-            prop::collection::vec(any_spec(it), 3)
+    fn every_rollout_terminates_and_is_deterministic(
+        specs in select(vec!["global", "replicated"]).prop_flat_map(|mode| {
+            prop::collection::vec(any_spec(mode), 3)
         }),
         nodes in 0..4_usize,
-        deeds in deeds(),
+        actions in actions(),
     ) {
         let (cluster, networks) = (cluster(nodes), NetworkDrivers::new());
         let scenario = Scenario {
@@ -351,16 +356,16 @@ proptest! {
             others: Vec::new(),
             networks: &networks,
             containers: images(),
-            steps: deeds.iter().map(|it| step(&specs, *it)).collect(),
+            steps: actions.iter().map(|it| step(&specs, *it)).collect(),
             until: 120_000,
         };
-        hold(&scenario)?;
-        books(&scenario)?;
+        check_timeline(&scenario)?;
+        check_accounting(&scenario)?;
     }
 }
 
 #[test]
-fn a_global_task_that_may_not_stay_is_not_followed_by_another() {
+fn a_global_task_on_an_ineligible_node_is_not_replaced() {
     let constraint = json!({ "Placement": { "Constraints": ["node.labels.disk!=hdd"] } });
     let mut spec = serde_json::to_value(spec(&json!({ "TaskTemplate": constraint }))).unwrap();
     spec["Mode"] = json!({ "Global": {} });

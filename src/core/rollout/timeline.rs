@@ -1,91 +1,91 @@
-//! What happened when, and what it meant for each service.
+//! The result of a simulation: all events, and a summary for each service.
 
 use crate::cluster::TaskState;
 use crate::sentence::Sentence;
 use std::fmt;
 use std::rc::Rc;
 
-/// The course of a rollout. The same scenario has the same timeline.
+/// The record of a simulated rollout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Timeline {
-    /// In the order in which they happened.
+    /// The events in chronological order.
     pub events: Vec<Event>,
-    /// The services that there were at the start, then the created ones.
+    /// The initial services, followed by those that were created.
     pub services: Vec<Course>,
-    /// All tasks that there ever were.
+    /// Every task that existed at any time.
     pub tasks: Vec<TaskName>,
-    /// The first ones, which were there at the start: their nodes and what they did.
+    /// The node and state of each initial task. These are the first entries of `tasks`.
     pub starts: Vec<(u32, TaskState)>,
-    /// Names of all nodes that there ever were.
+    /// The name of every node that existed at any time.
     pub nodes: Vec<String>,
-    /// Whether so much happened that the rest is left out.
+    /// Whether the simulation stopped early because it reached the limit on tasks or events.
     pub is_cut: bool,
 }
 
-/// Something that happened.
+/// An entry in a timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     /// Milliseconds from the start.
     pub at: u64,
-    /// Its place in the list of services.
+    /// An index into [`Timeline::services`].
     pub service: Option<u32>,
-    /// Its place in the list of tasks.
+    /// An index into [`Timeline::tasks`].
     pub task: Option<u32>,
     pub what: What,
 }
 
-/// What happened.
+/// The content of an [`Event`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What {
-    /// Something was done: `update`, `node`.
+    /// A step of the scenario was applied, such as `update` or `node`.
     Step(&'static str),
-    /// The manager refused to do it.
+    /// The manager refused the step with this message.
     Refused(String),
     Update(Status),
     Created(TaskState),
-    /// The manager wants another state.
+    /// The desired state of the task changed from the first value to the second.
     Wanted(TaskState, TaskState),
-    /// The task has another state, on this node, with this error.
+    /// The state of the task changed. Holds the old state, the new state, the node and the error.
     State(TaskState, TaskState, Option<u32>, &'static str),
-    /// Why the task waits.
+    /// The task is pending with this message.
     Waits(Rc<str>),
-    /// The task is forgotten.
+    /// The task was deleted.
     Deleted,
 }
 
-/// A task by its place.
+/// Identifies a task by its service, its slot or node, and a sequence number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TaskName {
     pub service: u32,
     pub place: Place,
-    /// The how manieth task of this place.
+    /// The 1-based sequence number among the tasks of this slot or node.
     pub number: u32,
     pub image: Rc<str>,
 }
 
-/// What one task at a time is for.
+/// The position in a service that successive tasks fill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Place {
-    /// Of a replicated service.
+    /// A slot of a replicated service.
     Slot(u64),
-    /// Of a global service: the node's place in the list of nodes.
+    /// A node of a global service, as an index into [`Timeline::nodes`].
     Node(u32),
 }
 
-/// How far an update is, in Swarm's words.
+/// The update status of a service, as Swarm reports it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Status {
     pub state: UpdateState,
     #[deprecated(note = "see `Timeline::sentence`")]
     pub message: String,
-    /// The task that was the reason; its name belongs at the end of the message.
+    /// The task that caused this status. Its name completes the message.
     pub task: Option<u32>,
 }
 
 /// Swarm's states of an update.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum UpdateState {
-    /// There was none since the service was last changed.
+    /// No update has started since the service was last changed.
     #[default]
     None,
     Updating,
@@ -97,7 +97,7 @@ pub enum UpdateState {
 }
 
 impl UpdateState {
-    /// Whether nothing more will be done by itself.
+    /// Whether Swarm does nothing more until the service is changed again.
     pub fn is_over(self) -> bool {
         !matches!(self, Self::None | Self::Updating | Self::RollbackStarted)
     }
@@ -117,81 +117,81 @@ impl fmt::Display for UpdateState {
     }
 }
 
-/// How one service fared.
+/// The summary of a rollout for one service.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Course {
     pub service: String,
-    /// How its last update stands.
+    /// The final status of the last update.
     pub update: Option<Status>,
-    /// When that update was over; none where it never is.
+    /// The time at which the last update ended, or `None` if it did not.
     pub done_at: Option<u64>,
-    /// Running tasks at the start. Those on a lost node count, as Swarm counts them.
+    /// The number of running tasks at the start. As in Swarm, this includes tasks on lost nodes.
     pub initial_running: u64,
-    /// The lowest availability.
+    /// The lowest number of running tasks at any time.
     pub min_running: u64,
     pub max_running: u64,
     pub end_running: u64,
-    /// The most tasks that held resources at once, old and new.
+    /// The highest number of old and new tasks that held resources at the same time.
     pub max_alive: u64,
     pub tasks_created: u64,
-    /// For how long fewer tasks ran than at the start.
+    /// The total time for which fewer tasks ran than at the start, in milliseconds.
     pub below_initial: u64,
-    /// States and images of the tasks that are wanted in the end, by slot.
+    /// The state and image of each task that should be running at the end, sorted by slot.
     pub last: Vec<(TaskState, Rc<str>)>,
-    /// The tasks that hold a place in the end, and those that wait for one, by slot.
+    /// The placed and pending tasks at the end, sorted by slot.
     pub left: Vec<Left>,
-    /// What the update waits for in the end.
+    /// The tasks that the update is still waiting for at the end.
     pub stuck: Vec<Stuck>,
 }
 
-/// A task at the end.
+/// A task that remains at the end of a simulation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Left {
-    /// Its place in the list of tasks.
+    /// An index into [`Timeline::tasks`].
     pub task: u32,
     pub place: Place,
     pub node: Option<u32>,
     pub state: TaskState,
     pub desired: TaskState,
-    /// Why it waits, in Swarm's words; empty where it does not wait for a node.
+    /// Swarm's message for a pending task. Empty for other tasks.
     #[deprecated(note = "see `Left::sentence`")]
     pub message: Rc<str>,
-    /// Whether it is made from the spec that the service has in the end.
+    /// Whether the task was created from the final spec of its service.
     pub is_current: bool,
 }
 
-/// A task that an update waits for. Swarm waits without limit, and calls no failure action.
+/// A task that blocks an update. Swarm waits forever and does not apply the failure action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stuck {
-    /// Its place in the list of tasks.
+    /// An index into [`Timeline::tasks`].
     pub task: u32,
     pub state: TaskState,
-    /// Why it waits, in Swarm's words; empty where it does not wait for a node.
+    /// Swarm's message for a pending task. Empty for other tasks.
     #[deprecated(note = "see `Stuck::sentence`")]
     pub message: Rc<str>,
-    /// The filters that turn nodes away, by their places in Swarm's order.
+    /// The indexes of the filters that reject at least one node.
     pub refused: Vec<usize>,
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
+#[expect(deprecated, reason = "the field is part of the released API")]
 impl Status {
-    /// `message` ends with the name of the task, if there is one.
+    /// If `task` is given, its name is appended to `message` when the status is displayed.
     pub(super) fn new(state: UpdateState, message: impl Into<String>, task: Option<u32>) -> Self {
         Self { state, message: message.into(), task }
     }
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
+#[expect(deprecated, reason = "the field is part of the released API")]
 impl Left {
-    /// Why it waits, in Swarm's words; empty where it does not wait for a node.
+    /// Returns Swarm's message for a pending task. It is empty for other tasks.
     pub fn sentence(&self) -> Sentence {
         (*self.message).into()
     }
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
+#[expect(deprecated, reason = "the field is part of the released API")]
 impl Stuck {
-    /// Why it waits, in Swarm's words; empty where it does not wait for a node.
+    /// Returns Swarm's message for a pending task. It is empty for other tasks.
     pub fn sentence(&self) -> Sentence {
         (*self.message).into()
     }
@@ -202,31 +202,35 @@ impl Timeline {
         self.services.iter().find(|it| it.service == service)
     }
 
-    /// When the update of a service was over, and how it then stood. Swarm may say of one that it
-    /// rolled back that it is completed, once it has tidied up what was left of a slot.
+    /// Returns the time and status with which the first update of `service` ended.
+    ///
+    /// The final status can be misleading: after a rollback, Swarm can clean up a slot and then
+    /// report the update as completed.
     pub fn outcome(&self, service: &str) -> Option<(u64, &Status)> {
         let index = self.services.iter().position(|it| it.service == service)? as u32;
-        self.events.iter().filter(|it| it.service == Some(index)).find_map(|it| match &it.what {
-            What::Update(status) if status.state.is_over() => Some((it.at, status)),
-            _ => None,
+        self.events.iter().filter(|it| it.service == Some(index)).find_map(|event| {
+            match &event.what {
+                What::Update(status) if status.state.is_over() => Some((event.at, status)),
+                _ => None,
+            }
         })
     }
 
-    /// Such as `web.2#1`: the first task of the second slot.
+    /// Returns the name of a task, such as `web.2#1` for the first task of slot 2.
     pub fn name(&self, task: u32) -> String {
-        let Some(it) = self.tasks.get(task as usize) else { return String::new() };
-        let service = self.services.get(it.service as usize).map_or("", |it| &it.service);
-        match it.place {
-            Place::Slot(slot) => format!("{service}.{slot}#{}", it.number),
+        let Some(name) = self.tasks.get(task as usize) else { return String::new() };
+        let service = self.services.get(name.service as usize).map_or("", |it| &it.service);
+        match name.place {
+            Place::Slot(slot) => format!("{service}.{slot}#{}", name.number),
             Place::Node(node) => {
                 let node = self.nodes.get(node as usize).map_or("", String::as_str);
-                format!("{service}.{node}#{}", it.number)
+                format!("{service}.{node}#{}", name.number)
             }
         }
     }
 
-    /// An update's message with the name of the task that it is about.
-    #[expect(deprecated, reason = "the text is kept as programs know it")]
+    /// Returns the message of an update status, including the name of the task that caused it.
+    #[expect(deprecated, reason = "the field is part of the released API")]
     pub fn sentence(&self, status: &Status) -> Sentence {
         let task = status.task.map(|it| self.name(it)).unwrap_or_default();
         format!("{}{task}", status.message).into()

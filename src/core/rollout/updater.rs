@@ -1,4 +1,4 @@
-//! An update of one service: slot after slot, and what a failure does.
+//! The updater, which replaces the tasks of a service slot by slot and reacts to failures.
 //!
 //! `SwarmKit`: `manager/orchestrator/update/updater.go`.
 
@@ -7,41 +7,42 @@ use crate::rollout::clock::{Timer, millis};
 use crate::rollout::dead_end::is_start_first;
 use crate::rollout::run::Run;
 use crate::rollout::timeline::{Place, Status, UpdateState};
-use crate::rollout::worker::Job;
+use crate::sentence::Sentence;
 use crate::swarm::spec::{ServiceSpec, UpdateConfig};
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// For how long new tasks are watched where the spec does not say.
-const MONITOR: u64 = 5_000;
-/// How much longer than the delay they are watched at least.
-const MARGIN: u64 = 1_000;
+/// The default time for which new tasks are monitored, in milliseconds.
+const DEFAULT_MONITOR: u64 = 5_000;
+/// If the update delay is at least the monitoring period, monitoring lasts this many milliseconds
+/// longer than the delay.
+const MONITOR_MARGIN: u64 = 1_000;
 
-/// A place of a service, with its tasks as they were when the update began.
+/// A slot or node of a service, with a snapshot of its tasks from the start of the update.
 #[derive(Clone, Debug)]
 pub(super) struct Slot {
     pub(super) place: Place,
-    pub(super) tasks: Vec<Seen>,
+    pub(super) tasks: Vec<TaskSnapshot>,
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Seen {
+pub(super) struct TaskSnapshot {
     pub(super) id: u32,
     pub(super) desired: TaskState,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Phase {
+enum UpdatePhase {
     /// Slots are handed to workers.
-    Handing,
-    /// The workers finish; failures are looked at later.
+    Dispatching,
+    /// All workers are finishing their slots. Failures are handled afterwards.
     Finishing,
     Watching,
     Over,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Action {
+pub(super) enum FailureAction {
     Pause,
     Continue,
     Rollback,
@@ -55,36 +56,36 @@ pub(super) struct Updater<'a> {
     pub(super) is_rollback: bool,
     pub(super) delay: u64,
     pub(super) is_start_first: bool,
-    pub(super) action: Action,
+    pub(super) action: FailureAction,
     pub(super) monitor: u64,
     pub(super) ratio: f32,
     turn: u64,
-    phase: Phase,
+    phase: UpdatePhase,
     pub(super) is_stopped: bool,
     pub(super) slots: Vec<Slot>,
     next: usize,
     pub(super) idle: BTreeSet<usize>,
-    pub(super) jobs: Vec<Option<Job>>,
-    /// Workers by the task that they wait for.
+    pub(super) worker_states: Vec<Option<WorkerState>>,
+    /// Maps a task to the worker that is waiting for it.
     pub(super) awaited: BTreeMap<u32, usize>,
     pub(super) ready: VecDeque<usize>,
-    /// The tasks that it made, and when they ran.
-    pub(super) made: FxHashMap<u32, Option<u64>>,
+    /// The tasks that this updater created, each with the time at which it started running.
+    pub(super) created_tasks: FxHashMap<u32, Option<u64>>,
     failures: VecDeque<u32>,
     pub(super) failed: FxHashSet<u32>,
 }
 
 impl Run<'_> {
-    pub(super) fn seen(&self, tasks: &[u32]) -> Vec<Seen> {
+    pub(super) fn snapshot(&self, tasks: &[u32]) -> Vec<TaskSnapshot> {
         let desired = |id: u32| self.world.tasks[id as usize].desired;
-        tasks.iter().map(|&id| Seen { id, desired: desired(id) }).collect()
+        tasks.iter().map(|&id| TaskSnapshot { id, desired: desired(id) }).collect()
     }
 
-    /// Begins an update unless one is on its way to the same spec.
+    /// Starts an update, unless one to the same spec is already in progress.
     pub(super) fn update(&mut self, service: u32, slots: Vec<Slot>) {
-        let it = &self.world.services[service as usize];
-        let (spec, version) = (it.spec, it.version);
-        let state = it.status.as_ref().map_or(UpdateState::None, |it| it.state);
+        let record = &self.world.services[service as usize];
+        let (spec, version) = (record.spec, record.version);
+        let state = record.status.as_ref().map_or(UpdateState::None, |it| it.state);
         if self.updaters.get(&service).is_some_and(|it| it.spec == spec) {
             return;
         }
@@ -116,38 +117,41 @@ impl Run<'_> {
         self.due.insert(service);
     }
 
-    /// Something changed that an updater may look at.
-    pub(super) fn notice(&mut self, task: u32) {
-        let it = &self.world.tasks[task as usize];
-        let Some(updater) = self.updaters.get_mut(&it.service) else { return };
-        self.due.insert(it.service);
+    /// Notifies the updater of a task's service that the task has changed.
+    pub(super) fn notify_updater(&mut self, task: u32) {
+        let record = &self.world.tasks[task as usize];
+        let Some(updater) = self.updaters.get_mut(&record.service) else { return };
+        self.due.insert(record.service);
         if let Some(&worker) = updater.awaited.get(&task) {
             updater.ready.push_back(worker);
         }
-        if it.is_over() && updater.action != Action::Continue && updater.made.contains_key(&task) {
+        if record.is_over()
+            && updater.action != FailureAction::Continue
+            && updater.created_tasks.contains_key(&task)
+        {
             updater.failures.push_back(task);
         }
     }
 
-    /// Does the next piece of work of an updater; whether there was any.
+    /// Runs one step of a service's updater. Returns whether there was anything to do.
     pub(super) fn proceed(&mut self, service: u32) -> bool {
         let Some(mut updater) = self.updaters.remove(&service) else { return false };
-        let went_on = self.step(&mut updater);
-        if updater.phase != Phase::Over {
+        let has_progressed = self.step(&mut updater);
+        if updater.phase != UpdatePhase::Over {
             self.updaters.insert(service, updater);
         }
-        went_on
+        has_progressed
     }
 
     fn step(&mut self, updater: &mut Updater) -> bool {
-        if updater.phase != Phase::Finishing
+        if updater.phase != UpdatePhase::Finishing
             && let Some(task) = updater.failures.pop_front()
         {
-            if self.is_too_much(updater, task) {
-                if updater.phase == Phase::Watching {
+            if self.handle_failure(updater, task) {
+                if updater.phase == UpdatePhase::Watching {
                     self.end(updater);
                 } else {
-                    updater.phase = Phase::Finishing;
+                    updater.phase = UpdatePhase::Finishing;
                 }
             }
             return true;
@@ -156,23 +160,25 @@ impl Run<'_> {
             self.work(updater, worker);
             return true;
         }
-        if updater.phase == Phase::Handing {
+        if updater.phase == UpdatePhase::Dispatching {
             if updater.next == updater.slots.len() {
-                updater.phase = Phase::Finishing;
+                updater.phase = UpdatePhase::Finishing;
                 return true;
             }
             if let Some(worker) = updater.idle.pop_first() {
                 let slot = updater.slots[updater.next].clone();
                 updater.next += 1;
-                self.take_on(updater, worker, slot);
+                self.assign_slot(updater, worker, slot);
                 return true;
             }
         }
-        if updater.phase == Phase::Finishing && updater.idle.len() == updater.jobs.len() {
+        if updater.phase == UpdatePhase::Finishing
+            && updater.idle.len() == updater.worker_states.len()
+        {
             if updater.is_stopped {
-                updater.phase = Phase::Over;
+                updater.phase = UpdatePhase::Over;
             } else {
-                updater.phase = Phase::Watching;
+                updater.phase = UpdatePhase::Watching;
                 let (service, turn) = (updater.service, updater.turn);
                 self.world.clock.after(updater.monitor, Timer::Watched { service, turn });
             }
@@ -182,7 +188,7 @@ impl Run<'_> {
     }
 
     pub(super) fn watched(&mut self, service: u32, turn: u64) {
-        let is_it = |it: &Updater| it.turn == turn && it.phase == Phase::Watching;
+        let is_it = |it: &Updater| it.turn == turn && it.phase == UpdatePhase::Watching;
         if self.updaters.get(&service).is_some_and(|it| is_it(it))
             && let Some(mut updater) = self.updaters.remove(&service)
         {
@@ -193,14 +199,14 @@ impl Run<'_> {
     pub(super) fn paused(&mut self, service: u32, turn: u64, worker: usize) {
         let updater = self.updaters.get_mut(&service);
         if let Some(updater) = updater.filter(|it| it.turn == turn) {
-            updater.jobs[worker] = None;
+            updater.worker_states[worker] = None;
             updater.idle.insert(worker);
             self.due.insert(service);
         }
     }
 
     fn end(&mut self, updater: &mut Updater) {
-        updater.phase = Phase::Over;
+        updater.phase = UpdatePhase::Over;
         if !updater.is_stopped {
             self.complete(updater.service);
         }
@@ -220,7 +226,7 @@ impl<'a> Updater<'a> {
         let usual = UpdateConfig { parallelism: 1, ..UpdateConfig::default() };
         let config = config.as_ref().unwrap_or(&usual);
         let delay = millis(config.delay);
-        let monitor = if config.monitor == 0 { MONITOR } else { millis(config.monitor) };
+        let monitor = if config.monitor == 0 { DEFAULT_MONITOR } else { millis(config.monitor) };
         let workers = match usize::try_from(config.parallelism) {
             Ok(0) | Err(_) => slots.len(),
             Ok(it) => it.min(slots.len()),
@@ -233,22 +239,22 @@ impl<'a> Updater<'a> {
             delay,
             is_start_first: is_start_first(Some(config)),
             action: match config.failure_action.as_str() {
-                "continue" => Action::Continue,
-                "rollback" => Action::Rollback,
-                _ => Action::Pause,
+                "continue" => FailureAction::Continue,
+                "rollback" => FailureAction::Rollback,
+                _ => FailureAction::Pause,
             },
-            monitor: if delay >= monitor { delay.saturating_add(MARGIN) } else { monitor },
+            monitor: if delay >= monitor { delay.saturating_add(MONITOR_MARGIN) } else { monitor },
             ratio: config.max_failure_ratio,
             turn,
-            phase: Phase::Handing,
+            phase: UpdatePhase::Dispatching,
             is_stopped: false,
             slots,
             next: 0,
             idle: (0..workers).collect(),
-            jobs: (0..workers).map(|_| None).collect(),
+            worker_states: (0..workers).map(|_| None).collect(),
             awaited: BTreeMap::new(),
             ready: VecDeque::new(),
-            made: FxHashMap::default(),
+            created_tasks: FxHashMap::default(),
             failures: VecDeque::new(),
             failed: FxHashSet::default(),
         }
@@ -256,5 +262,218 @@ impl<'a> Updater<'a> {
 
     pub(super) fn turn(&self) -> u64 {
         self.turn
+    }
+}
+
+impl Run<'_> {
+    /// Counts a failed task, and applies the failure action if `max_failure_ratio` is exceeded.
+    /// Returns whether the action was applied.
+    pub(super) fn handle_failure(&mut self, updater: &mut Updater, task: u32) -> bool {
+        let now = self.world.clock.now;
+        let Some(ran) = updater.created_tasks.get(&task) else { return false };
+        let is_late = ran.is_some_and(|it| now - it > updater.monitor);
+        if is_late || !updater.failed.insert(task) {
+            return false;
+        }
+        let share = updater.failed.len() as f32 / updater.slots.len() as f32;
+        if share <= updater.ratio || updater.action == FailureAction::Continue {
+            return false;
+        }
+        let of = "due to failure or early termination of task ";
+        match updater.action {
+            // Swarm does not set `is_stopped` here, so it later reports the update as completed.
+            FailureAction::Rollback if updater.is_rollback => {
+                self.pause(updater.service, format!("rollback paused {of}").into(), task);
+            }
+            FailureAction::Rollback => {
+                updater.is_stopped = true;
+                self.roll_back(updater.service, format!("update rolled back {of}").into(), task);
+            }
+            _ => {
+                updater.is_stopped = true;
+                self.pause(updater.service, format!("update paused {of}").into(), task);
+            }
+        }
+        true
+    }
+
+    fn pause(&mut self, service: u32, message: Sentence, task: u32) {
+        let Some(status) = &self.world.services[service as usize].status else { return };
+        let state = match status.state {
+            UpdateState::RollbackStarted => UpdateState::RollbackPaused,
+            _ => UpdateState::Paused,
+        };
+        self.world.report(service, Some(Status::new(state, message, Some(task))));
+    }
+
+    fn roll_back(&mut self, service: u32, message: Sentence, task: u32) {
+        let record = &mut self.world.services[service as usize];
+        let (Some(previous), true) = (record.previous.take(), record.status.is_some()) else {
+            return;
+        };
+        record.version = previous;
+        record.spec = self.world.versions[previous as usize].spec;
+        let state = UpdateState::RollbackStarted;
+        self.world.report(service, Some(Status::new(state, message, Some(task))));
+    }
+
+    pub(super) fn complete(&mut self, service: u32) {
+        let Some(status) = &self.world.services[service as usize].status else { return };
+        let (state, message) = match status.state {
+            UpdateState::RollbackStarted => (UpdateState::RollbackCompleted, "rollback completed"),
+            _ => (UpdateState::Completed, "update completed"),
+        };
+        self.world.report(service, Some(Status::new(state, message, None)));
+    }
+}
+
+/// The event that a worker is waiting for.
+#[derive(Debug)]
+pub(super) enum WorkerState {
+    /// The new task is allowed to start.
+    Start { task: u32, slot: Slot },
+    /// The new task is running or has failed.
+    Running { task: u32, slot: Slot },
+    /// An existing, up-to-date task is allowed to start.
+    Adopt { task: u32 },
+    /// The update delay has passed.
+    Pause,
+}
+
+impl Run<'_> {
+    /// Assigns a slot to a worker.
+    pub(super) fn assign_slot(&mut self, updater: &mut Updater, worker: usize, slot: Slot) {
+        match self.current_task(updater, &slot) {
+            Some(task) => self.adopt(updater, worker, &slot, task),
+            None => self.replace(updater, worker, slot),
+        }
+    }
+
+    /// Finds an up-to-date task in the slot, preferring one whose desired state is `Running`.
+    fn current_task(&mut self, updater: &Updater, slot: &Slot) -> Option<TaskSnapshot> {
+        let mut fallback = None;
+        for &record in &slot.tasks {
+            if !self.is_dirty(record.id, updater.version) {
+                if record.desired == TaskState::Running {
+                    return Some(record);
+                }
+                if record.desired < TaskState::Running {
+                    fallback = Some(record);
+                }
+            }
+        }
+        fallback
+    }
+
+    fn adopt(&mut self, updater: &mut Updater, worker: usize, slot: &Slot, task: TaskSnapshot) {
+        let others: Vec<TaskSnapshot> =
+            slot.tasks.iter().filter(|it| it.id != task.id).copied().collect();
+        let mut old = None;
+        if !others.is_empty() {
+            match self.remove_old(&others) {
+                Ok(removed) => old = removed,
+                Err(()) => return self.pause_worker(updater, worker),
+            }
+        }
+        if task.desired == TaskState::Running {
+            return self.pause_worker(updater, worker);
+        }
+        self.delay(old, task.id, 0, true);
+        updater.expect(worker, task.id, WorkerState::Adopt { task: task.id });
+    }
+
+    fn replace(&mut self, updater: &mut Updater, worker: usize, slot: Slot) {
+        if self.world.services[updater.service as usize].is_removed {
+            return self.pause_worker(updater, worker);
+        }
+        // Create no task if another component has already shut down all the old ones.
+        if !updater.is_start_first && !self.can_remove(&slot.tasks) {
+            return self.pause_worker(updater, worker);
+        }
+        let task = self.world.create(updater.service, slot.place, TaskState::Ready);
+        updater.created_tasks.insert(task, None);
+        if updater.is_start_first {
+            self.delay(None, task, 0, false);
+        } else {
+            let old = self.remove_old(&slot.tasks).unwrap_or_default();
+            self.delay(old, task, 0, true);
+        }
+        updater.expect(worker, task, WorkerState::Start { task, slot });
+    }
+
+    /// Advances a worker after the task that it is waiting for has changed.
+    pub(super) fn work(&mut self, updater: &mut Updater, worker: usize) {
+        let is_delayed = |task: &u32| self.restarts.delays.contains_key(task);
+        match updater.worker_states[worker].take() {
+            Some(WorkerState::Start { task, slot }) if !is_delayed(&task) => {
+                updater.worker_states[worker] = Some(WorkerState::Running { task, slot });
+                self.work(updater, worker);
+            }
+            Some(WorkerState::Adopt { task }) if !is_delayed(&task) => {
+                updater.awaited.remove(&task);
+                self.pause_worker(updater, worker);
+            }
+            Some(WorkerState::Running { task, slot }) => {
+                let state = self.world.tasks[task as usize].state;
+                if state < TaskState::Running {
+                    updater.worker_states[worker] = Some(WorkerState::Running { task, slot });
+                    return;
+                }
+                updater.created_tasks.insert(task, Some(self.world.clock.now));
+                updater.awaited.remove(&task);
+                if updater.is_start_first && state == TaskState::Running {
+                    // An error means that another component has already shut down the old tasks.
+                    _ = self.remove_old(&slot.tasks);
+                }
+                self.pause_worker(updater, worker);
+            }
+            other => updater.worker_states[worker] = other,
+        }
+    }
+
+    fn pause_worker(&mut self, updater: &mut Updater, worker: usize) {
+        if updater.delay == 0 {
+            updater.worker_states[worker] = None;
+            updater.idle.insert(worker);
+            return;
+        }
+        updater.worker_states[worker] = Some(WorkerState::Pause);
+        let (service, turn) = (updater.service, updater.turn());
+        self.world.clock.after(updater.delay, Timer::Worker { service, turn, worker });
+    }
+
+    fn can_remove(&self, tasks: &[TaskSnapshot]) -> bool {
+        let mut wanted = tasks.iter().filter(|it| it.desired <= TaskState::Running).peekable();
+        wanted.peek().is_none() || wanted.any(|it| self.is_removable(it.id))
+    }
+
+    fn is_removable(&self, task: u32) -> bool {
+        let record = &self.world.tasks[task as usize];
+        !record.is_deleted && record.desired <= TaskState::Running
+    }
+
+    /// Shuts down `tasks` and returns the last one. Fails if all were already shut down by another
+    /// component.
+    fn remove_old(&mut self, tasks: &[TaskSnapshot]) -> Result<Option<u32>, ()> {
+        if !self.can_remove(tasks) {
+            return Err(());
+        }
+        let mut removed = None;
+        for task in tasks.iter().filter(|it| it.desired <= TaskState::Running) {
+            if self.is_removable(task.id) {
+                self.world.want(task.id, TaskState::Shutdown);
+                removed = Some(task.id);
+            }
+        }
+        Ok(removed)
+    }
+}
+
+impl Updater<'_> {
+    /// Makes a worker wait for `task`.
+    fn expect(&mut self, worker: usize, task: u32, job: WorkerState) {
+        self.worker_states[worker] = Some(job);
+        self.awaited.insert(task, worker);
+        self.ready.push_back(worker);
     }
 }

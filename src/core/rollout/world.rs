@@ -1,12 +1,13 @@
-//! What the managers know: services, their specs, tasks, nodes.
+//! The managers' state: services, specs, tasks and nodes, and every operation that changes it.
 
 use crate::cluster::{Cluster, Node, TaskState};
+use crate::rollout::agent::Agent;
 use crate::rollout::clock::Clock;
-use crate::rollout::rivals::Rivals;
+use crate::rollout::conflict_index::ConflictIndex;
 use crate::rollout::scenario::{Action, Older, Scenario, Start};
 use crate::rollout::settled::Settled;
 use crate::rollout::task::{Service, Task, Version};
-use crate::rollout::timeline::{Course, Event, Place, Status, TaskName, UpdateState};
+use crate::rollout::timeline::{Course, Event, Place, Status, TaskName, UpdateState, What};
 use crate::scheduler::{Choice, Demand, Live, NetworkDrivers, State};
 use crate::source::Named;
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -15,13 +16,13 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// What others are told of.
+/// A change to the [`World`] that the simulated components have not seen yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Change {
     Created(u32),
     Task(u32),
     Deleted(u32),
-    /// The wait before a task's start is over.
+    /// The delayed start of a task is no longer waiting.
     Started(u32),
     Service(u32),
     Removed(u32),
@@ -29,38 +30,38 @@ pub(super) enum Change {
     NodeGone(u32),
 }
 
-/// Services, tasks, nodes.
+/// The state of the simulated swarm.
 #[derive(Debug)]
 pub(super) struct World<'a> {
     pub(super) clock: Clock,
-    /// As it is now, and as it will be after each change of a node.
+    /// The current cluster, followed by the cluster after each future change to a node.
     clusters: &'a [Cluster],
-    pub(super) nodes: Vec<Machine<'a>>,
+    pub(super) nodes: Vec<NodeHandle<'a>>,
     networks: &'a NetworkDrivers,
     others: &'a [u32],
     pub(super) state: State<'a>,
     pub(super) services: Vec<Service<'a>>,
-    pub(super) rivals: Rivals,
+    pub(super) conflicts: ConflictIndex,
     pub(super) versions: Vec<Version<'a>>,
     pub(super) tasks: Vec<Task<'a>>,
     pub(super) changes: VecDeque<Change>,
     pub(super) events: Vec<Event>,
     pub(super) names: Vec<TaskName>,
-    /// The tasks at the start: their nodes and what they did.
+    /// The node and state of each initial task.
     pub(super) starts: Vec<(u32, TaskState)>,
-    /// When tasks of a version failed, by node.
+    /// The times of task failures, by version and then by node.
     pub(super) failures: BTreeMap<u32, BTreeMap<u32, VecDeque<u64>>>,
-    /// What else runs, and is not played.
-    pub(super) beside: Option<&'a Settled<'a>>,
-    /// How many lots are drawn for services that are not played, after all others.
-    pub(super) drawn: usize,
+    /// The settled cluster that holds the services that are not simulated.
+    pub(super) settled: Option<&'a Settled<'a>>,
+    /// The count of random numbers to skip for the omitted services after the last simulated one.
+    pub(super) skipped_draws: usize,
 }
 
-/// A node, there or not.
+/// A node with a stable ID, which stays valid after the node is removed.
 #[derive(Debug)]
-pub(super) struct Machine<'a> {
+pub(super) struct NodeHandle<'a> {
     pub(super) name: &'a str,
-    /// Its place in the list of nodes as it is now.
+    /// The node's index in the current cluster, or `None` if it was removed.
     pub(super) at: Option<u32>,
 }
 
@@ -83,16 +84,16 @@ impl<'a> World<'a> {
             older.iter().map(|it| (it.task, it.spec)).collect();
         for (task, start) in scenario.tasks.iter().enumerate() {
             if let Some(&service) = places.get(start.service) {
-                world.take_in(service, start, older.get(&task).copied());
+                world.add_initial_task(service, start, older.get(&task).copied());
             }
         }
-        world.count_first();
+        world.record_initial_counts();
         world
     }
 
-    /// One service of a settled swarm, and those that something may happen to meanwhile. Where the
-    /// first step creates it, it is not there yet.
-    pub(super) fn beside(
+    /// Creates a world with service `own` of a settled cluster and the services that it can affect.
+    /// If the first step creates `own`, that service is left out.
+    pub(super) fn from_settled(
         scenario: &Scenario,
         settled: &'a Settled<'a>,
         own: usize,
@@ -100,36 +101,36 @@ impl<'a> World<'a> {
     ) -> Self {
         let clusters = std::slice::from_ref(settled.cluster);
         let mut world = Self::empty(clusters, settled.networks, &[], settled.state.clone());
-        let (played, drawn) = settled.played(own, choice);
-        (world.beside, world.drawn) = (Some(settled), drawn);
+        let (simulated, skipped_draws) = settled.simulated(own, choice);
+        (world.settled, world.skipped_draws) = (Some(settled), skipped_draws);
         let is_new =
             scenario.steps.first().is_some_and(|it| matches!(it.action, Action::Create(_)));
-        world.services.reserve(played.len());
-        for it in played {
-            let beside = &settled.services[it.service];
-            if is_new && it.service == own {
-                let mut live = beside.live.clone();
-                for (_, held) in &beside.tasks {
+        world.services.reserve(simulated.len());
+        for selected in simulated {
+            let source = &settled.services[selected.service];
+            if is_new && selected.service == own {
+                let mut live = source.live.clone();
+                for (_, held) in &source.tasks {
                     world.state.retire(held.node, &mut live);
-                    world.state.release(held, &beside.demand);
+                    world.state.release(held, &source.demand);
                 }
                 continue;
             }
-            let version = world.add_version_with(beside.spec, beside.demand.clone());
+            let version = world.add_version_with(source.spec, source.demand.clone());
             let service = world.add_service_of(version);
-            // No step names the others.
-            if it.service == own {
-                world.rivals.add(service, beside.spec);
+            // The steps refer only to this service, so the others need no index entry.
+            if selected.service == own {
+                world.conflicts.add(service, source.spec);
             }
-            for (slot, held) in &beside.tasks {
+            for (slot, held) in &source.tasks {
                 let task = world.add_running(service, *slot, held.node, TaskState::Running);
                 world.tasks[task as usize].held = Some(held.clone());
             }
             let service = &mut world.services[service as usize];
-            service.drawn = it.drawn;
-            service.live.clone_from(&beside.live);
+            service.skipped_draws = selected.skipped_draws;
+            service.live.clone_from(&source.live);
         }
-        world.count_first();
+        world.record_initial_counts();
         world
     }
 
@@ -139,16 +140,16 @@ impl<'a> World<'a> {
         others: &'a [u32],
         state: State<'a>,
     ) -> Self {
-        let machine = |(it, at): (&'a Named<Node>, u32)| Machine { name: &it.name, at: Some(at) };
+        let handle = |(it, at): (&'a Named<Node>, u32)| NodeHandle { name: &it.name, at: Some(at) };
         Self {
             clock: Clock::default(),
             clusters,
-            nodes: clusters[0].nodes.iter().zip(0..).map(machine).collect(),
+            nodes: clusters[0].nodes.iter().zip(0..).map(handle).collect(),
             networks,
             others,
             state,
             services: Vec::new(),
-            rivals: Rivals::default(),
+            conflicts: ConflictIndex::default(),
             versions: Vec::new(),
             tasks: Vec::new(),
             changes: VecDeque::new(),
@@ -156,12 +157,12 @@ impl<'a> World<'a> {
             names: Vec::new(),
             starts: Vec::new(),
             failures: BTreeMap::new(),
-            beside: None,
-            drawn: 0,
+            settled: None,
+            skipped_draws: 0,
         }
     }
 
-    fn count_first(&mut self) {
+    fn record_initial_counts(&mut self) {
         for service in &mut self.services {
             let course = &mut service.course;
             course.initial_running = service.running;
@@ -169,13 +170,13 @@ impl<'a> World<'a> {
         }
     }
 
-    fn take_in(&mut self, service: u32, start: &Start, older: Option<&'a ServiceSpec>) {
+    fn add_initial_task(&mut self, service: u32, start: &Start, older: Option<&'a ServiceSpec>) {
         if start.node as usize >= self.nodes.len() {
             return;
         }
         let task = self.add_running(service, start.slot, start.node, start.state);
         if let Some(spec) = older {
-            self.age(task, spec);
+            self.set_older_spec(task, spec);
         }
         self.tasks[task as usize].desired = start.desired;
         if self.tasks[task as usize].occupies() {
@@ -183,19 +184,19 @@ impl<'a> World<'a> {
         }
     }
 
-    /// Says that a task was made from another spec than its service has.
-    fn age(&mut self, task: u32, spec: &'a ServiceSpec) {
+    /// Marks a task as created from an older spec than the current one of its service.
+    fn set_older_spec(&mut self, task: u32, spec: &'a ServiceSpec) {
         let known = self.versions.iter().rposition(|it| std::ptr::eq(it.spec, spec));
         let version = known.map_or_else(|| self.add_version(spec), |at| at as u32);
         self.names[task as usize].image = self.versions[version as usize].image.clone();
-        let it = &mut self.tasks[task as usize];
-        it.version = version;
-        // Nothing more is done until the service is updated again.
+        let record = &mut self.tasks[task as usize];
+        record.version = version;
+        // A paused update does nothing until the service is updated again.
         let status = Status::new(UpdateState::Paused, "", None);
-        self.services[it.service as usize].status.get_or_insert(status);
+        self.services[record.service as usize].status.get_or_insert(status);
     }
 
-    /// A task that is there at the start.
+    /// Adds a task that exists at the start.
     fn add_running(&mut self, service: u32, slot: u64, node: u32, state: TaskState) -> u32 {
         let is_on_nodes = self.services[service as usize].is_on_nodes();
         let place = if is_on_nodes { Place::Node(node) } else { Place::Slot(slot) };
@@ -221,7 +222,7 @@ impl<'a> World<'a> {
         }
     }
 
-    /// A spec that nobody had before.
+    /// Registers `spec` as a new version and returns its index.
     pub(super) fn add_version(&mut self, spec: &'a ServiceSpec) -> u32 {
         self.add_version_with(spec, Arc::new(Demand::of(spec, self.networks)))
     }
@@ -235,11 +236,11 @@ impl<'a> World<'a> {
     pub(super) fn add_service(&mut self, spec: &'a ServiceSpec) -> u32 {
         let version = self.add_version(spec);
         let service = self.add_service_of(version);
-        self.rivals.add(service, spec);
+        self.conflicts.add(service, spec);
         service
     }
 
-    /// A service that cannot be found by its name.
+    /// Adds a service without indexing its name or ports.
     fn add_service_of(&mut self, version: u32) -> u32 {
         let spec = self.versions[version as usize].spec;
         self.services.push(Service {
@@ -255,21 +256,21 @@ impl<'a> World<'a> {
             running: 0,
             alive: 0,
             changed_at: self.clock.now,
-            drawn: 0,
+            skipped_draws: 0,
         });
         let service = self.services.len() as u32 - 1;
         self.changes.push_back(Change::Service(service));
         service
     }
 
-    /// The place in the list of a service that is there.
+    /// Returns the index of the service called `name`, unless it was removed.
     pub(super) fn service(&self, name: &str) -> Option<u32> {
         let is = |it: &Service| !it.is_removed && it.spec.name == name;
-        let mut same = self.rivals.named(name).iter().copied();
+        let mut same = self.conflicts.named(name).iter().copied();
         same.find(|it| is(&self.services[*it as usize]))
     }
 
-    /// The spec that a task was made from.
+    /// Returns the spec from which a task was created.
     pub(super) fn spec_of(&self, task: u32) -> &'a ServiceSpec {
         self.versions[self.tasks[task as usize].version as usize].spec
     }
@@ -278,13 +279,13 @@ impl<'a> World<'a> {
         &self.clusters[0]
     }
 
-    /// A node that is there.
+    /// Returns the node with this ID, unless it was removed.
     pub(super) fn node(&self, node: u32) -> Option<&'a Node> {
         let at = self.nodes[node as usize].at?;
         Some(&self.cluster().nodes.get(at as usize)?.value)
     }
 
-    /// Goes on to the cluster with the next change of a node, and finds every node in it.
+    /// Switches to the cluster after the next node change, and updates the node indexes.
     pub(super) fn next_cluster(&mut self) {
         self.clusters = self.clusters.get(1..).filter(|it| !it.is_empty()).unwrap_or(self.clusters);
         let cluster = self.cluster();
@@ -296,7 +297,7 @@ impl<'a> World<'a> {
         self.recount();
     }
 
-    /// Finds out anew what tasks have taken of their nodes.
+    /// Rebuilds the scheduler state from the tasks.
     pub(super) fn recount(&mut self) {
         self.state = State::new(self.cluster());
         self.count_others();
@@ -310,44 +311,208 @@ impl<'a> World<'a> {
         }
     }
 
-    /// The number of a node by its name; a new one where there is none.
-    pub(super) fn machine(&mut self, name: &'a str) -> u32 {
+    /// Returns the stable ID of the node called `name`, allocating one if necessary.
+    pub(super) fn node_id(&mut self, name: &'a str) -> u32 {
         let found = self.nodes.iter().position(|it| it.name == name);
         found.unwrap_or_else(|| {
-            self.nodes.push(Machine { name, at: None });
+            self.nodes.push(NodeHandle { name, at: None });
             self.nodes.len() - 1
         }) as u32
     }
 
-    /// The number of the node that has this place in the list of nodes.
-    pub(super) fn machine_at(&self, at: u32) -> Option<u32> {
-        let is_it = |it: &Machine| it.at == Some(at);
-        // Until a node goes, both are the same.
+    /// Returns the stable ID of the node with index `at` in the current cluster.
+    pub(super) fn node_id_at(&self, at: u32) -> Option<u32> {
+        let is_it = |it: &NodeHandle| it.at == Some(at);
+        // IDs and indexes are equal until a node is removed.
         if self.nodes.get(at as usize).is_some_and(is_it) {
             return Some(at);
         }
         self.nodes.iter().position(is_it).map(|it| it as u32)
     }
 
-    /// The filters that turn nodes away from a task that waits for one.
+    /// Returns the indexes of the filters that reject at least one node for a pending task.
     pub(super) fn refusals(&self, task: u32) -> Vec<usize> {
-        let it = &self.tasks[task as usize];
-        if it.state != TaskState::Pending {
+        let record = &self.tasks[task as usize];
+        if record.state != TaskState::Pending {
             return Vec::new();
         }
-        let own = it.node.and_then(|node| self.nodes[node as usize].at);
+        let own = record.node.and_then(|node| self.nodes[node as usize].at);
         let nodes = own.map_or(0..self.state.nodes.len() as u32, |at| at..at + 1);
-        let demand = &self.versions[it.version as usize].demand;
-        let live = &self.services[it.service as usize].live;
+        let demand = &self.versions[record.version as usize].demand;
+        let live = &self.services[record.service as usize].live;
         let refused = nodes.filter_map(|at| self.state.first_refusal(demand, live, at));
         refused.collect::<BTreeSet<_>>().into_iter().collect()
     }
 
-    /// How many tasks a replicated service is to have.
+    /// Returns the desired number of tasks of a replicated service, or 0 in other modes.
     pub(super) fn replicas(&self, service: u32) -> u64 {
         match &self.services[service as usize].spec.mode {
             Mode::Replicated(it) => it.replicas.unwrap_or(1),
             _ => 0,
         }
+    }
+}
+
+impl World<'_> {
+    /// Creates a task from the current spec of `service`. A global task is bound to its node.
+    pub(super) fn create(&mut self, service: u32, place: Place, desired: TaskState) -> u32 {
+        let node = match place {
+            Place::Node(node) => Some(node),
+            Place::Slot(_) => None,
+        };
+        let task = self.add_task(service, place, node, desired);
+        self.services[service as usize].course.tasks_created += 1;
+        self.record(Some(service), Some(task), What::Created(desired));
+        self.changes.push_back(Change::Created(task));
+        task
+    }
+
+    pub(super) fn add_task(
+        &mut self,
+        service: u32,
+        place: Place,
+        node: Option<u32>,
+        desired: TaskState,
+    ) -> u32 {
+        let task = self.tasks.len() as u32;
+        let record = &mut self.services[service as usize];
+        record.places.entry(place).or_default().push(task);
+        let number = record.numbers.entry(place).or_default();
+        *number += 1;
+        let image = self.versions[record.version as usize].image.clone();
+        self.names.push(TaskName { service, place, number: *number, image });
+        self.tasks.push(Task {
+            service,
+            place,
+            version: record.version,
+            node,
+            state: TaskState::Pending,
+            desired,
+            message: Rc::default(),
+            created: self.clock.now,
+            held: None,
+            agent: Agent::default(),
+            is_deleted: false,
+        });
+        task
+    }
+
+    pub(super) fn want(&mut self, task: u32, desired: TaskState) {
+        let record = &mut self.tasks[task as usize];
+        if record.desired == desired || record.is_deleted {
+            return;
+        }
+        let (before, service) = (record.desired, record.service);
+        record.desired = desired;
+        if before <= TaskState::Complete
+            && desired > TaskState::Complete
+            && let Some(held) = &record.held
+        {
+            self.state.retire(held.node, &mut self.services[service as usize].live);
+        }
+        self.record(Some(service), Some(task), What::Wanted(before, desired));
+        self.changes.push_back(Change::Task(task));
+    }
+
+    pub(super) fn set(&mut self, task: u32, state: TaskState, error: &'static str) {
+        let record = &mut self.tasks[task as usize];
+        let (before, service, node) = (record.state, record.service as usize, record.node);
+        let held_place = record.occupies();
+        record.state = state;
+        let holds_place = record.occupies();
+        if (before == TaskState::Running) != (state == TaskState::Running) {
+            self.services[service].count_running(self.clock.now, state == TaskState::Running);
+        }
+        if held_place != holds_place {
+            self.services[service].count_alive(holds_place);
+        }
+        if held_place && !holds_place {
+            self.vacate(task);
+        }
+        let is_placed_by_scheduler = matches!(self.tasks[task as usize].place, Place::Slot(_));
+        if matches!(state, TaskState::Failed | TaskState::Rejected)
+            && is_placed_by_scheduler
+            && let Some(node) = node
+        {
+            let version = self.tasks[task as usize].version;
+            let failures = self.failures.entry(version).or_default();
+            failures.entry(node).or_default().push_back(self.clock.now);
+        }
+        let what = What::State(before, state, node, error);
+        self.record(Some(service as u32), Some(task), what);
+        self.changes.push_back(Change::Task(task));
+    }
+
+    /// Sets the message that explains why a task is pending.
+    pub(super) fn explain(&mut self, task: u32, message: &Rc<str>) {
+        let record = &mut self.tasks[task as usize];
+        if record.message == *message {
+            return;
+        }
+        record.message = message.clone();
+        let service = record.service;
+        self.record(Some(service), Some(task), What::Waits(message.clone()));
+        self.changes.push_back(Change::Task(task));
+    }
+
+    pub(super) fn delete(&mut self, task: u32) {
+        let record = &self.tasks[task as usize];
+        if record.is_deleted {
+            return;
+        }
+        let (service, place) = (record.service, record.place);
+        let (runs, occupies) = (record.state == TaskState::Running, record.occupies());
+        if runs {
+            self.services[service as usize].count_running(self.clock.now, false);
+        }
+        if occupies {
+            self.services[service as usize].count_alive(false);
+            self.vacate(task);
+        }
+        self.tasks[task as usize].is_deleted = true;
+        let places = &mut self.services[service as usize].places;
+        if let Some(tasks) = places.get_mut(&place) {
+            tasks.retain(|it| *it != task);
+            if tasks.is_empty() {
+                places.remove(&place);
+            }
+        }
+        self.record(Some(service), Some(task), What::Deleted);
+        self.changes.push_back(Change::Deleted(task));
+    }
+
+    /// Reserves the resources of a task on its node.
+    pub(super) fn occupy(&mut self, task: u32) {
+        let record = &mut self.tasks[task as usize];
+        let Some(at) = record.node.and_then(|node| self.nodes[node as usize].at) else { return };
+        let live = &mut self.services[record.service as usize].live;
+        let live = record.is_wanted().then_some(live);
+        record.held =
+            Some(self.state.put(at, &self.versions[record.version as usize].demand, live));
+    }
+
+    fn vacate(&mut self, task: u32) {
+        let record = &mut self.tasks[task as usize];
+        let Some(held) = record.held.take() else { return };
+        if record.is_wanted() {
+            self.state.retire(held.node, &mut self.services[record.service as usize].live);
+        }
+        self.state.release(&held, &self.versions[record.version as usize].demand);
+    }
+
+    /// Sets or clears the update status of a service.
+    pub(super) fn report(&mut self, service: u32, status: Option<Status>) {
+        let record = &mut self.services[service as usize];
+        let is_over = status.as_ref().is_some_and(|it| it.state.is_over());
+        record.course.done_at = is_over.then_some(self.clock.now);
+        let before = std::mem::replace(&mut record.status, status.clone());
+        if before.is_some() || status.is_some() {
+            self.record(Some(service), None, What::Update(status.unwrap_or_default()));
+        }
+        self.changes.push_back(Change::Service(service));
+    }
+
+    pub(super) fn record(&mut self, service: Option<u32>, task: Option<u32>, what: What) {
+        self.events.push(Event { at: self.clock.now, service, task, what });
     }
 }

@@ -1,28 +1,28 @@
-//! What to take where Swarm takes anything: equals come in random order there.
+//! Tie-breaking. Swarm visits equally good nodes and services in random order.
 
-/// An order among equals.
+/// A way to order equally good candidates.
 #[derive(Clone, Debug, Default)]
 pub enum Choice {
-    /// As they are given, which is by name.
+    /// Keeps the given order, which is by name.
     #[default]
     ByName,
-    /// The other way round.
+    /// Reverses the given order.
     Reverse,
-    /// Shuffled by these numbers.
+    /// Shuffles the candidates with this generator.
     Random(Numbers),
 }
 
-/// Numbers without a pattern, the same for the same seed.
+/// A seeded pseudorandom number generator (`SplitMix64`).
 #[derive(Clone, Debug)]
 pub struct Numbers(u64);
 
 impl Choice {
-    /// An order that the number decides.
+    /// Returns a random order that is reproducible from `seed`.
     pub fn random(seed: u64) -> Self {
         Self::Random(Numbers(seed))
     }
 
-    /// Puts equals in order.
+    /// Reorders equally good candidates in place.
     pub fn arrange<T>(&mut self, items: &mut [T]) {
         match self {
             Self::ByName => {}
@@ -35,8 +35,8 @@ impl Choice {
         }
     }
 
-    /// Puts a few of so many equals in the order in which they come where all are put in order. The few
-    /// are given by their places, in order.
+    /// Returns the sorted indexes `some` in the relative order that [`Self::arrange`] would give
+    /// them in a list of `all` items. Consumes the same random numbers as `arrange`.
     pub(super) fn arrange_some(&mut self, all: usize, mut some: Vec<usize>) -> Vec<usize> {
         match self {
             Self::Random(_) if some.len() > 1 => {
@@ -55,7 +55,8 @@ impl Choice {
         }
     }
 
-    /// Goes on as if so many equals had been put in order.
+    /// Consumes the random numbers that [`Self::arrange`] would use for a list of `items` items, so
+    /// that skipping a shuffle does not change later results.
     pub(crate) fn pass(&mut self, items: usize) {
         if let Self::Random(numbers) = self {
             numbers.skip(items.saturating_sub(1) as u64);
@@ -63,7 +64,7 @@ impl Choice {
     }
 }
 
-/// What `SplitMix64` counts by.
+/// The increment of `SplitMix64`.
 const STEP: u64 = 0x9e37_79b9_7f4a_7c15;
 
 impl Numbers {
@@ -71,13 +72,12 @@ impl Numbers {
         self.0 = self.0.wrapping_add(STEP.wrapping_mul(count));
     }
 
-    /// `SplitMix64`.
     pub(super) fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(STEP);
-        let mut it = self.0;
-        it = (it ^ (it >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        it = (it ^ (it >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        it ^ (it >> 31)
+        let mut mixed = self.0;
+        mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        mixed ^ (mixed >> 31)
     }
 }
 
@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_order_holds_the_same_things() {
+    fn arranging_keeps_all_items() {
         for mut choice in [Choice::ByName, Choice::Reverse, Choice::random(7)] {
             let mut items = [1, 2, 3, 4, 5, 6, 7, 8];
             choice.arrange(&mut items);
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn a_few_come_as_they_would_among_all() {
+    fn arranging_a_subset_matches_arranging_all_items() {
         for choice in [Choice::ByName, Choice::Reverse, Choice::random(7)] {
             for some in [vec![], vec![3], vec![1, 4, 6]] {
                 let (mut one, mut other) = (choice.clone(), choice.clone());
@@ -106,7 +106,7 @@ mod tests {
                 one.arrange(&mut all);
                 all.retain(|it| some.contains(it));
                 assert_eq!(other.arrange_some(8, some), all);
-                // What comes next is the same.
+                // Both generators must now be in the same state.
                 let (mut next, mut same) = ([1, 2, 3, 4, 5], [1, 2, 3, 4, 5]);
                 one.arrange(&mut next);
                 other.arrange(&mut same);

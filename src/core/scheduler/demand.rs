@@ -1,4 +1,4 @@
-//! What the tasks of a service ask of a node.
+//! The requirements that a task places on its node.
 
 use crate::scheduler::preference::Preference;
 use crate::scheduler::volumes::VolumeUse;
@@ -8,39 +8,39 @@ use rustc_hash::FxHasher;
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
-/// Drivers of networks by the network's name or id.
+/// Maps the name or ID of a network to its driver.
 pub type NetworkDrivers = BTreeMap<String, String>;
 
-/// What one task of a service needs, taken out of its spec.
+/// The scheduling requirements of one task, extracted from the spec of its service.
 #[derive(Clone, Debug, Default)]
 pub struct Demand<'a> {
     pub service: &'a str,
-    /// Billionths of a processor.
+    /// The CPU reservation, in billionths of a CPU.
     pub nano_cpus: i64,
     pub memory_bytes: i64,
     pub generic: Vec<GenericDemand<'a>>,
     pub volume_drivers: Vec<&'a str>,
     pub network_drivers: Vec<&'a str>,
     pub log_driver: Option<&'a str>,
-    /// Empty where one of them cannot be read: the manager refuses such a service.
+    /// Empty if any constraint is invalid. The manager refuses such a service anyway.
     pub constraints: Vec<Constraint>,
     pub platforms: Vec<(&'a str, &'a str)>,
     pub host_ports: Vec<HostPort>,
-    /// 0 is no limit.
+    /// The maximum number of tasks per node, or 0 for no limit.
     pub max_replicas: u64,
     pub preferences: Vec<Preference<'a>>,
     pub volumes: Vec<VolumeUse<'a>>,
 }
 
-/// So many of a kind of resource.
+/// A reservation of a generic resource, such as two GPUs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct GenericDemand<'a> {
     pub kind: &'a str,
-    /// None asks for one by its name, which no node can give.
+    /// `None` if the resource is requested by name. No node satisfies such a request.
     pub count: Option<i64>,
 }
 
-/// A port of the node itself.
+/// A port that is published in host mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct HostPort {
     /// `tcp`, `udp`, `sctp`.
@@ -49,13 +49,14 @@ pub struct HostPort {
 }
 
 impl<'a> Demand<'a> {
-    /// `networks` says which driver a network has; `overlay` where it does not.
+    /// Extracts the requirements from `spec`. A network that is missing from `networks` is assumed
+    /// to be an overlay network, unless it is `host`, `bridge` or `none`.
     pub fn of(spec: &'a ServiceSpec, networks: &'a NetworkDrivers) -> Self {
         let task = &spec.task_template;
         let reserved = task.resources.as_ref().and_then(|it| it.reservations.as_ref());
         let placement = task.placement.as_ref();
         let constraints = placement.map_or(&[][..], |it| &it.constraints);
-        // One that cannot be read switches the filter off.
+        // One invalid constraint disables the whole filter.
         let constraints: Result<Vec<_>, _> =
             constraints.iter().map(|it| constraint::read(it)).collect();
         let platforms = placement.map_or(&[][..], |it| &it.platforms);
@@ -88,22 +89,27 @@ impl<'a> Demand<'a> {
         }
     }
 
-    /// Whether anything is kept for each task.
+    /// Whether a task reserves CPU, memory or generic resources.
     pub fn reserves(&self) -> bool {
         self.nano_cpus != 0 || self.memory_bytes != 0 || !self.generic.is_empty()
     }
 
-    /// Whether the filters whose answer never changes say the same to both.
+    /// Whether the static filters give the same results for both demands.
     pub(crate) fn allows_the_same_nodes(&self, other: &Demand) -> bool {
         self.volume_drivers == other.volume_drivers
             && self.network_drivers == other.network_drivers
             && self.log_driver == other.log_driver
-            && self.constraints.iter().map(meaning).eq(other.constraints.iter().map(meaning))
+            && self
+                .constraints
+                .iter()
+                .map(constraint_parts)
+                .eq(other.constraints.iter().map(constraint_parts))
             && self.platforms == other.platforms
     }
 
-    /// Whether a node that runs neither service certainly says the same to both.
-    pub(crate) fn asks_the_same(&self, other: &Demand) -> bool {
+    /// Whether both demands are certain to get the same filter results on a node that runs neither
+    /// service.
+    pub(crate) fn has_same_requirements(&self, other: &Demand) -> bool {
         (self.nano_cpus, self.memory_bytes) == (other.nano_cpus, other.memory_bytes)
             && self.generic == other.generic
             && self.allows_the_same_nodes(other)
@@ -112,7 +118,7 @@ impl<'a> Demand<'a> {
             && other.volumes.is_empty()
     }
 
-    /// A number that is equal for demands that ask the same, and seldom for others.
+    /// Returns a hash that is consistent with [`Self::has_same_requirements`].
     pub(crate) fn fingerprint(&self) -> u64 {
         let mut hasher = FxHasher::default();
         (self.nano_cpus, self.memory_bytes, &self.generic, &self.host_ports).hash(&mut hasher);
@@ -120,30 +126,34 @@ impl<'a> Demand<'a> {
         hasher.finish()
     }
 
-    /// A number that is equal for demands that allow the same nodes, and seldom for others.
+    /// Returns a hash that is consistent with [`Self::allows_the_same_nodes`].
     pub(super) fn nodes_fingerprint(&self) -> u64 {
         let mut hasher = FxHasher::default();
         (&self.volume_drivers, &self.network_drivers, self.log_driver).hash(&mut hasher);
         self.platforms.hash(&mut hasher);
-        for it in &self.constraints {
-            meaning(it).hash(&mut hasher);
+        for constraint in &self.constraints {
+            constraint_parts(constraint).hash(&mut hasher);
         }
         hasher.finish()
     }
 }
 
-/// What a constraint says, with or without spaces.
-fn meaning(it: &Constraint) -> (&str, bool, &str) {
-    (&it.key_part.text, it.operator == Operator::Equal, &it.value.text)
+/// Returns the parts of a constraint, so that comparisons ignore spacing.
+fn constraint_parts(constraint: &Constraint) -> (&str, bool, &str) {
+    (&constraint.key_part.text, constraint.operator == Operator::Equal, &constraint.value.text)
 }
 
 fn generic(reserved: &Reservations) -> Vec<GenericDemand<'_>> {
     let asked = reserved.generic_resources.iter();
     asked
-        .filter_map(|it| match (&it.named_resource_spec, &it.discrete_resource_spec) {
-            (Some(it), _) => Some(GenericDemand { kind: &it.kind, count: None }),
-            (None, Some(it)) => Some(GenericDemand { kind: &it.kind, count: Some(it.value) }),
-            (None, None) => None,
+        .filter_map(|resource| {
+            match (&resource.named_resource_spec, &resource.discrete_resource_spec) {
+                (Some(resource), _) => Some(GenericDemand { kind: &resource.kind, count: None }),
+                (None, Some(resource)) => {
+                    Some(GenericDemand { kind: &resource.kind, count: Some(resource.value) })
+                }
+                (None, None) => None,
+            }
         })
         .collect()
 }
@@ -169,7 +179,7 @@ fn network_drivers<'a>(spec: &'a ServiceSpec, networks: &'a NetworkDrivers) -> V
     let attached = spec.task_template.networks.iter().map(|it| driver(&it.target));
     let endpoint = spec.endpoint_spec.as_ref();
     let has_ports = endpoint.is_some_and(|it| it.ports.iter().any(PortConfig::is_ingress));
-    // The routing mesh is a network of its own.
+    // A port in the routing mesh attaches the task to the ingress network.
     let ingress = has_ports && endpoint.is_some_and(|it| it.mode != "dnsrr");
     let mut drivers: Vec<_> = attached.chain(ingress.then_some("overlay")).collect();
     drivers.retain(|it| !it.is_empty());

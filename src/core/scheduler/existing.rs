@@ -1,4 +1,4 @@
-//! The tasks that are there before anything is deployed.
+//! Tasks that exist before the deploy.
 //!
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
@@ -10,53 +10,54 @@ use crate::scheduler::state::Held;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most tasks that one schedule holds. More are not planned for.
-pub(super) const MOST_TASKS: u64 = 4_000_000;
+/// The maximum number of tasks in one schedule. Additional tasks are not simulated.
+pub(super) const MAX_TASKS: u64 = 4_000_000;
 
-/// A task that is there.
+/// A task that exists before the deploy.
 #[derive(Clone, Debug)]
-pub(super) struct Old<'a> {
+pub(super) struct ExistingTask<'a> {
     pub(super) node: u32,
     pub(super) slot: u64,
     pub(super) state: TaskState,
     pub(super) desired: TaskState,
-    /// Whether it counts: neither told to go nor lost.
+    /// Whether the task counts as a replica: it is not shutting down and may stay on its node.
     pub(super) live: bool,
-    /// What it has taken, if it has.
+    /// The resources that the task holds on its node, if any.
     pub(super) held: Option<Held<'a>>,
 }
 
-impl Old<'_> {
-    /// Whether it holds what it reserves and its ports, told to go or not.
+impl ExistingTask<'_> {
+    /// Whether the task holds its reservations and ports. It does so even while it shuts down.
     pub(super) fn occupies(&self) -> bool {
         (TaskState::Assigned..=TaskState::Running).contains(&self.state)
     }
 
-    /// Whether Swarm wants it to run, or a job's task to end by itself.
+    /// Whether the desired state is at most `Running`, or `Complete` for a job.
     pub(super) fn is_wanted(&self) -> bool {
         self.desired <= TaskState::Complete
     }
 }
 
-/// The tasks of every service by name; how many could not be taken in.
+/// Groups the tasks of the cluster by service name, up to [`MAX_TASKS`] in total. Tasks without a
+/// slot get the lowest free one, and tasks without a node are skipped.
 pub(super) fn tasks<'a>(
     cluster: &Cluster,
     is_job: impl Fn(&str) -> bool,
-) -> BTreeMap<String, Vec<Old<'a>>> {
+) -> BTreeMap<String, Vec<ExistingTask<'a>>> {
     let all = || cluster.tasks.iter().flatten();
     let mut taken: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
-    for it in all() {
-        let slots = taken.entry(&it.service.value).or_default();
-        slots.extend(it.slot);
+    for entry in all() {
+        let slots = taken.entry(&entry.service.value).or_default();
+        slots.extend(entry.slot);
     }
-    let mut tasks: BTreeMap<String, Vec<Old>> = BTreeMap::new();
+    let mut tasks: BTreeMap<String, Vec<ExistingTask>> = BTreeMap::new();
     let mut next: BTreeMap<&str, u64> = BTreeMap::new();
-    let mut room = MOST_TASKS;
-    for it in all() {
-        let Some(node) = it.node_index else { continue };
-        let count = it.count.min(room);
+    let mut room = MAX_TASKS;
+    for entry in all() {
+        let Some(node) = entry.node_index else { continue };
+        let count = entry.count.min(room);
         room -= count;
-        let name = it.service.value.as_str();
+        let name = entry.service.value.as_str();
         let next = next.entry(name).or_insert_with(|| u64::from(!is_job(name)));
         let taken = taken.get(name);
         let mut free_slot = || {
@@ -68,11 +69,11 @@ pub(super) fn tasks<'a>(
         };
         let old = tasks.entry(name.to_owned()).or_default();
         for _ in 0..count {
-            old.push(Old {
+            old.push(ExistingTask {
                 node: node as u32,
-                slot: it.slot.unwrap_or_else(&mut free_slot),
-                state: it.state,
-                desired: it.desired,
+                slot: entry.slot.unwrap_or_else(&mut free_slot),
+                state: entry.state,
+                desired: entry.desired,
                 live: false,
                 held: None,
             });
@@ -81,41 +82,41 @@ pub(super) fn tasks<'a>(
     tasks
 }
 
-/// Whether a task that ended, or lost its node, is followed by another.
+/// Whether Swarm replaces a task that has ended in `state` or has lost its node.
 pub(super) fn is_restarted(spec: &ServiceSpec, state: TaskState) -> bool {
     let policy = spec.task_template.restart_policy.as_ref();
     match policy.map_or("", |it| it.condition.as_str()) {
         "none" => false,
         "on-failure" => state != TaskState::Complete,
-        // Jobs that ended well are done.
+        // A job does not restart a task that has completed.
         _ => !spec.mode.is_job() || state != TaskState::Complete,
     }
 }
 
-/// Whether the node may keep a task of the service.
+/// Whether the orchestrator leaves an existing task of the service on `node`.
 pub(super) fn may_stay(cluster: &Cluster, spec: &ServiceSpec, demand: &Demand, node: u32) -> bool {
     let node = &cluster.nodes[node as usize];
-    // Who looks after jobs is not told of nodes.
+    // The orchestrator for replicated jobs does not watch node events.
     if matches!(spec.mode, Mode::ReplicatedJob(_)) {
         return true;
     }
     if node.is_lost() {
         return false;
     }
-    // Only global services look at constraints again.
+    // Only the global orchestrator checks constraints again.
     let is_global = matches!(spec.mode, Mode::Global(_));
     let facts = node.facts();
     !is_global || demand.constraints.iter().all(|it| it.matches(&facts))
 }
 
-/// Rejects tasks on active nodes that meet their service's constraints no more, or have not enough
-/// for what the tasks reserve. Swarm takes the tasks of a node in random order.
-pub(super) fn enforce(cluster: &Cluster, services: &mut [(&Demand, &mut Vec<Old>)]) {
+/// Rejects tasks whose active node no longer meets their constraints or reservations, like Swarm's
+/// constraint enforcer. Swarm visits the tasks of a node in random order.
+pub(super) fn enforce(cluster: &Cluster, services: &mut [(&Demand, &mut Vec<ExistingTask>)]) {
     let mut by_node: Vec<Vec<(usize, usize)>> = vec![Vec::new(); cluster.nodes.len()];
     for (service, (_, tasks)) in services.iter().enumerate() {
-        for (task, it) in tasks.iter().enumerate().filter(|(_, it)| it.occupies()) {
-            if it.is_wanted() {
-                by_node[it.node as usize].push((service, task));
+        for (task, existing) in tasks.iter().enumerate().filter(|(_, it)| it.occupies()) {
+            if existing.is_wanted() {
+                by_node[existing.node as usize].push((service, task));
             }
         }
     }
@@ -135,7 +136,7 @@ pub(super) fn enforce(cluster: &Cluster, services: &mut [(&Demand, &mut Vec<Old>
     }
 }
 
-/// Whether a task may stay where it is. Ports, platforms and plugins are not looked at again.
+/// Whether the enforcer keeps a task on its node. It does not check ports, platforms or plugins.
 fn fits(demand: &Demand, free: &NodeState) -> bool {
     let facts = free.node.facts();
     demand.constraints.iter().all(|it| it.matches(&facts))

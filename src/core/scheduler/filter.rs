@@ -1,122 +1,127 @@
-//! What a filter is: a reason for which a node does not get a task.
+//! The interface of the filters that decide whether a node can run a task.
 //!
 //! `SwarmKit`: `manager/scheduler/pipeline.go`.
 
 use crate::scheduler::demand::{Demand, HostPort};
 use crate::scheduler::filters::ALL;
 use crate::scheduler::node_state::NodeState;
-use crate::scheduler::screen::ADMITTED;
 use crate::scheduler::volumes::Volumes;
+
+/// The result for a node that no filter rejects. It is greater than every filter index, so the
+/// minimum of two results is the first failure.
+pub(super) const ADMITTED: u8 = u8::MAX;
 
 /// One of Swarm's filters.
 pub struct Filter {
     pub name: &'static str,
-    /// Whether the task asks for anything that the filter looks at.
+    /// Whether the task has any requirement that this filter checks.
     pub applies: fn(&Demand) -> bool,
     pub admits: fn(&Demand, &Candidate) -> bool,
-    /// What the node lacks: empty exactly where it is admitted.
+    /// Lists the requirements that the node does not meet. Empty if and only if `admits` is true.
     pub lacks: fn(&Demand, &Candidate) -> Vec<Lack>,
-    /// Swarm's words for so many nodes.
+    /// Returns Swarm's message for the given number of rejected nodes.
     pub explain: fn(usize) -> String,
-    /// Whether the answer changes when tasks are placed. One that never does looks at nothing of a
-    /// node but what all of its kind have, and constraints at names and addresses.
+    /// Whether the filter is dynamic: its result can change when tasks are placed.
+    ///
+    /// The results of static filters are cached per kind of node. A static filter must therefore
+    /// read only the properties that define a kind. The constraint filter can also read the ID,
+    /// hostname and address, which the cache treats as a special case.
     pub changes: bool,
 }
 
-/// A node that may get the task.
+/// A node that is being considered for a task.
 #[derive(Clone, Copy)]
 pub struct Candidate<'s, 'a> {
     pub node: &'s NodeState<'a>,
-    /// Its place in the list of nodes.
+    /// The index of the node in the cluster.
     pub index: u32,
-    /// Live tasks of the same service there.
+    /// The number of live tasks of the same service on the node.
     pub own_tasks: u32,
     pub volumes: &'s Volumes<'a>,
 }
 
-/// The filters that apply to a demand and whose answer changes when tasks are placed: a bit for each place in
-/// Swarm's order.
+/// The dynamic filters that apply to a demand, as a bit set of indexes into [`ALL`].
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Changing(u16);
+pub(super) struct DynamicFilters(u16);
 
-impl Changing {
+impl DynamicFilters {
     pub(super) fn of(demand: &Demand) -> Self {
         let all = (0..).zip(&ALL).filter(|(_, it)| it.changes && (it.applies)(demand));
         Self(all.fold(0, |bits, (at, _)| bits | 1 << at))
     }
 
-    /// The place of the first one that turns a node away, or [`ADMITTED`].
+    /// Returns the index of the first filter that rejects `node`, or [`ADMITTED`].
     #[inline]
-    pub(super) fn refusing(self, demand: &Demand, node: &Candidate) -> u8 {
-        for (at, it) in ALL.iter().enumerate() {
-            // `changes` is a constant: the compiler leaves the other filters out, and inlines these.
-            if it.changes && self.0 & 1 << at != 0 && !(it.admits)(demand, node) {
+    pub(super) fn first_rejection(self, demand: &Demand, node: &Candidate) -> u8 {
+        for (at, filter) in ALL.iter().enumerate() {
+            // `changes` is constant, so the compiler drops the static filters and inlines the rest.
+            if filter.changes && self.0 & 1 << at != 0 && !(filter.admits)(demand, node) {
                 return at as u8;
             }
         }
         ADMITTED
     }
 
-    /// Whether none turns a node away.
+    /// Whether all filters accept `node`.
     #[inline]
     pub(super) fn admit(self, demand: &Demand, node: &Candidate) -> bool {
-        self.refusing(demand, node) == ADMITTED
+        self.first_rejection(demand, node) == ADMITTED
     }
 }
 
-/// One thing that a node lacks.
+/// A requirement that a node does not meet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Lack {
-    /// The managers do not hear from it.
+    /// The node's state is not `ready`.
     Ready {
         state: &'static str,
     },
-    /// Its operator wants no tasks there.
+    /// The node is paused or drained.
     Active {
         availability: &'static str,
     },
-    /// Billionths of a processor.
+    /// Not enough unreserved CPU, in billionths of a CPU.
     Cpus {
         wanted: i64,
         free: i64,
     },
-    /// Bytes.
+    /// Not enough unreserved memory, in bytes.
     Memory {
         wanted: i64,
         free: i64,
     },
-    /// Counted or named resources; none wanted stands for a resource asked for by its name.
+    /// Not enough of a generic resource. `wanted` is `None` if it was requested by name.
     Generic {
         kind: String,
         wanted: Option<i64>,
         free: i64,
     },
-    /// A plugin by its type, such as `Volume`, and its name.
+    /// A plugin is missing. `kind` is its type, such as `Volume`.
     Plugin {
         kind: &'static str,
         name: String,
     },
-    /// A condition that it does not meet.
+    /// A placement constraint does not match.
     Constraint {
         text: String,
     },
-    /// It is this, and the image was built for others.
+    /// The image does not support the node's platform, which is given here.
     Platform {
         os: String,
         arch: String,
     },
     HostPort(HostPort),
-    /// It runs as many tasks of the service as it may.
+    /// The node already runs `max_replicas_per_node` tasks of the service.
     MaxReplicas {
         limit: u64,
     },
-    /// None of these volumes can be used there.
+    /// None of these cluster volumes can be used on the node.
     Volumes {
         sources: Vec<String>,
     },
 }
 
-/// Words for one node or several.
+/// Returns `one` for a single node, and otherwise the count between `before` and `after`.
 pub(super) fn count(nodes: usize, one: &str, before: &str, after: &str) -> String {
     if nodes == 1 { one.to_owned() } else { format!("{before}{nodes}{after}") }
 }

@@ -1,4 +1,4 @@
-//! Counted and named resources of a node, as tasks take them.
+//! Accounting for generic resources, such as GPUs, which are either counted or named.
 //!
 //! `SwarmKit`: `api/genericresource/resource_management.go`.
 
@@ -6,23 +6,23 @@ use crate::cluster::{Amount, Node};
 use crate::scheduler::demand::GenericDemand;
 use std::collections::VecDeque;
 
-/// What is left of one kind.
+/// The unreserved resources of one kind on a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pool<'a> {
     pub kind: &'a str,
     pub left: Left<'a>,
 }
 
-/// How much is left.
+/// The unreserved amount of a generic resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Left<'a> {
     Count(i64),
-    /// In the order in which they are handed out.
+    /// Named resources, in the order in which they are assigned.
     Names(VecDeque<&'a str>),
 }
 
 impl Left<'_> {
-    /// How many there are.
+    /// Returns the number of unreserved resources.
     pub fn count(&self) -> i64 {
         match self {
             Self::Count(count) => *count,
@@ -31,37 +31,38 @@ impl Left<'_> {
     }
 }
 
-/// Everything that a node has. Entries of one kind are taken together.
+/// Returns one pool for each kind of resource on `node`, merging entries of the same kind.
 pub(super) fn of<'a>(node: &'a Node) -> Vec<Pool<'a>> {
     let mut pools: Vec<Pool<'a>> = Vec::new();
-    for it in &node.generic_resources {
-        let known = pools.iter_mut().find(|pool| pool.kind == it.kind);
-        match (known.map(|it| &mut it.left), &it.amount) {
+    for resource in &node.generic_resources {
+        let known = pools.iter_mut().find(|pool| pool.kind == resource.kind);
+        match (known.map(|it| &mut it.left), &resource.amount) {
             (Some(Left::Count(left)), Amount::Count(more)) => *left = left.saturating_add(*more),
             (Some(Left::Names(left)), Amount::Named(more)) => {
                 left.extend(more.iter().map(String::as_str));
             }
-            // The first entry of a kind says what it is.
+            // The first entry decides whether a kind is counted or named.
             (Some(_), _) => {}
             (None, Amount::Count(count)) => {
-                pools.push(Pool { kind: &it.kind, left: Left::Count(*count) });
+                pools.push(Pool { kind: &resource.kind, left: Left::Count(*count) });
             }
             (None, Amount::Named(names)) => {
                 let names = names.iter().map(String::as_str).collect();
-                pools.push(Pool { kind: &it.kind, left: Left::Names(names) });
+                pools.push(Pool { kind: &resource.kind, left: Left::Names(names) });
             }
         }
     }
     pools
 }
 
-/// Whether one request can be met, whatever the others take.
+/// Whether `pools` can satisfy one request, ignoring the task's other requests.
 pub(super) fn has(pools: &[Pool], want: &GenericDemand) -> bool {
     let pool = pools.iter().find(|it| it.kind == want.kind);
     want.count.is_some_and(|count| pool.is_some_and(|it| count <= it.left.count()))
 }
 
-/// Takes what is asked for, as far as it is there. The names taken are told.
+/// Reserves as much of each request as is available. Returns the named resources that were
+/// assigned.
 pub(super) fn take<'a>(pools: &mut Vec<Pool<'a>>, wants: &[GenericDemand]) -> Vec<Named<'a>> {
     let mut taken = Vec::new();
     for want in wants {
@@ -74,7 +75,8 @@ pub(super) fn take<'a>(pools: &mut Vec<Pool<'a>>, wants: &[GenericDemand]) -> Ve
                 *left <= 0 && count > 0
             }
             Left::Names(names) => {
-                // A request for none takes all: Swarm's loop never meets its end.
+                // A request for zero takes all names, because Swarm's loop never reaches its exit
+                // condition.
                 let number = if count == 0 { names.len() } else { count.max(0) as usize };
                 let number = number.min(names.len());
                 taken.extend(names.drain(..number).map(|name| Named { kind, name }));
@@ -88,17 +90,17 @@ pub(super) fn take<'a>(pools: &mut Vec<Pool<'a>>, wants: &[GenericDemand]) -> Ve
     taken
 }
 
-/// Gives back what a task took: names that it was told, and counts.
+/// Releases the resources of a task. `names` is the value that [`take`] returned for it.
 pub(super) fn give<'a>(
     pools: &mut Vec<Pool<'a>>,
     wants: &[GenericDemand<'a>],
     names: &[Named<'a>],
 ) {
-    for it in names {
-        match pools.iter_mut().find(|pool| pool.kind == it.kind).map(|pool| &mut pool.left) {
-            Some(Left::Names(left)) => left.push_back(it.name),
+    for named in names {
+        match pools.iter_mut().find(|pool| pool.kind == named.kind).map(|pool| &mut pool.left) {
+            Some(Left::Names(left)) => left.push_back(named.name),
             Some(Left::Count(_)) => {}
-            None => pools.push(Pool { kind: it.kind, left: Left::Names([it.name].into()) }),
+            None => pools.push(Pool { kind: named.kind, left: Left::Names([named.name].into()) }),
         }
     }
     for want in wants {
@@ -112,7 +114,7 @@ pub(super) fn give<'a>(
     }
 }
 
-/// A named resource that a task was given.
+/// A named resource that is assigned to a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Named<'a> {
     pub kind: &'a str,
@@ -145,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_handed_out_in_order_and_what_is_used_up_disappears() {
+    fn names_are_assigned_in_order_and_empty_pools_are_removed() {
         let node = node();
         let mut pools = of(&node);
         let taken = take(&mut pools, &[want("GPU", 2), want("SSD", 3)]);

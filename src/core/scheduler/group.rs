@@ -1,47 +1,55 @@
-//! One group: the tasks of one service that wait at the same time.
+//! Places a group: the tasks of one service that are pending at the same time.
+//!
+//! Swarm evaluates every node for every group. [`place`] first tries three shortcuts that give the
+//! same result: the rejection cache, the search for a single task, and a shortlist of the least
+//! loaded nodes.
 //!
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::{Choice, Numbers};
 use crate::scheduler::demand::Demand;
-use crate::scheduler::few::Equals;
-use crate::scheduler::filter::{Candidate, Changing};
-use crate::scheduler::filters;
+use crate::scheduler::explain::no_suitable_node;
+use crate::scheduler::filter::{ADMITTED, Candidate, DynamicFilters};
+use crate::scheduler::filter_cache::FilterResults;
 use crate::scheduler::leaf::Leaf;
-use crate::scheduler::screen::{ADMITTED, Screen};
-use crate::scheduler::spread::{Fill, spread};
+use crate::scheduler::load_index::LoadIndex;
+use crate::scheduler::node_set::NodeSet;
+use crate::scheduler::rejection_cache::RejectionCache;
 use crate::scheduler::state::{Held, Live, State};
-use crate::scheduler::tree::Tree;
+use crate::scheduler::tree::{Fill, Tree, spread};
+use crate::scheduler::{filters, group};
+use crate::sentence::Sentence;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// From so many failures on a node is the last choice.
+/// The number of recent failures at which a node becomes the last choice for a service.
 const MANY_FAILURES: u32 = 5;
 
-/// The place of the filter that turns lost nodes away: it comes before all others.
+/// The index of the ready filter, which runs first and rejects lost nodes.
 pub(super) const READY: u8 = 0;
 
-/// How many nodes each filter turned away.
-pub(crate) type Refused = [usize; filters::ALL.len()];
+/// The number of nodes that each filter rejected.
+pub(crate) type RejectionCounts = [usize; filters::ALL.len()];
 
-/// How good a node is: less is better. Recent failures if there are many, tasks of the service,
-/// tasks at all. Free resources, images and roles do not matter to Swarm.
+/// The sort key of a node; lower is better. It holds the recent failures (0 below
+/// [`MANY_FAILURES`]), the tasks of this service, and the tasks of all services. Swarm ignores free
+/// resources, pulled images and roles.
 pub(super) type Key = (u32, u32, u32);
 
-/// What became of a group.
+/// The result of placing a group.
 #[derive(Debug, Default)]
 pub(crate) struct Outcome<'a> {
-    /// In the order in which they were placed.
+    /// The tasks, in the order in which they were placed.
     pub(crate) placed: Vec<Held<'a>>,
-    /// Nodes turned away since a node was last admitted, by filter: Swarm's count for its message.
-    pub(crate) refused: Refused,
-    /// Of nodes that got more than others that were as good, how many those were, by the nodes'
-    /// places. Empty where nothing is a tie.
+    /// The rejections since a node was last accepted. Swarm builds its message from these.
+    pub(crate) refused: RejectionCounts,
+    /// For each node, the number of equally good nodes that received fewer tasks. Empty if there
+    /// were no ties.
     ties: Vec<u32>,
 }
 
 impl Outcome<'_> {
-    /// How many other nodes were as good as this one and got less.
+    /// Returns the number of nodes that were as good as `node` but received fewer tasks.
     pub(super) fn ties(&self, node: u32) -> u32 {
         self.ties.get(node as usize).copied().unwrap_or_default()
     }
@@ -52,20 +60,20 @@ pub(super) struct Group<'g, 'a> {
     pub(super) state: &'g mut State<'a>,
     pub(super) demand: &'g Demand<'a>,
     live: &'g mut Live,
-    /// Live tasks of the service, for every node.
+    /// The number of live tasks of the service on each node.
     pub(super) own: Vec<u32>,
-    /// Empty, or counts for every node.
+    /// The number of recent failures on each node. Empty if there are none.
     failures: Vec<u32>,
     pub(super) choice: &'g mut Choice,
-    /// How many tasks wait.
+    /// The number of tasks in the group.
     pub(super) size: u64,
     pub(super) left: u64,
-    pub(super) screen: Arc<Screen>,
-    filters: Changing,
+    pub(super) filter_results: Arc<FilterResults>,
+    filters: DynamicFilters,
     pub(super) outcome: Outcome<'a>,
-    /// Whether any node was turned away since one was admitted.
+    /// Whether a node was rejected since the last one was accepted.
     has_refused: bool,
-    /// Whether any node was admitted when it was asked again.
+    /// Whether [`Self::admits`] has accepted any node.
     has_admitted: bool,
 }
 
@@ -74,7 +82,7 @@ thread_local! {
     static GROUPS: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
 }
 
-/// How many groups this thread has placed so far: what a test counts instead of time.
+/// Returns the number of groups that this thread has placed. Tests use it as a measure of work.
 #[cfg(test)]
 pub(crate) fn groups_so_far() -> u64 {
     GROUPS.get()
@@ -82,8 +90,8 @@ pub(crate) fn groups_so_far() -> u64 {
 
 /// Places up to `count` tasks of one service, as one pass of Swarm's scheduler does.
 ///
-/// `failures` counts the recent failures of the service on nodes. `tells_ties` says whether anybody
-/// wants to know of nodes that were as good.
+/// `failures` maps nodes to the number of recent failures of the service. If `counts_ties` is set,
+/// the outcome also records which nodes were equally good.
 pub(crate) fn place<'a>(
     state: &mut State<'a>,
     demand: &Demand<'a>,
@@ -91,31 +99,31 @@ pub(crate) fn place<'a>(
     failures: &BTreeMap<u32, u32>,
     count: u64,
     choice: &mut Choice,
-    tells_ties: bool,
+    counts_ties: bool,
 ) -> Outcome<'a> {
     #[cfg(test)]
     GROUPS.set(GROUPS.get() + 1);
-    if let Some(refused) = state.refuses(demand, live) {
-        draw_in_vain(state, demand, live, count, choice);
+    if let Some(refused) = state.rejection_counts(demand, live) {
+        skip_random_numbers(state, demand, live, count, choice);
         return Outcome { refused, ..Outcome::default() };
     }
     let many: Vec<(u32, u32)> =
         failures.iter().map(|it| (*it.0, *it.1)).filter(|it| it.1 >= MANY_FAILURES).collect();
     if count == 1
-        && !tells_ties
-        && let Some(node) = state.best(demand, live, choice, &many)
+        && !counts_ties
+        && let Some(node) = state.best_node(demand, live, choice, &many)
     {
         let placed = vec![state.put(node, demand, Some(live))];
         return Outcome { placed, ..Outcome::default() };
     }
     let group = Group::new(state, demand, live, &many, count, choice);
-    let equals = group.equals(tells_ties);
-    group.run(equals, tells_ties)
+    let sampling = group.sampling(counts_ties);
+    group.run(sampling, counts_ties)
 }
 
-/// Draws the lots that a look at all nodes would, none of which takes a task: what follows is the same
-/// whether their answers were kept or not.
-fn draw_in_vain<'a>(
+/// Consumes the random numbers that a full pass would use if no node accepted a task. This keeps
+/// later results independent of whether the rejection cache was used.
+fn skip_random_numbers<'a>(
     state: &mut State<'a>,
     demand: &Demand<'a>,
     live: &Live,
@@ -125,14 +133,14 @@ fn draw_in_vain<'a>(
     choice.pass(state.nodes.len());
     if matches!(choice, Choice::Random(_)) && !demand.preferences.is_empty() {
         let shape = state.shape(&demand.preferences);
-        spread(&shape, &shape.tasks(live), count, &mut Full(choice));
+        spread(&shape, &shape.tasks(live), count, &mut AlwaysFull(choice));
     }
 }
 
-/// Branches without room.
-struct Full<'c>(&'c mut Choice);
+/// A [`Fill`] for which every branch is full.
+struct AlwaysFull<'c>(&'c mut Choice);
 
-impl Fill for Full<'_> {
+impl Fill for AlwaysFull<'_> {
     fn fill(&mut self, _: usize, _: u64) -> u64 {
         0
     }
@@ -143,7 +151,8 @@ impl Fill for Full<'_> {
 }
 
 impl<'g, 'a> Group<'g, 'a> {
-    /// `count` tasks that wait. `fails` are the nodes on which their service fails, and how often.
+    /// Creates a group of `count` pending tasks. `fails` lists the nodes with many recent failures
+    /// of the service, as `(node, failures)`.
     pub(super) fn new(
         state: &'g mut State<'a>,
         demand: &'g Demand<'a>,
@@ -158,12 +167,12 @@ impl<'g, 'a> Group<'g, 'a> {
         }
         let mut failures = if fails.is_empty() { Vec::new() } else { vec![0; own.len()] };
         for &(node, count) in fails {
-            if let Some(it) = failures.get_mut(node as usize) {
-                *it = count;
+            if let Some(slot) = failures.get_mut(node as usize) {
+                *slot = count;
             }
         }
         Self {
-            screen: state.screen(demand),
+            filter_results: state.filter_results(demand),
             state,
             demand,
             live,
@@ -172,93 +181,99 @@ impl<'g, 'a> Group<'g, 'a> {
             choice,
             size: count,
             left: count,
-            filters: Changing::of(demand),
+            filters: DynamicFilters::of(demand),
             outcome: Outcome::default(),
             has_refused: false,
             has_admitted: false,
         }
     }
 
-    /// Places the tasks. Without `equals` all nodes are asked, as in Swarm; else only the best ones.
-    pub(super) fn run(mut self, equals: Option<Equals>, tells_ties: bool) -> Outcome<'a> {
-        if equals.is_some() {
+    /// Places the tasks. Uses a shortlist if `sampling` is given, and otherwise evaluates all
+    /// nodes, as Swarm does.
+    pub(super) fn run(mut self, sampling: Option<Sampling>, counts_ties: bool) -> Outcome<'a> {
+        if sampling.is_some() {
             let mut order = self.choice.clone();
             self.choice.pass(self.own.len());
             self.state.sort_by_tasks();
-            self.fill(Vec::new(), equals, tells_ties);
+            self.fill(Vec::new(), sampling, counts_ties);
             if self.left > 0 && !self.has_admitted {
                 self.count_last_refusals(&self.state.in_order(&mut order));
             }
         } else {
             let mut nodes = self.state.in_order(self.choice);
             self.count_last_refusals(&nodes);
-            nodes.retain(|&it| self.refusing(it) == ADMITTED);
-            self.fill(nodes, None, tells_ties);
+            nodes.retain(|&it| self.first_rejection(it) == ADMITTED);
+            self.fill(nodes, None, counts_ties);
         }
         self.live.update(&self.outcome.placed, &self.own);
         if self.outcome.placed.is_empty() {
-            self.state.remember(self.demand);
+            self.state.cache_rejections(self.demand);
         }
         self.outcome
     }
 
-    /// Gives the tasks to these nodes, or with `equals` to the best of all.
-    fn fill(&mut self, nodes: Vec<u32>, equals: Option<Equals>, tells_ties: bool) {
+    /// Assigns the tasks to `nodes`, or to a shortlist if `sampling` is given.
+    fn fill(&mut self, nodes: Vec<u32>, sampling: Option<Sampling>, counts_ties: bool) {
         if self.demand.preferences.is_empty() {
             let mut leaf = Leaf::default();
-            leaf.nodes = equals.map_or(nodes, |mut it| self.best(&self.screen.allowed, &mut it));
+            leaf.nodes = sampling
+                .map_or(nodes, |mut it| self.shortlist(&self.filter_results.allowed, &mut it));
             leaf.place(self.size, self);
-            if tells_ties {
-                leaf.tell_ties(0, self);
+            if counts_ties {
+                leaf.record_ties(0, self);
             }
         } else {
             let mut tree = Tree::new(self.state.shape(&self.demand.preferences), self.live);
             for node in nodes {
                 tree.leaf(node).nodes.push(node);
             }
-            tree.place(self.size, self, equals);
-            if tells_ties {
-                tree.tell_ties(self);
+            tree.place(self.size, self, sampling);
+            if counts_ties {
+                tree.record_ties(self);
             }
         }
     }
 
-    /// Swarm first asks all nodes, in this order, and counts those after the last one that it admits.
+    /// Counts the rejections after the last accepted node in `nodes`. Swarm starts by filtering all
+    /// nodes in this order, and resets its counters whenever it accepts one.
     fn count_last_refusals(&mut self, nodes: &[u32]) {
         for &node in nodes.iter().rev() {
-            let (refusing, own) = (self.refusing(node), self.own[node as usize]);
-            // One that has got a task since was admitted.
-            if refusing == ADMITTED || own > 0 && own > self.live.on(node) {
+            let (first_rejection, own) = (self.first_rejection(node), self.own[node as usize]);
+            // A node that has received a task in the meantime was accepted at the start.
+            if first_rejection == ADMITTED || own > 0 && own > self.live.on(node) {
                 break;
             }
-            self.outcome.refused[refusing as usize] += 1;
+            self.outcome.refused[first_rejection as usize] += 1;
             self.has_refused = true;
         }
     }
 
-    /// The place of the first filter that turns a node away, or [`ADMITTED`].
+    /// Returns the index of the first filter that rejects `node`, or [`ADMITTED`].
     #[inline]
-    fn refusing(&self, node: u32) -> u8 {
-        let screened =
-            if self.state.is_lost(node) { READY } else { self.screen.said[node as usize] };
-        screened.min(self.filters.refusing(self.demand, &self.candidate(node)))
+    fn first_rejection(&self, node: u32) -> u8 {
+        let static_failure = if self.state.is_lost(node) {
+            READY
+        } else {
+            self.filter_results.first_failure[node as usize]
+        };
+        static_failure.min(self.filters.first_rejection(self.demand, &self.candidate(node)))
     }
 
-    /// Whether a node can take one more task. Swarm counts the answer for its message.
+    /// Whether `node` can accept one more task. Updates the counters for Swarm's message.
     pub(super) fn admits(&mut self, node: u32) -> bool {
-        let refusing = self.refusing(node);
-        if refusing != ADMITTED {
-            self.outcome.refused[refusing as usize] += 1;
+        let first_rejection = self.first_rejection(node);
+        if first_rejection != ADMITTED {
+            self.outcome.refused[first_rejection as usize] += 1;
             self.has_refused = true;
         } else if self.has_refused {
-            self.outcome.refused = Refused::default();
+            self.outcome.refused = RejectionCounts::default();
             self.has_refused = false;
         }
-        self.has_admitted |= refusing == ADMITTED;
-        refusing == ADMITTED
+        self.has_admitted |= first_rejection == ADMITTED;
+        first_rejection == ADMITTED
     }
 
-    /// Whether a node could take one more; nobody counts it.
+    /// Whether the dynamic filters accept `node`. Does not update the counters.
     #[inline]
     pub(super) fn has_room(&self, node: u32) -> bool {
         self.filters.admit(self.demand, &self.candidate(node))
@@ -279,7 +294,7 @@ impl<'g, 'a> Group<'g, 'a> {
         (failures, self.own[at], self.state.nodes[at].tasks)
     }
 
-    /// Notes that a node got more than so many others that were as good.
+    /// Records that `node` received more tasks than `others` equally good nodes.
     pub(super) fn tie(&mut self, node: u32, others: u32) {
         if self.outcome.ties.is_empty() {
             self.outcome.ties = vec![0; self.own.len()];
@@ -293,5 +308,151 @@ impl<'g, 'a> Group<'g, 'a> {
         self.state.nodes[node as usize].tasks += 1;
         let held = self.state.take(node, self.demand);
         self.outcome.placed.push(held);
+    }
+}
+
+/// The minimum number of nodes per task for the shortlist to be used.
+const SPARSE: u64 = 4;
+/// The largest clusters in which a random order shuffles all nodes:
+/// `(with few services, with many services)`. Sampling is equally random, but uses the random
+/// numbers differently and so finds different rare outcomes. These limits keep it from changing the
+/// results for small clusters.
+const SHUFFLED: (usize, usize) = (1_000, 64);
+
+/// Selects which of several equally good nodes go on the shortlist.
+pub(super) enum Sampling {
+    /// All of them, so that ties can be counted.
+    All,
+    /// The nodes that come first by name.
+    First,
+    /// A random sample.
+    Any(Numbers),
+}
+
+impl Group<'_, '_> {
+    /// Returns how to build a shortlist of nodes, or `None` if all nodes must be evaluated.
+    pub(super) fn sampling(&self, counts_ties: bool) -> Option<Sampling> {
+        // Attaching a cluster volume on one node can change the result for all other nodes.
+        if self.size > self.own.len() as u64 / SPARSE || !self.demand.volumes.is_empty() {
+            return None;
+        }
+        let shuffled = if self.state.has_many_services { SHUFFLED.1 } else { SHUFFLED.0 };
+        match &*self.choice {
+            Choice::Random(_) if counts_ties || self.own.len() <= shuffled => None,
+            Choice::Random(numbers) => Some(Sampling::Any(numbers.clone())),
+            _ if counts_ties => Some(Sampling::All),
+            _ => Some(Sampling::First),
+        }
+    }
+
+    /// Returns nodes that can accept a task, ordered by name or in reverse. The result includes the
+    /// best nodes, one per task, but may contain others.
+    ///
+    /// The nodes in `among` must pass the static filters, and must not have changed since
+    /// [`State::sort_by_tasks`] was called.
+    pub(super) fn shortlist(&self, among: &NodeSet, sampling: &mut Sampling) -> Vec<u32> {
+        let mut shortlist = Shortlist {
+            group: self,
+            ranks: Vec::with_capacity(self.size as usize),
+            missing: self.size,
+        };
+        let mut level = NodeSet::default();
+        for nodes in self.state.load_index.ascending() {
+            level.intersect(among, nodes);
+            shortlist.visit_level(&mut level, sampling);
+            if shortlist.missing == 0 {
+                break;
+            }
+        }
+        shortlist.ranks.sort_unstable();
+        if matches!(self.choice, Choice::Reverse) {
+            shortlist.ranks.reverse();
+        }
+        shortlist.ranks.into_iter().map(|it| self.state.by_name[it as usize]).collect()
+    }
+}
+
+struct Shortlist<'s, 'g, 'a> {
+    group: &'s Group<'g, 'a>,
+    /// The name ranks of the nodes selected so far.
+    ranks: Vec<u32>,
+    /// The number of nodes still needed on which the service has no tasks and no failures. Nodes
+    /// are visited in order of load, so no later node can be better than those.
+    missing: u64,
+}
+
+impl Shortlist<'_, '_, '_> {
+    /// Visits nodes that all run the same total number of tasks.
+    fn visit_level(&mut self, nodes: &mut NodeSet, sampling: &mut Sampling) {
+        if let Sampling::Any(numbers) = sampling {
+            // Sample only for a limited time. After that it is faster to take all remaining nodes,
+            // which are shuffled later.
+            for _ in 0..nodes.len() / 2 {
+                let Some(rank) = nodes.sample(numbers.next()) else { continue };
+                nodes.remove(rank);
+                self.consider(rank);
+                if self.missing == 0 {
+                    return;
+                }
+            }
+        }
+        for rank in nodes.ranks() {
+            self.consider(rank);
+            if self.missing == 0 && matches!(sampling, Sampling::First) {
+                return;
+            }
+        }
+    }
+
+    #[inline]
+    fn consider(&mut self, rank: u32) {
+        let node = self.group.state.by_name[rank as usize];
+        if !self.group.state.is_lost(node) && self.group.has_room(node) {
+            self.ranks.push(rank);
+            let is_best = matches!(self.group.key(node), (0, 0, _));
+            self.missing = self.missing.saturating_sub(u64::from(is_best));
+        }
+    }
+}
+
+/// The result of one scheduling pass over the pending tasks of a service.
+#[derive(Debug)]
+pub struct Pass<'a> {
+    /// The tasks, in the order in which they were placed.
+    pub placed: Vec<Held<'a>>,
+    /// Swarm's message for the remaining tasks. It counts only the nodes that were rejected after
+    /// the last accepted one.
+    #[deprecated(note = "see `Pass::sentence`")]
+    pub message: String,
+}
+
+impl<'a> State<'a> {
+    /// Runs one scheduling pass that places up to `count` pending tasks of a service.
+    ///
+    /// `failures` maps nodes to the number of recent failures of the service.
+    pub fn pass(
+        &mut self,
+        demand: &Demand<'a>,
+        live: &mut Live,
+        failures: &BTreeMap<u32, u32>,
+        count: u64,
+        choice: &mut Choice,
+    ) -> Pass<'a> {
+        // `nodes` is public, so the caller may have changed it without updating the caches.
+        (self.rejection_cache, self.load_index) = (RejectionCache::default(), LoadIndex::default());
+        let outcome = group::place(self, demand, live, failures, count, choice, false);
+        Pass::new(outcome.placed, no_suitable_node(&outcome.refused))
+    }
+}
+
+#[expect(deprecated, reason = "the field is part of the released API")]
+impl<'a> Pass<'a> {
+    fn new(placed: Vec<Held<'a>>, message: Sentence) -> Self {
+        Self { placed, message: message.into() }
+    }
+
+    /// Returns Swarm's message for the tasks that are still pending.
+    pub fn sentence(&self) -> &Sentence {
+        Sentence::of(&self.message)
     }
 }

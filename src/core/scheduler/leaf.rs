@@ -1,45 +1,47 @@
-//! The nodes of one branch, best first, and how tasks are dealt out to them.
+//! Ranks the nodes in one leaf of the preference tree and assigns tasks to them.
 //!
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
 use crate::scheduler::group::{Group, Key};
 
-/// The nodes of one branch that can take a task.
+/// The nodes of one branch that can accept a task.
 #[derive(Debug, Default)]
 pub(super) struct Leaf {
     pub(super) nodes: Vec<u32>,
     pub(super) visited: bool,
-    /// How good the nodes were at the first visit, best first.
+    /// The nodes with their keys at the first visit, best first.
     ranked: Vec<(Key, u32)>,
-    /// Nodes as good as the last of them that were left out because there are fewer tasks.
+    /// The number of nodes that tie with the last one in `ranked`, but were cut off because there
+    /// are fewer tasks than nodes.
     outside: u32,
 }
 
-/// A key and a place in the list, equals among keys in their order: one number is quickly compared.
+/// A [`Key`] and a list position packed into one integer for fast comparison. The position makes
+/// the sort stable.
 type Rank = u128;
 
 fn rank((failures, own, all): Key, at: u32) -> Rank {
     [failures, own, all, at].into_iter().fold(0, |rank, it| rank << 32 | Rank::from(it))
 }
 
-/// What became of some nodes.
+/// Totals for a set of nodes after a group was placed.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Gain {
+pub(super) struct PlacementTotals {
     pub(super) tasks: i64,
-    /// Nodes that could have had more.
-    pub(super) roomy: u32,
+    /// The number of nodes that still have capacity.
+    pub(super) with_room: u32,
 }
 
-impl Gain {
+impl PlacementTotals {
     pub(super) fn plus(self, other: Self) -> Self {
-        Self { tasks: self.tasks + other.tasks, roomy: self.roomy + other.roomy }
+        Self { tasks: self.tasks + other.tasks, with_room: self.with_room + other.with_room }
     }
 }
 
 impl Leaf {
-    /// Places up to `wanted` tasks and says how many.
+    /// Places up to `wanted` tasks and returns how many were placed.
     pub(super) fn place(&mut self, wanted: u64, group: &mut Group) -> u64 {
-        // The first time the nodes have just been asked.
+        // On the first visit, the caller has just filtered the nodes.
         if self.visited {
             self.nodes.retain(|&node| group.admits(node));
         }
@@ -55,7 +57,7 @@ impl Leaf {
             ranks[..kept].sort_unstable();
         }
         let (ranks, outside) = ranks.split_at(kept);
-        // What the place adds does not matter here.
+        // Drop the list position to compare only the keys.
         let worst = ranks.last().map(|it| it >> 32);
         self.nodes = ranks.iter().map(|&it| self.nodes[it as u32 as usize]).collect();
         if !self.visited {
@@ -66,26 +68,26 @@ impl Leaf {
         if self.nodes.is_empty() {
             return 0;
         }
-        deal(&self.nodes, wanted, group)
+        assign_tasks(&self.nodes, wanted, group)
     }
 
-    /// What the leaf's nodes got, and how many of them could have had more.
-    pub(super) fn gain(&self, group: &Group) -> Gain {
+    /// Counts the tasks that the leaf received and its nodes that still have capacity.
+    pub(super) fn gain(&self, group: &Group) -> PlacementTotals {
         let got = |&(key, node): &(Key, u32)| i64::from(group.own[node as usize] - key.1);
-        Gain {
+        PlacementTotals {
             tasks: self.ranked.iter().map(got).sum(),
-            roomy: self.ranked.iter().filter(|it| group.has_room(it.1)).count() as u32,
+            with_room: self.ranked.iter().filter(|it| group.has_room(it.1)).count() as u32,
         }
     }
 
-    /// Tells which nodes got more than others that were as good and would have had room; `others`
-    /// is how many there are of them outside of the leaf.
-    pub(super) fn tell_ties(&self, others: u32, group: &mut Group) {
+    /// Records which nodes received more tasks than equally good nodes that still have capacity.
+    /// `others` is the number of such nodes in other leaves.
+    pub(super) fn record_ties(&self, others: u32, group: &mut Group) {
         if others > 0 {
             let got = |it: &&(Key, u32)| group.own[it.1 as usize] > it.0.1;
             let ahead: Vec<u32> = self.ranked.iter().filter(got).map(|it| it.1).collect();
-            for it in ahead {
-                group.tie(it, others);
+            for node in ahead {
+                group.tie(node, others);
             }
         }
         let mut rest = self.ranked.as_slice();
@@ -102,17 +104,19 @@ impl Leaf {
             }
             let ahead = equals.iter().map(|it| it.1).filter(|&it| gained(it) == most);
             let ahead: Vec<u32> = ahead.collect();
-            for it in ahead {
-                group.tie(it, behind);
+            for node in ahead {
+                group.tie(node, behind);
             }
         }
     }
 }
 
-/// Deals tasks out. The first pass stays at a node until the next one is strictly better, and never
-/// goes back; after it the nodes take turns. So a service that is out of balance stays so.
-fn deal(nodes: &[u32], wanted: u64, group: &mut Group) -> u64 {
-    let mut turns = Turns::new(nodes.len());
+/// Assigns up to `wanted` tasks to `nodes` and returns how many were placed.
+///
+/// The first pass stays on a node until the next one is strictly better, and never goes back. After
+/// that the nodes take turns. As in Swarm, this does not rebalance an unbalanced service.
+fn assign_tasks(nodes: &[u32], wanted: u64, group: &mut Group) -> u64 {
+    let mut turns = RoundRobin::new(nodes.len());
     let mut placed = 0;
     while group.left > 0 {
         let turn = turns.at % nodes.len();
@@ -136,20 +140,20 @@ fn deal(nodes: &[u32], wanted: u64, group: &mut Group) -> u64 {
     placed
 }
 
-/// Whose turn it is, among those that have not dropped out.
-struct Turns {
-    /// Counts on, past the last node.
+/// A round-robin cursor that skips the nodes that have become full.
+struct RoundRobin {
+    /// The number of steps taken. The current position is this value modulo the number of nodes.
     at: usize,
-    /// Leads from one that dropped out to the next that has not, perhaps over others.
+    /// A union-find forest: a removed position points to a later one, and any other to itself.
     next: Vec<u32>,
 }
 
-impl Turns {
+impl RoundRobin {
     fn new(nodes: usize) -> Self {
         Self { at: 0, next: (0..=nodes as u32).collect() }
     }
 
-    /// Goes on to the next that has not dropped out.
+    /// Advances to the next remaining position, or returns `None` if all were removed.
     fn seek(&mut self) -> Option<usize> {
         let all = self.next.len() - 1;
         let turn = self.at % all;
@@ -170,7 +174,8 @@ impl Turns {
         self.next[turn] = turn as u32 + 1;
     }
 
-    /// The first from a place on that has not dropped out; the number of all if there is none.
+    /// Returns the first remaining position at or after `start`, or the number of nodes if there is
+    /// none. Compresses the path.
     fn find(&mut self, start: usize) -> usize {
         let mut end = start;
         while self.next[end] as usize != end {

@@ -1,38 +1,52 @@
-//! Where each task goes, and why not elsewhere: `SwarmKit`'s scheduler and what makes tasks for it,
-//! reproduced. A function of specs and nodes; it knows no files.
+//! A model of SwarmKit's scheduler and orchestrators. Given service specs and nodes, it computes
+//! where each task is placed and why pending tasks do not fit. It does no I/O.
 //!
-//! Where Swarm takes what comes first in a map without order, the name decides here, so that the
-//! outcome is one of Swarm's own and always the same. [`varies`] says which services that concerns.
+//! If Swarm's choice depends on the iteration order of a Go map, this model chooses by name. The
+//! result is deterministic and is one that Swarm can produce. [`varies`] reports which services
+//! could be placed differently.
+//!
+//! # Terms
+//!
+//! - A *node index* is a position in the cluster's list of nodes. A *name rank* is a position in
+//!   the same list sorted by name.
+//! - A *live* task counts as a replica. A task that is shutting down is not live, but still holds
+//!   its reservations and ports.
+//! - A *static* filter, such as a constraint, does not depend on the tasks on a node. A *dynamic*
+//!   filter, such as free memory, does. A node that passes the static filters is *eligible*.
+//!
+//! # Structure
+//!
+//! `run` drives a deploy. It gets the missing tasks of each service from `orchestrate` and passes
+//! them to `group`, which applies the `filters`, divides the tasks among the branches of the
+//! preference `tree`, and assigns them to nodes in `leaf`. `state` tracks the reservations.
+//!
+//! `filter_cache`, `rejection_cache`, `node_kind`, `load_index` and `single_task` exist only for
+//! speed.
 
-mod ample;
-mod bare;
 mod choice;
+mod contention;
 mod demand;
+mod empty_cluster;
 mod existing;
 mod explain;
-mod few;
 mod filter;
+mod filter_cache;
 mod filters;
 mod generic;
 mod group;
-mod kind;
 mod leaf;
-mod levels;
-mod loss;
+mod load_index;
+mod node_kind;
+mod node_loss;
 mod node_set;
 mod node_state;
-mod one;
 mod orchestrate;
-mod pass;
 mod preference;
+mod rejection_cache;
 mod run;
-mod scarce;
 mod schedule;
-mod screen;
 mod sensitivity;
-mod service;
-mod shape;
-mod spread;
+mod single_task;
 mod state;
 #[cfg(test)]
 mod tests;
@@ -40,20 +54,20 @@ mod tree;
 mod vacated;
 mod volumes;
 
-pub(crate) use bare::Bare;
 pub use choice::Choice;
 pub use demand::{Demand, GenericDemand, HostPort, NetworkDrivers};
-pub(crate) use explain::unsuitable;
+pub(crate) use empty_cluster::Bare;
+pub(crate) use explain::no_suitable_node;
 pub use explain::{Refusal, Room, Verdict};
 pub use filter::{Candidate, Filter, Lack};
 pub use filters::ALL as FILTERS;
 pub use generic::{Left, Named, Pool};
+pub use group::Pass;
 #[cfg(test)]
 pub(crate) use group::groups_so_far;
-pub(crate) use group::{Outcome, Refused, place};
-pub use loss::{Next, Standing};
+pub(crate) use group::{Outcome, RejectionCounts, place};
+pub use node_loss::{Next, Standing};
 pub use node_state::NodeState;
-pub use pass::Pass;
 pub use preference::Preference;
 pub use run::schedule;
 pub use schedule::{Deploy, Failure, Fate, Options, Schedule, Scheduled, Task, network_drivers};

@@ -1,4 +1,4 @@
-//! A node, and what its tasks have taken of it.
+//! The resources that are still free on one node.
 //!
 //! `SwarmKit`: `manager/scheduler/nodeinfo.go`.
 
@@ -10,14 +10,15 @@ use crate::scheduler::generic::{self, Named, Pool};
 #[derive(Clone, Debug)]
 pub struct NodeState<'a> {
     pub node: &'a Node,
-    /// Free billionths of a processor, negative where too much is taken. None: not known, enough.
+    /// Unreserved CPU in billionths, negative if overcommitted. `None` if the capacity is unknown,
+    /// which counts as unlimited.
     pub nano_cpus: Option<i64>,
-    /// Free bytes.
+    /// Unreserved memory in bytes, or `None` if the capacity is unknown.
     pub memory_bytes: Option<i64>,
     pub generic: Vec<Pool<'a>>,
-    /// Taken ports of the node itself, one entry for each task.
+    /// The host-mode ports in use, with one entry per task and port.
     pub ports: Vec<HostPort>,
-    /// Live tasks of all services.
+    /// The number of live tasks of all services.
     pub tasks: u32,
 }
 
@@ -33,7 +34,7 @@ impl<'a> NodeState<'a> {
         }
     }
 
-    /// A task takes what it needs, live or not.
+    /// Reserves the resources and ports of a task. Returns the named resources assigned to it.
     pub(super) fn take(&mut self, demand: &Demand) -> Vec<Named<'a>> {
         self.nano_cpus = self.nano_cpus.map(|it| it.saturating_sub(demand.nano_cpus));
         self.memory_bytes = self.memory_bytes.map(|it| it.saturating_sub(demand.memory_bytes));
@@ -44,7 +45,7 @@ impl<'a> NodeState<'a> {
         generic::take(&mut self.generic, &demand.generic)
     }
 
-    /// A task is gone.
+    /// Releases the resources and ports of a task.
     pub(super) fn give(&mut self, demand: &Demand<'a>, names: &[Named<'a>]) {
         self.nano_cpus = self.nano_cpus.map(|it| it.saturating_add(demand.nano_cpus));
         self.memory_bytes = self.memory_bytes.map(|it| it.saturating_add(demand.memory_bytes));

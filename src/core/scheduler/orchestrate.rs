@@ -1,52 +1,52 @@
-//! Which tasks a service is to have: those to make, and those too many.
+//! Computes which tasks to create and remove so that a service reaches its desired state.
 //!
 //! `SwarmKit`: `manager/orchestrator/replicated/services.go`.
 
 use crate::cluster::{Availability, Cluster, NodeStatus, TaskState};
 use crate::scheduler::demand::Demand;
-use crate::scheduler::existing::{Old, is_restarted};
+use crate::scheduler::existing::{ExistingTask, is_restarted};
 use crate::swarm::gosort;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
 
-/// What is to be done for one service.
+/// The tasks to create and remove for one service.
 #[derive(Debug, Default)]
-pub(super) struct Work {
-    /// Slots that want a task, in order.
+pub(super) struct TaskChanges {
+    /// The slots that need a task, in ascending order.
     pub(super) slots: Vec<u64>,
-    /// Nodes that want a task each.
+    /// The nodes that need a task of a global service or global job.
     pub(super) nodes: Vec<u32>,
-    /// Places of old tasks that are too many.
+    /// The indexes of the existing tasks to remove.
     pub(super) surplus: Vec<usize>,
-    /// Tasks beyond what can be planned.
+    /// The number of tasks omitted because of the limit on the size of a schedule.
     pub(super) beyond: u64,
 }
 
-/// Compares what is there with what is wanted; at most `room` tasks are made.
+/// Compares the existing tasks with the spec. Creates at most `room` tasks for new slots.
 pub(super) fn work(
     spec: &ServiceSpec,
     demand: &Demand,
-    old: &[Old],
+    old: &[ExistingTask],
     cluster: &Cluster,
     room: u64,
-) -> Work {
+) -> TaskChanges {
     match &spec.mode {
         Mode::Replicated(mode) => replicated(spec, old, mode.replicas.unwrap_or(1), room),
         Mode::ReplicatedJob(mode) => {
             let at_once = mode.max_concurrent.unwrap_or(1);
             job(old, at_once, mode.total_completions.unwrap_or(at_once), room)
         }
-        Mode::Global(_) => Work {
+        Mode::Global(_) => TaskChanges {
             nodes: nodes(spec, demand, old, cluster, |node| {
                 node.availability.value == Availability::Active
                     && node.state.value != NodeStatus::Down
             }),
-            ..Work::default()
+            ..TaskChanges::default()
         },
-        Mode::GlobalJob(_) => Work {
+        Mode::GlobalJob(_) => TaskChanges {
             nodes: nodes(spec, demand, old, cluster, crate::cluster::Node::is_ready),
-            ..Work::default()
+            ..TaskChanges::default()
         },
     }
 }
@@ -54,18 +54,19 @@ pub(super) fn work(
 /// A slot that counts as one of the replicas.
 #[derive(Debug, Default)]
 struct Slot {
-    /// Its live tasks.
+    /// The indexes of the slot's live tasks.
     live: Vec<usize>,
     is_running: bool,
-    /// Its task ended or lost its node, and another follows.
+    /// Whether the slot's task has ended or lost its node, and will be replaced.
     waits: bool,
 }
 
-fn replicated(spec: &ServiceSpec, old: &[Old], replicas: u64, room: u64) -> Work {
+fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64) -> TaskChanges {
     let mut slots: BTreeMap<u64, Slot> = BTreeMap::new();
     for (index, task) in old.iter().enumerate() {
         let restarts = is_restarted(spec, task.state);
-        // A task that is told to go leaves its slot free, unless it is never followed by another.
+        // A task that is shutting down frees its slot, unless the restart policy forbids a
+        // replacement.
         if task.desired == TaskState::Remove || (!task.is_wanted() && restarts) {
             continue;
         }
@@ -77,7 +78,7 @@ fn replicated(spec: &ServiceSpec, old: &[Old], replicas: u64, room: u64) -> Work
             slot.waits |= restarts;
         }
     }
-    let mut work = Work::default();
+    let mut work = TaskChanges::default();
     let wanted = usize::try_from(replicas).unwrap_or(usize::MAX);
     if slots.len() > wanted {
         for number in surplus(&slots, old, wanted) {
@@ -97,16 +98,17 @@ fn replicated(spec: &ServiceSpec, old: &[Old], replicas: u64, room: u64) -> Work
     work
 }
 
-/// A slot as the one who scales down sees it.
-struct Counted {
+/// A slot that could be removed when the service is scaled down.
+struct RemovalCandidate {
     number: u64,
-    /// Whether it is the first, second, third copy on its node. None: it has no node or several.
+    /// The 1-based position of the slot among those on the same node. `None` if the slot has no
+    /// live task or more than one.
     copy: Option<u32>,
 }
 
-/// The slots to give up: second copies on a node first, then those that do not run, then those with
-/// high numbers.
-fn surplus(slots: &BTreeMap<u64, Slot>, old: &[Old], wanted: usize) -> Vec<u64> {
+/// Returns the slots to remove. Swarm first removes additional replicas on the same node, then
+/// slots that are not running, then the highest slot numbers.
+fn surplus(slots: &BTreeMap<u64, Slot>, old: &[ExistingTask], wanted: usize) -> Vec<u64> {
     let mut order: Vec<(&u64, &Slot)> = slots.iter().collect();
     order.sort_by_key(|(number, slot)| (!slot.is_running, **number));
     let mut copies: FxHashMap<u32, u32> = FxHashMap::default();
@@ -119,10 +121,10 @@ fn surplus(slots: &BTreeMap<u64, Slot>, old: &[Old], wanted: usize) -> Vec<u64> 
             }
             _ => None,
         };
-        Counted { number: *number, copy }
+        RemovalCandidate { number: *number, copy }
     };
-    let mut order: Vec<Counted> = order.into_iter().map(count).collect();
-    // Above twelve slots Go's sort does not keep the order of equals.
+    let mut order: Vec<RemovalCandidate> = order.into_iter().map(count).collect();
+    // Go's sort is unstable for more than twelve items, so its exact algorithm matters.
     gosort::sort_by(&mut order, |a, b| match (a.copy, b.copy) {
         (Some(a), Some(b)) => a < b,
         (a, b) => a.is_some() && b.is_none(),
@@ -130,35 +132,35 @@ fn surplus(slots: &BTreeMap<u64, Slot>, old: &[Old], wanted: usize) -> Vec<u64> 
     order.split_off(wanted.min(order.len())).into_iter().map(|it| it.number).collect()
 }
 
-fn job(old: &[Old], at_once: u64, total: u64, room: u64) -> Work {
+fn job(old: &[ExistingTask], at_once: u64, total: u64, room: u64) -> TaskChanges {
     let done = old.iter().filter(|it| it.state == TaskState::Complete && it.is_wanted());
     let running = old.iter().filter(|it| it.live).count() as u64;
     let todo = total.saturating_sub(done.count() as u64).saturating_sub(running);
     let wanted = at_once.saturating_sub(running).min(todo);
-    let is_taken = |it: &&Old| it.live || it.state == TaskState::Complete;
+    let is_taken = |it: &&ExistingTask| it.live || it.state == TaskState::Complete;
     let taken: FxHashSet<u64> = old.iter().filter(is_taken).map(|it| it.slot).collect();
     let free = (0..).filter(|it| !taken.contains(it));
     let planned = wanted.min(room);
-    Work {
+    TaskChanges {
         slots: free.take(planned as usize).collect(),
         beyond: wanted - planned,
-        ..Work::default()
+        ..TaskChanges::default()
     }
 }
 
-/// The nodes that are to have a task and have none.
+/// Returns the nodes that should run a task of a global service or job but do not.
 fn nodes(
     spec: &ServiceSpec,
     demand: &Demand,
-    old: &[Old],
+    old: &[ExistingTask],
     cluster: &Cluster,
     is_candidate: impl Fn(&crate::cluster::Node) -> bool,
 ) -> Vec<u32> {
-    let is_done = |it: &Old| !it.occupies() && !is_restarted(spec, it.state);
-    let has = |it: &&Old| it.live || (is_done(it) && it.desired != TaskState::Remove);
+    let is_done = |it: &ExistingTask| !it.occupies() && !is_restarted(spec, it.state);
+    let has = |it: &&ExistingTask| it.live || (is_done(it) && it.desired != TaskState::Remove);
     let has: FxHashSet<u32> = old.iter().filter(has).map(|it| it.node).collect();
-    // On a paused node a task that waited for it already waits on.
-    let is_pending = |it: &&Old| it.state <= TaskState::Pending && it.is_wanted();
+    // A task that was already pending for a paused node stays pending.
+    let is_pending = |it: &&ExistingTask| it.state <= TaskState::Pending && it.is_wanted();
     let waiting: FxHashSet<u32> = old.iter().filter(is_pending).map(|it| it.node).collect();
     let keeps = |index: &u32, node: &crate::cluster::Node| {
         node.availability.value == Availability::Pause && waiting.contains(index)

@@ -1,4 +1,4 @@
-//! What tasks are spread over.
+//! Placement preferences: the labels over whose values tasks are spread.
 //!
 //! `SwarmKit`: `manager/scheduler/nodeset.go`.
 
@@ -13,18 +13,20 @@ pub enum Preference<'a> {
 }
 
 impl<'a> Preference<'a> {
-    /// Reads `node.labels.zone`; the prefix in any case. Swarm passes over everything else.
+    /// Parses a descriptor such as `node.labels.zone`. The prefix is case-insensitive. Returns
+    /// `None` for anything other than a node or engine label, which Swarm ignores.
     pub fn read(descriptor: &'a str) -> Option<Self> {
         let label = |prefix: &str| {
             let (start, name) = descriptor.split_at_checked(prefix.len())?;
-            (same(start, prefix) && !name.is_empty()).then_some(name)
+            (equal_fold(start, prefix) && !name.is_empty()).then_some(name)
         };
         label("node.labels.")
             .map(Self::NodeLabel)
             .or_else(|| label("engine.labels.").map(Self::EngineLabel))
     }
 
-    /// The node's value; nodes without the label form a branch of their own.
+    /// Returns the node's value for the label. Nodes without the label get the empty string, and so
+    /// form their own branch.
     pub fn value_of<'n>(&self, node: &'n Node) -> &'n str {
         let (labels, name) = match *self {
             Self::NodeLabel(name) => (&node.labels, name),
@@ -43,8 +45,9 @@ impl fmt::Display for Preference<'_> {
     }
 }
 
-/// Go's `EqualFold` for prefixes, which hold `s` and `l` but no other letter with odd siblings.
-fn same(a: &str, b: &str) -> bool {
+/// Go's `strings.EqualFold` for a lowercase prefix `b`. The only letter of the prefixes with a
+/// non-ASCII case variant is `s`.
+fn equal_fold(a: &str, b: &str) -> bool {
     let fold = |c: char| if c == '\u{17f}' { 's' } else { c.to_ascii_lowercase() };
     a.chars().map(fold).eq(b.chars())
 }

@@ -1,23 +1,25 @@
-//! The passes: tasks that have their node already come first, then group after group, until
-//! nothing moves.
+//! The main loop of the scheduler. It first places the tasks that are bound to a node, then one
+//! group per service, and repeats until no more tasks can be placed.
 //!
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
-use crate::cluster::Cluster;
-use crate::scheduler::bare::Bare;
+use crate::cluster::{Cluster, TaskState};
 use crate::scheduler::choice::Choice;
-use crate::scheduler::existing::{self, MOST_TASKS};
-use crate::scheduler::group;
-use crate::scheduler::orchestrate;
-use crate::scheduler::schedule::{Deploy, Options, Schedule};
-use crate::scheduler::service::Service;
-use crate::scheduler::state::State;
-use crate::swarm::spec::ServiceSpec;
+use crate::scheduler::demand::Demand;
+use crate::scheduler::empty_cluster::Bare;
+use crate::scheduler::existing::{self, ExistingTask, MAX_TASKS};
+use crate::scheduler::explain::{no_suitable_node, refused_by};
+use crate::scheduler::group::RejectionCounts;
+use crate::scheduler::schedule::{Deploy, Fate, Options, Schedule, Scheduled, Task};
+use crate::scheduler::state::{Held, Live, State};
+use crate::scheduler::{group, orchestrate};
+use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
-/// Says where the tasks of the services go, and where those go that run already. Pure: the same
-/// input gives the same output.
+/// Places the tasks of `services` on the cluster, and reschedules existing tasks that must move.
+/// The result is deterministic.
 pub fn schedule<'a>(
     services: &[&'a ServiceSpec],
     cluster: &'a Cluster,
@@ -26,25 +28,27 @@ pub fn schedule<'a>(
     Run::new(services, Bare::of(cluster), options, Choice::ByName).deploy(options).finish()
 }
 
-/// With so many services or fewer, tasks that wait are looked at again after each of them, as in Swarm.
-/// That places no task, but it uses random numbers: without it, small stacks would get other random orders.
-const FEW: usize = 50;
+/// The largest number of services for which pending tasks are retried after each service, as in
+/// Swarm. A retry never places a task, but it consumes random numbers, so skipping it would change
+/// the random orders that are tried for small stacks.
+const MANY_SERVICES: usize = 50;
 
-/// A deploy while its tasks are placed.
+/// A simulated deploy in progress.
 pub(crate) struct Run<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) state: State<'a>,
     pub(super) services: Vec<Service<'a>>,
-    /// The services' places by name, and which of these places each service has.
+    /// The service indexes sorted by name. `ranks` is the inverse permutation.
     by_name: Vec<usize>,
     ranks: Vec<usize>,
-    /// Services with slots that wait, and services with nodes whose task waits, by name.
+    /// The name ranks of the services with pending slots. `waiting_on_nodes` holds those with
+    /// pending tasks that are bound to a node.
     waiting: BTreeSet<usize>,
     waiting_on_nodes: BTreeSet<usize>,
     choice: Choice,
-    /// Whether anybody wants to know of nodes that were as good.
-    pub(super) tells_ties: bool,
-    /// How many tasks can still be made.
+    /// Whether to record which nodes were equally good.
+    pub(super) counts_ties: bool,
+    /// The number of tasks that can still be created before [`MAX_TASKS`] is reached.
     pub(super) room: u64,
 }
 
@@ -56,7 +60,7 @@ impl<'a> Run<'a> {
         choice: Choice,
     ) -> Self {
         let cluster = bare.cluster;
-        // Names are looked up only for what is there already.
+        // The names are needed only if the cluster already has services or tasks.
         let sought =
             if cluster.services.is_some() || cluster.tasks.is_some() { services } else { &[] };
         let names: FxHashSet<&str> = sought.iter().map(|it| it.name.as_str()).collect();
@@ -66,11 +70,11 @@ impl<'a> Run<'a> {
             .flatten()
             .map(|it| (it.name.value.as_str(), &it.value.spec))
             .collect();
-        // Where the tasks are not known, nothing can be said of what else runs.
+        // Other services can be simulated only if their tasks are known.
         let others = running.iter().filter(|(name, _)| !names.contains(*name));
         let others: Vec<_> = others.filter(|_| cluster.tasks.is_some()).map(|it| *it.1).collect();
         let all = services.iter().chain(&others).enumerate();
-        // Those deployed win over those that run.
+        // A deployed spec overrides the running spec of the same name.
         let jobs: FxHashMap<&str, bool> = running
             .values()
             .chain(sought.iter().rev())
@@ -95,19 +99,19 @@ impl<'a> Run<'a> {
         }
         let mut run = Self {
             cluster,
-            state: State { has_many_services: services.len() > FEW, ..bare.state },
+            state: State { has_many_services: services.len() > MANY_SERVICES, ..bare.state },
             services,
             by_name,
             ranks,
             waiting: BTreeSet::new(),
             waiting_on_nodes: BTreeSet::new(),
             choice,
-            tells_ties: true,
-            room: MOST_TASKS,
+            counts_ties: true,
+            room: MAX_TASKS,
         };
         run.enforce(options);
-        run.take_in();
-        // Tasks of services that nobody knows count at least.
+        run.add_existing_tasks();
+        // Tasks of unknown services have no known reservations, but still add to the load.
         for task in old.into_values().flatten().filter(|it| it.is_wanted() && it.occupies()) {
             run.state.nodes[task.node as usize].tasks += 1;
         }
@@ -123,8 +127,8 @@ impl<'a> Run<'a> {
         existing::enforce(self.cluster, &mut them);
     }
 
-    /// Puts the old tasks where they are.
-    fn take_in(&mut self) {
+    /// Reserves the resources of the existing tasks on their nodes.
+    fn add_existing_tasks(&mut self) {
         for service in &mut self.services {
             let demand = service.old_demand.as_ref().unwrap_or(&service.demand);
             for task in service.old.iter_mut().filter(|it| it.occupies()) {
@@ -137,23 +141,24 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Makes and places the tasks of all services.
+    /// Creates and places the tasks of all services.
     pub(super) fn deploy(mut self, options: &Options) -> Self {
         let deployed = self.services.partition_point(|it| it.is_deployed);
-        // What is there already has waited before.
+        // The pending tasks of running services were queued before the deploy.
         self.step(deployed..self.services.len());
         match options.deploy {
             Deploy::Together => self.step(0..deployed),
-            Deploy::Sequential if self.services.len() <= FEW => {
+            Deploy::Sequential if self.services.len() <= MANY_SERVICES => {
                 (0..deployed).for_each(|it| self.step(it..it + 1));
             }
             Deploy::Sequential => {
-                // Nothing is freed here, so what waits goes on waiting. Only Swarm's words for it change.
+                // Nothing is freed here, so pending tasks stay pending. One retry at the end is
+                // enough to update their messages.
                 let mut aside = Vec::new();
-                for it in 0..deployed {
+                for index in 0..deployed {
                     aside.extend(std::mem::take(&mut self.waiting));
                     self.waiting_on_nodes.clear();
-                    self.step(it..it + 1);
+                    self.step(index..index + 1);
                 }
                 self.waiting.extend(aside);
                 self.place_all();
@@ -162,16 +167,16 @@ impl<'a> Run<'a> {
         self
     }
 
-    /// Makes the tasks of some services and places whatever can be placed.
+    /// Reconciles the given services and places as many tasks as possible.
     fn step(&mut self, services: std::ops::Range<usize>) {
         for index in services {
-            self.make(index);
+            self.reconcile(index);
         }
         self.place_all();
     }
 
-    /// Finds out which tasks a service is to have, and ends those that are too many.
-    pub(super) fn make(&mut self, index: usize) {
+    /// Queues the missing tasks of a service and shuts down its surplus tasks.
+    pub(super) fn reconcile(&mut self, index: usize) {
         let service = &mut self.services[index];
         let (spec, demand) = (service.spec, &service.demand);
         let work = orchestrate::work(spec, demand, &service.old, self.cluster, self.room);
@@ -181,11 +186,11 @@ impl<'a> Run<'a> {
             service.surplus.insert(index);
         }
         service.beyond = work.beyond;
-        self.wait(index, work.slots, work.nodes);
+        self.set_pending(index, work.slots, work.nodes);
     }
 
-    /// Notes which slots of a service want a task, and which nodes want one of it.
-    pub(super) fn wait(&mut self, index: usize, mut slots: Vec<u64>, nodes: Vec<u32>) {
+    /// Sets the slots and nodes for which a service has pending tasks.
+    pub(super) fn set_pending(&mut self, index: usize, mut slots: Vec<u64>, nodes: Vec<u32>) {
         let rank = self.ranks[index];
         for (waiting, is_done) in
             [(&mut self.waiting, slots.is_empty()), (&mut self.waiting_on_nodes, nodes.is_empty())]
@@ -201,13 +206,13 @@ impl<'a> Run<'a> {
         (service.slots, service.nodes) = (slots, nodes);
     }
 
-    /// Places whatever can be placed.
+    /// Places pending tasks until no more fit.
     pub(super) fn place_all(&mut self) {
         self.place_on_nodes();
         while self.place_groups() {}
     }
 
-    /// Tasks that have their node, of all services in any order.
+    /// Places the tasks that are bound to a node, for all services in arbitrary order.
     fn place_on_nodes(&mut self) {
         let mut order: Vec<(usize, u32)> = Vec::new();
         for rank in std::mem::take(&mut self.waiting_on_nodes) {
@@ -230,12 +235,12 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// One pass over all groups. Whether anything was placed.
+    /// Runs one pass over all groups. Returns whether any task was placed.
     fn place_groups(&mut self) -> bool {
         let waiting = self.waiting.iter().copied().collect();
         let order = self.choice.arrange_some(self.services.len(), waiting);
         let mut order: Vec<usize> = order.into_iter().map(|it| self.by_name[it]).collect();
-        // Tasks that come alone come after the groups.
+        // Swarm places individual tasks after the groups.
         order.sort_by_key(|&it| self.services[it].one_by_one);
         let mut moved = false;
         for index in order {
@@ -254,32 +259,146 @@ impl<'a> Run<'a> {
     }
 
     fn place_group(&mut self, index: usize) -> bool {
-        let it = &mut self.services[index];
-        let count = if it.one_by_one { 1 } else { it.slots.len() as u64 };
-        let (state, choice, tells_ties) = (&mut self.state, &mut self.choice, self.tells_ties);
-        let mut outcome =
-            group::place(state, &it.demand, &mut it.live, &it.failures, count, choice, tells_ties);
-        it.refused = outcome.refused;
-        it.placed.reserve(outcome.placed.len());
+        let service = &mut self.services[index];
+        let count = if service.one_by_one { 1 } else { service.slots.len() as u64 };
+        let (state, choice, counts_ties) = (&mut self.state, &mut self.choice, self.counts_ties);
+        let mut outcome = group::place(
+            state,
+            &service.demand,
+            &mut service.live,
+            &service.failures,
+            count,
+            choice,
+            counts_ties,
+        );
+        service.refused = outcome.refused;
+        service.placed.reserve(outcome.placed.len());
         let moved = !outcome.placed.is_empty();
         for held in std::mem::take(&mut outcome.placed) {
             let ties = outcome.ties(held.node);
-            // Of tasks that come alone, the next one may make good for it.
-            let ties = if it.one_by_one { 0 } else { ties };
-            it.placed.push((it.slots.pop(), held, ties));
+            // If tasks arrive one by one, the next task can even out a tie.
+            let ties = if service.one_by_one { 0 } else { ties };
+            service.placed.push((service.slots.pop(), held, ties));
         }
         moved
     }
 
-    /// How many tasks of a service wait, by its place in the list.
+    /// Returns the number of pending tasks of the service with this index.
     pub(crate) fn pending(&self, service: usize) -> usize {
         self.services[service].pending()
     }
 
-    /// Lists every task.
+    /// Builds the schedule, which lists every task.
     pub(crate) fn finish(self) -> Schedule<'a> {
         let state = self.state;
         let services = self.services.into_iter().map(|it| it.finish(&state)).collect();
         Schedule { services, state }
+    }
+}
+
+/// The state of one service during a simulated deploy.
+pub(super) struct Service<'a> {
+    pub(super) spec: &'a ServiceSpec,
+    pub(super) demand: Arc<Demand<'a>>,
+    /// The demand of the running spec that the deploy replaces. The existing tasks were created
+    /// from it.
+    pub(super) old_demand: Option<Arc<Demand<'a>>>,
+    pub(super) is_deployed: bool,
+    pub(super) old: Vec<ExistingTask<'a>>,
+    pub(super) surplus: BTreeSet<usize>,
+    pub(super) live: Live,
+    pub(super) failures: BTreeMap<u32, u32>,
+    /// The slots with a pending task, in descending order.
+    pub(super) slots: Vec<u64>,
+    /// The nodes with a pending task that is bound to them.
+    pub(super) nodes: Vec<u32>,
+    /// The new tasks, as `(slot, resources, number of ties)`.
+    pub(super) placed: Vec<(Option<u64>, Held<'a>, u32)>,
+    pub(super) refused: RejectionCounts,
+    pub(super) one_by_one: bool,
+    pub(super) beyond: u64,
+}
+
+impl<'a> Service<'a> {
+    /// Creates the state of a service that has no tasks yet.
+    pub(super) fn new(
+        spec: &'a ServiceSpec,
+        demand: Arc<Demand<'a>>,
+        is_deployed: bool,
+        options: &'a Options,
+    ) -> Self {
+        let mut failures = BTreeMap::new();
+        for failure in options.failures.iter().filter(|it| it.service == spec.name) {
+            let count: &mut u32 = failures.entry(failure.node as u32).or_default();
+            *count = count.saturating_add(failure.count);
+        }
+        Self {
+            spec,
+            demand,
+            old_demand: None,
+            is_deployed,
+            old: Vec::new(),
+            surplus: BTreeSet::new(),
+            live: Live::default(),
+            failures,
+            slots: Vec::new(),
+            nodes: Vec::new(),
+            placed: Vec::new(),
+            refused: RejectionCounts::default(),
+            one_by_one: false,
+            beyond: 0,
+        }
+    }
+
+    /// Returns the number of pending tasks.
+    pub(super) fn pending(&self) -> usize {
+        self.slots.len() + self.nodes.len()
+    }
+
+    /// Builds the result, which lists the existing, new and pending tasks.
+    #[expect(deprecated, reason = "the field is part of the released API")]
+    pub(super) fn finish(self, state: &State<'a>) -> Scheduled<'a> {
+        let has_slots = matches!(self.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_));
+        let mut tasks = Vec::with_capacity(self.old.len() + self.placed.len() + self.pending());
+        for (index, old) in self.old.iter().enumerate() {
+            let fate = match old {
+                _ if self.surplus.contains(&index) => Fate::Removed,
+                it if it.live => Fate::Kept,
+                it if it.occupies() && it.state <= TaskState::Running => Fate::Leaving,
+                _ => Fate::Ended,
+            };
+            let slot = has_slots.then_some(old.slot);
+            tasks.push(Task::of(slot, old.held.as_ref(), Some(old.node), fate));
+        }
+        for (slot, held, ties) in &self.placed {
+            let task = Task::of(*slot, Some(held), Some(held.node), Fate::Placed);
+            tasks.push(Task { ties: *ties, ..task });
+        }
+        for &node in &self.nodes {
+            let filter = state.first_refusal(&self.demand, &self.live, node).unwrap_or_default();
+            let fate = Fate::Pending(Some(String::from(refused_by(filter)).into()));
+            tasks.push(Task::of(None, None, Some(node), fate));
+        }
+        let waiting = self.slots.iter().rev();
+        tasks.extend(waiting.map(|&it| Task::of(Some(it), None, None, Fate::Pending(None))));
+        tasks.sort_by_key(|it| (it.slot, it.node));
+        Scheduled {
+            name: &self.spec.name,
+            spec: self.spec,
+            message: (!self.slots.is_empty()).then(|| no_suitable_node(&self.refused).into()),
+            demand: Arc::unwrap_or_clone(self.demand),
+            is_deployed: self.is_deployed,
+            tasks,
+            live: self.live,
+            beyond: self.beyond,
+        }
+    }
+}
+
+impl Task {
+    fn of(slot: Option<u64>, held: Option<&Held>, node: Option<u32>, fate: Fate) -> Self {
+        let names = held.and_then(|it| it.own.as_deref()).map_or(&[][..], |it| &it.names);
+        let resources = names.iter().map(|it| (it.kind.to_owned(), it.name.to_owned())).collect();
+        Self { slot, node, fate, ties: 0, resources }
     }
 }

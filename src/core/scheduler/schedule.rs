@@ -1,4 +1,4 @@
-//! What is asked of the scheduler, and what comes back.
+//! The options and results of the scheduler.
 
 use crate::cluster::Cluster;
 use crate::scheduler::demand::{Demand, NetworkDrivers};
@@ -7,53 +7,54 @@ use crate::sentence::Sentence;
 use crate::swarm::spec::{ServiceSpec, Specs};
 use std::collections::BTreeSet;
 
-/// How services are deployed, and what happened before.
+/// Options for a simulated deploy.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
     pub deploy: Deploy,
-    /// Drivers of the networks that services may join.
+    /// The drivers of the networks that services can join.
     pub networks: NetworkDrivers,
     /// Tasks that failed within the last five minutes.
     pub failures: Vec<Failure>,
-    /// Names of services whose tasks come one after the other, as in a rolling update, not at once.
+    /// The names of the services whose tasks reach the scheduler one at a time, as in a rolling
+    /// update.
     pub one_by_one: BTreeSet<String>,
-    /// Whether running tasks are first checked against constraints and resources that may have
-    /// changed, as happens when a node is updated.
+    /// Whether to check running tasks against constraints and resources first, as Swarm does when a
+    /// node is updated.
     pub enforce: bool,
 }
 
 impl Options {
-    /// For services that may join the networks of a stack and of a cluster.
+    /// Returns the default options, with the networks of the stack and of the cluster.
     pub fn of(specs: &Specs, cluster: &Cluster) -> Self {
         Self { networks: network_drivers(specs, cluster), ..Self::default() }
     }
 }
 
-/// When the services' tasks come to the scheduler.
+/// The timing with which services reach the scheduler.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Deploy {
-    /// All at the same moment; Swarm takes the services in random order.
+    /// All services arrive together, and Swarm handles them in random order.
     #[default]
     Together,
-    /// Each service when those before it in the list are settled.
+    /// Each service arrives after the previous one in the list has been scheduled.
     Sequential,
 }
 
-/// Recent failures of a service on a node. From five on the node is that service's last choice.
+/// Recent failures of a service on a node. Five or more make the node the service's last choice.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Failure {
     pub service: String,
-    /// The node's place in the list of nodes.
+    /// The index of the node in the cluster.
     pub node: usize,
     pub count: u32,
 }
 
-/// Where everything goes.
+/// The placement of all tasks after a deploy.
 #[derive(Clone, Debug)]
 pub struct Schedule<'a> {
-    /// The deployed services in the order given, then those that run already, by name.
+    /// The deployed services in the given order, followed by the other running services by name.
     pub services: Vec<Scheduled<'a>>,
-    /// What is left on the nodes when everything is settled.
+    /// The state of the nodes after all tasks have been placed.
     pub state: State<'a>,
 }
 
@@ -63,54 +64,56 @@ pub struct Scheduled<'a> {
     pub name: &'a str,
     pub spec: &'a ServiceSpec,
     pub demand: Demand<'a>,
-    /// Whether it is one of those deployed, and not only there already.
+    /// Whether the service is part of the deploy. If not, it was already running.
     pub is_deployed: bool,
-    /// By slot, then by node.
+    /// The tasks, sorted by slot and then by node.
     pub tasks: Vec<Task>,
     pub live: Live,
-    /// Swarm's words for the tasks that have no node: the same for all of them.
+    /// Swarm's message for the pending tasks that are not bound to a node.
     #[deprecated(note = "see `Scheduled::sentence`")]
     pub message: Option<String>,
-    /// Replicas beyond the number that can be planned, which are left out.
+    /// The number of replicas that are omitted from `tasks` because the schedule is too large.
     pub beyond: u64,
 }
 
-/// One task.
+/// A task in a schedule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Task {
-    /// Of replicated services; those of jobs count from 0.
+    /// The slot number, counted from 1 for replicated services and from 0 for replicated jobs.
+    /// `None` in the global modes.
     pub slot: Option<u64>,
-    /// The node's place in the list of nodes. A pending task of a global service has one.
+    /// The index of the node in the cluster. A task of a global service has a node even while it is
+    /// pending.
     pub node: Option<u32>,
     pub fate: Fate,
-    /// For a placed task: how many other nodes were as good and got less.
+    /// For a newly placed task, the number of equally good nodes that received fewer tasks.
     pub ties: u32,
-    /// Kinds and names of the named resources that it was given.
+    /// The kind and name of each named resource that is assigned to the task.
     pub resources: Box<[(String, String)]>,
 }
 
-/// What becomes of a task.
+/// The effect of the deploy on a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It runs already and stays.
+    /// The task is already running and stays.
     Kept,
-    /// It is new.
+    /// The task is new and has a node.
     Placed,
-    /// It finds no node; with Swarm's words where it waits for a certain node.
+    /// No node accepts the task. Holds Swarm's message if the task is bound to one node.
     Pending(#[deprecated(note = "see `Scheduled::sentence_of`")] Option<Box<str>>),
-    /// It runs but is to end: its node is lost or meets the constraints no more.
+    /// The task is shut down because its node is lost or no longer meets the constraints.
     Leaving,
-    /// It runs but is one too many.
+    /// The task is removed because the service is scaled down.
     Removed,
-    /// It runs but is followed by another, made from a newer spec.
+    /// The task is replaced by one with a newer spec.
     Replaced,
-    /// It ended.
+    /// The task had already ended.
     Ended,
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
+#[expect(deprecated, reason = "the field is part of the released API")]
 impl Fate {
-    /// Swarm's words for a pending task: its own, or those for all of its service.
+    /// Returns Swarm's message for a pending task, falling back to that of its service.
     pub(crate) fn message<'a>(&'a self, of_service: Option<&'a str>) -> Option<&'a str> {
         match self {
             Self::Pending(Some(own)) => Some(own),
@@ -120,14 +123,14 @@ impl Fate {
     }
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
+#[expect(deprecated, reason = "the field is part of the released API")]
 impl Scheduled<'_> {
-    /// Swarm's words for the tasks that have no node: the same for all of them.
+    /// Returns Swarm's message for the pending tasks that are not bound to a node.
     pub fn sentence(&self) -> Option<&Sentence> {
         self.message.as_ref().map(Sentence::of)
     }
 
-    /// Swarm's words for a pending task.
+    /// Returns Swarm's message for `task`, or `None` if it is not pending.
     pub fn sentence_of(&self, task: &Task) -> Option<Sentence> {
         task.fate.message(self.message.as_deref()).map(Sentence::from)
     }
@@ -137,14 +140,14 @@ impl Scheduled<'_> {
         task.fate.message(self.message.as_deref())
     }
 
-    /// How many tasks have to wait.
+    /// Returns the number of pending tasks.
     pub fn pending(&self) -> usize {
         self.tasks.iter().filter(|it| matches!(it.fate, Fate::Pending(_))).count()
     }
 }
 
 impl Schedule<'_> {
-    /// The service that has this place in a list of the same services, else the one of the name.
+    /// Finds a service by name, trying the index `place` first to avoid a linear search.
     pub(crate) fn service_at(&self, place: usize, name: &str) -> Option<&Scheduled<'_>> {
         let there = self.services.get(place).filter(|it| it.name == name);
         there.or_else(|| self.service(name))
@@ -155,7 +158,7 @@ impl Schedule<'_> {
     }
 }
 
-/// The drivers of all networks that a deploy makes or finds.
+/// Returns the drivers of the cluster's networks and of those that the stack creates.
 pub fn network_drivers(specs: &Specs, cluster: &Cluster) -> NetworkDrivers {
     let found = cluster.networks.iter().flatten();
     let found = found.map(|it| (it.name.value.clone(), it.value.driver.value.clone()));

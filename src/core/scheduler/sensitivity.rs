@@ -1,24 +1,23 @@
-//! What would be different had Swarm taken its equals in another order.
+//! Finds results that depend on Swarm's random tie-breaking or on the order of the services.
 
 use crate::cluster::Cluster;
-use crate::scheduler::ample::is_ample;
-use crate::scheduler::bare::Bare;
 use crate::scheduler::choice::Choice;
-use crate::scheduler::run::Run;
+use crate::scheduler::contention::is_contention_free;
+use crate::scheduler::empty_cluster::Bare;
+use crate::scheduler::run::{Run, Service};
 use crate::scheduler::schedule::{Deploy, Options, Schedule};
-use crate::scheduler::service::Service;
 use crate::swarm::spec::ServiceSpec;
 
-/// How many other orders are tried.
-const ORDERS: u64 = 24;
-/// Of so many services all orders are tried.
-const ALL_OF: usize = 4;
+/// The number of random orders to try.
+const RANDOM_ORDERS: u64 = 24;
+/// The largest number of services for which every permutation is tried.
+const MAX_PERMUTED_SERVICES: usize = 4;
 
-/// For each service of [`schedule`](crate::scheduler::schedule), whether Swarm may as well give its
-/// nodes other numbers of tasks, or leave another number of tasks waiting.
+/// Returns, for each service in `schedule`, whether Swarm could also put different numbers of tasks
+/// on the nodes or leave a different number pending.
 ///
-/// Found by trying other orders among equals: what is said to vary does; what is not said to could
-/// in a cluster with many rare outcomes.
+/// This samples other ways to break ties. `true` is therefore certain, while `false` can miss a
+/// rare outcome.
 pub fn varies(
     services: &[&ServiceSpec],
     cluster: &Cluster,
@@ -27,7 +26,7 @@ pub fn varies(
 ) -> Vec<bool> {
     let mut varies = vec![false; schedule.services.len()];
     let bare = Bare::with(cluster, services, options);
-    let orders = (0..ORDERS).map(Choice::random);
+    let orders = (0..RANDOM_ORDERS).map(Choice::random);
     for choice in std::iter::once(Choice::Reverse).chain(orders) {
         let other = bare.try_out(services, options, choice);
         for (index, service) in schedule.services.iter().enumerate() {
@@ -42,8 +41,7 @@ pub fn varies(
     varies
 }
 
-/// What Swarm may do as well as [`schedule`](crate::scheduler::schedule): equals are taken in an
-/// order that the number decides.
+/// Like [`schedule`](crate::scheduler::schedule), but breaks ties randomly with the seed `lot`.
 pub fn by_lot<'a>(
     services: &[&'a ServiceSpec],
     cluster: &'a Cluster,
@@ -53,54 +51,55 @@ pub fn by_lot<'a>(
     Run::new(services, Bare::of(cluster), options, Choice::random(lot)).deploy(options).finish()
 }
 
-/// Two orders of deploying the services of which one leaves more tasks waiting.
+/// Two deploy orders that leave different numbers of tasks pending.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OrderMatters {
-    /// The services' places in the list given, in the better order.
+    /// The better order, as indexes into the given list of services.
     pub better: Vec<usize>,
-    /// How many tasks it leaves waiting.
+    /// The number of tasks that the better order leaves pending.
     pub better_pending: usize,
     pub worse: Vec<usize>,
     pub worse_pending: usize,
-    /// The services of which tasks wait in the worse order, and how many.
+    /// The pending tasks of the worse order, as `(service index, number of tasks)`.
     pub waiting: Vec<(usize, usize)>,
-    /// How many orders were tried: all there are, where they are few.
+    /// The number of orders that were tried. For a small stack these are all permutations.
     pub tried: usize,
-    /// How many of them leave more tasks waiting than the better one.
+    /// The number of tried orders that leave more tasks pending than the better order.
     pub failing: usize,
-    /// Whether equals among nodes were taken by lot as well, so that an order may fail once and do
-    /// well another time.
+    /// Whether ties between nodes were also broken randomly. If so, the worse order fails only some
+    /// of the time.
     pub is_luck: bool,
 }
 
-/// Whether the number of waiting tasks depends on the order in which the services are deployed,
-/// which Docker draws by lot; where it does only with bad luck among equals, that is told as well.
-/// None: no order was found that does better or worse.
+/// Checks whether the number of pending tasks depends on the order in which the services are
+/// deployed, which is random in Docker. Also finds orders that fail only with unlucky tie-breaking.
+/// Returns `None` if all tried orders give the same number.
 pub fn order_matters(
     services: &[&ServiceSpec],
     cluster: &Cluster,
     options: &Options,
 ) -> Option<OrderMatters> {
-    if is_ample(services, cluster, options) {
+    if is_contention_free(services, cluster, options) {
         return None;
     }
     let options = Options { deploy: Deploy::Sequential, ..options.clone() };
     let bare = &Bare::with(cluster, services, &options);
-    let tried: Vec<Tried> = orders(services)
+    let tried: Vec<Trial> = orders(services)
         .into_iter()
-        .map(|order| Tried::of(order, services, bare, &options, Choice::ByName))
+        .map(|order| Trial::of(order, services, bare, &options, Choice::ByName))
         .collect();
-    matters(&tried).or_else(|| matters_by_lot(services, bare, &options))
+    matters(&tried).or_else(|| compare_random_trials(services, bare, &options))
 }
 
-/// Orders of the services, the one by name first: all that there are, or some that differ.
+/// Returns the deploy orders to try, starting with the order by name: all permutations for a small
+/// stack, and otherwise a sample without duplicates.
 fn orders(services: &[&ServiceSpec]) -> Vec<Vec<usize>> {
     let mut by_name: Vec<usize> = (0..services.len()).collect();
     by_name.sort_by_key(|&it| services[it].name.as_str());
-    if services.len() <= ALL_OF {
+    if services.len() <= MAX_PERMUTED_SERVICES {
         return permutations(&by_name);
     }
-    let lots = (0..ORDERS).map(Choice::random);
+    let lots = (0..RANDOM_ORDERS).map(Choice::random);
     let mut found: Vec<Vec<usize>> = Vec::new();
     for mut choice in [Choice::ByName, Choice::Reverse].into_iter().chain(lots) {
         let mut order = by_name.clone();
@@ -112,13 +111,12 @@ fn orders(services: &[&ServiceSpec]) -> Vec<Vec<usize>> {
     found
 }
 
-/// All orders of some things.
 fn permutations(things: &[usize]) -> Vec<Vec<usize>> {
     let mut found = vec![Vec::new()];
     for &next in things {
-        let longer = found.iter().flat_map(|it: &Vec<usize>| {
-            (0..=it.len()).rev().map(move |at| {
-                let mut longer = it.clone();
+        let longer = found.iter().flat_map(|order: &Vec<usize>| {
+            (0..=order.len()).rev().map(move |at| {
+                let mut longer = order.clone();
                 longer.insert(at, next);
                 longer
             })
@@ -128,17 +126,17 @@ fn permutations(things: &[usize]) -> Vec<Vec<usize>> {
     found
 }
 
-/// An order and what came of it.
-struct Tried {
+/// The result of deploying the services in one order.
+struct Trial {
     order: Vec<usize>,
-    /// How many tasks it leaves waiting.
+    /// The total number of pending tasks.
     pending: usize,
-    /// Of which services.
+    /// The pending tasks, as `(service index, number of tasks)`.
     waiting: Vec<(usize, usize)>,
     tasks: usize,
 }
 
-impl Tried {
+impl Trial {
     fn of(
         order: Vec<usize>,
         services: &[&ServiceSpec],
@@ -158,8 +156,8 @@ impl Tried {
     }
 }
 
-/// The best and the worst of what was tried, the first of equals.
-fn matters(tried: &[Tried]) -> Option<OrderMatters> {
+/// Returns the first best and the first worst trial, or `None` if all trials are equally good.
+fn matters(tried: &[Trial]) -> Option<OrderMatters> {
     let better = tried.iter().min_by_key(|it| it.pending)?;
     let worse = tried.iter().rev().max_by_key(|it| it.pending)?;
     (better.pending < worse.pending).then(|| OrderMatters {
@@ -174,36 +172,38 @@ fn matters(tried: &[Tried]) -> Option<OrderMatters> {
     })
 }
 
-/// How many lots are drawn at most; fewer for large clusters.
-const LOTS: usize = 240;
-/// How many lots are drawn for an order to be sure of it.
-const PROOFS: u64 = 16;
+/// The maximum number of trials with random tie-breaking. Large clusters get fewer.
+const MAX_RANDOM_TRIALS: usize = 240;
+/// The number of seeds with which an order must succeed to be considered safe.
+const CONFIRMATIONS: u64 = 16;
 
-/// Whether an order leaves more tasks waiting when equals are taken with bad luck, and another does
-/// not whatever the luck.
-fn matters_by_lot(
+/// Searches for an order that leaves more tasks pending with unlucky tie-breaking, and for another
+/// order that does well with every tried seed.
+fn compare_random_trials(
     services: &[&ServiceSpec],
     bare: &Bare,
     options: &Options,
 ) -> Option<OrderMatters> {
     let by_lot = |order: &[usize], lot: u64| {
-        Tried::of(order.to_vec(), services, bare, options, Choice::random(lot))
+        Trial::of(order.to_vec(), services, bare, options, Choice::random(lot))
     };
-    let mut tried: Vec<Tried> = Vec::new();
-    let mut lots = if services.len() > 1 { LOTS } else { 0 };
+    let mut tried: Vec<Trial> = Vec::new();
+    let mut lots = if services.len() > 1 { MAX_RANDOM_TRIALS } else { 0 };
     while tried.len() < lots {
-        let lot = ORDERS + tried.len() as u64;
+        let lot = RANDOM_ORDERS + tried.len() as u64;
         let mut order: Vec<usize> = (0..services.len()).collect();
         Choice::random(lot).arrange(&mut order);
-        let it = by_lot(&order, lot);
-        lots = lots.min(LOTS * 100 / (it.tasks + bare.cluster.nodes.len()).max(100));
-        tried.push(it);
+        let trial = by_lot(&order, lot);
+        lots =
+            lots.min(MAX_RANDOM_TRIALS * 100 / (trial.tasks + bare.cluster.nodes.len()).max(100));
+        tried.push(trial);
     }
     let mut found = matters(&tried)?;
-    let worst = |order: &[usize]| (0..PROOFS).map(|lot| by_lot(order, lot).pending).max();
-    // The luck of the better order was perhaps not the order's.
+    let worst = |order: &[usize]| (0..CONFIRMATIONS).map(|lot| by_lot(order, lot).pending).max();
+    // The best trial may owe its result to the seed and not to the order, so confirm it.
     let better = tried.iter().filter(|it| it.pending == found.better_pending).map(|it| &it.order);
-    let safe = better.take(PROOFS as usize).find(|it| worst(it) == Some(found.better_pending))?;
+    let safe =
+        better.take(CONFIRMATIONS as usize).find(|it| worst(it) == Some(found.better_pending))?;
     found.better.clone_from(safe);
     found.is_luck = true;
     Some(found)

@@ -1,16 +1,16 @@
-//! All nodes, and what the tasks on them have taken.
+//! The scheduler's view of all nodes and of the resources that their tasks hold.
 //!
 //! `SwarmKit`: `manager/scheduler/nodeset.go`.
 
 use crate::cluster::{Cluster, Node};
 use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
+use crate::scheduler::filter_cache::FilterCache;
 use crate::scheduler::generic::Named;
-use crate::scheduler::kind::{Kinds, Sorter};
-use crate::scheduler::levels::Levels;
+use crate::scheduler::load_index::LoadIndex;
+use crate::scheduler::node_kind::{Kinds, KindsBuilder};
 use crate::scheduler::node_state::NodeState;
-use crate::scheduler::scarce::Scarce;
-use crate::scheduler::screen::Known;
+use crate::scheduler::rejection_cache::RejectionCache;
 use crate::scheduler::volumes::{Attached, Volumes};
 use crate::source;
 use std::sync::Arc;
@@ -18,34 +18,34 @@ use std::sync::Arc;
 /// The cluster as the scheduler sees it at one moment.
 #[derive(Clone, Debug)]
 pub struct State<'a> {
-    /// In the order of the cluster's nodes.
+    /// The state of each node, in the same order as in the cluster.
     pub nodes: Vec<NodeState<'a>>,
     pub(super) volumes: Volumes<'a>,
-    /// The nodes by name.
+    /// The node indexes, sorted by node name.
     pub(super) by_name: Arc<[u32]>,
-    /// For each node its place by name.
+    /// The name rank of each node. This is the inverse of `by_name`.
     pub(super) ranks: Arc<[u32]>,
     pub(super) kinds: Kinds,
-    /// What they said before.
-    pub(super) known: Known<'a>,
-    /// What they say to tasks that wait. Each change of a node must call [`Scarce::touch`].
-    pub(super) scarce: Scarce<'a>,
-    pub(super) levels: Levels,
-    /// Whether so many services are placed that shuffling all nodes for each would take long.
+    pub(super) filter_cache: FilterCache<'a>,
+    /// Every change to a node must be reported with [`RejectionCache::touch`].
+    pub(super) rejection_cache: RejectionCache<'a>,
+    pub(super) load_index: LoadIndex,
+    /// Whether there are enough services to make shuffling all nodes for each of them too slow.
     pub(super) has_many_services: bool,
-    /// For each node whether it is lost for a while; empty where none is.
+    /// Whether each node is lost in the current simulation. Empty if no losses are simulated.
     pub(super) lost: Vec<bool>,
 }
 
-/// The live tasks of one service on each node that has any, by the nodes' places.
+/// The number of live tasks of one service per node. Stored as `(node index, count)`, sorted by
+/// node and without zero counts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Live(Vec<(u32, u32)>);
 
-/// A task on a node.
+/// A task that holds resources on a node.
 #[derive(Clone, Debug)]
 pub struct Held<'a> {
     pub node: u32,
-    /// What it was given by name; most tasks are not.
+    /// The named resources and cluster volumes of the task. `None` for most tasks.
     pub own: Option<Box<Own<'a>>>,
 }
 
@@ -81,7 +81,7 @@ impl Live {
         self.0.binary_search_by_key(&node, |it| it.0)
     }
 
-    /// Gives a node as many tasks as it has elsewhere.
+    /// Resets the count of `node` to its value in `from`.
     pub(super) fn restore(&mut self, node: u32, from: &Self) {
         match (self.find(node), from.on(node)) {
             (Ok(at), 0) => _ = self.0.remove(at),
@@ -91,37 +91,39 @@ impl Live {
         }
     }
 
-    /// The tasks of a node count no more.
+    /// Sets the count of `node` to zero.
     pub(super) fn forget(&mut self, node: u32) {
         if let Ok(at) = self.find(node) {
             self.0.remove(at);
         }
     }
 
-    /// Takes over how many tasks each node has after some were placed.
+    /// Adds the newly `placed` tasks. `counts` must hold the resulting count of every node.
     pub(super) fn update(&mut self, placed: &[Held], counts: &[u32]) {
-        // Few are added one by one: the rest need not be looked at.
+        // For a few tasks, individual updates are cheaper than rebuilding the list.
         if placed.len() * 8 < counts.len() {
-            for it in placed {
-                self.add(it.node);
+            for task in placed {
+                self.add(task.node);
             }
         } else if !placed.is_empty() {
             self.0 = (0..).zip(counts.iter().copied()).filter(|it| it.1 > 0).collect();
         }
     }
 
-    /// How many of so many nodes have no task.
+    /// Returns the number of nodes without a task, in a cluster of `nodes` nodes.
     pub(super) fn without(&self, nodes: u32) -> usize {
         (nodes as usize).saturating_sub(self.0.len())
     }
 
-    /// These nodes, found without a look at the others.
-    pub(super) fn each_without(&self, nodes: u32, look: &mut dyn FnMut(u32)) {
-        // Parts of the list, and the nodes that it would have if none were missing.
+    /// Calls `visit` for each node without a task. Bisects the list, so that long runs of nodes
+    /// with tasks are skipped.
+    pub(super) fn each_without(&self, nodes: u32, visit: &mut dyn FnMut(u32)) {
+        // Each item is a range of the list and the range of nodes that it covers. If both have the
+        // same length, no node is missing.
         let mut parts = vec![(0..self.0.len(), 0..nodes)];
         while let Some((part, nodes)) = parts.pop() {
             if part.is_empty() {
-                nodes.for_each(&mut *look);
+                nodes.for_each(&mut *visit);
             } else if part.len() < nodes.len() {
                 let middle = part.start + part.len() / 2;
                 let node = self.0[middle].0;
@@ -131,7 +133,7 @@ impl Live {
         }
     }
 
-    /// These nodes with their tasks, those without any among them. The nodes are given in their order.
+    /// Pairs each of `nodes` with its count, which may be zero. `nodes` must be sorted.
     pub(super) fn on_each(
         &self,
         nodes: impl Iterator<Item = u32>,
@@ -143,54 +145,54 @@ impl Live {
         })
     }
 
-    /// Nodes with their tasks, by the nodes' place in the list.
+    /// Returns `(node index, count)` for each node with a task, sorted by node.
     pub fn all(&self) -> impl Iterator<Item = (u32, u32)> {
         self.0.iter().copied()
     }
 }
 
-/// For each item of an order its place there.
-fn places(order: &[u32]) -> Vec<u32> {
-    let mut places = vec![0; order.len()];
-    for (&it, at) in order.iter().zip(0..) {
-        places[it as usize] = at;
+/// Returns the inverse of a permutation.
+fn invert(order: &[u32]) -> Vec<u32> {
+    let mut invert = vec![0; order.len()];
+    for (&item, at) in order.iter().zip(0..) {
+        invert[item as usize] = at;
     }
-    places
+    invert
 }
 
 impl<'a> State<'a> {
-    /// An empty cluster.
+    /// Creates the state of `cluster` without any tasks.
     pub fn new(cluster: &'a Cluster) -> Self {
         let mut by_name: Vec<u32> = (0..cluster.nodes.len() as u32).collect();
-        let (mut kinds, mut is_sorted, mut last) = (Sorter::default(), true, "");
-        // Each node is looked at once: many of them do not fit into the caches.
-        let look = |it: &'a source::Named<Node>| {
-            is_sorted &= last <= it.name.value.as_str();
-            last = &it.name.value;
-            kinds.add(&it.value);
-            NodeState::new(&it.value)
+        let (mut kinds, mut is_sorted, mut last) = (KindsBuilder::default(), true, "");
+        // Do everything in one pass, because a large cluster does not fit in the CPU cache.
+        let visit = |node: &'a source::Named<Node>| {
+            is_sorted &= last <= node.name.value.as_str();
+            last = &node.name.value;
+            kinds.add(&node.value);
+            NodeState::new(&node.value)
         };
-        let nodes = cluster.nodes.iter().map(look).collect();
+        let nodes = cluster.nodes.iter().map(visit).collect();
         if !is_sorted {
             by_name.sort_by_key(|&it| cluster.nodes[it as usize].name.value.as_str());
         }
         let by_name: Arc<[u32]> = by_name.into();
-        let ranks = if is_sorted { by_name.clone() } else { places(&by_name).into() };
+        let ranks = if is_sorted { by_name.clone() } else { invert(&by_name).into() };
         Self {
             nodes,
             volumes: Volumes::of(cluster),
             by_name,
             ranks,
             kinds: kinds.finish(),
-            known: Known::default(),
-            scarce: Scarce::default(),
-            levels: Levels::default(),
+            filter_cache: FilterCache::default(),
+            rejection_cache: RejectionCache::default(),
+            load_index: LoadIndex::default(),
             has_many_services: false,
             lost: Vec::new(),
         }
     }
 
-    /// All nodes, in this order.
+    /// Returns all node indexes in the order given by `choice`.
     pub(super) fn in_order(&self, choice: &mut Choice) -> Vec<u32> {
         let mut nodes = self.by_name.to_vec();
         choice.arrange(&mut nodes);
@@ -201,7 +203,8 @@ impl<'a> State<'a> {
         self.lost.get(node as usize).is_some_and(|it| *it)
     }
 
-    /// A task takes its place on a node; `live` is told unless the task is about to go.
+    /// Adds a task to `node` and reserves its resources. Pass `None` as `live` for a task that is
+    /// shutting down.
     pub fn put(&mut self, node: u32, demand: &Demand, live: Option<&mut Live>) -> Held<'a> {
         if let Some(live) = live {
             live.add(node);
@@ -212,8 +215,8 @@ impl<'a> State<'a> {
 
     pub(super) fn take(&mut self, node: u32, demand: &Demand) -> Held<'a> {
         let state = &mut self.nodes[node as usize];
-        self.scarce.touch(node);
-        self.levels.touch(node);
+        self.rejection_cache.touch(node);
+        self.load_index.touch(node);
         let names = state.take(demand);
         let volumes = if demand.volumes.is_empty() {
             Vec::new()
@@ -224,17 +227,17 @@ impl<'a> State<'a> {
         Held { node, own: has_own.then(|| Box::new(Own { names, volumes })) }
     }
 
-    /// A live task is told to go: it counts no more, but keeps what it has taken.
+    /// Starts to shut down a live task. It stops counting as a replica but keeps its resources.
     pub fn retire(&mut self, node: u32, live: &mut Live) {
         live.remove(node);
-        self.levels.touch(node);
+        self.load_index.touch(node);
         let state = &mut self.nodes[node as usize];
         state.tasks = state.tasks.saturating_sub(1);
     }
 
-    /// A task that was told to go is gone.
+    /// Releases the resources of a task that has finished shutting down.
     pub fn release(&mut self, held: &Held<'a>, demand: &Demand<'a>) {
-        self.scarce.touch(held.node);
+        self.rejection_cache.touch(held.node);
         let own = held.own.as_deref();
         self.nodes[held.node as usize].give(demand, own.map_or(&[], |it| &it.names));
         self.volumes.detach(own.map_or(&[], |it| &it.volumes));

@@ -1,13 +1,13 @@
-//! What holds of every cluster and every stack.
+//! Property tests and examples for the scheduler.
 
 use crate::cluster::{
     Amount, Availability, Cluster, Generic, Node, NodeStatus, Platform, Task as OldTask, TaskState,
 };
-use crate::scheduler::ample::is_ample;
-use crate::scheduler::bare::Bare;
+use crate::scheduler::contention::is_contention_free;
+use crate::scheduler::empty_cluster::Bare;
 use crate::scheduler::filter::Candidate;
 use crate::scheduler::group::{self, Group};
-use crate::scheduler::scarce::Scarce;
+use crate::scheduler::rejection_cache::RejectionCache;
 use crate::scheduler::{
     Choice, Deploy, FILTERS, Fate, Live, Options, Schedule, Scheduled, by_lot, order_matters,
     schedule, varies,
@@ -28,7 +28,7 @@ fn node(name: &str, node: Node) -> Named<Node> {
     Named { name: plain(name.to_owned()), value: Node { id, hostname, ..node } }
 }
 
-/// Nodes of one size that differ by a label or two, some of them of no use.
+/// Generates small clusters with varied labels and resources, including unavailable nodes.
 fn nodes() -> impl Strategy<Value = Vec<Named<Node>>> {
     fewer_nodes_than(7)
 }
@@ -118,7 +118,7 @@ fn stack() -> impl Strategy<Value = Vec<ServiceSpec>> {
     three.prop_map(|(a, b, c, many)| vec![a, b, c].into_iter().take(many).collect())
 }
 
-/// Tasks of a service that run before, wherever they fit or not.
+/// Generates existing tasks as `(node, count, desired state)`, whether or not they fit.
 fn old_tasks() -> impl Strategy<Value = Vec<(usize, u64, TaskState)>> {
     let desired = select(vec![TaskState::Running, TaskState::Running, TaskState::Shutdown]);
     prop::collection::vec((0..7_usize, 1..5_u64, desired), 0..3)
@@ -143,7 +143,8 @@ fn run<'a>(stack: &'a [ServiceSpec], cluster: &'a Cluster, options: &'a Options)
     schedule(&stack.iter().collect::<Vec<_>>(), cluster, options)
 }
 
-/// Nobody has more than there is, but for what old tasks had already.
+/// Checks that no node is overcommitted. Only applies if `fresh`, because existing tasks may not
+/// fit.
 fn check_capacity(schedule: &Schedule, fresh: bool) {
     for state in &schedule.state.nodes {
         assert!(!fresh || state.nano_cpus >= Some(0), "{:?}", state.nano_cpus);
@@ -179,7 +180,7 @@ fn check_tasks(schedule: &Schedule, cluster: &Cluster) {
         if let Mode::Replicated(mode) = &service.spec.mode {
             assert_eq!(slots.len() as u64, mode.replicas.unwrap_or(1));
         }
-        // Whoever waits is admitted nowhere.
+        // If a task is pending, every node must reject it.
         if service.sentence().is_some() {
             let verdicts = schedule.verdicts(service);
             assert!(verdicts.iter().all(|it| !it.refusals.is_empty()), "{verdicts:?}");
@@ -202,14 +203,14 @@ proptest! {
         check_tasks(&schedule, &cluster);
         check_capacity(&schedule, fresh);
         let again = run(&stack, &cluster, &options);
-        let tasks = |it: &Schedule| {
-            it.services.iter().map(|it| (it.tasks.clone(), it.sentence().cloned())).collect::<Vec<_>>()
+        let tasks = |schedule: &Schedule| {
+            schedule.services.iter().map(|it| (it.tasks.clone(), it.sentence().cloned())).collect::<Vec<_>>()
         };
         prop_assert_eq!(tasks(&schedule), tasks(&again));
     }
 
     #[test]
-    fn a_few_tasks_go_where_a_closer_look_sends_them(
+    fn fast_paths_match_the_general_algorithm(
         nodes in prop_oneof![fewer_nodes_than(20), fewer_nodes_than(150)], old in old_tasks(),
         stack in stack(), reverse: bool, ties: bool,
         lost in 0..9_usize, failing in 0..12_u32, count in prop_oneof![1..5_u64, 1..30_u64],
@@ -219,15 +220,15 @@ proptest! {
         let mut schedule = run(&stack, &cluster, &options);
         let choice = if reverse { Choice::Reverse } else { Choice::ByName };
         schedule.state.lost = (0..cluster.nodes.len()).map(|it| it == lost).collect();
-        schedule.state.scarce = Scarce::default();
+        schedule.state.rejection_cache = RejectionCache::default();
         for service in &schedule.services {
-            let place = |looks_closer| {
+            let place = |is_general| {
                 let (mut state, mut live) = (schedule.state.clone(), service.live.clone());
                 let (demand, choice, fails) = (&service.demand, &mut choice.clone(), [(failing, 6)]);
                 if let Some((node, _)) = service.live.all().next() {
                     state.retire(node, &mut live);
                 }
-                let outcome = if looks_closer {
+                let outcome = if is_general {
                     Group::new(&mut state, demand, &mut live, &fails, count, choice).run(None, ties)
                 } else {
                     group::place(&mut state, demand, &mut live, &fails.into(), count, choice, ties)
@@ -242,7 +243,7 @@ proptest! {
     }
 
     #[test]
-    fn a_node_less_is_never_room_more(nodes in nodes(), stack in stack(), lost in 0..7_usize) {
+    fn removing_a_node_never_places_more_tasks(nodes in nodes(), stack in stack(), lost in 0..7_usize) {
         let one = &stack[..1];
         let options = Options::default();
         let before = cluster(nodes.clone(), Vec::new());
@@ -257,13 +258,13 @@ proptest! {
     }
 
     #[test]
-    fn where_there_is_enough_for_all_no_order_does_better(
+    fn order_does_not_matter_without_contention(
         nodes in nodes(), old in old_tasks(), stack in stack(),
     ) {
         let cluster = cluster(nodes, old);
         let options = Options { deploy: Deploy::Sequential, ..Options::default() };
         let mut services: Vec<_> = stack.iter().collect();
-        if is_ample(&services, &cluster, &options) {
+        if is_contention_free(&services, &cluster, &options) {
             let mut pending = Vec::new();
             for lot in 0..6 {
                 services.rotate_left(1);
@@ -275,7 +276,7 @@ proptest! {
     }
 
     #[test]
-    fn a_filter_admits_whom_it_finds_nothing_lacking(nodes in nodes(), stack in stack()) {
+    fn filter_accepts_a_node_only_if_nothing_is_missing(nodes in nodes(), stack in stack()) {
         let cluster = cluster(nodes, Vec::new());
         let options = Options::default();
         let schedule = run(&stack, &cluster, &options);
@@ -287,9 +288,9 @@ proptest! {
                     own_tasks: service.live.on(index),
                     volumes: &schedule.state.volumes,
                 };
-                for it in FILTERS.iter().filter(|it| (it.applies)(&service.demand)) {
-                    let lacks = (it.lacks)(&service.demand, &candidate);
-                    prop_assert_eq!((it.admits)(&service.demand, &candidate), lacks.is_empty());
+                for filter in FILTERS.iter().filter(|it| (it.applies)(&service.demand)) {
+                    let lacks = (filter.lacks)(&service.demand, &candidate);
+                    prop_assert_eq!((filter.admits)(&service.demand, &candidate), lacks.is_empty());
                 }
             }
         }
@@ -312,7 +313,7 @@ fn sized(cpus: &[i64]) -> Cluster {
 }
 
 #[test]
-fn the_order_of_services_can_decide() {
+fn deploy_order_can_leave_tasks_pending() {
     let cluster = sized(&[3, 2]);
     let (large, small) = (replicas("large", 1, 3), replicas("small", 1, 2));
     let services = [&large, &small];
@@ -323,9 +324,9 @@ fn the_order_of_services_can_decide() {
 }
 
 #[test]
-fn an_order_that_needs_luck_is_told() {
-    // Seen on a real swarm: a task of the third that happens to take the small node of its zone
-    // sends one more of the second to a large node, and one of the first waits.
+fn finds_orders_that_fail_only_with_unlucky_ties() {
+    // Observed on a real swarm: if a task of `c` lands on the small node of its zone, an additional
+    // task of `b` goes to a large node, and a task of `a` stays pending.
     let mut cluster = sized(&[4096, 2048, 8192, 8192, 1024]);
     for (node, zone) in cluster.nodes.iter_mut().zip(["a", "a", "b", "b", "c"]) {
         node.value.labels.insert("zone".to_owned(), zone.to_owned());
@@ -362,7 +363,7 @@ fn a_random_order_favors_none_of_many_equal_nodes() {
 }
 
 #[test]
-fn what_varies_is_told() {
+fn reports_services_whose_placement_varies() {
     let cluster = sized(&[9, 9, 9]);
     let (all, one) = (replicas("all", 3, 1), replicas("one", 1, 1));
     let options = Options::default();
@@ -374,7 +375,7 @@ fn what_varies_is_told() {
 }
 
 #[test]
-fn no_number_is_too_large() {
+fn huge_replica_counts_do_not_overflow() {
     let huge = replicas("huge", u64::MAX, 1_000_000_000);
     let options = Options::default();
     let cluster = sized(&[i64::MAX]);

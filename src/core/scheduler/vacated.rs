@@ -1,43 +1,46 @@
-//! The nodes of some tasks as they are once these tasks are gone.
+//! Previews the capacity that becomes free when a set of tasks stops.
 
 use crate::scheduler::demand::Demand;
-use crate::scheduler::filter::{Candidate, Changing};
+use crate::scheduler::filter::{ADMITTED, Candidate, DynamicFilters};
 use crate::scheduler::node_state::NodeState;
-use crate::scheduler::screen::ADMITTED;
 use crate::scheduler::state::{Held, Live, State};
 
-/// Cluster volumes are not given back.
+/// The nodes of some tasks, with the resources of those tasks released. Cluster volumes stay
+/// attached.
 pub(crate) struct Vacated<'a> {
     state: &'a State<'a>,
-    /// The nodes with their places in the list of nodes.
+    /// The index and the resulting state of each affected node.
     pub(crate) nodes: Vec<(u32, NodeState<'a>)>,
 }
 
 impl<'a> Vacated<'a> {
-    /// Each of the tasks has taken what `demand` asks for.
+    /// Releases the tasks in `gone`, each of which must have been placed with `demand`.
     pub(crate) fn of(state: &'a State<'a>, demand: &Demand<'a>, mut gone: Vec<&Held<'a>>) -> Self {
         gone.sort_unstable_by_key(|it| it.node);
         let nodes = gone.chunk_by(|a, b| a.node == b.node).map(|tasks| {
             let mut node = state.nodes[tasks[0].node as usize].clone();
-            for it in tasks {
-                node.give(demand, it.own.as_deref().map_or(&[], |it| &it.names));
+            for task in tasks {
+                node.give(demand, task.own.as_deref().map_or(&[], |it| &it.names));
             }
             (tasks[0].node, node)
         });
         Self { state, nodes: nodes.collect() }
     }
 
-    /// Whether each of the nodes may run a task, with room or without.
+    /// Whether all affected nodes pass the static filters for `demand`.
     pub(crate) fn allows(&self, demand: &Demand) -> bool {
-        let screen = self.state.screen_of(demand);
-        self.nodes.iter().all(|it| screen.said[it.0 as usize] == ADMITTED)
+        let filter_results = self.state.peek_filter_results(demand);
+        self.nodes.iter().all(|it| filter_results.first_failure[it.0 as usize] == ADMITTED)
     }
 
-    /// At most how many tasks fit on the nodes; no more than `most` are counted.
+    /// Returns an upper bound on the number of tasks that fit on the affected nodes, capped at
+    /// `most`.
     pub(crate) fn room(&self, demand: &Demand, live: &Live, most: usize) -> usize {
-        let (screen, filters) = (self.state.screen_of(demand), Changing::of(demand));
+        let (filter_results, filters) =
+            (self.state.peek_filter_results(demand), DynamicFilters::of(demand));
         let mut room = 0;
-        let allowed = self.nodes.iter().filter(|it| screen.said[it.0 as usize] == ADMITTED);
+        let allowed =
+            self.nodes.iter().filter(|it| filter_results.first_failure[it.0 as usize] == ADMITTED);
         for (index, mut node) in allowed.cloned() {
             let there = self.state.candidate(index, live.on(index));
             while room < most && filters.admit(demand, &Candidate { node: &node, ..there }) {

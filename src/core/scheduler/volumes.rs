@@ -1,4 +1,4 @@
-//! Cluster volumes and who uses them.
+//! Tracks which tasks use which cluster volumes.
 //!
 //! `SwarmKit`: `manager/scheduler/volumes.go`.
 
@@ -16,15 +16,16 @@ pub struct VolumeUse<'a> {
 /// All cluster volumes.
 #[derive(Clone, Debug, Default)]
 pub struct Volumes<'a> {
-    /// Whether it is known which there are; else every wish is taken to come true.
+    /// Whether the cluster volumes are known. If not, every requested volume is assumed to be
+    /// available.
     known: bool,
-    all: Vec<State<'a>>,
+    all: Vec<VolumeState<'a>>,
     by_source: BTreeMap<String, Vec<usize>>,
 }
 
 /// A volume and the tasks that use it.
 #[derive(Clone, Debug)]
-struct State<'a> {
+struct VolumeState<'a> {
     volume: &'a Volume,
     users: Vec<User>,
 }
@@ -35,7 +36,7 @@ struct User {
     read_only: bool,
 }
 
-/// One volume that a task was given.
+/// A volume that is attached to a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Attached {
     volume: usize,
@@ -45,17 +46,17 @@ pub(super) struct Attached {
 impl<'a> Volumes<'a> {
     pub(super) fn of(cluster: &'a Cluster) -> Self {
         let mut volumes = Self { known: cluster.volumes.is_some(), ..Self::default() };
-        for (index, it) in cluster.volumes.iter().flatten().enumerate() {
-            volumes.all.push(State { volume: &it.value, users: Vec::new() });
-            volumes.by_source.entry(it.name.value.clone()).or_default().push(index);
-            if !it.group.is_empty() {
-                volumes.by_source.entry(format!("group:{}", it.group)).or_default().push(index);
+        for (index, volume) in cluster.volumes.iter().flatten().enumerate() {
+            volumes.all.push(VolumeState { volume: &volume.value, users: Vec::new() });
+            volumes.by_source.entry(volume.name.value.clone()).or_default().push(index);
+            if !volume.group.is_empty() {
+                volumes.by_source.entry(format!("group:{}", volume.group)).or_default().push(index);
             }
         }
         volumes
     }
 
-    /// Whether a volume can be had on a node.
+    /// Whether a volume that matches `wanted` is available on the node.
     pub(super) fn can_use(&self, wanted: &VolumeUse, index: u32, node: &Node) -> bool {
         !self.known || self.find(wanted, index, node).is_some()
     }
@@ -65,36 +66,36 @@ impl<'a> Volumes<'a> {
         candidates.iter().copied().find(|&it| self.all[it].admits(wanted, index, node))
     }
 
-    /// Gives a task its volumes: all of them or none, as Swarm does.
+    /// Attaches either all of a task's volumes or none of them, as Swarm does.
     pub(super) fn attach(
         &mut self,
         wanted: &[VolumeUse],
         index: u32,
         node: &Node,
     ) -> Vec<Attached> {
-        let attached = |it: &VolumeUse| {
-            let user = User { node: index, read_only: it.read_only };
-            Some(Attached { volume: self.find(it, index, node)?, user })
+        let attached = |request: &VolumeUse| {
+            let user = User { node: index, read_only: request.read_only };
+            Some(Attached { volume: self.find(request, index, node)?, user })
         };
         let found: Option<Vec<_>> = wanted.iter().map(attached).collect();
         let found = found.unwrap_or_default();
-        for it in &found {
-            self.all[it.volume].users.push(it.user);
+        for attachment in &found {
+            self.all[attachment.volume].users.push(attachment.user);
         }
         found
     }
 
     pub(super) fn detach(&mut self, attached: &[Attached]) {
-        for it in attached {
-            let users = &mut self.all[it.volume].users;
-            if let Some(at) = users.iter().position(|user| *user == it.user) {
+        for attachment in attached {
+            let users = &mut self.all[attachment.volume].users;
+            if let Some(at) = users.iter().position(|user| *user == attachment.user) {
                 users.swap_remove(at);
             }
         }
     }
 }
 
-impl State<'_> {
+impl VolumeState<'_> {
     fn admits(&self, wanted: &VolumeUse, index: u32, node: &Node) -> bool {
         if self.volume.availability != VolumeAvailability::Active {
             return false;

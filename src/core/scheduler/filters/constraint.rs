@@ -7,12 +7,12 @@ use crate::scheduler::filter::{Filter, Lack, count};
 pub(super) const FILTER: Filter = Filter {
     name: "constraints",
     applies: |it| !it.constraints.is_empty(),
-    admits: |demand, it| {
-        let facts = it.node.node.facts();
+    admits: |demand, candidate| {
+        let facts = candidate.node.node.facts();
         demand.constraints.iter().all(|it| it.matches(&facts))
     },
-    lacks: |demand, it| {
-        let facts = it.node.node.facts();
+    lacks: |demand, candidate| {
+        let facts = candidate.node.node.facts();
         let unmet = demand.constraints.iter().filter(|it| !it.matches(&facts));
         unmet.map(|it| Lack::Constraint { text: it.to_string() }).collect()
     },

@@ -1,5 +1,5 @@
-//! The ports that the task wants of the node itself are free. Programs outside of Swarm and the
-//! routing mesh do not count.
+//! The task's host-mode ports are free on the node. Swarm does not consider ports that are used by
+//! the routing mesh or by other programs.
 //!
 //! `SwarmKit`: `HostPortFilter` in `manager/scheduler/filter.go`.
 
@@ -9,8 +9,8 @@ pub(super) const FILTER: Filter = Filter {
     name: "host-ports",
     applies: |it| !it.host_ports.is_empty(),
     admits: |demand, it| demand.host_ports.iter().all(|port| !it.node.ports.contains(port)),
-    lacks: |demand, it| {
-        let taken = demand.host_ports.iter().filter(|port| it.node.ports.contains(port));
+    lacks: |demand, candidate| {
+        let taken = demand.host_ports.iter().filter(|port| candidate.node.ports.contains(port));
         taken.map(|it| Lack::HostPort(*it)).collect()
     },
     explain: |nodes| {

@@ -1,4 +1,4 @@
-//! The filters, in Swarm's order: a node is turned away by the first that does not admit it.
+//! The filters, in the order in which Swarm runs them. The first failure rejects the node.
 //!
 //! `SwarmKit`: `manager/scheduler/filter.go`.
 
@@ -13,7 +13,7 @@ mod volume;
 
 use crate::scheduler::filter::Filter;
 
-/// The place of the limit per node. Only cluster volumes are asked for after it.
+/// The index of the `max_replicas_per_node` filter. Only the volume filter runs after it.
 pub(super) const MAX_REPLICAS: usize = 6;
 
 pub static ALL: [Filter; 8] = [

@@ -9,10 +9,10 @@ pub(super) const FILTER: Filter = Filter {
     name: "platform",
     applies: |it| !it.platforms.is_empty(),
     admits,
-    lacks: |demand, it| {
-        let own = it.node.node.platform.clone().unwrap_or_default();
+    lacks: |demand, candidate| {
+        let own = candidate.node.node.platform.clone().unwrap_or_default();
         let lack = || Lack::Platform { os: own.os, arch: own.arch };
-        (!admits(demand, it)).then(lack).into_iter().collect()
+        (!admits(demand, candidate)).then(lack).into_iter().collect()
     },
     explain: |nodes| {
         let one = "unsupported platform on 1 node";
@@ -21,8 +21,8 @@ pub(super) const FILTER: Filter = Filter {
     changes: false,
 };
 
-fn admits(demand: &Demand, it: &Candidate) -> bool {
-    let Some(own) = &it.node.node.platform else { return false };
+fn admits(demand: &Demand, candidate: &Candidate) -> bool {
+    let Some(own) = &candidate.node.node.platform else { return false };
     let arch = normal(&own.arch);
     let fits = |&(os, wanted): &(&str, &str)| {
         (os.is_empty() || os == own.os) && (wanted.is_empty() || normal(wanted) == arch)
@@ -30,7 +30,7 @@ fn admits(demand: &Demand, it: &Candidate) -> bool {
     demand.platforms.iter().any(fits)
 }
 
-/// Swarm knows two names for each of these, and for no others.
+/// Normalizes the two architectures for which Swarm knows an alias.
 fn normal(arch: &str) -> &str {
     match arch {
         "x86_64" => "amd64",

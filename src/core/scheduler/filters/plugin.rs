@@ -1,4 +1,4 @@
-//! The node has the drivers of the task's volumes, networks and log.
+//! The node has the volume, network and log drivers that the task uses.
 //!
 //! `SwarmKit`: `PluginFilter` in `manager/scheduler/filter.go`.
 
@@ -8,27 +8,30 @@ use crate::scheduler::filter::{Candidate, Filter, Lack, count};
 
 pub(super) const FILTER: Filter = Filter {
     name: "plugins",
-    applies: |it| {
-        !it.volume_drivers.is_empty() || !it.network_drivers.is_empty() || it.log_driver.is_some()
+    applies: |demand| {
+        !demand.volume_drivers.is_empty()
+            || !demand.network_drivers.is_empty()
+            || demand.log_driver.is_some()
     },
     admits: |demand, it| missing(demand, it).next().is_none(),
-    lacks: |demand, it| {
+    lacks: |demand, candidate| {
         let lack = |(kind, name): (_, &str)| Lack::Plugin { kind, name: name.to_owned() };
-        missing(demand, it).map(lack).collect()
+        missing(demand, candidate).map(lack).collect()
     },
     explain: |nodes| count(nodes, "missing plugin on 1 node", "missing plugin on ", " nodes"),
     changes: false,
 };
 
-/// What the node does not have. A node that has not told its plugins is taken to have all.
+/// Returns the type and name of each missing plugin. A node whose plugins are unknown is assumed to
+/// have all of them.
 fn missing<'a>(
     demand: &'a Demand,
-    it: &'a Candidate,
+    candidate: &'a Candidate,
 ) -> impl Iterator<Item = (&'static str, &'a str)> {
-    let plugins = it.node.node.plugins.as_deref();
-    // Nodes that list no log drivers at all are too old to do so.
-    let tells_logs = plugins.is_some_and(|it| it.iter().any(|it| it.kind == "Log"));
-    let log = demand.log_driver.filter(|_| tells_logs);
+    let plugins = candidate.node.node.plugins.as_deref();
+    // A node that lists no log driver at all is too old to report them.
+    let reports_log_drivers = plugins.is_some_and(|it| it.iter().any(|it| it.kind == "Log"));
+    let log = demand.log_driver.filter(|_| reports_log_drivers);
     let volumes = demand.volume_drivers.iter().map(|it| ("Volume", *it));
     let networks = demand.network_drivers.iter().map(|it| ("Network", *it));
     let all = volumes.chain(networks).chain(log.map(|it| ("Log", it)));

@@ -9,8 +9,9 @@ pub(super) const FILTER: Filter = Filter {
     name: "ready",
     applies: |_| true,
     admits: |_, it| it.node.node.is_ready(),
-    lacks: |_, it| {
-        let (state, availability) = (it.node.node.state.value, it.node.node.availability.value);
+    lacks: |_, candidate| {
+        let (state, availability) =
+            (candidate.node.node.state.value, candidate.node.node.availability.value);
         let state = (state != NodeStatus::Ready).then(|| Lack::Ready { state: state.as_str() });
         let active = availability == Availability::Active;
         let availability = (!active).then(|| Lack::Active { availability: availability.as_str() });

@@ -1,4 +1,4 @@
-//! The node has free what the task reserves. What tasks are limited to does not matter.
+//! The node has enough unreserved resources for the task's reservations. Limits are ignored.
 //!
 //! `SwarmKit`: `ResourceFilter` in `manager/scheduler/filter.go`.
 
@@ -9,11 +9,11 @@ use crate::scheduler::generic;
 pub(super) const FILTER: Filter = Filter {
     name: "resources",
     applies: |it| it.reserves(),
-    // Who reserves memory only is refused where more processors are taken than there are.
-    admits: |demand, it| {
-        it.node.nano_cpus.is_none_or(|free| demand.nano_cpus <= free)
-            && it.node.memory_bytes.is_none_or(|free| demand.memory_bytes <= free)
-            && demand.generic.iter().all(|want| generic::has(&it.node.generic, want))
+    // As in Swarm, a node with overcommitted CPU also rejects a task that reserves only memory.
+    admits: |demand, candidate| {
+        candidate.node.nano_cpus.is_none_or(|free| demand.nano_cpus <= free)
+            && candidate.node.memory_bytes.is_none_or(|free| demand.memory_bytes <= free)
+            && demand.generic.iter().all(|want| generic::has(&candidate.node.generic, want))
     },
     lacks,
     explain: |nodes| {
@@ -23,16 +23,16 @@ pub(super) const FILTER: Filter = Filter {
     changes: true,
 };
 
-fn lacks(demand: &Demand, it: &Candidate) -> Vec<Lack> {
+fn lacks(demand: &Demand, candidate: &Candidate) -> Vec<Lack> {
     let mut lacks = Vec::new();
-    if let Some(free) = it.node.nano_cpus.filter(|free| demand.nano_cpus > *free) {
+    if let Some(free) = candidate.node.nano_cpus.filter(|free| demand.nano_cpus > *free) {
         lacks.push(Lack::Cpus { wanted: demand.nano_cpus, free });
     }
-    if let Some(free) = it.node.memory_bytes.filter(|free| demand.memory_bytes > *free) {
+    if let Some(free) = candidate.node.memory_bytes.filter(|free| demand.memory_bytes > *free) {
         lacks.push(Lack::Memory { wanted: demand.memory_bytes, free });
     }
-    for want in demand.generic.iter().filter(|want| !generic::has(&it.node.generic, want)) {
-        let pool = it.node.generic.iter().find(|it| it.kind == want.kind);
+    for want in demand.generic.iter().filter(|want| !generic::has(&candidate.node.generic, want)) {
+        let pool = candidate.node.generic.iter().find(|it| it.kind == want.kind);
         let (kind, free) = (want.kind.to_owned(), pool.map_or(0, |it| it.left.count()));
         lacks.push(Lack::Generic { kind, wanted: want.count, free });
     }

@@ -9,10 +9,10 @@ pub(super) const FILTER: Filter = Filter {
     name: "volumes",
     applies: |it| !it.volumes.is_empty(),
     admits,
-    lacks: |demand, it| {
+    lacks: |demand, candidate| {
         let sources = || demand.volumes.iter().map(|it| it.source.to_owned()).collect();
         let lack = || Lack::Volumes { sources: sources() };
-        (!admits(demand, it)).then(lack).into_iter().collect()
+        (!admits(demand, candidate)).then(lack).into_iter().collect()
     },
     explain: |nodes| {
         let (one, before) = (
@@ -24,6 +24,9 @@ pub(super) const FILTER: Filter = Filter {
     changes: true,
 };
 
-fn admits(demand: &Demand, it: &Candidate) -> bool {
-    demand.volumes.iter().any(|wanted| it.volumes.can_use(wanted, it.index, it.node.node))
+fn admits(demand: &Demand, candidate: &Candidate) -> bool {
+    demand
+        .volumes
+        .iter()
+        .any(|wanted| candidate.volumes.can_use(wanted, candidate.index, candidate.node.node))
 }

@@ -1,4 +1,4 @@
-//! The nodes without any task: read once, and shared by all deploys that are tried on them.
+//! The scheduler state of a cluster without tasks, computed once and shared by simulated deploys.
 
 use crate::cluster::Cluster;
 use crate::scheduler::choice::Choice;
@@ -11,12 +11,12 @@ use rustc_hash::FxHashMap;
 use std::ptr;
 use std::sync::Arc;
 
-/// A cluster, and what the scheduler makes of its nodes.
+/// A cluster with its initial scheduler state. Cloning it is cheaper than building it again.
 #[derive(Clone)]
 pub(crate) struct Bare<'a> {
     pub(crate) cluster: &'a Cluster,
     pub(super) state: State<'a>,
-    /// What services ask for, by the addresses of their specs.
+    /// The precomputed demand of each service, keyed by the address of its spec.
     demands: Arc<FxHashMap<usize, Arc<Demand<'a>>>>,
 }
 
@@ -25,7 +25,8 @@ impl<'a> Bare<'a> {
         Self { cluster, state: State::new(cluster), demands: Arc::default() }
     }
 
-    /// The same for many deploys of these services, all with the networks of these options.
+    /// Like [`Self::of`], but also precomputes the demands and filter results of `services`. All
+    /// later deploys must use the same `options.networks`.
     pub(crate) fn with(
         cluster: &'a Cluster,
         services: &[&'a ServiceSpec],
@@ -40,23 +41,23 @@ impl<'a> Bare<'a> {
         Self { cluster, state, demands: Arc::new(demands) }
     }
 
-    /// The same services on other nodes.
+    /// Returns the state for a cluster with different nodes, and keeps the precomputed demands.
     pub(crate) fn on(&self, cluster: &'a Cluster) -> Self {
         Self { cluster, state: State::new(cluster), demands: self.demands.clone() }
     }
 
-    /// The same services on the same nodes, on which other tasks run.
+    /// Returns the state for a cluster that has the same nodes but different tasks.
     pub(crate) fn later(&self, cluster: &'a Cluster) -> Self {
         Self { cluster, ..self.clone() }
     }
 
-    /// What a service asks for.
+    /// Returns the demand of a service, precomputed if possible.
     pub(super) fn demand(&self, spec: &'a ServiceSpec, options: &'a Options) -> Arc<Demand<'a>> {
         let known = self.demands.get(&ptr::from_ref(spec).addr());
         known.cloned().unwrap_or_else(|| Arc::new(Demand::of(spec, &options.networks)))
     }
 
-    /// What [`schedule`](crate::scheduler::schedule) says, but for the ties of tasks.
+    /// Like [`schedule`](crate::scheduler::schedule), but does not count ties.
     pub(crate) fn schedule(
         &self,
         services: &[&'a ServiceSpec],
@@ -65,7 +66,7 @@ impl<'a> Bare<'a> {
         self.try_out(services, options, Choice::ByName).finish()
     }
 
-    /// The same with this order among equals, and without a list of the tasks.
+    /// Simulates a deploy that breaks ties with `choice`. Does not count ties or list the tasks.
     pub(crate) fn try_out(
         &self,
         services: &[&'a ServiceSpec],
@@ -73,7 +74,7 @@ impl<'a> Bare<'a> {
         choice: Choice,
     ) -> Run<'a> {
         let mut run = Run::new(services, self.clone(), options, choice);
-        run.tells_ties = false;
+        run.counts_ties = false;
         run.deploy(options)
     }
 }

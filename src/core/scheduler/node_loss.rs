@@ -1,0 +1,202 @@
+//! Simulates the loss of nodes. Only the tasks of the lost nodes are rescheduled.
+
+use crate::cluster::{Cluster, TaskState};
+use crate::scheduler::choice::Choice;
+use crate::scheduler::empty_cluster::Bare;
+use crate::scheduler::existing::{ExistingTask, MAX_TASKS, is_restarted};
+use crate::scheduler::explain::no_suitable_node;
+use crate::scheduler::filter::ADMITTED;
+use crate::scheduler::node_state::NodeState;
+use crate::scheduler::run::{Run, Service};
+use crate::scheduler::schedule::Options;
+use crate::scheduler::state::Live;
+use crate::scheduler::volumes::Volumes;
+use crate::scheduler::{filters, orchestrate};
+use crate::sentence::Sentence;
+use crate::swarm::spec::{Mode, ServiceSpec};
+use rustc_hash::FxHashSet;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A running cluster on which node losses are simulated. The state is restored after each loss, so
+/// the simulations are independent.
+pub struct Standing<'a> {
+    run: Run<'a>,
+    /// The state to restore after a loss, together with `volumes` and `live`.
+    nodes: Vec<NodeState<'a>>,
+    volumes: Volumes<'a>,
+    live: Vec<Live>,
+    /// The live tasks on each node, as `(service index, task index)`.
+    tasks: Vec<Vec<(usize, usize)>>,
+    /// The services that gain or lose tasks even if no node is lost.
+    unsettled: BTreeSet<usize>,
+}
+
+/// The replacement for a task whose node is lost.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Next {
+    /// The replacement is placed on this node.
+    On(u32),
+    /// The replacement stays pending.
+    Waits {
+        /// Swarm's error message for the task.
+        message: Sentence,
+        /// Whether eligible nodes remain, all of which are full.
+        is_full: bool,
+        /// Whether `max_replicas_per_node` rejected any node.
+        is_limited: bool,
+    },
+}
+
+impl<'a> Standing<'a> {
+    /// Prepares the simulation. `cluster` must list the tasks of all services.
+    pub fn new(services: &[&'a ServiceSpec], cluster: &'a Cluster, options: &'a Options) -> Self {
+        let mut run = Run::new(services, Bare::of(cluster), options, Choice::ByName);
+        let mut tasks = vec![Vec::new(); cluster.nodes.len()];
+        for (service, entry) in run.services.iter().enumerate() {
+            for (task, old) in entry.old.iter().enumerate().filter(|(_, old)| old.live) {
+                tasks[old.node as usize].push((service, task));
+            }
+        }
+        let unsettled = (0..run.services.len()).filter(|&it| is_unsettled(&mut run, it)).collect();
+        run.counts_ties = false;
+        run.state.lost = vec![false; cluster.nodes.len()];
+        Self {
+            nodes: run.state.nodes.clone(),
+            volumes: run.state.volumes.clone(),
+            live: run.services.iter().map(|it| it.live.clone()).collect(),
+            run,
+            tasks,
+            unsettled,
+        }
+    }
+
+    /// Returns the replacements for the tasks on the `lost` nodes, keyed by service index and slot.
+    /// Tasks that are not replaced are omitted.
+    pub fn lose(&mut self, lost: &[u32]) -> BTreeMap<(usize, u64), Next> {
+        let lost_tasks = self.mark_lost(lost);
+        for &service in lost_tasks.keys().chain(&self.unsettled).collect::<BTreeSet<_>>() {
+            if self.unsettled.contains(&service) {
+                self.run.reconcile(service);
+                let nodes = &mut self.run.services[service].nodes;
+                nodes.retain(|it| !self.run.state.lost[*it as usize]);
+            } else {
+                self.run.set_pending(
+                    service,
+                    self.slots(service, &lost_tasks[&service]),
+                    Vec::new(),
+                );
+            }
+        }
+        self.run.place_all();
+        self.run.room = MAX_TASKS;
+        let mut next = BTreeMap::new();
+        for &service in lost_tasks.keys() {
+            self.collect_replacements(service, &mut next);
+        }
+        self.restore(lost, &lost_tasks);
+        next
+    }
+
+    /// Marks the nodes as lost. Returns the indexes of their tasks for each service index.
+    fn mark_lost(&mut self, lost: &[u32]) -> BTreeMap<usize, Vec<usize>> {
+        let mut lost_tasks: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+        for &node in lost {
+            self.run.state.lost[node as usize] = true;
+            self.run.state.rejection_cache.touch(node);
+            for &(service, task) in &self.tasks[node as usize] {
+                let entry = &mut self.run.services[service];
+                // The orchestrator for replicated jobs does not watch node events.
+                if !matches!(entry.spec.mode, Mode::ReplicatedJob(_)) {
+                    entry.old[task].live = false;
+                    entry.live.forget(node);
+                    lost_tasks.entry(service).or_default().push(task);
+                }
+            }
+        }
+        lost_tasks
+    }
+
+    /// Returns the sorted slots of those lost `tasks` that Swarm replaces.
+    fn slots(&self, service: usize, tasks: &[usize]) -> Vec<u64> {
+        let entry = &self.run.services[service];
+        let is_followed = matches!(entry.spec.mode, Mode::Replicated(_))
+            && is_restarted(entry.spec, TaskState::Running);
+        let slots = tasks.iter().filter(|_| is_followed).map(|&task| entry.old[task].slot);
+        let mut slots: Vec<u64> = slots.collect();
+        slots.sort_unstable();
+        slots
+    }
+
+    fn collect_replacements(&mut self, service: usize, next: &mut BTreeMap<(usize, u64), Next>) {
+        let entry = &self.run.services[service];
+        for (slot, held, _) in &entry.placed {
+            next.extend(slot.map(|slot| ((service, slot), Next::On(held.node))));
+        }
+        if entry.slots.is_empty() {
+            return;
+        }
+        let filter_results = self.run.state.filter_results(&entry.demand);
+        let mut nodes = filter_results.first_failure.iter().zip(&self.run.state.lost);
+        let is_full =
+            nodes.any(|(static_failure, is_lost)| *static_failure == ADMITTED && !is_lost);
+        let is_limited = entry.refused[filters::MAX_REPLICAS] > 0;
+        let waits = Next::Waits { message: no_suitable_node(&entry.refused), is_full, is_limited };
+        next.extend(entry.slots.iter().map(|&slot| ((service, slot), waits.clone())));
+    }
+
+    /// Restores the state from before the loss.
+    fn restore(&mut self, lost: &[u32], lost_tasks: &BTreeMap<usize, Vec<usize>>) {
+        for &node in lost {
+            self.run.state.lost[node as usize] = false;
+            self.run.state.rejection_cache.touch(node);
+        }
+        for (&service, tasks) in lost_tasks {
+            for &task in tasks {
+                let entry = &mut self.run.services[service];
+                let old = &mut entry.old[task];
+                old.live = true;
+                entry.live.restore(old.node, &self.live[service]);
+            }
+        }
+        for service in lost_tasks.keys().chain(&self.unsettled.clone()) {
+            self.reset(*service);
+        }
+    }
+
+    fn reset(&mut self, service: usize) {
+        let Service { live, placed, old, surplus, .. } = &mut self.run.services[service];
+        let placed = std::mem::take(placed);
+        let surplus = std::mem::take(surplus);
+        let changed =
+            placed.iter().map(|it| it.1.node).chain(surplus.iter().map(|it| old[*it].node));
+        for node in changed {
+            live.restore(node, &self.live[service]);
+            self.run.state.rejection_cache.touch(node);
+            self.run.state.load_index.touch(node);
+            self.run.state.nodes[node as usize].clone_from(&self.nodes[node as usize]);
+        }
+        if placed.iter().any(|it| it.1.own.is_some()) {
+            self.run.state.volumes.clone_from(&self.volumes);
+        }
+        self.run.set_pending(service, Vec::new(), Vec::new());
+    }
+}
+
+/// Whether a service may gain or lose tasks even if none of its nodes is lost. A loss frees no
+/// resources, so a task that every node rejects now stays pending.
+fn is_unsettled(run: &mut Run, index: usize) -> bool {
+    let Service { spec, demand, old, live, .. } = &run.services[index];
+    let work = orchestrate::work(spec, demand, old, run.cluster, MAX_TASKS);
+    if !work.slots.is_empty() {
+        run.state.cache_rejections(demand);
+        if run.state.rejection_counts(demand, live).is_none() {
+            return true;
+        }
+    }
+    let has_slots = !matches!(spec.mode, Mode::Global(_) | Mode::GlobalJob(_));
+    let mut taken = FxHashSet::default();
+    let is_double = |it: &ExistingTask| it.live && !taken.insert(it.slot);
+    !work.surplus.is_empty()
+        || work.nodes.iter().any(|&it| run.state.first_refusal(demand, live, it).is_none())
+        || has_slots && old.iter().any(is_double)
+}

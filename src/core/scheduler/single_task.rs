@@ -1,0 +1,178 @@
+//! Fast path for placing a single task, which finds the best node without filtering all nodes.
+
+use crate::scheduler::choice::Choice;
+use crate::scheduler::demand::Demand;
+use crate::scheduler::filter::{ADMITTED, DynamicFilters};
+use crate::scheduler::filter_cache::FilterResults;
+use crate::scheduler::node_set::NodeSet;
+use crate::scheduler::state::{Live, State};
+use crate::scheduler::tree::{Fill, TreeShape, spread};
+
+/// A set of nodes is searched directly if it holds at most `1 / DENSE` of the cluster.
+const DENSE: usize = 8;
+/// Nodes are searched in order of load if at most `1 / SPARSE` of them run the service.
+const SPARSE: usize = 4;
+
+/// The sort key of a node; lower is better. It holds the tasks of this service and of all services,
+/// packed into one integer, and then the name rank.
+type Key = (u64, u32);
+
+impl<'a> State<'a> {
+    /// Returns the node on which Swarm would place one more task.
+    ///
+    /// Returns `None` if no node fits or this fast path cannot decide, for example because a node
+    /// in `fails` might be chosen. The caller must then use the general algorithm.
+    pub(super) fn best_node(
+        &mut self,
+        demand: &Demand<'a>,
+        live: &Live,
+        choice: &Choice,
+        fails: &[(u32, u32)],
+    ) -> Option<u32> {
+        // Attaching a cluster volume on one node can change the result for all other nodes.
+        if !demand.volumes.is_empty() || matches!(choice, Choice::Random(_)) {
+            return None;
+        }
+        let filter_results = &*self.filter_results(demand);
+        let shape = (!demand.preferences.is_empty()).then(|| self.shape(&demand.preferences));
+        let admitted_nodes = if shape.is_none() {
+            self.admitted_nodes(demand, self.nodes.len() / DENSE)
+        } else {
+            None
+        };
+        let all = self.nodes.len();
+        let without = live.without(all as u32);
+        let is_sparse = (all - without) * SPARSE <= all;
+        if is_sparse {
+            self.sort_by_tasks();
+        }
+        let best_key = (u64::MAX, u32::MAX);
+        let (filters, has_skipped_failing, best_node) = (DynamicFilters::of(demand), false, None);
+        let mut search = NodeSearch {
+            state: self,
+            demand,
+            filter_results,
+            filters,
+            fails,
+            has_skipped_failing,
+            best_node,
+            best_key,
+        };
+        if let Some(shape) = shape {
+            let choice = choice.clone();
+            let mut branches =
+                BranchSearch { search, live, shape: &shape, choice, is_sparse, is_certain: true };
+            spread(&shape, &shape.tasks(live), 1, &mut branches);
+            return branches.search.best_node.filter(|_| branches.is_certain);
+        }
+        if let Some(admitted_nodes) = admitted_nodes {
+            for node in admitted_nodes {
+                search.consider(node, live.on(node));
+            }
+        } else if is_sparse {
+            search.visit_least_loaded(&filter_results.allowed, live);
+        } else if without * DENSE <= all {
+            live.each_without(all as u32, &mut |it| search.consider(it, 0));
+            if search.best_node.is_none() {
+                live.all().for_each(|(node, own)| search.consider(node, own));
+            }
+        } else {
+            live.on_each(0..all as u32).for_each(|(node, own)| search.consider(node, own));
+        }
+        search.best_node
+    }
+}
+
+/// The search for a service with placement preferences, which selects a branch first.
+struct BranchSearch<'b, 's, 'a> {
+    search: NodeSearch<'s, 'a>,
+    live: &'b Live,
+    shape: &'b TreeShape,
+    choice: Choice,
+    /// Whether few nodes have a task of the service.
+    is_sparse: bool,
+    /// `false` if a branch was treated as full although one of its failing nodes might have room.
+    is_certain: bool,
+}
+
+impl Fill for BranchSearch<'_, '_, '_> {
+    fn fill(&mut self, branch: usize, _: u64) -> u64 {
+        // The only task has already been placed.
+        if self.search.best_node.is_some() {
+            return 0;
+        }
+        let leaf = &self.shape.branches[branch];
+        if self.is_sparse {
+            self.search
+                .visit_least_loaded(&leaf.among(&self.search.filter_results.allowed), self.live);
+        } else {
+            let nodes = self.live.on_each(leaf.nodes.iter().copied());
+            nodes.for_each(|(node, own)| self.search.consider(node, own));
+        }
+        let found = self.search.best_node.is_some();
+        self.is_certain &= found || !self.search.has_skipped_failing;
+        u64::from(found)
+    }
+
+    fn choice(&mut self) -> &mut Choice {
+        &mut self.choice
+    }
+}
+
+struct NodeSearch<'s, 'a> {
+    state: &'s State<'a>,
+    demand: &'s Demand<'a>,
+    filter_results: &'s FilterResults,
+    filters: DynamicFilters,
+    /// The nodes with many recent failures of the service, as `(node, failures)`.
+    fails: &'s [(u32, u32)],
+    /// Whether a node in `fails` was skipped that might have had room.
+    has_skipped_failing: bool,
+    best_node: Option<u32>,
+    /// The key of `best_node`.
+    best_key: Key,
+}
+
+impl NodeSearch<'_, '_> {
+    /// Visits nodes in order of load. Stops at the first that has room and does not run the
+    /// service, because no later node can be better.
+    fn visit_least_loaded(&mut self, among: &NodeSet, live: &Live) {
+        let mut level = NodeSet::default();
+        for nodes in self.state.load_index.ascending() {
+            level.intersect(among, nodes);
+            for node in level.ranks().map(|it| self.state.by_name[it as usize]) {
+                let own = live.on(node);
+                self.consider(node, own);
+                if own == 0 && self.best_node == Some(node) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /// Runs the filters on `node` only if its key beats the best one so far, which is rare.
+    #[inline]
+    fn consider(&mut self, node: u32, own_tasks: u32) {
+        let at = node as usize;
+        let tasks = u64::from(own_tasks) << u32::BITS | u64::from(self.state.nodes[at].tasks);
+        let key = (tasks, self.state.ranks[at]);
+        if key < self.best_key {
+            self.evaluate(node, own_tasks, key);
+        }
+    }
+
+    #[inline(never)]
+    fn evaluate(&mut self, index: u32, own_tasks: u32, key: Key) {
+        let at = index as usize;
+        if self.filter_results.first_failure[at] != ADMITTED || self.state.is_lost(index) {
+            return;
+        }
+        if self.fails.iter().any(|it| it.0 == index) {
+            self.has_skipped_failing = true;
+            return;
+        }
+        if self.filters.admit(self.demand, &self.state.candidate(index, own_tasks)) {
+            (self.best_node, self.best_key) = (Some(index), key);
+        }
+    }
+}
