@@ -1,4 +1,4 @@
-//! Texts made for people: what Docker says, what a finding says, what to do about it.
+//! Human-readable messages, such as errors from Docker, findings and advice.
 
 use std::borrow::{Borrow, Cow};
 use std::fmt;
@@ -7,28 +7,17 @@ use std::ops::Deref;
 use ref_cast::{RefCastCustom, ref_cast_custom};
 use serde::Serialize;
 
-/// A text that is printed, compared and passed on. This library never looks into one: what decides
-/// something asks the value that the sentence was made from.
+/// A human-readable message. It dereferences to `str`.
 ///
-/// Within the library a search does not compile. To what lies above `src/core/` that applies with the feature
-/// `closed`, which `.ci/run` turns on.
-///
-/// ```compile_fail,E0308
-/// #[path = "../core/sentence.rs"]
-/// mod sentence;
-/// assert!(sentence::Sentence::from("no suitable node").contains("node"));
-/// ```
-///
-/// All else does:
+/// The wording of a message can change between releases. To make a decision, inspect the typed value
+/// that the message was made from, and do not search the message.
 ///
 /// ```
-/// #[path = "../core/sentence.rs"]
-/// mod sentence;
-/// assert!(sentence::Sentence::from("no suitable node") == "no suitable node");
-/// ```
+/// use swarm_plan_core::sentence::Sentence;
 ///
-/// Programs that use the library know such texts as `String`, in fields that are deprecated here. What
-/// has one gives it to the library's own sources with [`Sentence::of`].
+/// let message = Sentence::from("no suitable\n  node");
+/// assert_eq!(message.in_one_line(), "no suitable node");
+/// ```
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, RefCastCustom, Serialize)]
 #[repr(transparent)]
 #[serde(transparent)]
@@ -36,64 +25,32 @@ pub struct Sentence {
     text: String,
 }
 
-/// The methods of `str` that look into a text, hidden behind some that cannot be called. They are
-/// the library's own: everybody else gets those of `str`.
-macro_rules! closed {
-    ($visibility:vis) => {
-        /// Has no value, so that nothing that takes one can be called.
-        $visibility enum Never {}
-
-        #[cfg_attr(not(feature = "closed"), expect(dead_code, reason = "nobody can call them"))]
-        impl Sentence {
-            $visibility fn contains(&self, _: Never) {}
-            $visibility fn starts_with(&self, _: Never) {}
-            $visibility fn ends_with(&self, _: Never) {}
-            $visibility fn find(&self, _: Never) {}
-            $visibility fn rfind(&self, _: Never) {}
-            $visibility fn matches(&self, _: Never) {}
-            $visibility fn match_indices(&self, _: Never) {}
-            $visibility fn strip_prefix(&self, _: Never) {}
-            $visibility fn strip_suffix(&self, _: Never) {}
-            $visibility fn trim_start_matches(&self, _: Never) {}
-            $visibility fn trim_end_matches(&self, _: Never) {}
-            $visibility fn split(&self, _: Never) {}
-            $visibility fn rsplit(&self, _: Never) {}
-            $visibility fn split_once(&self, _: Never) {}
-            $visibility fn rsplit_once(&self, _: Never) {}
-            $visibility fn parse(&self, _: Never) {}
-        }
-    };
-}
-
-#[cfg(not(feature = "closed"))]
-closed!(pub(crate));
-#[cfg(feature = "closed")]
-closed!(pub);
-
 impl Sentence {
-    /// The sentence of a text.
+    /// Creates a message from a string.
     pub fn new(text: impl Into<String>) -> Self {
         Self { text: text.into() }
     }
 
-    /// The sentence that a field of type `String` holds.
+    /// Borrows a `String` as a message, without copying it.
     #[doc(hidden)]
     #[ref_cast_custom]
     pub const fn of(text: &String) -> &Self;
 
-    /// Words and code by turns, to show the code apart.
+    /// Splits the message at backticks. The pieces alternate between prose and code.
     pub fn pieces(&self) -> impl Iterator<Item = &str> {
         self.text.split('`')
     }
 
-    /// The sentence with single blanks in place of line breaks and indentation.
+    /// Returns the message with each run of whitespace replaced by one space.
     pub fn in_one_line(&self) -> Self {
         Self::new(self.text.split_whitespace().collect::<Vec<_>>().join(" "))
     }
 
-    /// The sentence without its middle, if it is far too long to be read: what is wrong with a value
-    /// that Docker repeats stands before or after it. No word stands there with its end alone: who
-    /// looks for hidden words would not know it.
+    /// Removes the middle of a very long message.
+    ///
+    /// Docker repeats invalid values in full, and the explanation comes before or after the value.
+    /// The remaining end starts at a word boundary, because the code that masks secrets would not
+    /// recognize the tail of a secret.
     pub fn shortened(self) -> Self {
         const BEFORE: usize = 400;
         const AFTER: usize = 150;
@@ -101,11 +58,11 @@ impl Sentence {
         if text.len() <= BEFORE + AFTER {
             return self;
         }
-        let bounds = |at: &usize| text.is_char_boundary(*at);
-        let start = (0..=BEFORE).rev().find(bounds).unwrap_or_default();
-        let end = (text.len() - AFTER..text.len()).find(bounds).unwrap_or(text.len());
-        let blank = text[end..].find(char::is_whitespace);
-        let end = blank.map_or(text.len(), |at| end + at);
+        let is_boundary = |at: &usize| text.is_char_boundary(*at);
+        let start = (0..=BEFORE).rev().find(is_boundary).unwrap_or_default();
+        let end = (text.len() - AFTER..text.len()).find(is_boundary).unwrap_or(text.len());
+        let space = text[end..].find(char::is_whitespace);
+        let end = space.map_or(text.len(), |at| end + at);
         Self::new(format!("{}…{}", &text[..start], &text[end..]))
     }
 }
@@ -184,7 +141,7 @@ impl From<&Sentence> for String {
     }
 }
 
-/// Equal to each kind of text, on either side.
+/// Implements `PartialEq` between `Sentence` and each string type, in both directions.
 macro_rules! equals {
     ($($text:ty),+) => {$(
         impl PartialEq<$text> for Sentence {
