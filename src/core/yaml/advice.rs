@@ -1,4 +1,4 @@
-//! What to say about a text that the library cannot read: where exactly it is, and what to do.
+//! Turns go-yaml's syntax errors into precise locations, plain messages and advice.
 
 use crate::source::{SourceId, Span};
 use crate::yaml::problem::Problem;
@@ -6,10 +6,10 @@ use crate::yaml::recover::{Cause, Fault};
 use crate::yaml::token::{Failure, Stage};
 use crate::yaml::{Correction, Error};
 
-/// The longest text that is repeated in an advice.
-const SHORT: usize = 40;
+/// The longest line, in bytes, from which a help message quotes the key.
+const MAX_QUOTED_LINE: usize = 40;
 
-/// What is known better than by the library.
+/// A description of a syntax error that improves on go-yaml's. Offsets are in bytes.
 struct Advice {
     start: usize,
     end: usize,
@@ -18,8 +18,8 @@ struct Advice {
     related: Option<(usize, usize, &'static str)>,
 }
 
-/// Words a failure.
-#[expect(deprecated, reason = "the text is kept as programs know it")]
+/// Builds the error for a fault. Prefers the cause that recovery found to go-yaml's message.
+#[expect(deprecated, reason = "the field is part of the released API")]
 pub(super) fn explain(source: SourceId, text: &str, fault: &Fault) -> Error {
     let failure = &fault.failure;
     let advice = by_cause(text, failure, fault.cause)
@@ -41,8 +41,8 @@ pub(super) fn explain(source: SourceId, text: &str, fault: &Fault) -> Error {
     }
 }
 
-/// The repair with which the reader went on, for causes that it is the answer to; the missing colon of a line
-/// that it went on without.
+/// Returns the fix to offer: the repair that recovery applied if it addresses a known cause, or the
+/// missing colon for a line that recovery dropped.
 fn correction(
     text: &str,
     fault: &Fault,
@@ -73,7 +73,7 @@ fn correction(
     (!edits.is_empty()).then_some(Correction { title, edits })
 }
 
-/// The library's words at the word that stands at a place.
+/// The fallback: go-yaml's own message, located at the word that starts at `at`.
 fn plain(text: &str, at: usize, problem: &str) -> Advice {
     let (start, end) = word(text, at);
     Advice { start, end, message: problem.to_owned(), help: None, related: None }
@@ -185,7 +185,7 @@ fn by_problem(text: &str, failure: &Failure) -> Option<Advice> {
             let message = "a key has no colon".to_owned();
             let line = text.get(context..end)?;
             let help = match line.split_once(':') {
-                Some((key, value)) if line.len() <= SHORT && !value.is_empty() => {
+                Some((key, value)) if line.len() <= MAX_QUOTED_LINE && !value.is_empty() => {
                     format!("write `{key}: VALUE`, with a space after the colon")
                 }
                 _ => "add a colon and a value, or remove the line".to_owned(),
@@ -250,7 +250,7 @@ fn char_at(text: &str, at: usize) -> char {
     text.get(at..).and_then(|it| it.chars().next()).unwrap_or(' ')
 }
 
-/// The line around a place, its break left out.
+/// Returns the byte range of the line that contains `at`, without its line break.
 fn line(text: &str, at: usize) -> (usize, usize) {
     let at = at.min(text.len());
     let before = text.get(..at).and_then(|it| it.rfind(['\n', '\r']));
@@ -263,14 +263,14 @@ fn indentation(text: &str, line: (usize, usize)) -> usize {
     line.len() - line.trim_start_matches([' ', '\t']).len()
 }
 
-/// Where the content of a place's line ends.
+/// Returns the end of the line that contains `at`, without trailing whitespace.
 fn content_end(text: &str, at: usize) -> usize {
     let (_, end) = line(text, at);
     let rest = text.get(at..end).unwrap_or_default();
     at + rest.trim_end().len()
 }
 
-/// What stands at a place without a blank.
+/// Returns the byte range from `at` to the next whitespace.
 fn word(text: &str, at: usize) -> (usize, usize) {
     let (_, end) = line(text, at);
     let rest = text.get(at..end).unwrap_or_default();

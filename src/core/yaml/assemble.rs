@@ -1,4 +1,4 @@
-//! Puts a [`Document`] together: the tree, and what a reader of the text wants to know besides.
+//! Builds a [`Document`] from a node graph: the typed tree, errors, comments and anchors.
 
 use std::ops::Range;
 
@@ -8,12 +8,12 @@ use crate::yaml::cursor::{break_width, is_blank};
 use crate::yaml::decode::decode;
 use crate::yaml::{Anchor, Comment, Document, Error};
 
-/// The longest name that is repeated in an advice, in bytes.
+/// The longest anchor name that a help message repeats, in bytes.
 const LONGEST_NAME: usize = 100;
 
-/// Makes the document of a graph; `syntax` are the errors that stood in the way of reading it, the
-/// first of them behind `known` unknown anchors.
-#[expect(deprecated, reason = "the text is kept as programs know it")]
+/// Builds the document for `graph`. `syntax` holds the syntax errors, and `known` is the number of
+/// unknown aliases that come before the first of them.
+#[expect(deprecated, reason = "the field is part of the released API")]
 pub(super) fn document(
     source: SourceId,
     text: &str,
@@ -30,14 +30,14 @@ pub(super) fn document(
         } else {
             format!("define `&{}` above, or quote the text", anchor.name)
         };
-        Error::of_library(span(anchor.start, anchor.end), problem, Some(help))
+        Error::from_go_yaml(span(anchor.start, anchor.end), problem, Some(help))
     });
     let mut unknown: Vec<Error> = unknown.collect();
     let beyond = graph.beyond.map(|(start, end)| {
         let message = "the file has more than 10 million keys and values";
         let help = "split the file; swarm-plan reads nothing after this place, but Docker has no \
                     such limit";
-        Error::ours(span(start, end), message, help)
+        Error::parser_limit(span(start, end), message, help)
     });
     let (count, (start, end)) = graph.more_unknown;
     let more = (count > 0).then(|| (span(start, end), count));
@@ -46,11 +46,11 @@ pub(super) fn document(
         (one, other) => one.or(other),
     };
     let mut typing = decoded.errors;
-    let spoilt = spoilt_lines(text, &syntax);
-    let is_sound = |it: &Error| !spoilt.iter().any(|line| line.contains(&it.span.start()));
-    typing.retain(is_sound);
+    let broken = broken_lines(text, &syntax);
+    let is_reliable = |it: &Error| !broken.iter().any(|line| line.contains(&it.span.start()));
+    typing.retain(is_reliable);
     let later = unknown.split_off(known.min(unknown.len()));
-    let later: Vec<Error> = later.into_iter().filter(is_sound).collect();
+    let later: Vec<Error> = later.into_iter().filter(is_reliable).collect();
     let anchors = graph.anchors.iter().map(|it| Anchor {
         name: it.name.to_owned(),
         span: span(it.start, it.end),
@@ -81,8 +81,9 @@ pub(super) fn document(
     }
 }
 
-/// The error that Docker names comes first, the others follow in the order of the text. While it
-/// reads, the library stops at the first; only then does it type the values.
+/// Keeps Docker's error first and sorts the others by position. `groups` must be in the order in
+/// which go-yaml would report them: it stops at the first parse error, and resolves types only
+/// after parsing.
 fn in_order(groups: [Vec<Error>; 5]) -> Vec<Error> {
     let mut errors: Vec<Error> = groups.into_iter().flatten().collect();
     if let Some(rest) = errors.get_mut(1..) {
@@ -91,17 +92,18 @@ fn in_order(groups: [Vec<Error>; 5]) -> Vec<Error> {
     errors
 }
 
-/// The lines that could not be read, of which nothing else can be said.
-fn spoilt_lines(text: &str, syntax: &[Error]) -> Vec<Range<usize>> {
-    let line = |it: &Error| {
-        let (before, after) = text.split_at_checked(it.span.start()).unwrap_or((text, ""));
+/// Returns the byte ranges of the lines with syntax errors. Other errors on those lines are
+/// unreliable.
+fn broken_lines(text: &str, syntax: &[Error]) -> Vec<Range<usize>> {
+    let line = |error: &Error| {
+        let (before, after) = text.split_at_checked(error.span.start()).unwrap_or((text, ""));
         let start = before.rfind('\n').map_or(0, |it| it + 1);
         start..before.len() + after.find('\n').unwrap_or(after.len()) + 1
     };
     syntax.iter().map(line).collect()
 }
 
-/// The `---` or other text behind the first document that has content nobody reads.
+/// Returns the start of a second document that has content: its `---`, or else its first line.
 fn second_document(text: &str, end: usize) -> Option<(usize, usize)> {
     let bytes = text.as_bytes();
     let mut at = end;

@@ -1,39 +1,40 @@
-//! Events → a graph of nodes in one vector; anchors and aliases are joined, nothing is typed yet.
+//! Builds a node graph from parser events. Aliases are linked to anchors, but scalars have no types
+//! yet.
 
 use std::borrow::Cow;
 use std::collections::HashMap;
 
-use crate::yaml::parse::{Event, Parser, Properties, What};
-use crate::yaml::scan::CommentPlace;
-use crate::yaml::token::{Attempt, Failure, Style};
+use crate::yaml::parse::{Event, EventKind, Parser, Properties};
+use crate::yaml::scan::CommentRange;
+use crate::yaml::token::{Failure, ParseResult, Style};
 
-/// A node's number in [`Graph::nodes`].
+/// An index into [`Graph::nodes`].
 pub(super) type Id = u32;
 
-/// No node.
+/// The ID that means "no node".
 pub(super) const NONE: Id = u32::MAX;
 
-/// The most nodes of a document that are read: a tree of so many takes two gigabytes.
+/// The maximum number of nodes in a document. A tree of this size needs about 2 GB.
 pub(super) const MAX_NODES: usize = if cfg!(test) { 1_000_000 } else { 10_000_000 };
 
-/// The most aliases without an anchor that are kept.
+/// The maximum number of aliases with an unknown anchor that are recorded.
 const MAX_UNKNOWN: usize = 1000;
 
-/// A node as it is written.
+/// A node as written, before aliases and types are resolved.
 #[derive(Debug)]
 pub(super) struct RawNode<'t> {
     pub(super) shape: Shape<'t>,
-    /// The tag that is written before it, in the short form.
+    /// The explicit tag in its short form, such as `!!str`.
     pub(super) tag: Option<Box<str>>,
-    /// The bytes of the content, properties left out.
+    /// The byte offset of the content, after any anchor or tag.
     pub(super) start: u32,
     pub(super) end: u32,
-    /// Where the library says that it begins, both counted from one.
+    /// The 1-based line at which go-yaml reports the node. The column is 1-based too.
     pub(super) line: u32,
     pub(super) column: u32,
-    /// Has an anchor or a tag.
+    /// Whether the node has an anchor or a tag.
     pub(super) has_properties: bool,
-    /// The node that follows in the same collection; a mapping's keys and values alternate.
+    /// The next sibling. In a mapping, keys and values alternate.
     pub(super) next: Id,
 }
 
@@ -45,7 +46,7 @@ pub(super) enum Shape<'t> {
     Alias { name: &'t str, target: Id },
 }
 
-/// An anchor, the node it names and its aliases.
+/// An anchor with its node and the locations of its aliases.
 #[derive(Debug)]
 pub(super) struct RawAnchor<'t> {
     pub(super) name: &'t str,
@@ -63,50 +64,51 @@ pub(super) struct UnknownAlias<'t> {
     pub(super) end: u32,
 }
 
-/// One document.
+/// The nodes of one YAML document.
 #[derive(Debug, Default)]
 pub(super) struct Graph<'t> {
     pub(super) nodes: Vec<RawNode<'t>>,
     pub(super) root: Option<Id>,
     pub(super) anchors: Vec<RawAnchor<'t>>,
     pub(super) unknown: Vec<UnknownAlias<'t>>,
-    /// How many more there are, and where the first of these is.
+    /// The number of unknown aliases beyond [`MAX_UNKNOWN`], and the location of the first of them.
     pub(super) more_unknown: (usize, (u32, u32)),
-    pub(super) comments: Vec<CommentPlace>,
-    /// Where the document ends in the text.
+    pub(super) comments: Vec<CommentRange>,
+    /// The byte offset at which the document ends.
     pub(super) end: u32,
-    /// The first node that there was no room for, if there was one.
+    /// The location of the first node beyond [`MAX_NODES`], if any.
     pub(super) beyond: Option<(u32, u32)>,
     names: HashMap<&'t str, usize>,
 }
 
-/// A collection whose end has not come.
-struct Open {
+/// A list or mapping that is still being read.
+struct OpenCollection {
     id: Id,
-    /// The node read last in it.
+    /// The most recently added child.
     last: Id,
     len: u32,
 }
 
-/// Where reading a text ends.
+/// The reason why parsing stopped.
 #[derive(Clone, Debug, Default)]
-pub(super) struct End {
+pub(super) struct ParseEnd {
     pub(super) failure: Option<Box<Failure>>,
-    /// The last quoted text that is longer than a line; its end may belong to another.
+    /// The last quoted scalar that spans several lines. Its closing quote may really be the opening
+    /// quote of a later scalar.
     pub(super) long_quote: Option<(usize, usize)>,
 }
 
-/// Reads the first document. On failure the graph holds what came before it.
-pub(super) fn compose(text: &str) -> (Graph<'_>, End) {
+/// Parses the first document. After a failure, the graph holds the nodes before it.
+pub(super) fn compose(text: &str) -> (Graph<'_>, ParseEnd) {
     compose_by(Parser::new(text), text)
 }
 
-/// The same for a text that may be JSON.
-pub(super) fn compose_json(text: &str) -> (Graph<'_>, End) {
-    compose_by(Parser::of_json(text), text)
+/// Like [`compose`], but also accepts JSON's surrogate pairs.
+pub(super) fn compose_json(text: &str) -> (Graph<'_>, ParseEnd) {
+    compose_by(Parser::for_json(text), text)
 }
 
-fn compose_by<'t>(mut parser: Parser<'t>, text: &'t str) -> (Graph<'t>, End) {
+fn compose_by<'t>(mut parser: Parser<'t>, text: &'t str) -> (Graph<'t>, ParseEnd) {
     let mut graph = Graph::default();
     graph.nodes.reserve((text.len() / 8).min(MAX_NODES));
     let failure = read_document(&mut parser, &mut graph).err();
@@ -115,11 +117,14 @@ fn compose_by<'t>(mut parser: Parser<'t>, text: &'t str) -> (Graph<'t>, End) {
     }
     let long_quote = parser.long_quote();
     graph.comments = parser.into_comments();
-    (graph, End { failure, long_quote })
+    (graph, ParseEnd { failure, long_quote })
 }
 
-/// Reads one document into the graph. False at the end of the text.
-pub(super) fn read_document<'t>(parser: &mut Parser<'t>, graph: &mut Graph<'t>) -> Attempt<bool> {
+/// Reads one document into `graph`. Returns `false` at the end of the input.
+pub(super) fn read_document<'t>(
+    parser: &mut Parser<'t>,
+    graph: &mut Graph<'t>,
+) -> ParseResult<bool> {
     let mut open = Vec::new();
     let outcome = read_nodes(parser, graph, &mut open);
     while let Some(innermost) = open.pop() {
@@ -131,33 +136,33 @@ pub(super) fn read_document<'t>(parser: &mut Parser<'t>, graph: &mut Graph<'t>) 
 fn read_nodes<'t>(
     parser: &mut Parser<'t>,
     graph: &mut Graph<'t>,
-    open: &mut Vec<Open>,
-) -> Attempt<bool> {
+    open: &mut Vec<OpenCollection>,
+) -> ParseResult<bool> {
     loop {
         let Event { what, mark, start, end, properties } = parser.next()?;
         let shape = match what {
-            What::DocumentStart => continue,
-            What::StreamEnd => {
+            EventKind::DocumentStart => continue,
+            EventKind::StreamEnd => {
                 graph.end = start;
                 return Ok(false);
             }
-            What::DocumentEnd => {
+            EventKind::DocumentEnd => {
                 graph.end = start;
                 return Ok(true);
             }
-            What::ListEnd | What::MapEnd => {
+            EventKind::ListEnd | EventKind::MapEnd => {
                 let flow_end = (end > start).then_some(end);
                 if let Some(innermost) = open.pop() {
                     graph.close(&innermost, flow_end);
                 }
                 continue;
             }
-            What::Alias(name) => graph.alias(name, start, end),
-            What::Scalar(scalar) => {
+            EventKind::Alias(name) => graph.alias(name, start, end),
+            EventKind::Scalar(scalar) => {
                 Shape::Scalar { text: scalar.text, style: scalar.style, verbatim: scalar.verbatim }
             }
-            What::ListStart { flow } => Shape::List { flow, first: NONE, len: 0 },
-            What::MapStart { flow } => Shape::Map { flow, first: NONE, len: 0 },
+            EventKind::ListStart { flow } => Shape::List { flow, first: NONE, len: 0 },
+            EventKind::MapStart { flow } => Shape::Map { flow, first: NONE, len: 0 },
         };
         if graph.nodes.len() >= MAX_NODES {
             graph.beyond = Some((start, end));
@@ -182,7 +187,7 @@ fn read_nodes<'t>(
             None => graph.root = Some(id),
         }
         if opens {
-            open.push(Open { id, last: NONE, len: 0 });
+            open.push(OpenCollection { id, last: NONE, len: 0 });
         }
     }
 }
@@ -192,7 +197,7 @@ impl<'t> Graph<'t> {
         &self.nodes[id as usize]
     }
 
-    /// The numbers of a collection's nodes.
+    /// Returns the IDs of the children of a list or mapping.
     pub(super) fn children(&self, id: Id) -> impl Iterator<Item = Id> {
         let first = match self.node(id).shape {
             Shape::List { first, .. } | Shape::Map { first, .. } => first,
@@ -202,7 +207,7 @@ impl<'t> Graph<'t> {
         std::iter::successors(some(first), move |&id| some(self.node(id).next))
     }
 
-    /// The numbers of a mapping's keys.
+    /// Returns the IDs of the keys of a mapping.
     pub(super) fn keys(&self, id: Id) -> impl Iterator<Item = Id> {
         let mut next = self.children(id).next().unwrap_or(NONE);
         std::iter::from_fn(move || {
@@ -213,7 +218,8 @@ impl<'t> Graph<'t> {
         })
     }
 
-    /// Forgets which scalars stand byte for byte, where the text does not bear it out.
+    /// Clears `verbatim` for scalars that do not appear byte for byte in `source`, as can happen
+    /// after a repair.
     pub(super) fn verify(&mut self, source: &str) {
         for node in &mut self.nodes {
             if let Shape::Scalar { text, verbatim, .. } = &mut node.shape
@@ -225,7 +231,7 @@ impl<'t> Graph<'t> {
         }
     }
 
-    /// Moves all places.
+    /// Maps every byte offset in the graph through `place`.
     pub(super) fn relocate(&mut self, place: impl Fn(u32) -> u32) {
         let moved = |at: &mut u32| *at = place(*at);
         for node in &mut self.nodes {
@@ -243,13 +249,13 @@ impl<'t> Graph<'t> {
                 moved(end);
             }
         }
-        for it in &mut self.unknown {
-            moved(&mut it.start);
-            moved(&mut it.end);
+        for alias in &mut self.unknown {
+            moved(&mut alias.start);
+            moved(&mut alias.end);
         }
-        for it in &mut self.comments {
-            moved(&mut it.start);
-            moved(&mut it.end);
+        for comment in &mut self.comments {
+            moved(&mut comment.start);
+            moved(&mut comment.end);
         }
         let more = std::iter::once(&mut self.more_unknown.1);
         for (start, end) in self.beyond.iter_mut().chain(more) {
@@ -266,7 +272,7 @@ impl<'t> Graph<'t> {
 
     fn set_properties(&mut self, id: Id, properties: Properties<'t>) {
         let node = &mut self.nodes[id as usize];
-        // A lone `!` says nothing.
+        // go-yaml treats a lone `!` as no tag.
         node.tag = properties.tag.filter(|it| it != "!").map(|it| it.into_owned().into());
         node.has_properties = node.tag.is_some() || properties.anchor.is_some();
         if let Some((name, start, end)) = properties.anchor {
@@ -292,7 +298,7 @@ impl<'t> Graph<'t> {
         Shape::Alias { name, target: anchor.target }
     }
 
-    fn link(&mut self, parent: &mut Open, id: Id) {
+    fn link(&mut self, parent: &mut OpenCollection, id: Id) {
         if parent.last == NONE {
             if let Shape::List { first, .. } | Shape::Map { first, .. } =
                 &mut self.nodes[parent.id as usize].shape
@@ -306,9 +312,9 @@ impl<'t> Graph<'t> {
         parent.len += 1;
     }
 
-    /// Ends a collection, which reaches to its bracket or to the end of its last node.
-    fn close(&mut self, open: &Open, flow_end: Option<u32>) {
-        let &Open { id, last, len } = open;
+    /// Finishes a collection. It ends at its closing bracket, or else with its last child.
+    fn close(&mut self, open: &OpenCollection, flow_end: Option<u32>) {
+        let &OpenCollection { id, last, len } = open;
         let inner = if last == NONE { 0 } else { self.nodes[last as usize].end };
         let node = &mut self.nodes[id as usize];
         node.end = flow_end.unwrap_or_else(|| inner.max(node.end));

@@ -1,6 +1,6 @@
-//! Walks over a text and counts lines and columns as libyaml does.
+//! A cursor over the input that counts lines and columns as libyaml does.
 
-/// A point in the text. Lines and columns count from zero; `index` and `column` count characters.
+/// A position in the input. All fields are 0-based, and `index` and `column` count characters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Mark {
     /// The byte offset.
@@ -10,25 +10,24 @@ pub(super) struct Mark {
     pub(super) column: u32,
 }
 
-/// The place of reading. Past the end every byte reads as zero.
+/// The current read position. Bytes past the end read as zero.
 #[derive(Debug)]
 pub(super) struct Cursor<'t> {
     text: &'t str,
     bytes: &'t [u8],
     /// The byte offset.
     pub(super) at: usize,
-    /// How many bytes before `at` do not begin a character.
+    /// The number of UTF-8 continuation bytes before `at`.
     inner: usize,
     pub(super) line: usize,
-    /// The index of the character that begins the line.
+    /// The character index at which the current line starts.
     line_index: usize,
 }
 
-/// The mark that some editors put at the beginning of a file.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 impl<'t> Cursor<'t> {
-    /// A cursor over the text up to the byte `limit`.
+    /// Creates a cursor over the first `limit` bytes of `text`, skipping a byte order mark.
     pub(super) fn new(text: &'t str, limit: usize) -> Self {
         let text = text.get(..limit).unwrap_or(text);
         let skipped = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
@@ -66,7 +65,7 @@ impl<'t> Cursor<'t> {
         self.bytes.get(self.at + ahead).copied().unwrap_or(0)
     }
 
-    /// The text from a byte offset up to the cursor.
+    /// Returns the input from the byte offset `start` to the cursor.
     #[inline]
     pub(super) fn since(&self, start: usize) -> &'t str {
         self.slice(start, self.at)
@@ -77,13 +76,13 @@ impl<'t> Cursor<'t> {
         self.text.get(start..end).unwrap_or_default()
     }
 
-    /// What is still to be read.
+    /// Returns the unread input.
     #[inline]
     pub(super) fn rest(&self) -> &'t [u8] {
         self.bytes.get(self.at..).unwrap_or_default()
     }
 
-    /// Goes over bytes that hold no line break.
+    /// Advances by `bytes` bytes, which must not include a line break.
     #[inline]
     pub(super) fn advance(&mut self, bytes: usize) {
         let end = (self.at + bytes).min(self.bytes.len());
@@ -94,7 +93,7 @@ impl<'t> Cursor<'t> {
         self.at = end;
     }
 
-    /// The bytes of the line break at an offset from the cursor; 0 where there is none.
+    /// Returns the length of the line break `ahead` bytes after the cursor, or 0 if there is none.
     #[inline]
     pub(super) fn break_width(&self, ahead: usize) -> usize {
         break_width(self.bytes, self.at + ahead)
@@ -105,7 +104,8 @@ impl<'t> Cursor<'t> {
         self.break_width(0) > 0
     }
 
-    /// Goes over a line break and says what it counts as: separators stay what they are.
+    /// Skips a line break and returns its normalized form: `\n`, or the Unicode line or paragraph
+    /// separator itself.
     pub(super) fn skip_break(&mut self) -> &'static str {
         let width = self.break_width(0);
         if width == 0 {
@@ -124,7 +124,7 @@ impl<'t> Cursor<'t> {
         }
     }
 
-    /// The end of the text counts as the end of a line.
+    /// Starts a new line if the input does not end with a line break.
     pub(super) fn force_new_line(&mut self) {
         if self.column() > 0 {
             self.line += 1;
@@ -137,13 +137,13 @@ impl<'t> Cursor<'t> {
         is_blank(self.peek(ahead))
     }
 
-    /// Whether a blank, a line break or the end stands at an offset from the cursor.
+    /// Whether there is a space, a tab, a line break or the end `ahead` bytes after the cursor.
     #[inline]
     pub(super) fn is_blank_or_end(&self, ahead: usize) -> bool {
         is_blank(self.peek(ahead)) || self.is_line_end(ahead)
     }
 
-    /// Whether a line break or the end stands at an offset from the cursor.
+    /// Whether there is a line break or the end `ahead` bytes after the cursor.
     #[inline]
     pub(super) fn is_line_end(&self, ahead: usize) -> bool {
         self.at + ahead >= self.bytes.len() || self.break_width(ahead) > 0
@@ -161,7 +161,7 @@ impl<'t> Cursor<'t> {
         self.at += rest.iter().position(|&byte| byte != b' ').unwrap_or(rest.len());
     }
 
-    /// Goes to the line's end, which is not passed.
+    /// Advances to the next line break without consuming it.
     pub(super) fn skip_line_rest(&mut self) {
         let rest = self.rest();
         let may_break = |&byte: &u8| matches!(byte, b'\n' | b'\r' | 0xC2 | 0xE2);
@@ -176,7 +176,7 @@ impl<'t> Cursor<'t> {
         self.advance(rest.len());
     }
 
-    /// Whether `---` or `...` stands alone at the beginning of this line.
+    /// Whether the cursor is at a `---` or `...` marker at the start of a line.
     #[inline]
     pub(super) fn is_document_indicator(&self) -> bool {
         matches!(self.byte(), b'-' | b'.')
@@ -186,7 +186,7 @@ impl<'t> Cursor<'t> {
     }
 }
 
-/// The bytes of the line break at an offset; 0 where there is none.
+/// Returns the length of the line break at `at`, or 0 if there is none.
 #[inline]
 pub(super) fn break_width(bytes: &[u8], at: usize) -> usize {
     let byte = |ahead: usize| bytes.get(at + ahead).copied().unwrap_or(0);
@@ -204,13 +204,13 @@ pub(super) fn is_blank(byte: u8) -> bool {
     byte == b' ' || byte == b'\t'
 }
 
-/// Letters, digits, `_` and `-`: what names of anchors, tag handles and directives consist of.
+/// Whether `byte` is allowed in the name of an anchor, tag handle or directive.
 #[inline]
 pub(super) fn is_name(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'-'
 }
 
-/// Whether a character begins here that YAML does not allow.
+/// Whether the character at `at` is forbidden in YAML.
 fn is_forbidden(bytes: &[u8], at: usize) -> bool {
     let byte = |ahead: usize| bytes.get(at + ahead).copied().unwrap_or(0);
     match byte(0) {
@@ -222,11 +222,11 @@ fn is_forbidden(bytes: &[u8], at: usize) -> bool {
     }
 }
 
-/// Where the library begins to read the block in which the first forbidden character stands, and
-/// where that character stands. It decodes 512 bytes at a time and refuses the whole block.
+/// Finds the first forbidden character, and returns the offsets of its block and of the character.
+/// go-yaml decodes 512 bytes at a time and rejects the whole block.
 pub(super) fn first_unreadable(text: &str) -> Option<(usize, usize)> {
     let bytes = text.as_bytes();
-    // Blocks of bytes without anything suspicious are passed quickly.
+    // Skip chunks without a suspicious byte. This check has no branches, so it is fast.
     let suspicious = |byte: u8| matches!(byte, 0..=9 | 11..=0x1F | 0x7F | 0xC2 | 0xEF);
     let at = bytes.chunks(64).enumerate().find_map(|(number, chunk)| {
         if !chunk.iter().fold(false, |found, &byte| found | suspicious(byte)) {

@@ -1,29 +1,30 @@
-//! How deep a tree may be, so that whoever walks over it needs no guard. Docker's library takes 10 000
-//! levels of lines, and as many of brackets: more than the stack of a usual thread has room for. So a
-//! thread that has it says so.
+//! Limits the depth of trees, so that code can recurse over them without checks.
+//!
+//! go-yaml accepts 10,000 levels of indentation and as many of brackets, which overflows a default
+//! stack. Threads with a larger stack opt in to the higher limit with [`deeply`].
 
 use std::cell::Cell;
 
-/// What every thread has room for.
-const USUAL: u32 = 512;
+/// The depth that is safe on any thread.
+const DEFAULT_DEPTH: u32 = 512;
 
-/// More than Docker's library takes: a bracket may hold a pair, which is a level more.
-const MOST: u32 = 32_000;
+/// More than go-yaml accepts. Each bracket can hold a key-value pair, which adds another level.
+const DOCKER_DEPTH: u32 = 32_000;
 
-/// How many bytes of stack a thread needs for the deepest trees.
+/// The stack size that a thread needs for the deepest trees, in bytes.
 pub const DEEP_STACK: usize = 256 << 20;
 
-thread_local!(static DEPTH: Cell<u32> = const { Cell::new(USUAL) });
+thread_local!(static DEPTH: Cell<u32> = const { Cell::new(DEFAULT_DEPTH) });
 
-/// Reads texts as deep as Docker does, on a thread that has a [`DEEP_STACK`]. Their trees are for such
-/// threads only.
+/// Runs `work` with Docker's depth limit. The thread must have a [`DEEP_STACK`], and so must every
+/// thread that uses the resulting trees.
 pub fn deeply<T>(work: impl FnOnce() -> T) -> T {
-    with(MOST, work)
+    with(DOCKER_DEPTH, work)
 }
 
-/// Reads texts as deep as any thread can, so that all threads may share their trees.
+/// Runs `work` with the default depth limit, so that any thread can use the resulting trees.
 pub fn usually<T>(work: impl FnOnce() -> T) -> T {
-    with(USUAL, work)
+    with(DEFAULT_DEPTH, work)
 }
 
 fn with<T>(most: u32, work: impl FnOnce() -> T) -> T {
@@ -33,7 +34,7 @@ fn with<T>(most: u32, work: impl FnOnce() -> T) -> T {
     done
 }
 
-/// How deep a tree may be on this thread, aliases included.
+/// Returns this thread's depth limit, which includes the levels added by aliases.
 pub(super) fn most() -> u32 {
     DEPTH.get()
 }

@@ -1,5 +1,9 @@
-//! Text → tree. Reads the dialect that Docker's YAML library (go-yaml 3) reads, keeps the place of
-//! everything, and goes on after an error. Knows nothing about stacks.
+//! A YAML parser for the dialect of go-yaml 3, the library that Docker uses. It keeps the location
+//! of every key and value and recovers from errors. It knows nothing about stacks.
+//!
+//! The stages follow libyaml: `scan` produces tokens, `parse` produces events, `compose` builds a
+//! node graph, and `decode` builds the typed tree. After a syntax error, `recover` repairs the
+//! input and the stages run again.
 
 mod advice;
 mod assemble;
@@ -26,127 +30,129 @@ pub use trace::{Step, trace};
 
 use crate::sentence::Sentence;
 use crate::source::{SourceId, Span};
-use crate::yaml::compose::{End, Graph, UnknownAlias};
+use crate::yaml::compose::{Graph, ParseEnd, UnknownAlias};
 use crate::yaml::recover::Repair;
 
-/// One text, read. Only the first document counts, as for Docker.
+/// A parsed YAML file. As in Docker, only the first document is read.
 #[derive(Debug, Default)]
 pub struct Document {
-    /// The tree: null for an empty text. After an error, what could be saved.
+    /// The tree, or null for an empty file. After an error it holds the parts that were recovered.
     pub root: Node,
-    /// What Docker's library refuses: first what Docker names, then the rest in the order of the
-    /// text.
+    /// The errors. The one that Docker reports comes first, and the others are sorted by position.
     pub errors: Vec<Error>,
-    /// Of the errors that there was no room for: the first, and how many there are.
+    /// If too many errors were found, the location of the first omitted one and the number omitted.
     pub more_errors: Option<(Span, usize)>,
-    /// Whole lines that could not be read as they stand, in the order of the text: the tree lacks them,
-    /// or holds a guess.
+    /// The lines that could not be parsed as written, sorted by position. The tree omits them or
+    /// holds a guess.
     pub guessed: Vec<Span>,
-    /// Keys written twice in one mapping, in the order of the text.
+    /// The duplicate keys, sorted by position.
     pub duplicates: Vec<Duplicate>,
-    /// Docker's whole answer about the duplicates where nothing else is wrong. It names every pair,
-    /// and a pair once more for every alias that leads to it.
+    /// Docker's complete error for the duplicate keys, assuming that there is no other error. It
+    /// lists every pair, and repeats a pair for each alias that leads to it.
     #[deprecated(note = "see `Document::duplicates_sentence`")]
     pub duplicates_answer: Option<String>,
     /// Every comment of the first document.
     pub comments: Vec<Comment>,
-    /// Every anchor of the first document, in the order of the text.
+    /// Every anchor of the first document, sorted by position.
     pub anchors: Vec<Anchor>,
-    /// Where a second document begins, which nobody reads.
+    /// The start of a second document, which Docker ignores.
     pub second_document: Option<Span>,
 }
 
-/// A place that the library cannot read.
+/// An error in a YAML file.
 #[derive(Clone, Debug)]
 pub struct Error {
     pub span: Span,
-    /// What is wrong, in plain words where the library's do not say it.
+    /// The message for users. It replaces go-yaml's message if that is unclear.
     #[deprecated(note = "see `Error::message`")]
     pub message: String,
     /// Whether the message repeats a value, which may be a secret.
     pub repeats_value: bool,
-    /// Docker's whole answer had this been the only error, such as
-    /// `yaml: line 3: mapping values are not allowed in this context`. Empty where Docker would
-    /// take the text and only this reader stops: at more levels than the thread has room for, at
-    /// too many values, or 4 GiB.
+    /// The complete error that Docker would print if this were the only one, such as `yaml: line 3:
+    /// mapping values are not allowed in this context`.
+    ///
+    /// Empty if the error is only a limit of this parser: the depth, the number of values, or a
+    /// size of 4 GiB.
     #[deprecated(note = "see `Error::docker`")]
     pub docker: String,
-    /// What to do, where that is known better than by the library.
+    /// Advice on how to fix the error.
     #[deprecated(note = "see `Error::help`")]
     pub help: Option<String>,
-    /// Another place that explains it, such as the bracket that was not closed.
+    /// A related location with its label, such as the bracket that was not closed.
     #[deprecated(note = "see `Error::related`")]
     pub related: Option<(Span, String)>,
-    /// The edits with which this reader went on, where they lose nothing of the text.
+    /// The edits that recovery applied, if they lose no content.
     pub repair: Option<Correction>,
 }
 
-/// Edits that make a text readable.
+/// Edits that fix a syntax error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Correction {
-    /// What they do, such as "close the quote".
+    /// A description of the edits, such as "close the quote".
     pub title: String,
-    /// In the order of the text, none over another: what goes, and what comes in its place.
+    /// The ranges to replace and their replacements, sorted and non-overlapping.
     pub edits: Vec<(Span, String)>,
 }
 
-#[expect(deprecated, reason = "the texts are kept as programs know them")]
+#[expect(deprecated, reason = "the fields are part of the released API")]
 impl Error {
-    /// Where only this reader stops.
-    fn ours(span: Span, message: impl Into<String>, help: impl Into<String>) -> Self {
+    /// Creates an error for a limit of this parser that Docker does not have.
+    fn parser_limit(span: Span, message: impl Into<String>, help: impl Into<String>) -> Self {
         let (message, help) = (message.into(), Some(help.into()));
         let docker = String::new();
         Self { span, message, repeats_value: false, docker, help, related: None, repair: None }
     }
 
-    /// In the library's own words.
-    fn of_library(span: Span, problem: String, help: Option<String>) -> Self {
+    /// Creates an error with go-yaml's message.
+    fn from_go_yaml(span: Span, problem: String, help: Option<String>) -> Self {
         let docker = format!("yaml: {problem}");
         let (message, related, repair) = (problem, None, None);
         Self { span, message, repeats_value: false, docker, help, related, repair }
     }
 
-    /// The same in other words.
-    fn saying(self, message: &str) -> Self {
+    /// Replaces the message for users, but keeps Docker's.
+    fn with_message(self, message: &str) -> Self {
         Self { message: message.to_owned(), ..self }
     }
 
-    /// What is wrong, in plain words where the library's do not say it.
+    /// Returns the message for users.
     pub fn message(&self) -> &Sentence {
         Sentence::of(&self.message)
     }
 
-    /// Docker's whole answer had this been the only error; empty where only this reader stops.
+    /// Returns the error that Docker would print if this were the only one. It is empty if the
+    /// error is only a limit of this parser.
     pub fn docker(&self) -> &Sentence {
         Sentence::of(&self.docker)
     }
 
-    /// What to do, where that is known better than by the library.
+    /// Returns advice on how to fix the error.
     pub fn help(&self) -> Option<&Sentence> {
         self.help.as_ref().map(Sentence::of)
     }
 
-    /// Another place that explains it.
+    /// Returns a related location with its label.
     pub fn related(&self) -> Option<(Span, &Sentence)> {
         self.related.as_ref().map(|(span, text)| (*span, Sentence::of(text)))
     }
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
+#[expect(deprecated, reason = "the field is part of the released API")]
 impl Document {
-    /// Docker's whole answer about the duplicates where nothing else is wrong.
+    /// Returns Docker's complete error for the duplicate keys, assuming that there is no other
+    /// error.
     pub fn duplicates_sentence(&self) -> Option<&Sentence> {
         self.duplicates_answer.as_ref().map(Sentence::of)
     }
 }
 
-/// A key written again in the same mapping.
+/// A key that appears more than once in the same mapping.
 #[derive(Clone, Debug)]
 pub struct Duplicate {
     pub key: String,
     pub first: Span,
     pub again: Span,
-    /// The one-based lines `again` and `first`, as Docker's message names them.
+    /// The 1-based line numbers of `again` and `first`, as in Docker's message.
     pub lines: (usize, usize),
 }
 
@@ -154,7 +160,7 @@ pub struct Duplicate {
 #[derive(Clone, Copy, Debug)]
 pub struct Comment {
     pub span: Span,
-    /// Whether nothing but blanks stands before it on its line.
+    /// Whether only whitespace precedes the comment on its line.
     pub own_line: bool,
 }
 
@@ -164,11 +170,11 @@ pub struct Anchor {
     pub name: String,
     /// `&name`
     pub span: Span,
-    /// Each `*name` that means this anchor.
+    /// Each `*name` that refers to this anchor.
     pub uses: Vec<Span>,
 }
 
-/// Reads a text. Never fails: what is wrong is in [`Document::errors`].
+/// Parses `text`. This never fails: errors are returned in [`Document::errors`].
 pub fn parse(source: SourceId, text: &str) -> Document {
     if u32::try_from(text.len()).is_err() {
         return too_large(source);
@@ -177,21 +183,22 @@ pub fn parse(source: SourceId, text: &str) -> Document {
     if end.failure.is_none() {
         return assemble::document(source, text, &graph, Vec::new(), 0);
     }
-    // The library met these before the failure, and a repair may remove them.
+    // go-yaml found these unknown aliases before the failure. Keep them, because a repair may
+    // remove them.
     let known = graph.unknown;
     let mut repair = Repair::new(text);
-    repair.mend(&end);
+    repair.fix_failure(&end);
     loop {
         let (graph, end) = compose::compose(&repair.patch.text);
-        // Each text is read once: what is built of it serves if it is the last.
+        // Build the graph in every round, so that the last round does not have to parse twice.
         if end.failure.is_none() || repair.is_over() {
             return repaired(source, text, &repair, &end, graph, known);
         }
-        repair.mend(&end);
+        repair.fix_failure(&end);
     }
 }
 
-/// The same for a text that may be JSON, which writes some characters in two halves.
+/// Like [`parse`], but also accepts the `\u` surrogate pairs of JSON.
 pub fn parse_json(source: SourceId, text: &str) -> Document {
     if u32::try_from(text.len()).is_ok() {
         let (graph, end) = compose::compose_json(text);
@@ -202,12 +209,12 @@ pub fn parse_json(source: SourceId, text: &str) -> Document {
     parse(source, text)
 }
 
-/// The document of a text that could be read only with repairs.
+/// Builds the document for a repaired input, with locations in the original input.
 fn repaired<'t>(
     source: SourceId,
     text: &'t str,
     repair: &'t Repair,
-    end: &End,
+    end: &ParseEnd,
     mut graph: Graph<'t>,
     known: Vec<UnknownAlias<'t>>,
 ) -> Document {
@@ -228,7 +235,7 @@ fn repaired<'t>(
 
 fn too_large(source: SourceId) -> Document {
     let help = "split it; Docker has no such limit";
-    let error = Error::ours(Span::new(source, 0, 0), "the file is larger than 4 GiB", help);
+    let error = Error::parser_limit(Span::new(source, 0, 0), "the file is larger than 4 GiB", help);
     Document { errors: vec![error], ..Document::default() }
 }
 

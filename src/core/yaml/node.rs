@@ -1,24 +1,24 @@
-//! The tree: what a text says once anchors, aliases and merge keys are resolved and scalars are
-//! typed as Docker's YAML library types them. Every key and value knows its place.
+//! The typed tree, after aliases and merge keys are resolved. Scalars have the types that go-yaml
+//! gives them, and every key and value has a location.
 
 use crate::source::{Place, Span};
 
-/// A value and its place.
+/// A value with its location.
 #[derive(Clone, Debug, Default)]
 pub struct Node {
     pub value: Value,
     pub place: Place,
 }
 
-/// What a node holds.
+/// The value of a [`Node`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Value {
     #[default]
     Null,
     Bool(bool),
-    /// A whole number that fits 64 bits with a sign.
+    /// An integer that fits in an `i64`.
     Int(i64),
-    /// A whole number above `i64::MAX`.
+    /// An integer above `i64::MAX`.
     Uint(u64),
     Float(f64),
     Timestamp(Box<Timestamp>),
@@ -27,16 +27,16 @@ pub enum Value {
     Map(Map),
 }
 
-/// A point in time, which Docker's library reads from plain scalars such as `2001-01-01`.
+/// A timestamp. go-yaml reads plain scalars such as `2001-01-01` as timestamps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timestamp {
-    /// As Go's `time.Time` prints itself: `2001-01-01 00:00:00 +0000 UTC`.
+    /// The format of Go's `time.Time.String`: `2001-01-01 00:00:00 +0000 UTC`.
     pub go: String,
-    /// As Go encodes it in JSON and YAML: `2001-01-01T00:00:00Z`.
+    /// The format that Go uses in JSON and YAML: `2001-01-01T00:00:00Z`.
     pub rfc3339: String,
 }
 
-/// The entries of a mapping, in the order of the text; entries that a merge key brought follow.
+/// The entries of a mapping in source order, followed by the merged entries.
 #[derive(Clone, Debug, Default)]
 pub struct Map {
     pub entries: Vec<Entry>,
@@ -52,11 +52,12 @@ pub struct Entry {
 #[derive(Clone, Debug, Default)]
 pub struct Key {
     pub text: String,
-    /// The key's characters, quotes included.
+    /// The location of the key, including any quotes.
     pub span: Span,
-    /// False for a key that YAML reads as a number, a boolean, null or a time; Docker refuses it.
+    /// `false` if YAML reads the key as a number, boolean, null or timestamp. Docker refuses such
+    /// keys.
     pub is_text: bool,
-    /// The merge key or alias that pulled the entry in.
+    /// The merge key or alias through which the entry was included.
     pub via: Option<Span>,
 }
 
@@ -74,12 +75,12 @@ impl PartialEq for Map {
 }
 
 impl Map {
-    /// The value under a key.
+    /// Returns the value for `key`.
     pub fn get(&self, key: &str) -> Option<&Node> {
         self.entry(key).map(|it| &it.node)
     }
 
-    /// The key and the value.
+    /// Returns the entry for `key`.
     pub fn entry(&self, key: &str) -> Option<&Entry> {
         self.entries.iter().find(|it| is_same(&it.key.text, key))
     }
@@ -107,7 +108,7 @@ impl Node {
     }
 
     pub fn as_bool(&self) -> Option<bool> {
-        if let Value::Bool(it) = self.value { Some(it) } else { None }
+        if let Value::Bool(value) = self.value { Some(value) } else { None }
     }
 
     pub fn as_list(&self) -> Option<&[Node]> {
@@ -118,13 +119,13 @@ impl Node {
         if let Value::Map(map) = &self.value { Some(map) } else { None }
     }
 
-    /// The value under a key, where this is a mapping.
+    /// Returns the value for `key` if this node is a mapping.
     pub fn get(&self, key: &str) -> Option<&Node> {
         self.as_map().and_then(|map| map.get(key))
     }
 }
 
-/// Whether two keys are the same. Most differ in their first letter, which takes least to see.
+/// Compares two keys. Checks the first byte first, because most keys differ there.
 pub(crate) fn is_same(one: &str, other: &str) -> bool {
     one.as_bytes().first() == other.as_bytes().first() && one == other
 }

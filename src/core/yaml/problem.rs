@@ -1,6 +1,6 @@
-//! What the library cannot read. Printed, each is what the library says.
+//! The syntax errors of go-yaml, with its exact messages.
 
-/// Why the library gives up.
+/// The kind of a syntax error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub(super) enum Problem {
     #[error("did not find expected comment or line break")]

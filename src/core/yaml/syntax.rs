@@ -1,4 +1,4 @@
-//! Values in Go's own syntax, which some of Docker's errors repeat.
+//! Formats values in Go syntax, which appears in some of Docker's errors.
 
 use std::ops::Range;
 
@@ -6,7 +6,7 @@ use crate::value::number::format_float;
 use crate::value::quote::quote;
 use crate::yaml::node::{Entry, Map, Timestamp, Value};
 
-/// A value as Go's `%#v` prints it.
+/// Formats a value like Go's `%#v`.
 pub(crate) fn of(value: &Value) -> String {
     match value {
         Value::Null => "interface {}(nil)".to_owned(),
@@ -29,16 +29,16 @@ fn map(map: &Map) -> String {
     let of_keys = if is_text { "string" } else { "interface {}" };
     let mut entries: Vec<_> = map.entries.iter().collect();
     entries.sort_by(|a, b| (a.key.is_text, &a.key.text).cmp(&(b.key.is_text, &b.key.text)));
-    let entry = |it: &Entry| {
-        let key = if it.key.is_text { quote(&it.key.text) } else { it.key.text.clone() };
-        format!("{key}:{}", of(&it.node.value))
+    let entry = |entry: &Entry| {
+        let key = if entry.key.is_text { quote(&entry.key.text) } else { entry.key.text.clone() };
+        format!("{key}:{}", of(&entry.node.value))
     };
     let entries: Vec<_> = entries.into_iter().map(entry).collect();
     format!("map[{of_keys}]interface {{}}{{{}}}", entries.join(", "))
 }
 
-/// A point in time, to the second.
-fn time(it: &Timestamp) -> String {
+/// Formats a timestamp, without fractions of a second.
+fn time(timestamp: &Timestamp) -> String {
     const MONTHS: [&str; 12] = [
         "January",
         "February",
@@ -54,7 +54,7 @@ fn time(it: &Timestamp) -> String {
         "December",
     ];
     let part = |range: Range<usize>| -> usize {
-        it.rfc3339.get(range).and_then(|it| it.parse().ok()).unwrap_or_default()
+        timestamp.rfc3339.get(range).and_then(|it| it.parse().ok()).unwrap_or_default()
     };
     let month = MONTHS.get(part(5..7).wrapping_sub(1)).unwrap_or(&MONTHS[0]);
     format!(

@@ -1,11 +1,11 @@
-//! Tokens, and what can go wrong on the way to them.
+//! Tokens and syntax errors.
 
 use std::borrow::Cow;
 
 use crate::yaml::cursor::Mark;
 use crate::yaml::problem::Problem;
 
-/// How a scalar is written.
+/// The syntax in which a scalar is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Style {
     Plain,
@@ -15,7 +15,6 @@ pub(super) enum Style {
     Folded,
 }
 
-/// The smallest piece of a text that means something.
 #[derive(Clone, Debug)]
 pub(super) struct Token<'t> {
     pub(super) kind: Kind<'t>,
@@ -43,13 +42,13 @@ pub(super) enum Kind<'t> {
     BlockEntry,
     /// `,`
     FlowEntry,
-    /// `?`, or the place before a simple key.
+    /// `?`, or a zero-width token before a simple key.
     Key,
     /// `:`
     Value,
     Alias(&'t str),
     Anchor(&'t str),
-    /// Handle and suffix; the handle is empty where the suffix is the whole tag.
+    /// The handle and the suffix. The handle is empty if the suffix is the whole tag.
     Tag(&'t str, Cow<'t, str>),
     Scalar(Scalar<'t>),
 }
@@ -59,11 +58,11 @@ pub(super) enum Kind<'t> {
 pub(super) struct Scalar<'t> {
     pub(super) text: Cow<'t, str>,
     pub(super) style: Style,
-    /// Where the text stands byte for byte, if it does.
+    /// The byte offset at which `text` appears unchanged in the input, if it does.
     pub(super) verbatim: Option<u32>,
 }
 
-/// Which part of the library gave up; its line numbers depend on it.
+/// The stage of go-yaml that failed. It affects the reported line number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Stage {
     Reader,
@@ -71,18 +70,18 @@ pub(super) enum Stage {
     Parser,
 }
 
-/// Why the library gave up.
+/// A syntax error as go-yaml reports it.
 #[derive(Clone, Debug)]
 pub(super) struct Failure {
     pub(super) stage: Stage,
     pub(super) problem: Problem,
-    /// Where the thing began that was being read.
+    /// The start of the construct that was being read.
     pub(super) context: Option<Mark>,
     pub(super) at: Mark,
 }
 
 impl Failure {
-    /// What Docker answers.
+    /// Returns the error that Docker prints.
     pub(super) fn docker(&self) -> String {
         let context = self.context.map_or(0, |it| it.line);
         let line = if context > 0 { context } else { self.at.line };
@@ -94,4 +93,4 @@ impl Failure {
     }
 }
 
-pub(super) type Attempt<T> = Result<T, Box<Failure>>;
+pub(super) type ParseResult<T> = Result<T, Box<Failure>>;

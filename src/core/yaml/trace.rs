@@ -1,11 +1,11 @@
-//! The nodes of a text as the library reports them, to compare the two.
+//! Lists nodes as go-yaml reports them, so that tests can compare the two parsers.
 
 use crate::yaml::compose::{Graph, Id, Shape, read_document};
 use crate::yaml::parse::Parser;
 use crate::yaml::resolve;
 use crate::yaml::token::Style;
 
-/// One step through the nodes of a text. Lines and columns count from one.
+/// An event in the traversal of a document. Lines and columns are 1-based.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
     Document,
@@ -17,7 +17,8 @@ pub enum Step {
     Alias { line: u32, column: u32 },
 }
 
-/// Lists the nodes of all documents up to Docker's error, if there is one.
+/// Lists the nodes of all documents up to the first error, and returns Docker's message for that
+/// error.
 pub fn trace(text: &str) -> (Vec<Step>, Option<String>) {
     let mut parser = Parser::new(text);
     let mut graph = Graph::default();
@@ -39,20 +40,20 @@ pub fn trace(text: &str) -> (Vec<Step>, Option<String>) {
     }
 }
 
-enum Work {
+enum TraversalStep {
     Visit(Id),
-    Say(Step),
+    Emit(Step),
 }
 
 fn walk(graph: &Graph, root: Id, steps: &mut Vec<Step>) {
-    let mut work = vec![Work::Visit(root)];
+    let mut work = vec![TraversalStep::Visit(root)];
     while let Some(next) = work.pop() {
         let id = match next {
-            Work::Say(step) => {
+            TraversalStep::Emit(step) => {
                 steps.push(step);
                 continue;
             }
-            Work::Visit(id) => id,
+            TraversalStep::Visit(id) => id,
         };
         let node = graph.node(id);
         let (line, column) = (node.line, node.column);
@@ -80,7 +81,7 @@ fn walk(graph: &Graph, root: Id, steps: &mut Vec<Step>) {
             }
         };
         let children: Vec<Id> = graph.children(id).collect();
-        work.push(Work::Say(end));
-        work.extend(children.into_iter().rev().map(Work::Visit));
+        work.push(TraversalStep::Emit(end));
+        work.extend(children.into_iter().rev().map(TraversalStep::Visit));
     }
 }

@@ -1,4 +1,4 @@
-//! Keys written twice in one mapping.
+//! Detects duplicate keys in a mapping.
 
 use std::fmt::Write;
 
@@ -6,14 +6,15 @@ use super::Decoder;
 use crate::yaml::Duplicate;
 use crate::yaml::compose::{Id, Shape};
 
-/// The most lines that are kept of the library's answer.
+/// The maximum number of lines kept of go-yaml's error about duplicates.
 const MAX_REFUSALS: usize = 1000;
 
-/// Up to how many keys are compared one by one.
-const FEW: usize = 8;
+/// The largest mapping whose keys are compared pairwise.
+const MAX_PAIRWISE_KEYS: usize = 8;
 
 impl Decoder<'_, '_> {
-    /// Notes the duplicates of a mapping and returns the keys that repeat an earlier one.
+    /// Records the duplicates in a mapping. Returns the sorted IDs of the keys that repeat an
+    /// earlier one.
     pub(super) fn find_duplicates(&mut self, id: Id) -> Vec<Id> {
         if self.are_few_and_distinct(id) {
             return Vec::new();
@@ -24,7 +25,7 @@ impl Decoder<'_, '_> {
             return repeated;
         }
         repeated.sort_unstable();
-        // What an alias leads to has been seen where it is written.
+        // A mapping reached through an alias was already reported at its anchor.
         if self.followed.is_empty() {
             for group in &groups {
                 for &again in &group[1..] {
@@ -39,12 +40,12 @@ impl Decoder<'_, '_> {
         repeated
     }
 
-    /// The usual case, which needs no memory.
+    /// Fast path for the common case, which needs no allocation.
     fn are_few_and_distinct(&self, id: Id) -> bool {
-        let mut before = [(0, ""); FEW];
+        let mut before = [(0, ""); MAX_PAIRWISE_KEYS];
         for (at, key) in self.graph.keys(id).enumerate() {
             let key = self.identity(key);
-            if at == FEW || before[..at].contains(&key) {
+            if at == MAX_PAIRWISE_KEYS || before[..at].contains(&key) {
                 return false;
             }
             before[at] = key;
@@ -52,7 +53,8 @@ impl Decoder<'_, '_> {
         true
     }
 
-    /// Groups of two and more keys that are the same to the library: of one kind and text.
+    /// Returns the groups of two or more keys that go-yaml considers equal: same node kind and same
+    /// string.
     fn equal_keys(&self, id: Id) -> Vec<Vec<Id>> {
         let keys = self.graph.keys(id);
         let mut sorted: Vec<_> = keys.map(|key| (self.identity(key), key)).collect();
@@ -83,7 +85,7 @@ impl Decoder<'_, '_> {
         }
     }
 
-    /// The library names every pair, ordered by the earlier key.
+    /// Adds go-yaml's error lines, one for every pair of equal keys, sorted by the earlier key.
     fn refuse(&mut self, groups: &[Vec<Id>]) {
         let mut pairs: Vec<(Id, Id)> = groups
             .iter()
@@ -105,7 +107,7 @@ impl Decoder<'_, '_> {
     }
 }
 
-/// A text as a Go literal.
+/// Formats `text` as a Go string literal.
 fn quote(text: &str) -> String {
     let mut quoted = String::from("\"");
     for character in text.chars() {

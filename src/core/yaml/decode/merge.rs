@@ -1,19 +1,19 @@
-//! Merge keys: `<<` brings the entries of other mappings in.
+//! Merge keys (`<<`), which copy the entries of other mappings.
 
 use std::collections::HashSet;
 
-use super::{Decoder, Target};
+use super::{Decoder, TargetMap};
 use crate::source::Span;
 use crate::yaml::compose::{Id, NONE, Shape};
 use crate::yaml::node::Map;
 use crate::yaml::resolve;
 use crate::yaml::token::Style;
 
-/// The keys that are there already, each with whether it is text.
-pub(super) type Seen = HashSet<(bool, String)>;
+/// The keys that a mapping already has, as `(is a string, text)`.
+pub(super) type SeenKeys = HashSet<(bool, String)>;
 
 impl Decoder<'_, '_> {
-    /// A `<<` without quotes.
+    /// Whether the node is an unquoted `<<`, or one that is tagged `!!merge`.
     pub(super) fn is_merge(&self, id: Id) -> bool {
         let node = self.graph.node(id);
         let Shape::Scalar { text, style, .. } = &node.shape else { return false };
@@ -21,21 +21,22 @@ impl Decoder<'_, '_> {
         text == "<<" && (plain || node.tag.as_deref() == Some(resolve::MERGE))
     }
 
-    /// A mapping's own keys, which win over merged ones. The library decodes them once more.
-    pub(super) fn own_keys(&mut self, id: Id, map: &Map) -> Seen {
+    /// Returns the mapping's own keys, which override merged ones. go-yaml decodes them a second
+    /// time, which counts toward its alias limit.
+    pub(super) fn own_keys(&mut self, id: Id, map: &Map) -> SeenKeys {
         for key in self.graph.keys(id) {
             self.count_key(key);
         }
         map.entries.iter().map(|it| (it.key.is_text, it.key.text.clone())).collect()
     }
 
-    /// Brings in what stands behind a merge key: a mapping, or a list of them.
+    /// Merges the value of a merge key, which is a mapping or a list of mappings, into `target`.
     pub(super) fn merge(
         &mut self,
         key: Id,
         value: Id,
-        target: &mut Target,
-        seen: &mut Seen,
+        target: &mut TargetMap,
+        seen: &mut SeenKeys,
         via: Option<Span>,
         depth: u32,
     ) {
@@ -53,12 +54,12 @@ impl Decoder<'_, '_> {
         }
     }
 
-    /// False where it is no mapping.
+    /// Merges one mapping. Returns `false` if the node is not a mapping or is nested too deeply.
     fn merge_one(
         &mut self,
         id: Id,
-        target: &mut Target,
-        seen: &mut Seen,
+        target: &mut TargetMap,
+        seen: &mut SeenKeys,
         via: Option<Span>,
         depth: u32,
     ) -> bool {
@@ -74,7 +75,8 @@ impl Decoder<'_, '_> {
                 self.count(id);
                 if self.enter(id) != NONE {
                     self.count(named);
-                    // The alias is nearer to the entries than the merge key.
+                    // Attribute the entries to the alias, which is more specific than the merge
+                    // key.
                     let alias = if self.followed.len() > 1 { via } else { Some(self.span(id)) };
                     self.fill(named, target, Some(seen), alias, depth + 1);
                     self.followed.pop();

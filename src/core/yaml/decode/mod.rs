@@ -1,5 +1,5 @@
-//! Nodes as written → the typed tree: aliases and merge keys are followed, and what Docker's
-//! library refuses at that point is noted.
+//! Converts the node graph into the typed tree. Resolves aliases and merge keys, and records the
+//! errors that go-yaml reports at this stage.
 
 mod duplicate;
 mod merge;
@@ -15,34 +15,34 @@ use crate::yaml::node::{Entry, Key, Map, Node, Value};
 use crate::yaml::resolve;
 use crate::yaml::token::Style;
 use crate::yaml::{Duplicate, Error, syntax};
-use merge::Seen;
+use merge::SeenKeys;
 
-/// The most bytes of text that aliases may repeat.
+/// The maximum number of string bytes that aliases may duplicate.
 const MAX_REPEATED: usize = 16 << 20;
 
-/// The most errors that are kept.
+/// The maximum number of errors that are recorded.
 const MAX_ERRORS: usize = 1000;
 
-/// Go's standard base64, which does not mind stray bits at the end.
+/// Go's standard base64, which ignores trailing bits.
 const BASE64: GeneralPurpose = GeneralPurpose::new(
     &STANDARD,
     GeneralPurposeConfig::new().with_decode_allow_trailing_bits(true),
 );
 
-/// What came of a graph.
+/// The result of decoding a graph.
 #[derive(Debug, Default)]
 pub(super) struct Decoded {
     pub(super) root: Node,
-    /// In the order in which the library meets them.
+    /// The errors, in the order in which go-yaml finds them.
     pub(super) errors: Vec<Error>,
-    /// Of the errors that there was no room for: the first, and how many there are.
+    /// The location of the first error beyond [`MAX_ERRORS`], and the number of such errors.
     pub(super) more: Option<(Span, usize)>,
     pub(super) duplicates: Vec<Duplicate>,
-    /// The lines of the library's answer about them.
+    /// The lines of go-yaml's error about duplicate keys.
     pub(super) refusals: Vec<String>,
 }
 
-/// Types a graph.
+/// Decodes `graph` into a typed tree.
 pub(super) fn decode(graph: &Graph, source: SourceId) -> Decoded {
     let mut decoder = Decoder {
         graph,
@@ -67,16 +67,17 @@ struct Decoder<'g, 't> {
     graph: &'g Graph<'t>,
     source: SourceId,
     found: Decoded,
-    /// How many nodes were decoded, and how many of them because of an alias.
+    /// The number of decoded nodes. `alias_decodes` counts those reached through an alias.
     decodes: u64,
     alias_decodes: u64,
-    /// How many bytes of text were copied because of an alias.
+    /// The number of string bytes copied because of aliases.
     repeated: usize,
-    /// The aliases that are being followed, the outermost first.
+    /// The aliases that are being resolved, outermost first.
     followed: Vec<Id>,
-    /// There were too many aliases; no more are followed.
+    /// Whether an alias limit was exceeded. No further aliases are resolved.
     exhausted: bool,
-    /// The library has given the mapping up for its duplicate keys and looks no deeper.
+    /// Whether errors are suppressed, because go-yaml does not look inside a mapping with duplicate
+    /// keys.
     muted: bool,
     deepest: u32,
     too_deep: bool,
@@ -88,7 +89,7 @@ impl Decoder<'_, '_> {
         Span::new(self.source, node.start as usize, node.end as usize)
     }
 
-    /// The node; `via` is the alias or merge key through which it was reached.
+    /// Decodes a node. `via` is the alias or merge key through which it was reached.
     fn node(&mut self, id: Id, via: Option<Span>, depth: u32) -> Node {
         self.count(id);
         let place = Place { span: self.span(id), via, written: Written::Encoded };
@@ -114,14 +115,14 @@ impl Decoder<'_, '_> {
             &Shape::Map { len, .. } => {
                 let mut map = Map { entries: Vec::with_capacity(len as usize / 2) };
                 let into_text = self.has_text_keys(id);
-                self.fill(id, &mut Target { map: &mut map, into_text }, None, via, depth);
+                self.fill(id, &mut TargetMap { map: &mut map, into_text }, None, via, depth);
                 Value::Map(map)
             }
         };
         Node::new(value, place)
     }
 
-    /// Decodes what an alias means.
+    /// Decodes the target of an alias.
     fn follow(&mut self, id: Id, via: Option<Span>, depth: u32) -> Node {
         let span = self.span(id);
         let target = self.enter(id);
@@ -133,7 +134,8 @@ impl Decoder<'_, '_> {
         node
     }
 
-    /// Begins to follow an alias; the target is `NONE` where that leads nowhere.
+    /// Pushes an alias onto `followed` and returns its target, or returns `NONE` if it cannot be
+    /// resolved.
     fn enter(&mut self, id: Id) -> Id {
         let Shape::Alias { name, target } = self.graph.node(id).shape else { return NONE };
         if target == NONE || self.exhausted {
@@ -149,7 +151,7 @@ impl Decoder<'_, '_> {
         target
     }
 
-    /// The library's guard against aliases of aliases of aliases.
+    /// Counts a decoded node, and applies go-yaml's guard against exponential alias expansion.
     fn count(&mut self, id: Id) {
         self.decodes += 1;
         if self.followed.is_empty() {
@@ -168,7 +170,7 @@ impl Decoder<'_, '_> {
         }
     }
 
-    /// A key may be an alias, whose scalar counts as well.
+    /// Counts a key. If it is an alias, its target counts too.
     fn count_key(&mut self, id: Id) {
         self.count(id);
         if let Shape::Alias { target, .. } = self.graph.node(id).shape
@@ -180,7 +182,8 @@ impl Decoder<'_, '_> {
         }
     }
 
-    /// Counts a text that is copied. Where the library shares texts, this reader copies them.
+    /// Counts the bytes of a string that an alias copies. go-yaml shares strings, so it needs no
+    /// such limit.
     fn count_text(&mut self, length: usize) {
         if self.followed.is_empty() || self.exhausted {
             return;
@@ -192,18 +195,18 @@ impl Decoder<'_, '_> {
             let message = format!("aliases repeat more than {} MiB of text", MAX_REPEATED >> 20);
             let help =
                 "use fewer aliases; swarm-plan ignores the others, but Docker has no such limit";
-            self.found.errors.push(Error::ours(self.span(at), message, help));
+            self.found.errors.push(Error::parser_limit(self.span(at), message, help));
         }
     }
 
-    /// Reports what the library says in words that say little.
+    /// Reports a go-yaml error, but shows the clearer `message` to the user.
     fn report_as(&mut self, id: Id, message: &str, problem: String, help: &str) {
         if let Some(error) = self.report(id, problem, Some(help)) {
-            *error = error.clone().saying(message);
+            *error = error.clone().with_message(message);
         }
     }
 
-    /// Reports what the library says; the error, if there is room for one more.
+    /// Reports a go-yaml error. Returns it, unless it was suppressed or the limit was reached.
     fn report(&mut self, id: Id, problem: String, help: Option<&str>) -> Option<&mut Error> {
         if self.muted {
             return None;
@@ -213,7 +216,7 @@ impl Decoder<'_, '_> {
             self.found.more.get_or_insert((span, 0)).1 += 1;
             return None;
         }
-        self.found.errors.push(Error::of_library(span, problem, help.map(str::to_owned)));
+        self.found.errors.push(Error::from_go_yaml(span, problem, help.map(str::to_owned)));
         self.found.errors.last_mut()
     }
 
@@ -223,7 +226,7 @@ impl Decoder<'_, '_> {
             let message = format!("the file has more than {} levels", self.deepest);
             let help =
                 "use fewer levels; swarm-plan ignores deeper ones, but Docker might accept them";
-            self.found.errors.push(Error::ours(self.span(id), message, help));
+            self.found.errors.push(Error::parser_limit(self.span(id), message, help));
         }
     }
 
@@ -256,7 +259,7 @@ impl Decoder<'_, '_> {
         }
     }
 
-    /// The tag that a node has in the library's eyes.
+    /// Returns the explicit or implied tag of a node.
     fn tag(&self, id: Id) -> &str {
         let node = self.graph.node(id);
         match (&node.tag, &node.shape) {
@@ -270,17 +273,17 @@ impl Decoder<'_, '_> {
         }
     }
 
-    /// Whether all keys are text, so that Go makes it a map of text.
+    /// Whether all keys are strings, in which case go-yaml decodes the mapping as `map[string]any`.
     fn has_text_keys(&self, id: Id) -> bool {
         self.graph.keys(id).all(|key| matches!(self.tag(key), resolve::TEXT | resolve::MERGE))
     }
 
-    /// Puts a mapping's entries into `target`, save those that were seen already.
+    /// Adds the entries of a mapping to `target`, except for keys that are already in `seen`.
     fn fill(
         &mut self,
         id: Id,
-        target: &mut Target,
-        mut seen: Option<&mut Seen>,
+        target: &mut TargetMap,
+        mut seen: Option<&mut SeenKeys>,
         via: Option<Span>,
         depth: u32,
     ) {
@@ -323,7 +326,8 @@ impl Decoder<'_, '_> {
         self.muted = muted;
     }
 
-    /// A key; none where it is null and cannot be made text, or where it is no scalar.
+    /// Decodes a key. Returns `None` if it is not a scalar, or if it is null and the target has
+    /// string keys.
     fn key(&mut self, id: Id, into_text: bool, via: Option<Span>, depth: u32) -> Option<Key> {
         let mut key = Key { span: self.span(id), via, ..Key::default() };
         let target = match self.graph.node(id).shape {
@@ -355,7 +359,7 @@ impl Decoder<'_, '_> {
             Shape::List { .. } => "list",
             _ => "mapping",
         };
-        // What is wrong inside comes first.
+        // Errors inside the key are reported first.
         let node = self.node(id, via, depth + 1);
         let help = "braces and brackets begin mappings and lists: put a template such as \
                     `{{.Node.Hostname}}` in quotes, and write a variable as `${NAME}`";
@@ -366,9 +370,9 @@ impl Decoder<'_, '_> {
 }
 
 /// A mapping that is being filled.
-struct Target<'m> {
+struct TargetMap<'m> {
     map: &'m mut Map,
-    /// Go made it a map of text, into which other keys are put as text.
+    /// Whether the Go map has string keys, so that merged keys are converted to strings.
     into_text: bool,
 }
 

@@ -1,5 +1,5 @@
-//! A tree → text, in the layout of Docker's YAML library: two blanks per level, plain scalars
-//! where they read back as the same text.
+//! Writes YAML in the same layout as go-yaml: two spaces per level, and plain scalars if they parse
+//! back to the same string.
 
 mod order;
 mod scalar;
@@ -9,14 +9,14 @@ use std::fmt::Write;
 pub use order::natural;
 pub(crate) use scalar::reads_as_other;
 
-/// What is printed.
+/// A value to be written as YAML.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Item {
     Null,
     Bool(bool),
     Int(i128),
     Float(f64),
-    /// Printed as it stands: numbers and times that are text already.
+    /// Written unchanged. Used for numbers and times that are already formatted.
     Raw(String),
     Text(String),
     List(Vec<Item>),
@@ -24,13 +24,13 @@ pub enum Item {
 }
 
 impl Item {
-    /// An entry of a mapping being built.
+    /// Creates a string item.
     pub fn text(text: &str) -> Self {
         Self::Text(text.to_owned())
     }
 }
 
-/// The text of a document.
+/// Formats `item` as a YAML document.
 pub fn document(item: &Item) -> String {
     let mut out = String::new();
     match item {
@@ -51,20 +51,20 @@ fn map(entries: &[(String, Item)], indent: usize, first_is_placed: bool, out: &m
         if scalar::is_simple_key(key) {
             scalar::write(key, indent, out);
             out.push(':');
-            below(value, indent, out);
+            after_key(value, indent, out);
         } else {
             out.push_str("? ");
             scalar::write(key, indent + 2, out);
             out.push('\n');
             pad(indent, out);
             out.push_str(": ");
-            beside(value, indent + 2, out);
+            after_indicator(value, indent + 2, out);
         }
     }
 }
 
-/// The value of a key.
-fn below(value: &Item, indent: usize, out: &mut String) {
+/// Writes the value of a key. A non-empty collection starts on the next line.
+fn after_key(value: &Item, indent: usize, out: &mut String) {
     match value {
         Item::Map(entries) if !entries.is_empty() => {
             out.push('\n');
@@ -88,12 +88,12 @@ fn list(items: &[Item], indent: usize, first_is_placed: bool, out: &mut String) 
             pad(indent, out);
         }
         out.push_str("- ");
-        beside(item, indent + 2, out);
+        after_indicator(item, indent + 2, out);
     }
 }
 
-/// A value that begins on the line of its sign.
-fn beside(value: &Item, indent: usize, out: &mut String) {
+/// Writes a value that starts on the same line as its `-` or `:` indicator.
+fn after_indicator(value: &Item, indent: usize, out: &mut String) {
     match value {
         Item::Map(entries) if !entries.is_empty() => map(entries, indent, true, out),
         Item::List(items) if !items.is_empty() => list(items, indent, true, out),
@@ -108,8 +108,8 @@ fn inline(item: &Item, indent: usize, out: &mut String) {
     match item {
         Item::Null => out.push_str("null"),
         Item::Bool(it) => out.push_str(if *it { "true" } else { "false" }),
-        Item::Int(it) => {
-            let _ = write!(out, "{it}");
+        Item::Int(number) => {
+            let _ = write!(out, "{number}");
         }
         Item::Float(it) => out.push_str(&crate::value::number::format_float(*it)),
         Item::Raw(it) => out.push_str(it),

@@ -1,9 +1,9 @@
-//! The order of keys.
+//! The order in which go-yaml writes the keys of a mapping.
 
 use std::cmp::Ordering;
 
-/// The order in which Docker's library prints the keys of a mapping: runs of digits count as
-/// numbers, and letters come after all else, but before what goes on with a run of digits.
+/// Compares keys in the order in which go-yaml prints them. Runs of digits compare as numbers.
+/// Letters sort after other characters, except directly after a digit, where they sort first.
 pub fn natural(a: &str, b: &str) -> Ordering {
     let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
     let Some(at) = a.iter().zip(&b).position(|(a, b)| a != b) else {
@@ -16,11 +16,11 @@ pub fn natural(a: &str, b: &str) -> Ordering {
         (left, right) if same.last().is_some_and(char::is_ascii_digit) => return right.cmp(&left),
         (left, right) => return left.cmp(&right),
     }
-    // A zero counts where a number has begun before it.
+    // A zero is significant if a non-zero digit precedes it in the same number.
     let begun = same.iter().rev().take_while(|it| it.is_ascii_digit()).any(|it| *it != '0');
     let first = i64::from(begun && (a[at] == '0' || b[at] == '0'));
-    let number = |it: &[char]| {
-        let digits = it[at..].iter().map_while(|it| it.to_digit(10)).map(i64::from);
+    let number = |key: &[char]| {
+        let digits = key[at..].iter().map_while(|it| it.to_digit(10)).map(i64::from);
         digits.fold((first, 0), |(value, count), digit| {
             (value.wrapping_mul(10).wrapping_add(digit), count + 1)
         })

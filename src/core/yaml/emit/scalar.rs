@@ -1,71 +1,79 @@
-//! Texts: plain where they read back as the same text, as a literal block, or quoted.
+//! Writes strings as plain, quoted or literal block scalars, with go-yaml's choice of style.
 
 use std::fmt::Write;
 
 use super::pad;
 use crate::yaml::resolve;
 
-/// The longest key, in bytes, that stands before its colon without a question mark.
+/// The longest key, in bytes, that is written without the explicit `?` indicator.
 const LONGEST_KEY: usize = 128;
 
-/// What ends a line for Docker's library.
+/// The characters that go-yaml treats as line breaks.
 const BREAKS: [char; 5] = ['\n', '\r', '\u{85}', '\u{2028}', '\u{2029}'];
 
-/// Whether a key stands in one line with its colon.
-pub(super) fn is_simple_key(it: &str) -> bool {
-    it.len() <= LONGEST_KEY && !it.contains(BREAKS)
+/// Whether a key can be written on the same line as its colon.
+pub(super) fn is_simple_key(value: &str) -> bool {
+    value.len() <= LONGEST_KEY && !value.contains(BREAKS)
 }
 
-/// Writes a text; `indent` is where its further lines begin.
-pub(super) fn write(it: &str, indent: usize, out: &mut String) {
-    let printable = it.chars().all(|c| c == '\t' || is_printable(c));
-    if it.contains('\n') && printable && !it.ends_with(' ') && !touch(it, false) {
-        block(it, indent, out);
-    } else if !printable || it.contains(['\n', '\t']) || is_quoted_for_readers(it) {
-        double(it, out);
-    } else if it.contains(BREAKS) {
-        if touch(it, true) { double(it, out) } else { folded(it, indent, out) }
-    } else if is_plain(it) {
-        out.push_str(it);
+/// Writes a string. `indent` is the indentation of its continuation lines.
+pub(super) fn write(value: &str, indent: usize, out: &mut String) {
+    let printable = value.chars().all(|c| c == '\t' || is_printable(c));
+    if value.contains('\n')
+        && printable
+        && !value.ends_with(' ')
+        && !has_space_at_line_break(value, false)
+    {
+        block(value, indent, out);
+    } else if !printable || value.contains(['\n', '\t']) || needs_quotes_for_type(value) {
+        double(value, out);
+    } else if value.contains(BREAKS) {
+        if has_space_at_line_break(value, true) {
+            double(value, out);
+        } else {
+            folded(value, indent, out);
+        }
+    } else if is_plain(value) {
+        out.push_str(value);
     } else {
         out.push('\'');
-        out.push_str(&it.replace('\'', "''"));
+        out.push_str(&value.replace('\'', "''"));
         out.push('\'');
     }
 }
 
-/// Whether a line ends in a blank, or, where that counts, begins with one.
-fn touch(it: &str, both: bool) -> bool {
-    let mut pairs = it.chars().zip(it.chars().skip(1));
+/// Whether a space precedes a line break, or follows one if `both` is set.
+fn has_space_at_line_break(value: &str, both: bool) -> bool {
+    let mut pairs = value.chars().zip(value.chars().skip(1));
     pairs.any(|(a, b)| {
         (a == ' ' && BREAKS.contains(&b)) || (both && b == ' ' && BREAKS.contains(&a))
     })
 }
 
-/// A block of lines. Of a text that begins with line breaks Docker's library loses one: it ends the
-/// line of the sign.
-fn block(it: &str, indent: usize, out: &mut String) {
-    let body = it.trim_end_matches('\n');
+/// Writes a literal block. Like go-yaml, this loses the first of any leading line breaks, because
+/// it ends the header line.
+fn block(value: &str, indent: usize, out: &mut String) {
+    let body = value.trim_end_matches('\n');
     out.push('|');
-    if it.starts_with(' ') || it.starts_with(BREAKS) {
+    if value.starts_with(' ') || value.starts_with(BREAKS) {
         out.push('2');
     }
-    match it.len() - body.len() {
+    match value.len() - body.len() {
         0 => out.push('-'),
         1 if !body.is_empty() => {}
         _ => out.push('+'),
     }
-    // The last line break is the caller's.
-    let text = it.strip_suffix('\n').unwrap_or(it);
-    if !it.starts_with(BREAKS) {
+    // The caller writes the last line break.
+    let text = value.strip_suffix('\n').unwrap_or(value);
+    if !value.starts_with(BREAKS) {
         out.push('\n');
     }
     lines(text, indent, true, out);
 }
 
-/// A text whose lines begin at the indent, the first one as well where it begins a line.
-fn lines(it: &str, indent: usize, mut begins: bool, out: &mut String) {
-    for c in it.chars() {
+/// Writes a string with each line indented. The first line is indented only if `begins` is set.
+fn lines(value: &str, indent: usize, mut begins: bool, out: &mut String) {
+    for c in value.chars() {
         if BREAKS.contains(&c) {
             begins = true;
         } else if std::mem::take(&mut begins) {
@@ -75,20 +83,20 @@ fn lines(it: &str, indent: usize, mut begins: bool, out: &mut String) {
     }
 }
 
-/// In single quotes, over several lines.
-fn folded(it: &str, indent: usize, out: &mut String) {
+/// Writes a single-quoted scalar that spans several lines.
+fn folded(value: &str, indent: usize, out: &mut String) {
     out.push('\'');
-    lines(&it.replace('\'', "''"), indent, false, out);
+    lines(&value.replace('\'', "''"), indent, false, out);
     out.push('\'');
 }
 
-/// Whether a plain scalar would be read as something else. A merge key's sign is not: it means
-/// nothing in a value.
-fn is_quoted_for_readers(it: &str) -> bool {
-    it != "<<" && reads_as_other(it)
+/// Whether a string needs quotes to keep its type. `<<` does not, because it has no meaning as a
+/// value.
+fn needs_quotes_for_type(value: &str) -> bool {
+    value != "<<" && reads_as_other(value)
 }
 
-/// Docker's library takes characters beyond the first 65,536 for unprintable.
+/// go-yaml treats characters outside the Basic Multilingual Plane as unprintable.
 fn is_printable(c: char) -> bool {
     match c {
         '\n' => true,
@@ -97,19 +105,20 @@ fn is_printable(c: char) -> bool {
     }
 }
 
-/// Whether a plain scalar would be read as something else: here, or by readers of YAML 1.1.
-pub(crate) fn reads_as_other(it: &str) -> bool {
+/// Whether this parser or a YAML 1.1 parser would read the plain scalar as something other than a
+/// string.
+pub(crate) fn reads_as_other(value: &str) -> bool {
     const BOOLEANS: [&str; 22] = [
         "y", "Y", "yes", "Yes", "YES", "on", "On", "ON", "n", "N", "no", "No", "NO", "off", "Off",
         "OFF", "true", "True", "TRUE", "false", "False", "FALSE",
     ];
-    let other = resolve::plain_tag(it) != resolve::TEXT;
-    other || BOOLEANS.contains(&it) || is_base_60(it)
+    let other = resolve::plain_tag(value) != resolve::TEXT;
+    other || BOOLEANS.contains(&value) || is_base_60(value)
 }
 
-/// A number of base 60, as YAML 1.1 has them: `1:30`.
-fn is_base_60(it: &str) -> bool {
-    let digits = it.strip_prefix(['-', '+']).unwrap_or(it);
+/// Whether the string is a YAML 1.1 base-60 number, such as `1:30`.
+fn is_base_60(value: &str) -> bool {
+    let digits = value.strip_prefix(['-', '+']).unwrap_or(value);
     let (head, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let mut parts = head.split(':');
     let is_number = |it: &str| it.chars().all(|c| c.is_ascii_digit() || c == '_');
@@ -123,30 +132,30 @@ fn is_base_60(it: &str) -> bool {
         && is_number(fraction)
 }
 
-/// Whether a text can stand without quotes, in a block.
-fn is_plain(it: &str) -> bool {
-    let Some(first) = it.chars().next() else { return false };
-    let second = it.chars().nth(1);
+/// Whether the syntax allows the string without quotes in block context.
+fn is_plain(value: &str) -> bool {
+    let Some(first) = value.chars().next() else { return false };
+    let second = value.chars().nth(1);
     let starts = match first {
         '#' | ',' | '[' | ']' | '{' | '}' | '&' | '*' | '!' | '|' | '>' | '\'' | '"' | '%'
         | '@' | '`' | ' ' => false,
         '-' | '?' | ':' => second.is_some_and(|c| c != ' '),
         _ => true,
     };
-    let document = it.starts_with("---") || it.starts_with("...");
+    let document = value.starts_with("---") || value.starts_with("...");
     starts
         && !document
-        && !it.ends_with(' ')
-        && !it.ends_with(':')
-        && !it.contains(": ")
-        && !it.contains(" #")
+        && !value.ends_with(' ')
+        && !value.ends_with(':')
+        && !value.contains(": ")
+        && !value.contains(" #")
 }
 
-fn double(it: &str, out: &mut String) {
-    // After a byte order mark Docker's library escapes everything.
-    let marked = it.starts_with('\u{feff}');
+fn double(value: &str, out: &mut String) {
+    // go-yaml escapes every character of a string that starts with a byte order mark.
+    let marked = value.starts_with('\u{feff}');
     out.push('"');
-    for c in it.chars() {
+    for c in value.chars() {
         match c {
             '"' => out.push_str("\\\""),
             '\\' => out.push_str("\\\\"),

@@ -1,4 +1,4 @@
-//! Blocks: mappings and lists that indentation holds together.
+//! Finds the block mappings and lists of a document, and its usual indentation.
 
 use std::collections::BTreeMap;
 
@@ -9,28 +9,28 @@ use crate::yaml::token::{Kind, Token};
 #[derive(Clone, Debug)]
 pub(super) struct Block {
     pub(super) is_list: bool,
-    /// The column that it has, and the one that it gets.
+    /// The current column. `new` is the column after formatting.
     pub(super) old: usize,
     pub(super) new: usize,
     pub(super) first_line: usize,
     pub(super) last_line: usize,
-    /// Whether it begins a line, and does not follow a dash.
+    /// Whether the block starts its line, as opposed to following a dash.
     begins_line: bool,
     parent: Option<usize>,
 }
 
-/// The blocks of a text, in the order in which they begin.
+/// Returns all blocks in the order in which they start.
 pub(super) fn blocks(tokens: &[Token], lines: &[Line]) -> Vec<Block> {
     let mut found: Vec<Block> = Vec::new();
     let mut open: Vec<usize> = Vec::new();
     let mut last_line = 0;
-    for it in tokens {
-        let (line, column) = (it.start.line as usize, it.start.column as usize);
-        match it.kind {
+    for token in tokens {
+        let (line, column) = (token.start.line as usize, token.start.column as usize);
+        match token.kind {
             Kind::BlockListStart | Kind::BlockMapStart => {
                 let begins_line = lines.get(line).is_some_and(|it| it.indent == column);
                 found.push(Block {
-                    is_list: matches!(it.kind, Kind::BlockListStart),
+                    is_list: matches!(token.kind, Kind::BlockListStart),
                     old: column,
                     new: column,
                     first_line: line,
@@ -45,34 +45,34 @@ pub(super) fn blocks(tokens: &[Token], lines: &[Line]) -> Vec<Block> {
                     block.last_line = last_line;
                 }
             }
-            _ if it.end.at > it.start.at => last_line = it.end.line as usize,
+            _ if token.end.at > token.start.at => last_line = token.end.line as usize,
             _ => {}
         }
     }
     found
 }
 
-/// How much deeper a mapping and a list stand than the mapping that they belong to.
+/// The indentation of a nested mapping and of a nested list, relative to the parent mapping.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Steps {
+pub(super) struct IndentWidths {
     pub(super) map: usize,
     pub(super) list: usize,
 }
 
-/// The steps that a text takes most often.
-pub(super) fn steps(blocks: &[Block]) -> Steps {
+/// Returns the most common indentation widths.
+pub(super) fn steps(blocks: &[Block]) -> IndentWidths {
     let usual = |is_list: bool| {
         let mut counts: BTreeMap<usize, usize> = BTreeMap::new();
-        for it in blocks.iter().filter(|it| it.is_list == is_list && it.begins_line) {
-            let parent = it.parent.and_then(|at| blocks.get(at)).filter(|it| !it.is_list);
+        for block in blocks.iter().filter(|it| it.is_list == is_list && it.begins_line) {
+            let parent = block.parent.and_then(|at| blocks.get(at)).filter(|it| !it.is_list);
             if let Some(parent) = parent {
-                *counts.entry(it.old.saturating_sub(parent.old)).or_default() += 1;
+                *counts.entry(block.old.saturating_sub(parent.old)).or_default() += 1;
             }
         }
         let plausible = counts.into_iter().filter(|it| (2..=8).contains(&it.0));
-        // Of steps that are taken equally often the smaller one.
+        // On a tie, prefer the smaller width.
         plausible.max_by_key(|it| (it.1, usize::MAX - it.0)).map(|it| it.0)
     };
     let map = usual(false).unwrap_or(2);
-    Steps { map, list: usual(true).unwrap_or(map) }
+    IndentWidths { map, list: usual(true).unwrap_or(map) }
 }

@@ -1,32 +1,33 @@
-//! In which column everything begins.
+//! Computes the new column of each line and the spacing within it.
 
 use std::ops::Range;
 
 use crate::yaml::cursor::Mark;
 use crate::yaml::format::Change;
-use crate::yaml::format::block::{Block, Steps, blocks, steps};
-use crate::yaml::format::line::{Line, Role};
+use crate::yaml::format::block::{Block, IndentWidths, blocks, steps};
+use crate::yaml::format::line::{Line, LineRole};
 use crate::yaml::token::{Kind, Style, Token};
 
-/// Goes through the tokens of a text and moves them.
+/// The state of the pass over all tokens.
 struct Columns<'a> {
     text: &'a str,
     lines: &'a mut [Line],
     /// The lines that may change.
     wanted: Range<usize>,
     blocks: Vec<Block>,
-    steps: Steps,
-    /// The blocks around the token.
+    steps: IndentWidths,
+    /// The indexes of the blocks that enclose the current token.
     open: Vec<usize>,
-    /// How many brackets are open, and how far the line moves in which the first one stands.
+    /// The number of open brackets. `bracket_shift` is the shift of the line with the outermost
+    /// one.
     brackets: usize,
     bracket_shift: isize,
-    /// How far the rest of the line moves.
+    /// The number of columns by which the rest of the current line moves.
     shift: isize,
     changes: Vec<Change>,
 }
 
-/// Decides where each line begins, and gives the changes inside of lines.
+/// Sets the `shift` of each line, and returns the spacing changes within lines.
 pub(super) fn place(
     text: &str,
     lines: &mut [Line],
@@ -47,37 +48,37 @@ pub(super) fn place(
         shift: 0,
         changes: Vec::new(),
     };
-    columns.go(tokens);
+    columns.visit_tokens(tokens);
     columns.changes
 }
 
 impl Columns<'_> {
-    fn go(&mut self, tokens: &[Token]) {
+    fn visit_tokens(&mut self, tokens: &[Token]) {
         let mut begun = 0;
         let mut placed = None;
         let mut last: Option<&Token> = None;
-        for it in tokens {
-            match it.kind {
+        for token in tokens {
+            match token.kind {
                 Kind::BlockListStart | Kind::BlockMapStart => {
-                    self.start(begun, it, last);
-                    placed = Some(it.start.at);
+                    self.start(begun, token, last);
+                    placed = Some(token.start.at);
                     begun += 1;
                 }
                 Kind::BlockEnd => drop(self.open.pop()),
-                // The place before a key.
-                _ if it.end.at == it.start.at => {}
+                // A zero-width token marks the start of a key.
+                _ if token.end.at == token.start.at => {}
                 _ => {
-                    if placed != Some(it.start.at) {
-                        self.token(it, last);
+                    if placed != Some(token.start.at) {
+                        self.token(token, last);
                     }
-                    self.within(it);
-                    last = Some(it);
+                    self.within(token);
+                    last = Some(token);
                 }
             }
         }
     }
 
-    /// Whether a block may move: all of it is wanted.
+    /// Whether a block may move, which requires all its lines to be in the selected range.
     fn is_free(&self, block: &Block) -> bool {
         self.wanted.contains(&block.first_line) && self.wanted.contains(&block.last_line)
     }
@@ -86,11 +87,11 @@ impl Columns<'_> {
         self.open.last().and_then(|&at| self.blocks.get(at))
     }
 
-    /// A block begins, and with it a token.
-    fn start(&mut self, number: usize, it: &Token, last: Option<&Token>) {
+    /// Positions a new block, whose first token is given.
+    fn start(&mut self, number: usize, token: &Token, last: Option<&Token>) {
         let Some(block) = self.blocks.get(number).cloned() else { return };
         let is_free = self.is_free(&block);
-        let new = if self.begins_line(it.start) {
+        let new = if self.begins_line(token.start) {
             let new = match self.innermost() {
                 _ if !is_free => block.old,
                 None => 0,
@@ -98,11 +99,11 @@ impl Columns<'_> {
                 Some(parent) if block.is_list => parent.new + self.steps.list,
                 Some(parent) => parent.new + self.steps.map,
             };
-            self.begin(it.start, new);
+            self.begin(token.start, new);
             new
         } else {
             if is_free {
-                self.gap(it, last);
+                self.gap(token, last);
             }
             block.old.saturating_add_signed(self.shift)
         };
@@ -112,59 +113,59 @@ impl Columns<'_> {
         self.open.push(number);
     }
 
-    /// A token that begins no block.
-    fn token(&mut self, it: &Token, last: Option<&Token>) {
-        if !self.begins_line(it.start) {
-            return self.gap(it, last);
+    /// Positions a token that does not start a block.
+    fn token(&mut self, token: &Token, last: Option<&Token>) {
+        if !self.begins_line(token.start) {
+            return self.gap(token, last);
         }
-        let old = it.start.column as usize;
-        let is_wanted = self.wanted.contains(&(it.start.line as usize))
-            && self.wanted.contains(&(it.end.line as usize));
+        let old = token.start.column as usize;
+        let is_wanted = self.wanted.contains(&(token.start.line as usize))
+            && self.wanted.contains(&(token.end.line as usize));
         let new = match self.innermost() {
             _ if self.brackets > 0 => old.saturating_add_signed(self.bracket_shift),
             Some(block) if block.old == old => block.new,
             Some(block) if is_wanted && old > block.old => {
-                // A value in a line of its own.
+                // The value is on its own line.
                 block.new + if follows_dash(last) { 2 } else { self.steps.map }
             }
             _ => old,
         };
-        self.begin(it.start, new);
+        self.begin(token.start, new);
     }
 
     fn begins_line(&self, at: Mark) -> bool {
         let line = self.lines.get(at.line as usize);
-        line.is_some_and(|it| it.role != Role::Inner && it.start + it.indent == at.at as usize)
+        line.is_some_and(|it| it.role != LineRole::Inner && it.start + it.indent == at.at as usize)
     }
 
-    /// The line of a token begins in a column.
+    /// Moves the line that contains `at` to column `new`.
     fn begin(&mut self, at: Mark, new: usize) {
         let Some(line) = self.lines.get_mut(at.line as usize) else { return };
         self.shift = new as isize - line.indent as isize;
         line.shift = self.shift;
     }
 
-    /// One blank between a sign and what follows it in the line.
-    fn gap(&mut self, it: &Token, last: Option<&Token>) {
-        let Some(last) = last.filter(|last| last.end.line == it.start.line) else { return };
+    /// Leaves exactly one space after a `-`, `:` or `,` on the same line.
+    fn gap(&mut self, token: &Token, last: Option<&Token>) {
+        let Some(last) = last.filter(|last| last.end.line == token.start.line) else { return };
         let wants = match last.kind {
             Kind::BlockEntry | Kind::Value => true,
-            Kind::FlowEntry => !matches!(it.kind, Kind::FlowListEnd | Kind::FlowMapEnd),
+            Kind::FlowEntry => !matches!(token.kind, Kind::FlowListEnd | Kind::FlowMapEnd),
             _ => false,
         };
-        if wants && self.wanted.contains(&(it.start.line as usize)) {
-            let range = last.end.at as usize..it.start.at as usize;
+        if wants && self.wanted.contains(&(token.start.line as usize)) {
+            let range = last.end.at as usize..token.start.at as usize;
             self.shift += 1 - range.len() as isize;
             self.changes.push(Change { range, new: " ".to_owned() });
         }
     }
 
-    /// Counts brackets, and moves the further lines of a scalar with the block around it.
-    fn within(&mut self, it: &Token) {
-        match &it.kind {
+    /// Tracks open brackets, and moves the continuation lines of a scalar with the enclosing block.
+    fn within(&mut self, token: &Token) {
+        match &token.kind {
             Kind::FlowListStart | Kind::FlowMapStart => {
                 if self.brackets == 0 {
-                    let line = self.lines.get(it.start.line as usize);
+                    let line = self.lines.get(token.start.line as usize);
                     self.bracket_shift = line.map_or(0, |it| it.shift);
                 }
                 self.brackets += 1;
@@ -172,19 +173,19 @@ impl Columns<'_> {
             Kind::FlowListEnd | Kind::FlowMapEnd => {
                 self.brackets = self.brackets.saturating_sub(1);
             }
-            Kind::Scalar(scalar) => self.scalar(it, scalar.style),
+            Kind::Scalar(scalar) => self.scalar(token, scalar.style),
             _ => {}
         }
     }
 
-    fn scalar(&mut self, it: &Token, style: Style) {
-        let (first, mut last) = (it.start.line as usize, it.end.line as usize);
+    fn scalar(&mut self, token: &Token, style: Style) {
+        let (first, mut last) = (token.start.line as usize, token.end.line as usize);
         let is_block = matches!(style, Style::Literal | Style::Folded);
         let header = self.lines.get(first).map_or(0, |it| it.end);
-        let header = self.text.get(it.start.at as usize..header).unwrap_or_default();
+        let header = self.text.get(token.start.at as usize..header).unwrap_or_default();
         if is_block && header.split(' ').next().is_some_and(|it| it.contains('+')) {
-            // Empty lines behind it are a part of it.
-            while self.lines.get(last + 1).is_some_and(|it| it.role == Role::Blank) {
+            // With `+` chomping, trailing empty lines are part of the value.
+            while self.lines.get(last + 1).is_some_and(|it| it.role == LineRole::Blank) {
                 last += 1;
             }
         }
@@ -195,7 +196,7 @@ impl Columns<'_> {
         };
         for (number, line) in self.lines.iter_mut().enumerate().take(last + 1).skip(first) {
             if number > first {
-                line.role = Role::Inner;
+                line.role = LineRole::Inner;
                 line.shift = shift;
                 self.shift = shift;
             }

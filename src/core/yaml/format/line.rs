@@ -1,36 +1,36 @@
-//! The lines of a text that is laid out anew.
+//! The lines of a document that is being formatted.
 
 use crate::yaml::cursor::break_width;
 
-/// What a line is for.
+/// The kind of content on a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Role {
+pub(super) enum LineRole {
     Blank,
     Comment,
-    /// A token begins in it.
+    /// A token starts on the line.
     Content,
-    /// It belongs to a scalar that began above.
+    /// The line continues a scalar.
     Inner,
 }
 
-/// One line.
+/// A line, with byte offsets into the document.
 #[derive(Clone, Debug)]
 pub(super) struct Line {
     pub(super) start: usize,
-    /// Where its line break begins.
+    /// The start of the line break.
     pub(super) end: usize,
-    /// Where the next line begins.
+    /// The start of the next line.
     pub(super) next: usize,
-    /// The blanks that it begins with.
+    /// The length of the leading whitespace.
     pub(super) indent: usize,
-    pub(super) role: Role,
-    /// By how many columns its content moves.
+    pub(super) role: LineRole,
+    /// The number of columns by which the content moves.
     pub(super) shift: isize,
-    /// A scalar goes on beyond it: blanks at its end may mean something.
+    /// Whether a scalar continues after this line, so that trailing whitespace may be significant.
     pub(super) is_open: bool,
 }
 
-/// The lines of a text, as the library counts them.
+/// Splits `text` into lines, with go-yaml's definition of a line break.
 pub(super) fn lines(text: &str) -> Vec<Line> {
     let bytes = text.as_bytes();
     let mut found = Vec::new();
@@ -44,9 +44,9 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
         let line = text.get(start..end).unwrap_or_default();
         let content = line.trim_start_matches([' ', '\t']);
         let role = match content.bytes().next() {
-            None => Role::Blank,
-            Some(b'#') => Role::Comment,
-            Some(_) => Role::Content,
+            None => LineRole::Blank,
+            Some(b'#') => LineRole::Comment,
+            Some(_) => LineRole::Content,
         };
         let indent = line.len() - content.len();
         found.push(Line { start, end, next, indent, role, shift: 0, is_open: false });

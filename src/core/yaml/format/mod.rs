@@ -1,41 +1,42 @@
-//! The same text in an even layout. Only blanks, and line breaks that mean nothing, are changed:
-//! what is read afterwards is what was read before, and every comment stays.
+//! A formatter that changes only insignificant whitespace. The parsed values and all comments stay
+//! the same.
 
-mod blank;
 mod block;
 mod column;
 mod line;
+mod whitespace;
 
 use std::ops::Range;
 
 use crate::source::SourceId;
 use crate::yaml::format::line::{Line, lines};
-use crate::yaml::scan::{CommentPlace, Scanner};
+use crate::yaml::scan::{CommentRange, Scanner};
 use crate::yaml::token::{Kind, Token};
 use crate::yaml::{Document, parse};
 
-/// Other blanks for some of a text.
+/// Replaces the whitespace in a byte range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     pub range: Range<usize>,
     pub new: String,
 }
 
-/// What lays out the lines that a range of bytes touches, in the order of the text: indentation,
-/// blanks behind `:`, `-`, `,` and `#`, blanks at the end of lines, empty lines, the last line
-/// break. Nothing where the text has errors.
+/// Returns the changes that format the lines touched by `range`, sorted by position.
+///
+/// Formatting covers indentation, the space after `:`, `-`, `,` and `#`, trailing whitespace, empty
+/// lines and the final line break. Returns no changes if the document has errors.
 pub fn format(text: &str, range: Range<usize>) -> Vec<Change> {
     let (changes, is_same) = layout(text, range);
     if is_same { changes } else { Vec::new() }
 }
 
-/// The changes, and whether the text says the same after them.
+/// Returns the changes, and whether they preserve the meaning of the document.
 pub(super) fn layout(text: &str, range: Range<usize>) -> (Vec<Change>, bool) {
     let before = parse(SourceId::default(), text);
     if !before.errors.is_empty() {
         return (Vec::new(), true);
     }
-    // Nobody reads a second document, so nobody could tell whether it stays the same.
+    // A second document is not parsed, so changes to it could not be verified.
     let end = before.second_document.map_or(range.end, |it| it.start().min(range.end));
     let changes = changes(text, range.start.min(end)..end).unwrap_or_default();
     if changes.is_empty() {
@@ -47,14 +48,14 @@ pub(super) fn layout(text: &str, range: Range<usize>) -> (Vec<Change>, bool) {
     (changes, is_same)
 }
 
-/// The text after changes.
+/// Applies sorted, non-overlapping `changes` to `text`.
 pub fn apply(text: &str, changes: &[Change]) -> String {
     let mut found = String::with_capacity(text.len());
     let mut at = 0;
-    for it in changes {
-        found.push_str(text.get(at..it.range.start).unwrap_or_default());
-        found.push_str(&it.new);
-        at = it.range.end;
+    for change in changes {
+        found.push_str(text.get(at..change.range.start).unwrap_or_default());
+        found.push_str(&change.new);
+        at = change.range.end;
     }
     found.push_str(text.get(at..).unwrap_or_default());
     found
@@ -67,18 +68,18 @@ fn changes(text: &str, range: Range<usize>) -> Option<Vec<Change>> {
     let last = line_of(range.end.max(range.start + 1) - 1);
     let wanted = line_of(range.start)..last + 1;
     let mut changes = column::place(text, &mut lines, wanted.clone(), &tokens);
-    blank::comments(&mut lines);
+    whitespace::comments(&mut lines);
     let wanted: Vec<&Line> = lines.get(wanted)?.iter().collect();
-    blank::tidy(text, &wanted, &mut changes);
-    blank::hashes(text, &wanted, &comments, &mut changes);
-    blank::end(text, &tokens, &wanted, &mut changes);
+    whitespace::tidy(text, &wanted, &mut changes);
+    whitespace::hashes(text, &wanted, &comments, &mut changes);
+    whitespace::end(text, &tokens, &wanted, &mut changes);
     changes.retain(|it| text.get(it.range.clone()) != Some(&it.new));
     changes.sort_by_key(|it| (it.range.start, it.range.end));
     Some(changes)
 }
 
-/// All tokens of a text; none where it cannot be read to its end.
-fn tokens(text: &str) -> Option<(Vec<Token<'_>>, Vec<CommentPlace>)> {
+/// Returns all tokens and comments, or `None` after a scanner error.
+fn tokens(text: &str) -> Option<(Vec<Token<'_>>, Vec<CommentRange>)> {
     let mut scanner = Scanner::new(text);
     let mut found = Vec::new();
     while !matches!(scanner.peek().ok()?.kind, Kind::StreamEnd) {
@@ -87,12 +88,12 @@ fn tokens(text: &str) -> Option<(Vec<Token<'_>>, Vec<CommentPlace>)> {
     Some((found, scanner.comments))
 }
 
-/// Whether two texts say the same, comments included.
+/// Whether two documents have the same values and comments.
 fn is_same(old: &str, before: &Document, new: &str, after: &Document) -> bool {
     let comments = |text: &str, it: &Document| -> Vec<(bool, String)> {
-        let content = |it: &crate::yaml::Comment| {
-            let text = text.get(it.span.range()).unwrap_or_default();
-            (it.own_line, text.trim_start_matches('#').trim().to_owned())
+        let content = |comment: &crate::yaml::Comment| {
+            let text = text.get(comment.span.range()).unwrap_or_default();
+            (comment.own_line, text.trim_start_matches('#').trim().to_owned())
         };
         it.comments.iter().map(content).collect()
     };

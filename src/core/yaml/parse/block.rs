@@ -1,11 +1,11 @@
-//! Lists and mappings that are made of indentation.
+//! Parser states for block lists and mappings.
 
-use super::{Event, Parser, State, What, event};
+use super::{Event, EventKind, Parser, State, event};
 use crate::yaml::problem::Problem;
-use crate::yaml::token::{Attempt, Kind};
+use crate::yaml::token::{Kind, ParseResult};
 
 impl<'t> Parser<'t> {
-    pub(super) fn block_item(&mut self, first: bool) -> Attempt<Event<'t>> {
+    pub(super) fn block_item(&mut self, first: bool) -> ParseResult<Event<'t>> {
         if first {
             let start = self.start()?;
             self.opened.push(start);
@@ -21,13 +21,13 @@ impl<'t> Parser<'t> {
                     self.node_then(then, true, false)
                 }
             }
-            Kind::BlockEnd => self.close(What::ListEnd),
+            Kind::BlockEnd => self.close(EventKind::ListEnd),
             _ => self.fail_in_collection(Problem::NoItem),
         }
     }
 
-    /// An item of a list that stands no deeper than the key it belongs to.
-    pub(super) fn indentless_item(&mut self) -> Attempt<Event<'t>> {
+    /// Parses an item of a list that has the same indentation as its parent key.
+    pub(super) fn indentless_item(&mut self) -> ParseResult<Event<'t>> {
         if matches!(self.kind()?, Kind::BlockEntry) {
             let mark = self.skip();
             let then = State::IndentlessItem;
@@ -40,10 +40,10 @@ impl<'t> Parser<'t> {
         }
         let mark = self.start()?;
         self.return_to_caller();
-        Ok(event(What::ListEnd, mark))
+        Ok(event(EventKind::ListEnd, mark))
     }
 
-    pub(super) fn block_key(&mut self, first: bool) -> Attempt<Event<'t>> {
+    pub(super) fn block_key(&mut self, first: bool) -> ParseResult<Event<'t>> {
         if first {
             let start = self.start()?;
             self.opened.push(start);
@@ -58,12 +58,12 @@ impl<'t> Parser<'t> {
                     self.node_then(State::BlockValue, true, true)
                 }
             }
-            Kind::BlockEnd => self.close(What::MapEnd),
+            Kind::BlockEnd => self.close(EventKind::MapEnd),
             _ => self.fail_in_collection(Problem::NoKey),
         }
     }
 
-    pub(super) fn block_value(&mut self) -> Attempt<Event<'t>> {
+    pub(super) fn block_value(&mut self) -> ParseResult<Event<'t>> {
         let then = State::BlockKey { first: false };
         if !matches!(self.kind()?, Kind::Value) {
             let mark = self.start()?;
@@ -77,8 +77,8 @@ impl<'t> Parser<'t> {
         }
     }
 
-    /// Ends the innermost collection with the token at hand.
-    pub(super) fn close(&mut self, what: What<'t>) -> Attempt<Event<'t>> {
+    /// Consumes the current token as the end of the innermost collection.
+    pub(super) fn close(&mut self, what: EventKind<'t>) -> ParseResult<Event<'t>> {
         let start = self.start()?;
         let end = self.skip().at;
         self.opened.pop();

@@ -1,26 +1,26 @@
-//! Lists and mappings in brackets.
+//! Parser states for lists and mappings in brackets.
 
-use super::{Event, Parser, State, What, event};
+use super::{Event, EventKind, Parser, State, event};
 use crate::yaml::problem::Problem;
-use crate::yaml::token::{Attempt, Kind};
+use crate::yaml::token::{Kind, ParseResult};
 
 impl<'t> Parser<'t> {
-    pub(super) fn flow_item(&mut self, first: bool) -> Attempt<Event<'t>> {
+    pub(super) fn flow_item(&mut self, first: bool) -> ParseResult<Event<'t>> {
         self.flow_separator(first, Problem::OpenList)?;
         let mark = self.start()?;
         match self.kind()? {
-            Kind::FlowListEnd => self.close(What::ListEnd),
+            Kind::FlowListEnd => self.close(EventKind::ListEnd),
             Kind::Key => {
                 self.skip();
                 self.state = State::PairKey;
-                Ok(event(What::MapStart { flow: true }, mark))
+                Ok(event(EventKind::MapStart { flow: true }, mark))
             }
             _ => self.node_then(State::FlowItem { first: false }, false, false),
         }
     }
 
-    /// Goes over the opening bracket or the comma; a closing bracket stays.
-    fn flow_separator(&mut self, first: bool, problem: Problem) -> Attempt<()> {
+    /// Consumes the opening bracket or a comma, but not a closing bracket.
+    fn flow_separator(&mut self, first: bool, problem: Problem) -> ParseResult<()> {
         if first {
             let start = self.start()?;
             self.opened.push(start);
@@ -40,16 +40,16 @@ impl<'t> Parser<'t> {
     }
 
     /// The key of a single pair inside a list, such as `[a: b]`.
-    pub(super) fn pair_key(&mut self) -> Attempt<Event<'t>> {
+    pub(super) fn pair_key(&mut self) -> ParseResult<Event<'t>> {
         if matches!(self.kind()?, Kind::Value | Kind::FlowEntry | Kind::FlowListEnd) {
-            // The library passes over the token, so that such a list never ends well.
+            // go-yaml skips this token, so such a list always ends in an error.
             let mark = self.skip();
             return Ok(self.empty(State::PairValue, mark));
         }
         self.node_then(State::PairValue, false, false)
     }
 
-    pub(super) fn pair_value(&mut self) -> Attempt<Event<'t>> {
+    pub(super) fn pair_value(&mut self) -> ParseResult<Event<'t>> {
         let mark = self.start()?;
         if matches!(self.kind()?, Kind::Value) {
             self.skip();
@@ -60,16 +60,16 @@ impl<'t> Parser<'t> {
         Ok(self.empty(State::PairEnd, mark))
     }
 
-    pub(super) fn pair_end(&mut self) -> Attempt<Event<'t>> {
+    pub(super) fn pair_end(&mut self) -> ParseResult<Event<'t>> {
         let mark = self.start()?;
         self.state = State::FlowItem { first: false };
-        Ok(event(What::MapEnd, mark))
+        Ok(event(EventKind::MapEnd, mark))
     }
 
-    pub(super) fn flow_key(&mut self, first: bool) -> Attempt<Event<'t>> {
+    pub(super) fn flow_key(&mut self, first: bool) -> ParseResult<Event<'t>> {
         self.flow_separator(first, Problem::OpenMapping)?;
         match self.kind()? {
-            Kind::FlowMapEnd => self.close(What::MapEnd),
+            Kind::FlowMapEnd => self.close(EventKind::MapEnd),
             Kind::Key => {
                 self.skip();
                 let mark = self.start()?;
@@ -84,7 +84,7 @@ impl<'t> Parser<'t> {
         }
     }
 
-    pub(super) fn flow_value(&mut self) -> Attempt<Event<'t>> {
+    pub(super) fn flow_value(&mut self) -> ParseResult<Event<'t>> {
         let then = State::FlowKey { first: false };
         if matches!(self.kind()?, Kind::Value) {
             self.skip();
@@ -97,7 +97,7 @@ impl<'t> Parser<'t> {
     }
 
     /// A key without a colon has no value.
-    pub(super) fn flow_no_value(&mut self) -> Attempt<Event<'t>> {
+    pub(super) fn flow_no_value(&mut self) -> ParseResult<Event<'t>> {
         let mark = self.start()?;
         Ok(self.empty(State::FlowKey { first: false }, mark))
     }

@@ -1,4 +1,4 @@
-//! Tokens → events, by libyaml's grammar: one event per node, in the order of the text.
+//! Converts tokens to events with libyaml's grammar. There is one event per node, in source order.
 
 mod block;
 mod flow;
@@ -7,26 +7,26 @@ use std::borrow::Cow;
 
 use crate::yaml::cursor::Mark;
 use crate::yaml::problem::Problem;
-use crate::yaml::scan::{CommentPlace, Scanner};
-use crate::yaml::token::{Attempt, Failure, Kind, Scalar, Stage, Style, Token};
+use crate::yaml::scan::{CommentRange, Scanner};
+use crate::yaml::token::{Failure, Kind, ParseResult, Scalar, Stage, Style, Token};
 
-/// What YAML's own tags begin with when written out.
+/// The full prefix of YAML's standard tags.
 const YAML_TAG: &str = "tag:yaml.org,2002:";
 
-/// A node, a collection's end, or a border of the text.
+/// A node, the end of a collection, or a document boundary.
 #[derive(Debug)]
 pub(super) struct Event<'t> {
-    pub(super) what: What<'t>,
-    /// Where the library says that it begins, properties included.
+    pub(super) what: EventKind<'t>,
+    /// The start of the node as go-yaml reports it, including any anchor or tag.
     pub(super) mark: Mark,
-    /// The bytes of the content, properties left out.
+    /// The byte offset of the content, after any anchor or tag.
     pub(super) start: u32,
     pub(super) end: u32,
     pub(super) properties: Option<Box<Properties<'t>>>,
 }
 
 #[derive(Debug)]
-pub(super) enum What<'t> {
+pub(super) enum EventKind<'t> {
     DocumentStart,
     DocumentEnd,
     StreamEnd,
@@ -38,15 +38,16 @@ pub(super) enum What<'t> {
     MapEnd,
 }
 
-/// What may stand before a node's content.
+/// The anchor and tag of a node.
 #[derive(Debug, Default)]
 pub(super) struct Properties<'t> {
     pub(super) anchor: Option<(&'t str, u32, u32)>,
-    /// In the short form, such as `!!str`.
+    /// The tag in its short form, such as `!!str`.
     pub(super) tag: Option<Cow<'t, str>>,
 }
 
-/// Where in the grammar the parser is; `first` tells that the opening token still stands there.
+/// The parser's position in the grammar. `first` means that the opening token has not been
+/// consumed.
 #[derive(Clone, Copy, Debug)]
 enum State {
     ImplicitDocument,
@@ -65,28 +66,28 @@ enum State {
     FlowKey { first: bool },
     FlowValue,
     FlowNoValue,
-    End,
+    ParseEnd,
 }
 
-/// Reads events one by one.
+/// A pull parser that returns one event at a time.
 #[derive(Debug)]
 pub(super) struct Parser<'t> {
     scanner: Scanner<'t>,
     state: State,
-    /// What follows once the node at hand is read.
+    /// The states to return to after the current node.
     after: Vec<State>,
-    /// Where the open collections began.
+    /// The start of each open collection.
     opened: Vec<Mark>,
     handles: Vec<(&'t str, Cow<'t, str>)>,
-    /// Where the last token ended.
+    /// The end of the last consumed token.
     passed: u32,
 }
 
 impl<'t> Parser<'t> {
-    /// The same for JSON.
-    pub(super) fn of_json(text: &'t str) -> Self {
+    /// Like [`Self::new`], but also accepts JSON's surrogate pairs.
+    pub(super) fn for_json(text: &'t str) -> Self {
         let mut parser = Self::new(text);
-        parser.scanner.takes_halves = true;
+        parser.scanner.allows_surrogate_pairs = true;
         parser
     }
 
@@ -105,11 +106,11 @@ impl<'t> Parser<'t> {
         self.scanner.long_quote.map(|it| (it.0 as usize, it.1 as usize))
     }
 
-    pub(super) fn into_comments(self) -> Vec<CommentPlace> {
+    pub(super) fn into_comments(self) -> Vec<CommentRange> {
         self.scanner.comments
     }
 
-    pub(super) fn next(&mut self) -> Attempt<Event<'t>> {
+    pub(super) fn next(&mut self) -> ParseResult<Event<'t>> {
         match self.state {
             State::ImplicitDocument => self.document_start(true),
             State::Document => self.document_start(false),
@@ -127,26 +128,26 @@ impl<'t> Parser<'t> {
             State::FlowKey { first } => self.flow_key(first),
             State::FlowValue => self.flow_value(),
             State::FlowNoValue => self.flow_no_value(),
-            State::End => Ok(event(What::StreamEnd, Mark::default())),
+            State::ParseEnd => Ok(event(EventKind::StreamEnd, Mark::default())),
         }
     }
 
     #[inline]
-    fn peek(&mut self) -> Attempt<&Token<'t>> {
+    fn peek(&mut self) -> ParseResult<&Token<'t>> {
         self.scanner.peek()
     }
 
     #[inline]
-    fn kind(&mut self) -> Attempt<&Kind<'t>> {
+    fn kind(&mut self) -> ParseResult<&Kind<'t>> {
         Ok(&self.scanner.peek()?.kind)
     }
 
     #[inline]
-    fn start(&mut self) -> Attempt<Mark> {
+    fn start(&mut self) -> ParseResult<Mark> {
         Ok(self.scanner.peek()?.start)
     }
 
-    /// Takes the token that `peek` showed.
+    /// Consumes the token that `peek` returned.
     #[inline]
     fn take(&mut self) -> Option<Token<'t>> {
         let token = self.scanner.take()?;
@@ -154,7 +155,7 @@ impl<'t> Parser<'t> {
         Some(token)
     }
 
-    /// Takes the token and says where it ended.
+    /// Consumes the current token and returns its end.
     #[inline]
     fn skip(&mut self) -> Mark {
         let end = self.scanner.skip().unwrap_or_default();
@@ -164,43 +165,43 @@ impl<'t> Parser<'t> {
 
     #[inline]
     fn return_to_caller(&mut self) {
-        self.state = self.after.pop().unwrap_or(State::End);
+        self.state = self.after.pop().unwrap_or(State::ParseEnd);
     }
 
-    /// Reads a node and goes on with `then`.
-    fn node_then(&mut self, then: State, block: bool, indentless: bool) -> Attempt<Event<'t>> {
+    /// Parses a node and then continues in the state `then`.
+    fn node_then(&mut self, then: State, block: bool, indentless: bool) -> ParseResult<Event<'t>> {
         self.after.push(then);
         self.node(block, indentless)
     }
 
-    /// A value that is not written; `mark` is where the library takes it to be.
+    /// Returns the event for an omitted value. `mark` is the position that go-yaml gives it.
     fn empty(&mut self, then: State, mark: Mark) -> Event<'t> {
         self.state = then;
         let scalar = Scalar { text: Cow::Borrowed(""), style: Style::Plain, verbatim: None };
         let at = self.passed;
-        Event { what: What::Scalar(scalar), mark, start: at, end: at, properties: None }
+        Event { what: EventKind::Scalar(scalar), mark, start: at, end: at, properties: None }
     }
 
-    /// Fails at the token at hand.
-    fn fail<T>(&mut self, problem: Problem, context: Option<Mark>) -> Attempt<T> {
+    /// Returns an error at the current token.
+    fn fail<T>(&mut self, problem: Problem, context: Option<Mark>) -> ParseResult<T> {
         let at = self.start()?;
         Err(Box::new(Failure { stage: Stage::Parser, problem, context, at }))
     }
 
-    fn fail_in_collection<T>(&mut self, problem: Problem) -> Attempt<T> {
+    fn fail_in_collection<T>(&mut self, problem: Problem) -> ParseResult<T> {
         let context = self.opened.last().copied();
         self.fail(problem, context)
     }
 
-    fn document_start(&mut self, implicit: bool) -> Attempt<Event<'t>> {
+    fn document_start(&mut self, implicit: bool) -> ParseResult<Event<'t>> {
         while !implicit && matches!(self.kind()?, Kind::DocumentEnd) {
             self.skip();
         }
         let start = self.start()?;
         match self.kind()? {
             Kind::StreamEnd => {
-                self.state = State::End;
-                Ok(event(What::StreamEnd, start))
+                self.state = State::ParseEnd;
+                Ok(event(EventKind::StreamEnd, start))
             }
             Kind::Version(..) | Kind::TagDirective(..) | Kind::DocumentStart => {
                 self.directives()?;
@@ -210,13 +211,13 @@ impl<'t> Parser<'t> {
                 self.add_default_handles();
                 self.after.push(State::DocumentEnd);
                 self.state = State::Node { block: true, indentless: false };
-                Ok(event(What::DocumentStart, start))
+                Ok(event(EventKind::DocumentStart, start))
             }
             _ => self.explicit_document(start),
         }
     }
 
-    fn explicit_document(&mut self, start: Mark) -> Attempt<Event<'t>> {
+    fn explicit_document(&mut self, start: Mark) -> ParseResult<Event<'t>> {
         self.add_default_handles();
         if !matches!(self.kind()?, Kind::DocumentStart) {
             return self.fail(Problem::NoDocumentStart, None);
@@ -224,10 +225,10 @@ impl<'t> Parser<'t> {
         self.skip();
         self.after.push(State::DocumentEnd);
         self.state = State::DocumentContent;
-        Ok(event(What::DocumentStart, start))
+        Ok(event(EventKind::DocumentStart, start))
     }
 
-    fn directives(&mut self) -> Attempt<()> {
+    fn directives(&mut self) -> ParseResult<()> {
         let mut versioned = false;
         loop {
             match self.kind()?.clone() {
@@ -258,7 +259,7 @@ impl<'t> Parser<'t> {
         }
     }
 
-    fn document_content(&mut self) -> Attempt<Event<'t>> {
+    fn document_content(&mut self) -> ParseResult<Event<'t>> {
         let mark = self.start()?;
         match self.kind()? {
             Kind::Version(..)
@@ -273,22 +274,22 @@ impl<'t> Parser<'t> {
         }
     }
 
-    fn document_end(&mut self) -> Attempt<Event<'t>> {
+    fn document_end(&mut self) -> ParseResult<Event<'t>> {
         let start = self.start()?;
         if matches!(self.kind()?, Kind::DocumentEnd) {
             self.skip();
         }
         self.handles.clear();
         self.state = State::Document;
-        Ok(event(What::DocumentEnd, start))
+        Ok(event(EventKind::DocumentEnd, start))
     }
 
-    fn node(&mut self, block: bool, indentless: bool) -> Attempt<Event<'t>> {
+    fn node(&mut self, block: bool, indentless: bool) -> ParseResult<Event<'t>> {
         let start = self.start()?;
         if let Kind::Alias(name) = *self.kind()? {
             let end = self.skip().at;
             self.return_to_caller();
-            let what = What::Alias(name);
+            let what = EventKind::Alias(name);
             return Ok(Event { what, mark: start, start: start.at, end, properties: None });
         }
         let properties = self.properties(start)?;
@@ -296,18 +297,20 @@ impl<'t> Parser<'t> {
         let (what, begin) = (&token.kind, token.start.at);
         let (what, next) = match what {
             Kind::BlockEntry if indentless => {
-                (What::ListStart { flow: false }, State::IndentlessItem)
+                (EventKind::ListStart { flow: false }, State::IndentlessItem)
             }
             Kind::Scalar(_) => return Ok(self.scalar(start, properties)),
             Kind::FlowListStart => {
-                (What::ListStart { flow: true }, State::FlowItem { first: true })
+                (EventKind::ListStart { flow: true }, State::FlowItem { first: true })
             }
-            Kind::FlowMapStart => (What::MapStart { flow: true }, State::FlowKey { first: true }),
+            Kind::FlowMapStart => {
+                (EventKind::MapStart { flow: true }, State::FlowKey { first: true })
+            }
             Kind::BlockListStart if block => {
-                (What::ListStart { flow: false }, State::BlockItem { first: true })
+                (EventKind::ListStart { flow: false }, State::BlockItem { first: true })
             }
             Kind::BlockMapStart if block => {
-                (What::MapStart { flow: false }, State::BlockKey { first: true })
+                (EventKind::MapStart { flow: false }, State::BlockKey { first: true })
             }
             _ if properties.is_some() => {
                 self.return_to_caller();
@@ -323,15 +326,19 @@ impl<'t> Parser<'t> {
     fn scalar(&mut self, mark: Mark, properties: Option<Box<Properties<'t>>>) -> Event<'t> {
         self.return_to_caller();
         match self.take() {
-            Some(Token { kind: Kind::Scalar(scalar), start, end }) => {
-                Event { what: What::Scalar(scalar), mark, start: start.at, end: end.at, properties }
-            }
-            _ => event(What::StreamEnd, mark),
+            Some(Token { kind: Kind::Scalar(scalar), start, end }) => Event {
+                what: EventKind::Scalar(scalar),
+                mark,
+                start: start.at,
+                end: end.at,
+                properties,
+            },
+            _ => event(EventKind::StreamEnd, mark),
         }
     }
 
     /// Reads a tag and an anchor, in either order.
-    fn properties(&mut self, node: Mark) -> Attempt<Option<Box<Properties<'t>>>> {
+    fn properties(&mut self, node: Mark) -> ParseResult<Option<Box<Properties<'t>>>> {
         if !matches!(self.kind()?, Kind::Anchor(_) | Kind::Tag(..)) {
             return Ok(None);
         }
@@ -375,6 +382,6 @@ impl<'t> Parser<'t> {
     }
 }
 
-fn event(what: What<'_>, mark: Mark) -> Event<'_> {
+fn event(what: EventKind<'_>, mark: Mark) -> Event<'_> {
     Event { what, mark, start: mark.at, end: mark.at, properties: None }
 }

@@ -1,40 +1,40 @@
-//! Which edits may mend a text near a failure, those that lose least first.
+//! Proposes repairs for a syntax error, least destructive first.
 
 use super::Cause;
 use super::lines::Line;
-use super::mend::{
-    Candidate, add_colon, add_space, blank_control_characters, blank_lines, blank_word,
-    close_bracket, close_quote, indent_like_neighbours, quote_item, quote_value, replace_tabs,
-};
 use super::patch::Edit;
-use crate::yaml::compose::End;
+use super::repairs::{
+    Candidate, add_colon, add_space, blank_control_characters, blank_lines, blank_word,
+    close_bracket, close_quote, indent_like_neighbors, quote_item, quote_value, replace_tabs,
+};
+use crate::yaml::compose::ParseEnd;
 use crate::yaml::problem::Problem;
 use crate::yaml::token::{Failure, Stage};
 
-/// How many lines above the failure may be to blame.
+/// The number of lines before a failure that are considered as its cause.
 const LINES_ABOVE: usize = 3;
 
-/// How many lines are looked at to tell what a line belongs to.
-const FAR: usize = 200;
+/// The maximum number of lines to search for the parent of a line.
+const MAX_PARENT_DISTANCE: usize = 200;
 
-/// Repairs by what they cost.
+/// The possible repairs, grouped by how much they change.
 #[derive(Debug, Default)]
 pub(super) struct Candidates {
-    /// Those for a quote or bracket that is not closed where it should. As everything may stand in
-    /// quotes, and much in brackets, they may uncover failures above the one at hand.
+    /// Repairs for an unclosed quote or bracket. Quotes and brackets can hide other errors, so
+    /// these repairs may reveal a failure before the current one.
     pub(super) likely: Vec<Candidate>,
-    /// How far the text can be read at least if one of these is right.
+    /// The offset that parsing must pass for a `likely` repair to be accepted.
     pub(super) beyond: usize,
-    /// The same for those of the others that have a cause.
+    /// The offset that parsing must pass for a `gentle` repair with a known cause to be preferred.
     pub(super) next_line: usize,
-    /// Those that change a few lines.
+    /// Repairs that change a few lines.
     pub(super) gentle: Vec<Candidate>,
-    /// Those that give whole blocks up.
+    /// Repairs that drop whole blocks.
     pub(super) drastic: Vec<Candidate>,
 }
 
-/// Lists repairs.
-pub(super) fn candidates(text: &str, failure: &Failure, end: &End) -> Candidates {
+/// Lists the possible repairs for `failure`.
+pub(super) fn candidates(text: &str, failure: &Failure, end: &ParseEnd) -> Candidates {
     let at = (failure.at.at as usize).min(text.len());
     if failure.problem == Problem::ControlCharacter {
         let gentle = vec![Candidate::plain(blank_control_characters(text, at))];
@@ -56,16 +56,17 @@ pub(super) fn candidates(text: &str, failure: &Failure, end: &End) -> Candidates
         gentle.push(Candidate::plain(vec![Edit::blank(at, line.end.max(at))]));
     }
     gentle.extend(begin.into_iter().chain([at]).map(|it| blank_word(text, it)));
-    gentle.extend(suspects.given_up());
+    gentle.extend(suspects.dropped_lines());
     gentle.retain(|it| it.changes(text));
     let next_line = line.below().next().unwrap_or(line).end;
     Candidates { likely, beyond, next_line, gentle, drastic: suspects.blocks().collect() }
 }
 
-/// Repairs of a quote or bracket that is open, and how far the text can be read if they are right.
-fn open(text: &str, failure: &Failure, end: &End, line: &Line) -> (Vec<Candidate>, usize) {
+/// Returns the repairs for an unclosed quote or bracket, and the offset that parsing must then
+/// pass.
+fn open(text: &str, failure: &Failure, end: &ParseEnd, line: &Line) -> (Vec<Candidate>, usize) {
     let context = failure.context.map_or(0, |it| it.at as usize);
-    // Text that does end, only later, may have swallowed what follows it.
+    // An unclosed quote may have been closed by the opening quote of a later scalar.
     let long = end.long_quote.filter(|it| Line::at(text, it.1) == *line || is_junk(text, it.1));
     let quote = match failure.problem {
         Problem::EndInQuotes | Problem::DocumentInQuotes => Some(context),
@@ -84,7 +85,7 @@ fn open(text: &str, failure: &Failure, end: &End, line: &Line) -> (Vec<Candidate
     (found, line.end)
 }
 
-/// Whether something stands where only a blank, a comma, a bracket or a colon may.
+/// Whether the byte at `at` cannot follow a closing quote.
 fn is_junk(text: &str, at: usize) -> bool {
     !matches!(
         text.as_bytes().get(at),
@@ -92,7 +93,7 @@ fn is_junk(text: &str, at: usize) -> bool {
     )
 }
 
-/// What one problem alone asks for.
+/// Returns the repairs that are specific to `problem`.
 fn by_problem(text: &str, problem: Problem, at: usize) -> Vec<Candidate> {
     match problem {
         Problem::TabForIndentation | Problem::TabInText => tabs(text, at),
@@ -106,22 +107,22 @@ fn by_problem(text: &str, problem: Problem, at: usize) -> Vec<Candidate> {
     }
 }
 
-/// Nobody knows how wide the tabs are meant to be.
+/// Tries several tab widths, because the intended one is unknown.
 fn tabs(text: &str, at: usize) -> Vec<Candidate> {
     [1, 2, 4].map(|width| replace_tabs(text, at, width)).into()
 }
 
-/// The lines that may be to blame.
+/// The lines that may have caused a failure.
 struct Suspects<'t> {
-    /// Where the text cannot be read any further.
+    /// The line at which parsing failed.
     line: Line<'t>,
-    /// Where the thing begins that cannot be read.
+    /// The line at which the failed token starts.
     begin: Option<Line<'t>>,
     above: Vec<Line<'t>>,
 }
 
 impl<'t> Suspects<'t> {
-    /// The lines where it goes wrong.
+    /// Returns the lines that are directly involved in the failure.
     fn first(&self) -> impl Iterator<Item = &Line<'t>> {
         std::iter::once(&self.line).chain(&self.begin)
     }
@@ -130,17 +131,17 @@ impl<'t> Suspects<'t> {
         self.first().chain(&self.above)
     }
 
-    /// Small changes, each with what is wrong if it helps.
+    /// Returns small repairs that identify the cause if they succeed.
     fn explained(&self) -> Vec<Candidate> {
         let mut found: Vec<Candidate> = self.all().filter_map(add_space).collect();
         found.extend(self.first().filter_map(quote_value));
         found.extend(self.all().filter_map(add_colon));
-        found.extend(indent_like_neighbours(&self.line, 2 * LINES_ABOVE));
+        found.extend(indent_like_neighbors(&self.line, 2 * LINES_ABOVE));
         found
     }
 
-    /// Lines that are given up, alone or with their neighbours.
-    fn given_up(&self) -> Vec<Candidate> {
+    /// Returns repairs that drop single lines or runs of lines.
+    fn dropped_lines(&self) -> Vec<Candidate> {
         let line = self.line;
         let mut found: Vec<Candidate> =
             self.all().map(|it| Candidate::blank_line(it, Cause::Unknown)).collect();
@@ -156,7 +157,7 @@ impl<'t> Suspects<'t> {
         found
     }
 
-    /// Each with all that is indented below it.
+    /// Returns repairs that drop a suspect line and everything nested under it.
     fn blocks(&self) -> impl Iterator<Item = Candidate> {
         self.all().map(|top| {
             let deeper = top.below().take_while(|it| it.indent() > top.indent());
@@ -165,10 +166,11 @@ impl<'t> Suspects<'t> {
     }
 }
 
-/// Whether a line stands below one that can have nothing below it.
+/// Whether `line` is nested under a line that cannot have children, or is a non-item among list
+/// items.
 fn is_orphan(line: &Line) -> bool {
     let is_item = |it: &Line| it.text().trim_start().starts_with('-');
-    let parent = line.above().take(FAR).find(|it| it.indent() <= line.indent());
+    let parent = line.above().take(MAX_PARENT_DISTANCE).find(|it| it.indent() <= line.indent());
     parent.is_some_and(|parent| {
         if parent.indent() == line.indent() {
             is_item(&parent) && !is_item(line)

@@ -1,4 +1,4 @@
-//! Lines of a text, found from a place inside without counting them all.
+//! Navigates lines from a byte offset, without indexing the whole input.
 
 use crate::yaml::cursor::is_blank;
 
@@ -11,7 +11,7 @@ pub(super) struct Line<'t> {
 }
 
 impl<'t> Line<'t> {
-    /// The line that holds a byte.
+    /// Returns the line that contains the byte offset `at`.
     pub(super) fn at(text: &'t str, at: usize) -> Self {
         let bytes = text.as_bytes();
         let at = at.min(bytes.len());
@@ -24,23 +24,23 @@ impl<'t> Line<'t> {
         self.text.get(self.start..self.end).unwrap_or_default()
     }
 
-    /// How many blanks it begins with.
+    /// Returns the length of the leading whitespace.
     pub(super) fn indent(&self) -> usize {
         self.text().bytes().take_while(|&it| is_blank(it)).count()
     }
 
-    /// Where its first character stands that is no blank.
+    /// Returns the offset of the first non-whitespace character.
     pub(super) fn content(&self) -> usize {
         self.start + self.indent()
     }
 
-    /// Where its last character ends that is no blank.
+    /// Returns the offset after the last non-whitespace character.
     pub(super) fn content_end(&self) -> usize {
         self.start + self.text().trim_end_matches([' ', '\t']).len()
     }
 
-    /// Neither empty nor a comment.
-    pub(super) fn says_something(&self) -> bool {
+    /// Whether the line is neither empty nor a comment.
+    pub(super) fn has_content(&self) -> bool {
         !matches!(self.text().trim_start_matches([' ', '\t']).bytes().next(), None | Some(b'#'))
     }
 
@@ -52,19 +52,19 @@ impl<'t> Line<'t> {
         (self.end < self.text.len()).then(|| Self::at(self.text, self.end + 1))
     }
 
-    /// The lines above that say something, the nearest first.
+    /// Returns the preceding lines that have content, nearest first.
     pub(super) fn above(&self) -> impl Iterator<Item = Self> {
-        std::iter::successors(self.previous(), Self::previous).filter(Self::says_something)
+        std::iter::successors(self.previous(), Self::previous).filter(Self::has_content)
     }
 
-    /// The lines below that say something.
+    /// Returns the following lines that have content.
     pub(super) fn below(&self) -> impl Iterator<Item = Self> {
-        std::iter::successors(self.next(), Self::next).filter(Self::says_something)
+        std::iter::successors(self.next(), Self::next).filter(Self::has_content)
     }
 
-    /// This line, or the nearest above, that says something.
+    /// Returns this line if it has content, and otherwise the nearest preceding line that does.
     pub(super) fn or_above(self) -> Self {
-        if self.says_something() { self } else { self.above().next().unwrap_or(self) }
+        if self.has_content() { self } else { self.above().next().unwrap_or(self) }
     }
 }
 

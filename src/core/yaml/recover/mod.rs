@@ -1,73 +1,74 @@
-//! Goes on after an error: repairs the text near by, reads again, and so finds further errors and
-//! keeps the tree of everything else.
+//! Recovers from syntax errors by repairing the input near the error and parsing it again. This
+//! finds further errors and keeps the rest of the tree.
 
 mod candidates;
 mod lines;
-mod mend;
 mod patch;
+mod repairs;
 mod window;
 
 use std::ops::Range;
 
-use crate::yaml::compose::End;
+use crate::yaml::compose::ParseEnd;
 use crate::yaml::cursor::Mark;
-use crate::yaml::parse::{Parser, What};
+use crate::yaml::parse::{EventKind, Parser};
 use crate::yaml::problem::Problem;
 use crate::yaml::token::{Failure, Stage};
 use candidates::candidates;
 use lines::Line;
-use mend::Candidate;
 use patch::{Edit, Patch};
+use repairs::Candidate;
 use window::Window;
 
-/// How often a text is repaired.
-const ROUNDS: usize = 10;
+/// The maximum number of repairs.
+const MAX_REPAIRS: usize = 10;
 
-/// The same for texts that take long to read.
-const ROUNDS_OF_LARGE: usize = 3;
+/// The maximum number of repairs for a large input, which is slow to parse again.
+const MAX_REPAIRS_IF_LARGE: usize = 3;
 
-/// From how many bytes on a text is large.
+/// The size in bytes above which an input is large.
 const LARGE: usize = 1 << 20;
 
-/// How many bytes may be read to try repairs, besides a few passes over the whole text.
-const EFFORT: usize = 8 << 20;
+/// The number of bytes that may be parsed to try repairs, in addition to the size of the input.
+const PARSE_BUDGET: usize = 8 << 20;
 
-/// How far a text is read that can be read to its end.
+/// The progress value for an input that parses completely.
 const END: usize = usize::MAX;
 
-/// A text that is made readable step by step.
+/// An input that is being repaired one error at a time.
 #[derive(Debug)]
 pub(super) struct Repair {
     pub(super) patch: Patch,
-    /// What was wrong, in the order in which it was met, with the places of the original text.
+    /// The errors in the order in which they were found, with offsets in the original input.
     pub(super) faults: Vec<Fault>,
-    /// How many bytes may still be read to try repairs.
+    /// The number of bytes that may still be parsed to try repairs.
     effort: usize,
-    /// The furthest fault.
+    /// The offset of the furthest fault so far.
     passed: Option<usize>,
-    /// How often the text may still be repaired.
+    /// The number of repairs that may still be applied.
     rounds: usize,
-    /// Where the original text was changed or given up.
+    /// The ranges of the original input that were changed or dropped.
     changed: Vec<Range<usize>>,
 }
 
-/// A failure, and what the repair that helped says about it.
+/// A syntax error with the cause that its successful repair suggests.
 #[derive(Clone, Debug)]
 pub(super) struct Fault {
     pub(super) failure: Failure,
     pub(super) cause: Cause,
-    /// The edits of the repair, in the places of the original text; none where it gives text up.
+    /// The edits of the repair, with offsets in the original input. Empty if the repair drops
+    /// content.
     pub(super) edits: Vec<(Range<usize>, String)>,
 }
 
-/// What is most likely wrong.
+/// The most likely cause of a syntax error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Cause {
     Unknown,
     Tab,
-    /// The quote that begins there has no end on its line.
+    /// The quote at this offset is not closed on its line.
     OpenQuote(usize),
-    /// The bracket that begins there should end by `end`.
+    /// The bracket at `start` should be closed at `end`.
     OpenBracket {
         start: usize,
         end: usize,
@@ -76,16 +77,16 @@ pub(super) enum Cause {
         start: usize,
         end: usize,
     },
-    /// The line should be indented by so many blanks.
+    /// The line should be indented by `width` spaces.
     Indentation {
         width: usize,
     },
-    /// A key and its value stand there without a blank behind the colon.
+    /// There is no space between a key's colon and its value.
     MissingSpace {
         start: usize,
         end: usize,
     },
-    /// A word stands there that should be a key.
+    /// A word is missing the colon that would make it a key.
     MissingColon {
         start: usize,
         end: usize,
@@ -97,20 +98,20 @@ impl Repair {
         Self {
             patch: Patch::new(text),
             faults: Vec::new(),
-            effort: EFFORT + text.len(),
+            effort: PARSE_BUDGET + text.len(),
             passed: None,
-            rounds: if text.len() > LARGE { ROUNDS_OF_LARGE } else { ROUNDS },
+            rounds: if text.len() > LARGE { MAX_REPAIRS_IF_LARGE } else { MAX_REPAIRS },
             changed: Vec::new(),
         }
     }
 
-    /// Whether the text is as readable as it gets.
+    /// Whether no further repair will be attempted.
     pub(super) fn is_over(&self) -> bool {
         self.rounds == 0
     }
 
-    /// Notes why the text cannot be read further, and mends that if it can.
-    pub(super) fn mend(&mut self, end: &End) {
+    /// Records the failure in `end`, and applies the best repair if there is one.
+    pub(super) fn fix_failure(&mut self, end: &ParseEnd) {
         let patch = &mut self.patch;
         let Some(failure) = &end.failure else { return };
         let repair = best_repair(&patch.text, failure, end, &mut self.effort);
@@ -120,16 +121,17 @@ impl Repair {
             _ => failure.place(),
         };
         let place = patch.original(place);
-        // A failure at or before what was mended is of the repair's making.
+        // A failure at or before an earlier repair was caused by that repair, so it is not
+        // reported.
         if self.passed.is_none_or(|it| place > it) {
             self.passed = Some(place);
             let edits = repair.as_ref().map(|it| corrections(&it.edits, patch)).unwrap_or_default();
-            self.faults.push(Fault { edits, ..placed(failure, cause, patch) });
+            self.faults.push(Fault { edits, ..original_fault(failure, cause, patch) });
         }
         self.changed.push(place..place);
         match repair {
             Some(Candidate { edits, .. }) => {
-                // What only moves a line to the right or to the left loses nothing of it.
+                // Changing only the indentation loses no content.
                 let moves = |it: &Edit| replaces_blanks(it, patch) && it.with.trim().is_empty();
                 let places = edits.iter().filter(|it| !moves(it));
                 let places = places.map(|it| patch.original(it.start)..patch.original(it.end));
@@ -143,30 +145,30 @@ impl Repair {
 }
 
 impl Repair {
-    /// The lines of the original text that were changed or given up, in its order; behind a failure
-    /// that is left nothing was read.
-    pub(super) fn guessed(&self, text: &str, end: &End) -> Vec<Range<usize>> {
+    /// Returns the sorted lines of the original input that were changed or dropped. This includes
+    /// everything after an unrepaired failure.
+    pub(super) fn guessed(&self, text: &str, end: &ParseEnd) -> Vec<Range<usize>> {
         let unread = end.failure.iter().map(|it| self.patch.original(it.place())..text.len());
         let lines = |it: Range<usize>| Line::at(text, it.start).start..Line::at(text, it.end).end;
         let mut all: Vec<_> = self.changed.iter().cloned().chain(unread).map(lines).collect();
         all.sort_by_key(|it| it.start);
         let mut joined: Vec<Range<usize>> = Vec::new();
-        for it in all {
-            match joined.last_mut().filter(|last| it.start <= last.end) {
-                Some(last) => last.end = last.end.max(it.end),
-                None => joined.push(it),
+        for range in all {
+            match joined.last_mut().filter(|last| range.start <= last.end) {
+                Some(last) => last.end = last.end.max(range.end),
+                None => joined.push(range),
             }
         }
         joined
     }
 }
 
-/// Whether an edit puts something in, or in place of blanks.
-fn replaces_blanks(it: &Edit, patch: &Patch) -> bool {
-    patch.text.get(it.start..it.end).unwrap_or_default().trim().is_empty()
+/// Whether an edit only inserts text or replaces whitespace.
+fn replaces_blanks(edit: &Edit, patch: &Patch) -> bool {
+    patch.text.get(edit.start..edit.end).unwrap_or_default().trim().is_empty()
 }
 
-/// Edits in the places of the original text; none if one of them loses something of it.
+/// Maps edits to offsets in the original input. Returns nothing if any of them removes content.
 fn corrections(edits: &[Edit], patch: &Patch) -> Vec<(Range<usize>, String)> {
     if !edits.iter().all(|it| replaces_blanks(it, patch)) {
         return Vec::new();
@@ -175,8 +177,8 @@ fn corrections(edits: &[Edit], patch: &Patch) -> Vec<(Range<usize>, String)> {
     edits.iter().map(|it| (range(it), it.with.clone())).collect()
 }
 
-/// A fault in the places of the original text.
-fn placed(failure: &Failure, cause: Cause, patch: &Patch) -> Fault {
+/// Creates a fault with offsets in the original input.
+fn original_fault(failure: &Failure, cause: Cause, patch: &Patch) -> Fault {
     let original = |at: usize| patch.original(at);
     let cause = match cause {
         Cause::OpenQuote(start) => Cause::OpenQuote(original(start)),
@@ -200,35 +202,42 @@ fn placed(failure: &Failure, cause: Cause, patch: &Patch) -> Fault {
     Fault { failure, cause, edits: Vec::new() }
 }
 
-/// Reads the first document without building anything.
+/// Parses the first document without building a graph, and returns its first error.
 fn read(text: &str) -> Option<Box<Failure>> {
     let mut parser = Parser::new(text);
     loop {
         match parser.next() {
-            Ok(event) if matches!(event.what, What::DocumentEnd | What::StreamEnd) => return None,
+            Ok(event) if matches!(event.what, EventKind::DocumentEnd | EventKind::StreamEnd) => {
+                return None;
+            }
             Ok(_) => {}
             Err(failure) => return Some(failure),
         }
     }
 }
 
-/// The repair after which the text can be read furthest; of equals the first. Whole blocks are
-/// given up only where nothing else helps.
-fn best_repair(text: &str, failure: &Failure, end: &End, effort: &mut usize) -> Option<Candidate> {
+/// Returns the first repair that lets parsing get furthest. Whole blocks are dropped only if
+/// nothing else helps.
+fn best_repair(
+    text: &str,
+    failure: &Failure,
+    end: &ParseEnd,
+    effort: &mut usize,
+) -> Option<Candidate> {
     if failure.problem == Problem::TooDeep {
         return None;
     }
     let candidates = candidates(text, failure, end);
-    let mut try_all = |list| tried(text, failure, list, effort);
+    let mut try_all = |list| try_candidates(text, failure, list, effort);
     let likely = try_all(candidates.likely);
     if let Some((repair, _)) = likely.into_iter().find(|it| it.1 > candidates.beyond) {
         return Some(repair);
     }
     let gentle = try_all(candidates.gentle);
-    // A repair with a cause is better than one that only gives text up.
+    // Prefer a repair with a known cause to one that only drops content.
     let ends = gentle.iter().any(|it| it.1 == END);
-    let is_explained = |it: &(Candidate, usize)| {
-        !ends && it.0.cause != Cause::Unknown && it.1 > candidates.next_line
+    let is_explained = |result: &(Candidate, usize)| {
+        !ends && result.0.cause != Cause::Unknown && result.1 > candidates.next_line
     };
     let explained: Vec<_> = gentle.iter().filter(|it| is_explained(it)).cloned().collect();
     let here = failure.place();
@@ -237,15 +246,15 @@ fn best_repair(text: &str, failure: &Failure, end: &End, effort: &mut usize) -> 
         .or_else(|| furthest(try_all(candidates.drastic), here))
 }
 
-/// The repair that leads furthest, and beyond a place at any rate; of equals the first.
-fn furthest(tried: Vec<(Candidate, usize)>, beyond: usize) -> Option<Candidate> {
-    let best = tried.into_iter().rev().max_by_key(|it| it.1)?;
+/// Returns the first repair with the most progress, provided that it gets past `beyond`.
+fn furthest(results: Vec<(Candidate, usize)>, beyond: usize) -> Option<Candidate> {
+    let best = results.into_iter().rev().max_by_key(|it| it.1)?;
     (best.1 > beyond).then_some(best.0)
 }
 
-/// How far the text can be read after each repair. After one that leads to the end no other is
-/// tried.
-fn tried(
+/// Returns each repair with the offset that parsing then reaches. Stops at the first that reaches
+/// the end.
+fn try_candidates(
     text: &str,
     failure: &Failure,
     candidates: Vec<Candidate>,
@@ -253,7 +262,7 @@ fn tried(
 ) -> Vec<(Candidate, usize)> {
     let window = Window::around(text, failure, &candidates);
     let part = window.text(text);
-    let mut tried = Vec::new();
+    let mut results = Vec::new();
     for candidate in candidates {
         let Some(edits) = window.shift(&candidate.edits) else { continue };
         let Some(left) = effort.checked_sub(part.len()) else { break };
@@ -261,17 +270,17 @@ fn tried(
         let mut patch = Patch::new(part);
         patch.apply_all(&edits);
         let Some(failure) = read(&patch.text) else {
-            tried.push((candidate, END));
+            results.push((candidate, END));
             break;
         };
         let progress = window.start + patch.original(failure.place());
-        tried.push((candidate, progress));
+        results.push((candidate, progress));
     }
-    tried
+    results
 }
 
 impl Failure {
-    /// Where it is to be mended: the beginning of what cannot be read.
+    /// Returns the offset at which to repair: the start of the token that could not be read.
     fn place(&self) -> usize {
         match (self.stage, self.context) {
             (Stage::Scanner, Some(context)) => context.at as usize,

@@ -1,6 +1,6 @@
-//! A text with edits, and the way back to the places of the original.
+//! An edited copy of the input that can map its offsets back to the original.
 
-/// Puts `with` in the place of the bytes `start..end`.
+/// Replaces the bytes `start..end` with `with`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::yaml) struct Edit {
     pub(super) start: usize,
@@ -17,16 +17,16 @@ impl Edit {
         Self { start, end, with: with.to_owned() }
     }
 
-    /// Puts blanks there.
+    /// Overwrites a range with spaces.
     pub(super) fn blank(start: usize, end: usize) -> Self {
         Self { start, end, with: " ".repeat(end.saturating_sub(start)) }
     }
 }
 
-/// Some bytes that stand for fewer or more of the original.
+/// An edited range whose length differs from that of the original range.
 #[derive(Clone, Copy, Debug)]
 struct Change {
-    /// Where they stand in the edited text.
+    /// The offset in the edited text.
     start: usize,
     length: usize,
     original: usize,
@@ -37,7 +37,7 @@ struct Change {
 #[derive(Debug)]
 pub(in crate::yaml) struct Patch {
     pub(in crate::yaml) text: String,
-    /// In the order of the text; edits that keep the length need none.
+    /// The changes, sorted by position. Edits that keep the length need no entry.
     changes: Vec<Change>,
 }
 
@@ -46,12 +46,12 @@ impl Patch {
         Self { text: text.to_owned(), changes: Vec::new() }
     }
 
-    /// Whether places differ from those of the original.
+    /// Whether any offset differs from the original.
     pub(in crate::yaml) fn moves(&self) -> bool {
         !self.changes.is_empty()
     }
 
-    /// The place in the original text.
+    /// Maps an offset in the edited text to the original.
     pub(in crate::yaml) fn original(&self, at: usize) -> usize {
         let count = self.changes.partition_point(|it| it.start <= at);
         let Some(change) = count.checked_sub(1).and_then(|it| self.changes.get(it)) else {
@@ -65,7 +65,7 @@ impl Patch {
         }
     }
 
-    /// Applies edits that are in the order of the text and do not overlap.
+    /// Applies sorted, non-overlapping edits.
     pub(super) fn apply_all(&mut self, edits: &[Edit]) {
         let mut text = String::with_capacity(self.text.len() + 16);
         let mut changes = Vec::with_capacity(self.changes.len() + edits.len());
@@ -73,8 +73,8 @@ impl Patch {
         let mut from = 0;
         for Edit { start, end, with } in edits {
             let Some(between) = self.text.get(from..*start) else { continue };
-            while let Some(it) = kept.next_if(|it| it.start + it.length <= *start) {
-                changes.push(Change { start: text.len() + it.start - from, ..*it });
+            while let Some(change) = kept.next_if(|it| it.start + it.length <= *start) {
+                changes.push(Change { start: text.len() + change.start - from, ..*change });
             }
             while kept.next_if(|it| it.start < *end).is_some() {}
             text.push_str(between);

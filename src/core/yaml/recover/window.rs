@@ -1,18 +1,19 @@
-//! The part of a text on which repairs are tried, so that a large text is not read for each.
+//! Selects the part of the input on which repairs are tried, to avoid parsing a large file for each
+//! one.
 
 use super::lines::Line;
-use super::mend::Candidate;
 use super::patch::Edit;
 use super::read;
+use super::repairs::Candidate;
 use crate::yaml::token::Failure;
 
-/// How many lines below the failure a repair has to bear with at least.
+/// The minimum number of lines after the failure that a repair is tested on.
 const LINES_BELOW: usize = 30;
 
-/// The most bytes of a part.
+/// The maximum size of a window, in bytes.
 const MAX_PART: usize = 64 << 10;
 
-/// Some whole lines.
+/// A byte range of whole lines.
 #[derive(Debug)]
 pub(super) struct Window {
     pub(super) start: usize,
@@ -20,14 +21,14 @@ pub(super) struct Window {
 }
 
 impl Window {
-    /// Some blocks around the failure and all that is to be edited; the whole text where they
-    /// cannot be understood alone.
+    /// Returns the blocks that contain the failure and all edits. Falls back to the whole input if
+    /// those blocks alone do not reproduce the failure.
     pub(super) fn around(text: &str, failure: &Failure, candidates: &[Candidate]) -> Self {
         let whole = Self { start: 0, end: text.len() };
         let Some(window) = Self::blocks(text, failure, candidates) else { return whole };
-        let same = |it: &Failure| {
-            it.problem == failure.problem
-                && it.at.at as usize + window.start == failure.at.at as usize
+        let same = |other: &Failure| {
+            other.problem == failure.problem
+                && other.at.at as usize + window.start == failure.at.at as usize
         };
         if read(window.text(text)).is_some_and(|it| same(&it)) { window } else { whole }
     }
@@ -40,7 +41,7 @@ impl Window {
         let (top, bottom) = (Line::at(text, top), Line::at(text, bottom));
         let inside = std::iter::successors(Some(top), Line::next)
             .take_while(|it| it.start <= bottom.start)
-            .filter(Line::says_something);
+            .filter(Line::has_content);
         let least = inside.chain(bottom.below().next()).map(|it| it.indent()).min()?.min(2);
         let first = top.above().find(|it| it.indent() <= least);
         let (start, outer) = first.map_or((0, 0), |it| (it.start, it.indent()));
@@ -62,7 +63,7 @@ impl Window {
         text.get(self.start..self.end).unwrap_or(text)
     }
 
-    /// Edits as they are counted from the window's start; none if they reach out of it.
+    /// Makes edits relative to the window. Returns `None` if any is outside it.
     pub(super) fn shift(&self, edits: &[Edit]) -> Option<Vec<Edit>> {
         edits
             .iter()

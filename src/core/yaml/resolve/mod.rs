@@ -1,4 +1,4 @@
-//! Which type a scalar has: the rules of Docker's YAML library, neither YAML 1.1 nor 1.2.
+//! Resolves the type of a scalar with go-yaml's rules, which are neither YAML 1.1 nor 1.2.
 
 mod number;
 mod timestamp;
@@ -14,22 +14,22 @@ pub(super) const TIMESTAMP: &str = "!!timestamp";
 pub(super) const BINARY: &str = "!!binary";
 pub(super) const MERGE: &str = "!!merge";
 
-/// The tag that a scalar without quotes and tag gets.
+/// Returns the implied tag of a plain, untagged scalar.
 pub(super) fn plain_tag(text: &str) -> &'static str {
     if text == "<<" { MERGE } else { typed("", text).map_or(TEXT, |it| it.0) }
 }
 
-/// The value of a scalar without quotes and tag.
+/// Returns the value of a plain, untagged scalar.
 pub(super) fn plain(text: &str) -> Value {
     typed("", text).map_or_else(|| Value::Text(text.to_owned()), |it| it.1)
 }
 
-/// Whether a tag asks for a conversion; all others leave the text as it is.
+/// Whether `tag` converts a scalar. All other tags leave it a string.
 pub(super) fn converts(tag: &str) -> bool {
     matches!(tag, BOOL | INT | FLOAT | NULL | TIMESTAMP)
 }
 
-/// The value of a scalar with a tag that converts; on failure the tag of what it is instead.
+/// Converts a scalar to the type of `tag`. On failure, returns the tag of its actual type.
 pub(super) fn tagged(tag: &str, text: &str) -> Result<Value, &'static str> {
     match (tag, typed(tag, text)) {
         (_, Some((found, value))) if found == tag => Ok(value),
@@ -38,7 +38,7 @@ pub(super) fn tagged(tag: &str, text: &str) -> Result<Value, &'static str> {
     }
 }
 
-/// Tag and value of what is not text.
+/// Returns the tag and value of a scalar, or `None` if it is a string.
 fn typed(tag: &str, text: &str) -> Option<(&'static str, Value)> {
     match text.bytes().next() {
         None | Some(b'~' | b'n' | b'N') => {

@@ -1,10 +1,10 @@
-//! Whole numbers and floats, as Go reads them.
+//! Parses integers and floats as go-yaml does.
 
 use crate::yaml::node::Value;
 
-/// A scalar that begins with a digit or a sign.
+/// Parses a scalar that starts with a digit or a sign.
 pub(super) fn parse(text: &str) -> Option<Value> {
-    // Nothing that is not made of these can be a number.
+    // Quickly reject strings with a character that no number contains.
     let number = |byte: u8| byte.is_ascii_hexdigit() || b"+-._xXoO".contains(&byte);
     if !text.bytes().all(number) {
         return None;
@@ -19,7 +19,7 @@ pub(super) fn parse(text: &str) -> Option<Value> {
     integer(plain).or_else(|| float(plain)).or_else(|| signed_prefix(plain))
 }
 
-/// Decimal, `0x`, `0b`, `0o`, and octal behind a leading zero.
+/// Parses decimal, `0x`, `0b` and `0o` integers, and octal ones with a leading zero.
 fn integer(text: &str) -> Option<Value> {
     let (negative, signed, digits) = match text.as_bytes().first()? {
         b'-' => (true, true, &text[1..]),
@@ -37,20 +37,20 @@ fn integer(text: &str) -> Option<Value> {
     match i64::try_from(value) {
         Ok(value) => Some(Value::Int(if negative { -value } else { value })),
         Err(_) if negative => (value == 1 << 63).then_some(Value::Int(i64::MIN)),
-        // A number with a sign has to fit 63 bits.
+        // A number with an explicit sign must fit in an `i64`.
         Err(_) => (!signed).then_some(Value::Uint(value)),
     }
 }
 
 fn magnitude(digits: &str, radix: u32) -> Option<u64> {
-    // Rust would take another sign.
+    // `from_str_radix` would accept a second sign.
     if digits.starts_with(['+', '-']) {
         return None;
     }
     u64::from_str_radix(digits, radix).ok()
 }
 
-/// The library tries binary and octal once more behind their prefix, where a sign may stand.
+/// go-yaml also accepts a sign after the `0b` or `0o` prefix.
 fn signed_prefix(text: &str) -> Option<Value> {
     let (rest, radix) = match text.get(..2)? {
         "0b" => (&text[2..], 2),
@@ -82,7 +82,7 @@ fn float(text: &str) -> Option<Value> {
     finite(text).map(Value::Float)
 }
 
-/// A scalar that begins with a point; here single underscores between digits are skipped.
+/// Parses a float that starts with a dot. Single underscores between digits are ignored.
 pub(super) fn point_float(text: &str) -> Option<f64> {
     let mut before = b'.';
     for byte in text.bytes().chain([b'!']) {
@@ -103,7 +103,7 @@ pub(super) fn point_float(text: &str) -> Option<f64> {
     }
 }
 
-/// What overflows is no number.
+/// Parses a float, and rejects values that overflow to infinity.
 fn finite(text: &str) -> Option<f64> {
     text.parse().ok().filter(|it: &f64| it.is_finite())
 }

@@ -1,11 +1,11 @@
-//! Points in time, as Go reads and prints them.
+//! Parses and formats timestamps as Go does.
 
 use crate::yaml::node::Timestamp;
 
-/// Takes numbers off the front of a text.
+/// The unread bytes of a timestamp.
 struct Reader<'t>(&'t [u8]);
 
-/// A point in time before it is printed.
+/// The components of a timestamp.
 #[derive(Default)]
 struct Parts {
     year: u32,
@@ -15,7 +15,7 @@ struct Parts {
     minute: u32,
     second: u32,
     nanoseconds: u32,
-    /// Minutes east of Greenwich.
+    /// The offset from UTC, in minutes.
     offset: i32,
 }
 
@@ -47,7 +47,7 @@ pub(super) fn parse(text: &str) -> Option<Timestamp> {
 }
 
 impl Reader<'_> {
-    /// One or two digits.
+    /// Reads one or two digits and checks their range.
     fn number(&mut self, least: u32, most: u32) -> Option<u32> {
         let width = self.0.iter().take(2).take_while(|it| it.is_ascii_digit()).count();
         let (digits, rest) = self.0.split_at(width);
@@ -70,7 +70,7 @@ impl Parts {
         self.minute = reader.number(0, 59)?;
         reader.sign(b':')?;
         self.second = reader.number(0, 59)?;
-        // Go takes a comma for the point, and drops digits past the ninth.
+        // Go also accepts a decimal comma, and ignores digits after the ninth.
         if let [b'.' | b',', digit, ..] = reader.0
             && digit.is_ascii_digit()
         {

@@ -1,13 +1,13 @@
-//! Scalars behind `|` and `>`.
+//! Scans block scalars, which start with `|` or `>`.
 
 use std::borrow::Cow;
 
 use super::Scanner;
 use crate::yaml::cursor::Mark;
 use crate::yaml::problem::Problem;
-use crate::yaml::token::{Attempt, Kind, Scalar, Style};
+use crate::yaml::token::{Kind, ParseResult, Scalar, Style};
 
-/// What becomes of the line breaks at the end.
+/// The treatment of trailing line breaks.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Chomping {
     Strip,
@@ -16,7 +16,7 @@ enum Chomping {
 }
 
 impl Scanner<'_> {
-    pub(super) fn fetch_block_scalar(&mut self) -> Attempt<()> {
+    pub(super) fn fetch_block_scalar(&mut self) -> ParseResult<()> {
         self.drop_key()?;
         self.key_allowed = true;
         let start = self.input.mark();
@@ -75,8 +75,8 @@ impl Scanner<'_> {
         Ok(())
     }
 
-    /// Reads the signs behind the `|`; an indentation of 0 is to be found out.
-    fn read_block_header(&mut self, start: Mark) -> Attempt<(Chomping, usize)> {
+    /// Reads the indicators after `|` or `>`. An indentation of 0 means that it must be detected.
+    fn read_block_header(&mut self, start: Mark) -> ParseResult<(Chomping, usize)> {
         let mut chomping = None;
         let mut indent = 0;
         loop {
@@ -93,13 +93,13 @@ impl Scanner<'_> {
         }
     }
 
-    /// Goes over indentation and empty lines, and finds the indentation out where it is unknown.
+    /// Skips indentation and empty lines. Detects the indentation if `indent` is 0.
     fn skip_block_breaks(
         &mut self,
         indent: &mut usize,
         breaks: &mut String,
         start: Mark,
-    ) -> Attempt<()> {
+    ) -> ParseResult<()> {
         let mut deepest = 0;
         loop {
             while (*indent == 0 || self.input.column() < *indent) && self.input.byte() == b' ' {

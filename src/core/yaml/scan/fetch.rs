@@ -1,13 +1,13 @@
-//! Finds out which token begins at the cursor.
+//! Dispatches on the next character to scan one token.
 
 use super::{MAX_DEPTH, Scanner, SimpleKey};
 use crate::yaml::cursor::Mark;
 use crate::yaml::problem::Problem;
-use crate::yaml::token::{Attempt, Failure, Kind, Stage, Token};
+use crate::yaml::token::{Failure, Kind, ParseResult, Stage, Token};
 
 impl<'t> Scanner<'t> {
     /// Reads one more token into the queue.
-    pub(super) fn fetch(&mut self) -> Attempt<()> {
+    pub(super) fn fetch(&mut self) -> ParseResult<()> {
         let outcome = if self.ended {
             let mark = self.input.mark();
             self.push(Kind::StreamEnd, mark, mark);
@@ -15,7 +15,7 @@ impl<'t> Scanner<'t> {
         } else {
             self.fetch_token()
         };
-        // The library has looked at the next characters to tell what the token is.
+        // go-yaml reads a few characters ahead to identify a token, so it fails that much earlier.
         match self.unreadable {
             Some((limit, at)) if self.input.at + 3 >= limit => Err(Box::new(Failure {
                 stage: Stage::Reader,
@@ -27,7 +27,7 @@ impl<'t> Scanner<'t> {
         }
     }
 
-    fn fetch_token(&mut self) -> Attempt<()> {
+    fn fetch_token(&mut self) -> ParseResult<()> {
         let before = self.input.mark();
         self.skip_to_token();
         let column = self.input.column();
@@ -47,14 +47,14 @@ impl<'t> Scanner<'t> {
             return Ok(());
         }
         self.fetch_content()?;
-        // What follows a dash belongs to the item, and so does a comment.
+        // A comment after a dash belongs to the item.
         if !self.queue.back().is_some_and(|it| matches!(it.kind, Kind::BlockEntry)) {
             self.skip_line_comment();
         }
         Ok(())
     }
 
-    fn fetch_content(&mut self) -> Attempt<()> {
+    fn fetch_content(&mut self) -> ParseResult<()> {
         let flow = self.in_flow();
         let alone = self.input.is_blank_or_end(1);
         match self.input.byte() {
@@ -82,7 +82,7 @@ impl<'t> Scanner<'t> {
         }
     }
 
-    fn fetch_stream_end(&mut self) -> Attempt<()> {
+    fn fetch_stream_end(&mut self) -> ParseResult<()> {
         self.input.force_new_line();
         self.leave_document()?;
         let mark = self.input.mark();
@@ -91,7 +91,7 @@ impl<'t> Scanner<'t> {
         Ok(())
     }
 
-    fn leave_document(&mut self) -> Attempt<()> {
+    fn leave_document(&mut self) -> ParseResult<()> {
         let mark = self.input.mark();
         self.close_blocks(-1, mark);
         self.drop_key()?;
@@ -105,7 +105,7 @@ impl<'t> Scanner<'t> {
         self.push(kind, start, self.input.mark());
     }
 
-    fn open_bracket(&mut self, kind: Kind<'t>) -> Attempt<()> {
+    fn open_bracket(&mut self, kind: Kind<'t>) -> ParseResult<()> {
         self.save_key()?;
         let mark = self.input.mark();
         let token = self.taken + self.queue.len();
@@ -118,10 +118,10 @@ impl<'t> Scanner<'t> {
         Ok(())
     }
 
-    fn close_bracket(&mut self, kind: Kind<'t>) -> Attempt<()> {
+    fn close_bracket(&mut self, kind: Kind<'t>) -> ParseResult<()> {
         self.drop_key()?;
         if self.in_flow() {
-            // Where nothing inside could be a key this is the token of the bracket itself.
+            // If the brackets held no possible key, this is the token of the opening bracket.
             if let Some(key) = self.keys.pop() {
                 self.release(key.token);
             }
@@ -131,8 +131,8 @@ impl<'t> Scanner<'t> {
         Ok(())
     }
 
-    fn fetch_block_entry(&mut self) -> Attempt<()> {
-        // Inside brackets the parser refuses it and can name the bracket.
+    fn fetch_block_entry(&mut self) -> ParseResult<()> {
+        // Inside brackets, leave the error to the parser, which can point to the bracket.
         if !self.in_flow() {
             if !self.key_allowed {
                 return self.fail(Problem::NoListHere, None);
@@ -145,7 +145,7 @@ impl<'t> Scanner<'t> {
         Ok(())
     }
 
-    fn fetch_key(&mut self) -> Attempt<()> {
+    fn fetch_key(&mut self) -> ParseResult<()> {
         if !self.in_flow() {
             if !self.key_allowed {
                 return self.fail(Problem::NoKeyHere, None);
@@ -158,7 +158,7 @@ impl<'t> Scanner<'t> {
         Ok(())
     }
 
-    fn fetch_value(&mut self) -> Attempt<()> {
+    fn fetch_value(&mut self) -> ParseResult<()> {
         let level = self.keys.len() - 1;
         if self.key_is_valid(level)? {
             let SimpleKey { token, mark, .. } = self.keys[level];

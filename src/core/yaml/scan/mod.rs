@@ -1,4 +1,5 @@
-//! Text → tokens, with libyaml's rules for indentation and for keys that are known by their colon.
+//! The scanner, which splits the input into tokens. It follows libyaml's rules for indentation and
+//! for simple keys, which are recognized only when their colon is found.
 
 mod block;
 mod fetch;
@@ -11,54 +12,55 @@ mod space;
 use self::queue::Queue;
 use crate::yaml::cursor::{Cursor, Mark, first_unreadable};
 use crate::yaml::problem::Problem;
-use crate::yaml::token::{Attempt, Failure, Kind, Stage, Token};
+use crate::yaml::token::{Failure, Kind, ParseResult, Stage, Token};
 
-/// How deep brackets and indentation may nest.
+/// The maximum nesting depth of brackets, and separately of indentation.
 const MAX_DEPTH: usize = 10_000;
 
-/// How many characters a key may be away from its colon.
+/// The maximum distance from the start of a key to its colon, in characters.
 const MAX_KEY: u32 = 1024;
 
 /// A token that may turn out to be a key.
 #[derive(Clone, Copy, Debug, Default)]
 struct SimpleKey {
     possible: bool,
-    /// Nothing but a key can stand there.
+    /// Whether only a key is valid at this position.
     required: bool,
-    /// The token's number, counted from the first of the text.
+    /// The index of the token, counted from the start of the input.
     token: usize,
     mark: Mark,
 }
 
-/// Where a comment stands in the text.
+/// The byte range of a comment.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct CommentPlace {
+pub(super) struct CommentRange {
     pub(super) start: u32,
     pub(super) end: u32,
 }
 
-/// Reads tokens one by one.
+/// A scanner that returns one token at a time.
 #[derive(Debug)]
 pub(super) struct Scanner<'t> {
     input: Cursor<'t>,
     queue: Queue<'t>,
-    /// How many tokens have left the queue.
+    /// The number of tokens that have been consumed.
     taken: usize,
-    /// The first token of the queue is certain.
+    /// Whether the first queued token is final: no key token can be inserted before it.
     ready: bool,
-    /// The column of the innermost block; -1 outside of all.
+    /// The column of the innermost block, or -1 outside all blocks.
     indent: i64,
     indents: Vec<i64>,
-    /// One per open bracket, and one for the blocks around them.
+    /// The possible key of the block context, followed by one for each open bracket.
     keys: Vec<SimpleKey>,
     key_allowed: bool,
     ended: bool,
-    /// Whether a character may be written in two halves, as in JSON and not in YAML.
-    pub(super) takes_halves: bool,
-    /// Where the library cannot read on, and the character that is to blame.
+    /// Whether `\u` escapes may form surrogate pairs, which JSON allows and go-yaml does not.
+    pub(super) allows_surrogate_pairs: bool,
+    /// The offset at which go-yaml stops reading, and the offset of the forbidden character that
+    /// causes it.
     unreadable: Option<(usize, usize)>,
-    pub(super) comments: Vec<CommentPlace>,
-    /// Where the last quoted text stands that is longer than a line.
+    pub(super) comments: Vec<CommentRange>,
+    /// The byte range of the last quoted scalar that spans several lines.
     pub(super) long_quote: Option<(u32, u32)>,
 }
 
@@ -75,16 +77,16 @@ impl<'t> Scanner<'t> {
             keys: vec![SimpleKey::default()],
             key_allowed: true,
             ended: false,
-            takes_halves: false,
+            allows_surrogate_pairs: false,
             unreadable,
             comments: Vec::new(),
             long_quote: None,
         }
     }
 
-    /// The next token, which stays.
+    /// Returns the next token without consuming it.
     #[inline]
-    pub(super) fn peek(&mut self) -> Attempt<&Token<'t>> {
+    pub(super) fn peek(&mut self) -> ParseResult<&Token<'t>> {
         if !self.ready {
             self.fill()?;
         }
@@ -94,9 +96,9 @@ impl<'t> Scanner<'t> {
         }
     }
 
-    /// The library looks two tokens ahead, and further where the first may be a key.
+    /// go-yaml scans two tokens ahead, and further while the first token may be a key.
     #[inline(never)]
-    fn fill(&mut self) -> Attempt<()> {
+    fn fill(&mut self) -> ParseResult<()> {
         while self.queue.len() < 3 || self.first_may_be_key()? {
             self.fetch()?;
         }
@@ -104,13 +106,13 @@ impl<'t> Scanner<'t> {
         Ok(())
     }
 
-    /// Takes the token away that `peek` showed.
+    /// Consumes and returns the token that `peek` returned.
     pub(super) fn take(&mut self) -> Option<Token<'t>> {
         self.pass();
         self.queue.take()
     }
 
-    /// Passes the token over that `peek` showed, and says where it ends.
+    /// Consumes the token that `peek` returned, and returns its end.
     #[inline]
     pub(super) fn skip(&mut self) -> Option<Mark> {
         self.pass();
@@ -123,22 +125,22 @@ impl<'t> Scanner<'t> {
         self.taken += 1;
     }
 
-    fn first_may_be_key(&mut self) -> Attempt<bool> {
+    fn first_may_be_key(&mut self) -> ParseResult<bool> {
         match self.queue.holder() {
             Some(level) if level < self.keys.len() => self.key_is_valid(level),
             _ => Ok(false),
         }
     }
 
-    /// The token of that number waits for nothing.
+    /// Marks the token with this index as no longer waiting for a key.
     fn release(&mut self, token: usize) {
         if let Some(at) = token.checked_sub(self.taken) {
             self.queue.release(at);
         }
     }
 
-    /// Whether a possible key is still near enough to its colon.
-    fn key_is_valid(&mut self, level: usize) -> Attempt<bool> {
+    /// Whether a possible key can still be followed by its colon.
+    fn key_is_valid(&mut self, level: usize) -> ParseResult<bool> {
         let key = self.keys[level];
         if !key.possible {
             return Ok(false);
@@ -154,13 +156,13 @@ impl<'t> Scanner<'t> {
         Ok(true)
     }
 
-    /// What begins here may be a key.
-    fn save_key(&mut self) -> Attempt<()> {
+    /// Records that the next token may be a key.
+    fn save_key(&mut self) -> ParseResult<()> {
         if self.key_allowed {
             let mark = self.input.mark();
             let required = !self.in_flow() && self.indent == i64::from(mark.column);
             self.drop_key()?;
-            // It waits for the key of the innermost bracket.
+            // Hold the token back until the key at the current bracket level is decided.
             self.queue.hold(self.queue.len(), self.keys.len() - 1);
             let token = self.taken + self.queue.len();
             if let Some(key) = self.keys.last_mut() {
@@ -170,8 +172,8 @@ impl<'t> Scanner<'t> {
         Ok(())
     }
 
-    /// What was saved last is no key.
-    fn drop_key(&mut self) -> Attempt<()> {
+    /// Discards the possible key at the current level. Fails if a key was required.
+    fn drop_key(&mut self) -> ParseResult<()> {
         match self.keys.last_mut() {
             Some(key) if key.possible && key.required => {
                 let mark = key.mark;
@@ -191,8 +193,8 @@ impl<'t> Scanner<'t> {
         self.keys.len() > 1
     }
 
-    /// Begins a block where the column is deeper than the block around it.
-    fn open_block(&mut self, mark: Mark, token: Option<usize>, kind: Kind<'t>) -> Attempt<()> {
+    /// Opens a block if `mark` is indented more than the enclosing block.
+    fn open_block(&mut self, mark: Mark, token: Option<usize>, kind: Kind<'t>) -> ParseResult<()> {
         let column = i64::from(mark.column);
         if self.in_flow() || self.indent >= column {
             return Ok(());
@@ -207,7 +209,7 @@ impl<'t> Scanner<'t> {
         Ok(())
     }
 
-    /// Ends the blocks that are deeper than the column.
+    /// Closes all blocks that are indented more than `column`.
     fn close_blocks(&mut self, column: i64, mark: Mark) {
         while !self.in_flow() && self.indent > column {
             self.push(Kind::BlockEnd, mark, mark);
@@ -219,14 +221,14 @@ impl<'t> Scanner<'t> {
         self.queue.push(Token { kind, start, end });
     }
 
-    /// Inserts before the token of that number.
+    /// Inserts a token before the one with index `before`, or at the end.
     fn insert(&mut self, before: Option<usize>, token: Token<'t>) {
         let end = self.queue.len();
         let at = before.and_then(|number| number.checked_sub(self.taken)).unwrap_or(end);
         self.queue.insert(at, token);
     }
 
-    fn fail<T>(&self, problem: Problem, context: Option<Mark>) -> Attempt<T> {
+    fn fail<T>(&self, problem: Problem, context: Option<Mark>) -> ParseResult<T> {
         let at = self.input.mark();
         let context = Some(context.unwrap_or(at));
         Err(Box::new(Failure { stage: Stage::Scanner, problem, context, at }))

@@ -1,11 +1,11 @@
-//! Scalars without quotes.
+//! Scans plain (unquoted) scalars.
 
 use std::borrow::Cow;
 
 use super::Scanner;
 use crate::yaml::cursor::Mark;
 use crate::yaml::problem::Problem;
-use crate::yaml::token::{Attempt, Kind, Scalar, Style};
+use crate::yaml::token::{Kind, ParseResult, Scalar, Style};
 
 /// The bytes that may end a word of a plain scalar.
 const MAY_END: [bool; 256] = {
@@ -20,7 +20,7 @@ const MAY_END: [bool; 256] = {
 };
 
 impl Scanner<'_> {
-    pub(super) fn fetch_plain(&mut self) -> Attempt<()> {
+    pub(super) fn fetch_plain(&mut self) -> ParseResult<()> {
         self.save_key()?;
         self.key_allowed = false;
         let start = self.input.mark();
@@ -69,7 +69,7 @@ impl Scanner<'_> {
         Ok(())
     }
 
-    /// Goes over characters up to a blank, a line break or what ends the scalar.
+    /// Advances to the next whitespace or to the end of the scalar.
     fn skip_plain_word(&mut self) {
         let flow = self.in_flow();
         let rest = self.input.rest();
@@ -90,8 +90,13 @@ impl Scanner<'_> {
         self.input.advance(rest.len());
     }
 
-    /// Goes over blanks and line breaks. False if there were none.
-    fn skip_plain_gap(&mut self, start: Mark, least: i64, breaks: &mut Breaks) -> Attempt<bool> {
+    /// Skips whitespace and line breaks. Returns `false` if there were none.
+    fn skip_plain_gap(
+        &mut self,
+        start: Mark,
+        least: i64,
+        breaks: &mut Breaks,
+    ) -> ParseResult<bool> {
         let before = self.input.at;
         loop {
             if self.input.byte() == b' ' {
@@ -115,7 +120,7 @@ impl Scanner<'_> {
 pub(super) struct Breaks {
     first: &'static str,
     rest: String,
-    /// An escaped line break counts, but means nothing.
+    /// Whether the first line break was escaped, so that it adds nothing to the value.
     escaped: bool,
 }
 
@@ -136,7 +141,8 @@ impl Breaks {
         }
     }
 
-    /// A single break becomes a space, of several the first is dropped; separators all stay.
+    /// Appends the folded breaks to `text`. A single `\n` becomes a space, and the first of several
+    /// is dropped. Unicode separators are always kept.
     pub(super) fn fold_into(&mut self, text: &mut String) {
         if self.first == "\n" {
             if self.rest.is_empty() {

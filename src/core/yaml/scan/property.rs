@@ -1,14 +1,14 @@
-//! Anchors, aliases, tags and directives.
+//! Scans anchors, aliases, tags and directives.
 
 use std::borrow::Cow;
 
 use super::Scanner;
 use crate::yaml::cursor::{Mark, is_name};
 use crate::yaml::problem::Problem;
-use crate::yaml::token::{Attempt, Kind};
+use crate::yaml::token::{Kind, ParseResult};
 
 impl<'t> Scanner<'t> {
-    pub(super) fn fetch_anchor(&mut self) -> Attempt<()> {
+    pub(super) fn fetch_anchor(&mut self) -> ParseResult<()> {
         self.save_key()?;
         self.key_allowed = false;
         let start = self.input.mark();
@@ -33,7 +33,7 @@ impl<'t> Scanner<'t> {
         self.input.since(start)
     }
 
-    pub(super) fn fetch_tag(&mut self) -> Attempt<()> {
+    pub(super) fn fetch_tag(&mut self) -> ParseResult<()> {
         self.save_key()?;
         self.key_allowed = false;
         let start = self.input.mark();
@@ -63,7 +63,7 @@ impl<'t> Scanner<'t> {
     }
 
     /// Reads `!`, `!name` or `!name!`.
-    fn read_tag_handle(&mut self, directive: bool, start: Mark) -> Attempt<&'t str> {
+    fn read_tag_handle(&mut self, directive: bool, start: Mark) -> ParseResult<&'t str> {
         let begin = self.input.at;
         if self.input.byte() != b'!' {
             return self.fail(Problem::NoTagHandle, Some(start));
@@ -78,8 +78,8 @@ impl<'t> Scanner<'t> {
         Ok(self.input.since(begin))
     }
 
-    /// Reads a tag's characters behind what was already read as a handle.
-    fn read_uri(&mut self, head: &'t str, start: Mark) -> Attempt<Cow<'t, str>> {
+    /// Reads the rest of a tag. `head` is the part that was already read as a possible handle.
+    fn read_uri(&mut self, head: &'t str, start: Mark) -> ParseResult<Cow<'t, str>> {
         let begin = self.input.at;
         let mut escaped: Option<Vec<u8>> = None;
         while is_uri(self.input.byte()) {
@@ -105,7 +105,7 @@ impl<'t> Scanner<'t> {
     }
 
     /// Reads the `%` escapes of one character.
-    fn read_uri_character(&mut self, bytes: &mut Vec<u8>, start: Mark) -> Attempt<()> {
+    fn read_uri_character(&mut self, bytes: &mut Vec<u8>, start: Mark) -> ParseResult<()> {
         let mut left = 0;
         loop {
             let digit = |ahead| char::from(self.input.peek(ahead)).to_digit(16);
@@ -135,7 +135,7 @@ impl<'t> Scanner<'t> {
         }
     }
 
-    pub(super) fn fetch_directive(&mut self) -> Attempt<()> {
+    pub(super) fn fetch_directive(&mut self) -> ParseResult<()> {
         let start = self.input.mark();
         self.input.advance(1);
         let name = self.read_name();
@@ -163,7 +163,7 @@ impl<'t> Scanner<'t> {
         Ok(())
     }
 
-    fn read_version(&mut self, start: Mark) -> Attempt<Kind<'t>> {
+    fn read_version(&mut self, start: Mark) -> ParseResult<Kind<'t>> {
         self.input.skip_blanks();
         let major = self.read_version_number(start)?;
         if self.input.byte() != b'.' {
@@ -173,7 +173,7 @@ impl<'t> Scanner<'t> {
         Ok(Kind::Version(major, self.read_version_number(start)?))
     }
 
-    fn read_version_number(&mut self, start: Mark) -> Attempt<u8> {
+    fn read_version_number(&mut self, start: Mark) -> ParseResult<u8> {
         let begin = self.input.at;
         let mut number = 0;
         while self.input.byte().is_ascii_digit() {
@@ -189,7 +189,7 @@ impl<'t> Scanner<'t> {
         Ok(number)
     }
 
-    fn read_tag_directive(&mut self, start: Mark) -> Attempt<Kind<'t>> {
+    fn read_tag_directive(&mut self, start: Mark) -> ParseResult<Kind<'t>> {
         self.input.skip_blanks();
         let handle = self.read_tag_handle(true, start)?;
         if !self.input.is_blank(0) {
@@ -204,7 +204,7 @@ impl<'t> Scanner<'t> {
     }
 }
 
-/// The characters of a tag.
+/// Whether `byte` is allowed in a tag.
 fn is_uri(byte: u8) -> bool {
     is_name(byte) || b";/?:@&=+$,.!~*'()[]%".contains(&byte)
 }

@@ -1,22 +1,22 @@
-//! The tokens that were read ahead, and the keys that they wait for.
+//! The scanner's lookahead queue.
 
 use crate::yaml::cursor::Mark;
 use crate::yaml::token::{Kind, Token};
 
-/// No key decides about the token.
+/// Marks a token that is not waiting for a possible key.
 const FREE: u32 = u32::MAX;
 
-/// So many tokens that are taken stay in memory.
-const KEPT: usize = 16;
+/// The number of consumed tokens that are removed from the vector in one batch.
+const DRAIN_BATCH: usize = 16;
 
-/// Like a queue of the standard library, and cheaper: hardly any is ever longer than a few tokens.
+/// A queue of tokens. It rarely holds more than a few, so a vector is faster than `VecDeque`.
 #[derive(Debug, Default)]
 pub(super) struct Queue<'t> {
-    /// Those before the first are taken.
+    /// The tokens. Those before index `first` have been consumed.
     tokens: Vec<Token<'t>>,
     first: usize,
-    /// For each token which of the keys decides whether it may be taken. As in the library, this is
-    /// not updated when a key turns out to be too far away. May be shorter than the queue.
+    /// For each token, the level of the possible key that holds it back. As in go-yaml, this is not
+    /// updated when a key expires. The vector may be shorter than `tokens`.
     held: Vec<u32>,
 }
 
@@ -40,7 +40,7 @@ impl<'t> Queue<'t> {
         self.tokens.push(token);
     }
 
-    /// Puts a token before the one at a place, or last.
+    /// Inserts a token at position `at`, or at the end if the queue is shorter.
     pub(super) fn insert(&mut self, at: usize, token: Token<'t>) {
         self.tokens.insert((self.first + at).min(self.tokens.len()), token);
     }
@@ -54,7 +54,7 @@ impl<'t> Queue<'t> {
         Some(token)
     }
 
-    /// Passes the first token over and says where it ends: cheaper than to take it.
+    /// Drops the first token and returns its end. This is cheaper than `take`.
     #[inline]
     pub(super) fn skip(&mut self) -> Option<Mark> {
         let end = self.front()?.end;
@@ -65,20 +65,21 @@ impl<'t> Queue<'t> {
     #[inline]
     fn pass(&mut self) {
         self.first += 1;
-        if self.first == KEPT {
-            self.tokens.drain(..KEPT);
-            self.held.drain(..KEPT.min(self.held.len()));
+        if self.first == DRAIN_BATCH {
+            self.tokens.drain(..DRAIN_BATCH);
+            self.held.drain(..DRAIN_BATCH.min(self.held.len()));
             self.first = 0;
         }
     }
 
-    /// The key that decides about the first token.
+    /// Returns the level of the possible key that holds back the first token.
     #[inline]
     pub(super) fn holder(&self) -> Option<usize> {
         self.held.get(self.first).filter(|it| **it != FREE).map(|it| *it as usize)
     }
 
-    /// Notes that the token at a place, be it the next one, waits for a key.
+    /// Holds back the token at position `at`, which may not be queued yet, for the key at level
+    /// `key`.
     #[inline]
     pub(super) fn hold(&mut self, at: usize, key: usize) {
         let at = self.first + at;
@@ -88,11 +89,11 @@ impl<'t> Queue<'t> {
         self.held[at] = key as u32;
     }
 
-    /// The token at a place waits for nothing.
+    /// Stops holding back the token at position `at`.
     #[inline]
     pub(super) fn release(&mut self, at: usize) {
-        if let Some(it) = self.held.get_mut(self.first + at) {
-            *it = FREE;
+        if let Some(level) = self.held.get_mut(self.first + at) {
+            *level = FREE;
         }
     }
 }

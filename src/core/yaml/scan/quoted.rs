@@ -1,4 +1,4 @@
-//! Scalars in single or double quotes.
+//! Scans single-quoted and double-quoted scalars.
 
 use std::borrow::Cow;
 
@@ -6,10 +6,10 @@ use super::Scanner;
 use super::plain::Breaks;
 use crate::yaml::cursor::Mark;
 use crate::yaml::problem::Problem;
-use crate::yaml::token::{Attempt, Kind, Scalar, Style};
+use crate::yaml::token::{Kind, ParseResult, Scalar, Style};
 
 impl Scanner<'_> {
-    pub(super) fn fetch_quoted(&mut self) -> Attempt<()> {
+    pub(super) fn fetch_quoted(&mut self) -> ParseResult<()> {
         self.save_key()?;
         self.key_allowed = false;
         let start = self.input.mark();
@@ -33,7 +33,7 @@ impl Scanner<'_> {
         Ok(())
     }
 
-    /// The bytes up to the closing quote, where they stand for themselves.
+    /// Returns the length up to the closing quote if there are no escapes or line breaks before it.
     fn simple_quoted_width(&self, quote: u8) -> Option<usize> {
         let rest = self.input.rest();
         let width = rest.iter().enumerate().position(|(at, &byte)| match byte {
@@ -46,7 +46,7 @@ impl Scanner<'_> {
         ends.then_some(width)
     }
 
-    fn read_quoted(&mut self, quote: u8, start: Mark) -> Attempt<String> {
+    fn read_quoted(&mut self, quote: u8, start: Mark) -> ParseResult<String> {
         let mut text = String::new();
         loop {
             if self.input.is_document_indicator() {
@@ -75,8 +75,13 @@ impl Scanner<'_> {
         }
     }
 
-    /// Reads up to a blank, a line break or the closing quote.
-    fn read_quoted_word(&mut self, quote: u8, start: Mark, text: &mut String) -> Attempt<Breaks> {
+    /// Reads up to the next whitespace or the closing quote.
+    fn read_quoted_word(
+        &mut self,
+        quote: u8,
+        start: Mark,
+        text: &mut String,
+    ) -> ParseResult<Breaks> {
         loop {
             let rest = self.input.rest();
             let mut width = 0;
@@ -113,7 +118,7 @@ impl Scanner<'_> {
         }
     }
 
-    fn read_escape(&mut self, start: Mark) -> Attempt<char> {
+    fn read_escape(&mut self, start: Mark) -> ParseResult<char> {
         let digits = match self.input.peek(1) {
             b'x' => 2,
             b'u' => 4,
@@ -138,15 +143,16 @@ impl Scanner<'_> {
             self.input.advance(digits);
             return Ok(character);
         }
-        let Some(character) = self.second_half(code).filter(|_| self.takes_halves) else {
+        let Some(character) = self.surrogate_pair(code).filter(|_| self.allows_surrogate_pairs)
+        else {
             return self.fail(Problem::InvalidCharacterCode, Some(start));
         };
         self.input.advance(digits + 6);
         Ok(character)
     }
 
-    /// The character of which JSON writes the second half after the first.
-    fn second_half(&self, first: u32) -> Option<char> {
+    /// Combines the high surrogate `first` with the `\u` escape that follows it.
+    fn surrogate_pair(&self, first: u32) -> Option<char> {
         if [self.input.peek(4), self.input.peek(5)] != *b"\\u" {
             return None;
         }
@@ -156,7 +162,7 @@ impl Scanner<'_> {
     }
 }
 
-/// What a character behind a backslash means. YAML 1.2's `\/` is not among them.
+/// Returns the character for a one-letter escape. go-yaml does not support `\/` from YAML 1.2.
 fn escaped(byte: u8) -> Option<char> {
     Some(match byte {
         b'0' => '\0',

@@ -1,13 +1,13 @@
-//! What stands between tokens: blanks, line breaks and comments.
+//! Skips the whitespace and comments between tokens.
 
-use super::{CommentPlace, Scanner};
+use super::{CommentRange, Scanner};
 use crate::yaml::cursor::{break_width, is_blank};
 
-/// How far the library looks ahead for another comment.
+/// The number of bytes that go-yaml looks ahead for another comment.
 const LOOK_AHEAD: usize = 512;
 
 impl Scanner<'_> {
-    /// Goes to the next token. Tabs do not count as indentation.
+    /// Advances to the next token. Tabs are not skipped in indentation.
     pub(super) fn skip_to_token(&mut self) {
         loop {
             let tabs = self.in_flow() || !self.key_allowed;
@@ -29,7 +29,8 @@ impl Scanner<'_> {
         }
     }
 
-    /// A comment takes the comments along that follow within reach, even behind tabs.
+    /// Skips a comment and the comments that closely follow it, even if they are indented with
+    /// tabs.
     fn skip_comments(&mut self) {
         self.skip_comment();
         loop {
@@ -46,7 +47,7 @@ impl Scanner<'_> {
         }
     }
 
-    /// A comment behind a token on its line, even behind tabs.
+    /// Skips a comment after a token on the same line, even if tabs precede it.
     pub(super) fn skip_line_comment(&mut self) {
         let rest = self.input.rest();
         let blanks = rest.iter().take(LOOK_AHEAD).take_while(|&&byte| is_blank(byte)).count();
@@ -64,6 +65,6 @@ impl Scanner<'_> {
     pub(super) fn skip_comment(&mut self) {
         let start = self.input.at as u32;
         self.input.skip_line_rest();
-        self.comments.push(CommentPlace { start, end: self.input.at as u32 });
+        self.comments.push(CommentRange { start, end: self.input.at as u32 });
     }
 }

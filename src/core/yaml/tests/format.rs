@@ -1,4 +1,4 @@
-//! A text in an even layout says what it said.
+//! Tests that formatting normalizes whitespace and preserves meaning.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -11,7 +11,7 @@ fn formatted(text: &str) -> String {
 }
 
 #[test]
-fn blanks_are_where_they_belong() {
+fn normalizes_whitespace() {
     for (text, wanted) in [
         ("a:   1  \n\n\n\nb:  2", "a: 1\n\nb: 2\n"),
         ("\n\na: 1\n\n\n", "a: 1\n"),
@@ -24,7 +24,7 @@ fn blanks_are_where_they_belong() {
         ("a:\n  -   - 1\n      - 2\n", "a:\n  - - 1\n    - 2\n"),
         ("a: [1,2,  3,]\nb: {\"c\":1,d:  2}\n", "a: [1, 2, 3,]\nb: {\"c\": 1, d: 2}\n"),
         ("a: 1 #b\n#c\n#d\n", "a: 1 # b\n# c\n# d\n"),
-        // Switched off: the lines belong together.
+        // Commented-out YAML is left unchanged.
         ("#a:\n#  b: 1\nc: 1\n", "#a:\n#  b: 1\nc: 1\n"),
         (
             "a:\n  b: |\n     x  \n\n\n       y\n  c: 1\n",
@@ -44,7 +44,7 @@ fn blanks_are_where_they_belong() {
 }
 
 #[test]
-fn comments_and_blocks_of_text_move_along() {
+fn comments_and_block_scalars_move_with_their_lines() {
     let text = "\
 a:
   b:
@@ -77,18 +77,18 @@ a:
 }
 
 #[test]
-fn a_range_changes_alone() {
+fn changes_only_the_selected_range() {
     let text = "a:   1\nb:   2\nc:\n    d:   1\n    e:   2\nf:\n  g: 1\nh:\n  i: 1\n";
     let of = |needle: &str| {
         let at = text.find(needle).unwrap_or_default();
         apply(text, &format(text, at..at + 1))
     };
     assert_eq!(of("b:"), text.replace("b:   2", "b: 2"));
-    // A part of a mapping stays where the rest is.
+    // Part of a mapping cannot be reindented without the rest.
     assert_eq!(of("d:"), text.replace("d:   1", "d: 1"));
 }
 
-/// The stack files of this project and, with `CORPUS_DIR`, real ones.
+/// Returns the project's YAML fixtures, and the files in `CORPUS_DIR` if it is set.
 fn files() -> Vec<PathBuf> {
     let mut open = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures")];
     open.extend(env::var_os("CORPUS_DIR").map(PathBuf::from));
@@ -104,9 +104,9 @@ fn files() -> Vec<PathBuf> {
     found
 }
 
-/// The layout is right by itself: nothing has to be held back because it would say something else.
+/// The formatter must be correct without the final check that discards unsafe changes.
 #[test]
-fn no_file_says_anything_else_afterwards() {
+fn formatting_preserves_meaning_and_is_idempotent() {
     let mut count = 0;
     for path in files() {
         let Ok(text) = fs::read_to_string(&path) else { continue };

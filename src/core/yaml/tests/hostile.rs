@@ -1,4 +1,4 @@
-//! No text takes the program down or holds it up.
+//! Tests that no input crashes the parser or makes it hang.
 
 use std::fmt::Write;
 use std::time::{Duration, Instant};
@@ -11,19 +11,19 @@ use super::{docker, read};
 use crate::source::Place;
 use crate::yaml::{Entry, Node, Value};
 
-/// Runs with the stack that threads usually have.
+/// Runs `work` on a thread with the default stack size.
 fn on_a_small_stack(work: fn()) {
     let thread = std::thread::Builder::new().stack_size(2 << 20).spawn(work).expect("a thread");
     thread.join().expect("no overflow");
 }
 
 #[test]
-fn deep_nesting_is_borne() {
+fn deep_nesting_does_not_overflow_the_stack() {
     on_a_small_stack(|| {
         let brackets = |depth: usize| format!("a: {}{}\n", "[".repeat(depth), "]".repeat(depth));
         assert_eq!(docker(&brackets(500)), None);
         assert_eq!(docker(&brackets(10_001)).as_deref(), Some("yaml: exceeded max depth of 10000"));
-        // Docker takes these; here the tree ends before, and an error says so.
+        // Docker accepts these. This parser truncates the tree and reports its own limit.
         assert_eq!(docker(&brackets(9_999)).as_deref(), Some(""));
         let pairs = format!("{}{}", "[a: ".repeat(9_999), "]".repeat(9_999));
         assert_eq!(docker(&pairs).as_deref(), Some(""));
@@ -63,7 +63,7 @@ fn alias_bombs_are_refused() {
 }
 
 #[test]
-fn there_is_room_for_a_million_nodes() {
+fn reports_the_first_node_beyond_the_limit() {
     let items = "-\n".repeat(999_999);
     assert_eq!(docker(&items), None);
     let document = read(&format!("{items}- a\n- b: c\n"));
@@ -75,7 +75,7 @@ fn there_is_room_for_a_million_nodes() {
 }
 
 #[test]
-fn of_countless_errors_the_first_are_kept_and_the_others_counted() {
+fn errors_beyond_the_limit_are_only_counted() {
     for (item, help) in [("*x", "unknown anchor"), ("!!int x", "cannot decode")] {
         let text = format!("a:\n{}", format!("- {item}\n").repeat(5_000));
         let document = read(&text);
@@ -87,7 +87,7 @@ fn of_countless_errors_the_first_are_kept_and_the_others_counted() {
 }
 
 #[test]
-fn aliases_repeat_no_more_text_than_there_is_room_for() {
+fn limits_the_bytes_that_aliases_copy() {
     let text = format!("a: &a \"{}\"\nb: [{}]\nc: *a\n", "x".repeat(1 << 20), "*a, ".repeat(15));
     assert_eq!(docker(&text), None);
     let text = text.replace("*a]", "*a, *a, *a, *a]").replace("*a, ]", "*a, *a, *a]");
@@ -98,7 +98,7 @@ fn aliases_repeat_no_more_text_than_there_is_room_for() {
 }
 
 #[test]
-fn large_texts_take_no_longer_than_they_have_to() {
+fn large_inputs_do_not_take_quadratic_time() {
     let numbered = |line: &str| {
         (0..20_000).fold(String::new(), |mut text, at| {
             let _ = writeln!(text, "{}", line.replace("%d", &at.to_string()));
@@ -124,20 +124,20 @@ fn large_texts_take_no_longer_than_they_have_to() {
         let start = Instant::now();
         let document = read(&text);
         let took = start.elapsed();
-        // Without optimisation; what grows with the square would take minutes.
+        // The limit is generous for a debug build. A quadratic algorithm would take minutes.
         assert!(took < Duration::from_secs(10), "{took:?} for {:?}", &text[..40]);
         assert!(document.errors.len() < 25_000);
     }
 }
 
-fn assert_places(node: &Node, text: &str) {
+fn assert_spans(node: &Node, text: &str) {
     assert!(text.get(node.place.span.range()).is_some(), "{node:?}");
     match &node.value {
-        Value::List(items) => items.iter().for_each(|it| assert_places(it, text)),
+        Value::List(items) => items.iter().for_each(|it| assert_spans(it, text)),
         Value::Map(map) => {
             for entry in &map.entries {
                 assert!(text.get(entry.key.span.range()).is_some());
-                assert_places(&entry.node, text);
+                assert_spans(&entry.node, text);
             }
         }
         _ => {}
@@ -192,22 +192,22 @@ proptest! {
     #![proptest_config(Config { failure_persistence: None, ..Config::with_cases(400) })]
 
     #[test]
-    fn whatever_is_typed_places_lie_inside(bits in prop::collection::vec(select(BITS), 0..40)) {
+    fn spans_are_always_within_the_input(bits in prop::collection::vec(select(BITS), 0..40)) {
         let text = bits.concat();
         let document = read(&text);
-        assert_places(&document.root, &text);
+        assert_spans(&document.root, &text);
         for error in &document.errors {
             assert!(text.get(error.span.range()).is_some());
         }
     }
 
     #[test]
-    fn any_text_is_read(text in any::<String>()) {
-        assert_places(&read(&text).root, &text);
+    fn arbitrary_strings_do_not_panic(text in any::<String>()) {
+        assert_spans(&read(&text).root, &text);
     }
 }
 
-/// Large files make many of them.
+/// Large files have millions of nodes.
 #[test]
 fn a_node_is_small() {
     assert_eq!((size_of::<Node>(), size_of::<Place>(), size_of::<Entry>()), (64, 32, 120));

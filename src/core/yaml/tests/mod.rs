@@ -1,4 +1,4 @@
-//! What the reader promises, besides the recorded cases of Docker's library in `tests/yaml.rs`.
+//! Tests for the parser. The cases recorded from go-yaml are in `tests/yaml.rs`.
 
 mod format;
 mod hostile;
@@ -13,7 +13,7 @@ fn read(text: &str) -> Document {
     parse(SourceId::default(), text)
 }
 
-/// The node below keys and, where the step is a number, list items.
+/// Returns the node at a `/`-separated path of keys and list indexes.
 fn at<'d>(document: &'d Document, path: &str) -> &'d Node {
     path.split('/').fold(&document.root, |node, step| {
         let item = step.parse().ok().and_then(|at: usize| node.as_list()?.get(at));
@@ -28,7 +28,7 @@ fn text(document: &Document, path: &str) -> String {
     }
 }
 
-/// Docker's answer.
+/// Returns the error that Docker would print for `text`.
 fn docker(text: &str) -> Option<String> {
     let document = read(text);
     let answer = document.errors.first().map(super::Error::docker);

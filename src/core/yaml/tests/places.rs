@@ -1,17 +1,17 @@
-//! Everything knows where it is written.
+//! Tests for the locations of nodes, anchors and comments.
 
 use super::{at, read};
 use crate::source::{Span, Written};
 use crate::yaml::{Document, Value};
 
-/// Each path's text as it is written.
+/// Returns the source text of the node at `path`.
 fn written<'t>(text: &'t str, document: &Document, path: &str) -> &'t str {
     let span = at(document, path).span();
     &text[span.range()]
 }
 
 #[test]
-fn places_hold_what_is_written() {
+fn spans_cover_the_source_of_each_node() {
     let text = "\
 a: !!str &x 'it''s'  # comment
 b: [1, {c: d}]
@@ -52,7 +52,7 @@ n: x
 }
 
 #[test]
-fn a_value_is_verbatim_where_it_stands_byte_for_byte() {
+fn a_value_is_verbatim_if_it_appears_unchanged() {
     let text = "a: plain é\nb: 'quoted—'\nc: \"x\"\nd: 'it''s'\ne: \"\\n\"\nf: x\n  y\ng: |\n  one\nh: >-\n  one\n  two\n";
     let document = read(text);
     for (path, expected) in [
@@ -77,7 +77,7 @@ fn a_value_is_verbatim_where_it_stands_byte_for_byte() {
 }
 
 #[test]
-fn what_was_pulled_in_keeps_its_place_and_names_its_way() {
+fn aliased_nodes_keep_their_span_and_record_the_alias() {
     let text = "a: &a {b: [c]}\nd: *a\ne:\n  <<: *a\nf:\n  <<: {g: h}\n";
     let document = read(text);
     let via = |path: &str| {
@@ -96,7 +96,7 @@ fn what_was_pulled_in_keeps_its_place_and_names_its_way() {
 }
 
 #[test]
-fn anchors_know_their_uses() {
+fn anchors_list_their_aliases() {
     let text = "a: &x 1\nb: *x\nc: &x 2\nd: [*x, *x]\n";
     let document = read(text);
     let anchors: Vec<_> =

@@ -1,4 +1,4 @@
-//! Errors are explained, and what is right is kept.
+//! Tests for error messages and for recovery after an error.
 
 use super::{at, read, text};
 use crate::yaml::Document;
@@ -18,7 +18,7 @@ volumes:
   data: {}
 ";
 
-/// Line and column of the first error from one, its words and its advice.
+/// Returns the 1-based line and column, the message and the help of the first error.
 fn first(text: &str) -> (usize, usize, String, String) {
     let document = read(text);
     let error = document.errors.first().expect("an error");
@@ -29,7 +29,7 @@ fn first(text: &str) -> (usize, usize, String, String) {
 }
 
 #[test]
-fn usual_mistakes_get_their_place_and_advice() {
+fn common_mistakes_get_a_location_and_advice() {
     let cases = [
         ("a:\n\tb: c\n", 2, 1, "tab", "use spaces"),
         ("a:\n  image:nginx\n  b: c\n", 2, 3, "space is missing", "`image: VALUE`"),
@@ -107,11 +107,11 @@ fn keeps_db(document: &Document, whole: &Document) -> bool {
 }
 
 #[test]
-fn while_one_service_is_typed_the_others_stay() {
+fn editing_one_service_keeps_the_others_intact() {
     let whole = read(STACK);
     assert!(whole.errors.is_empty());
     let lines: Vec<&str> = STACK.lines().collect();
-    // From the image of the first service to its last line.
+    // Truncate each line of the first service at every position.
     for edited in 2..6 {
         for width in 0..lines[edited].len() {
             let mut lines = lines.clone();
@@ -132,11 +132,11 @@ fn while_one_service_is_typed_the_others_stay() {
 
 #[test]
 fn dockers_first_error_stays_the_first() {
-    // While it reads, the library meets the alias first and stops there.
+    // go-yaml finds the unknown alias while parsing, and stops there.
     let document = read("a: *b\nc: d: e\n");
     assert_eq!(*document.errors[0].docker(), "yaml: unknown anchor 'b' referenced");
     assert_eq!(document.errors.len(), 2);
-    // A value is typed only once all is read.
+    // go-yaml resolves types only after parsing, so the syntax error comes first.
     let document = read("a: !!int b\nc: d: e\n");
     assert_eq!(
         *document.errors[0].docker(),

@@ -1,4 +1,4 @@
-//! Scalars, tags, keys, merge keys and duplicates mean what they mean to Docker.
+//! Tests that scalars, tags, keys, merge keys and duplicates behave as in Docker.
 
 use super::{at, docker, read, text};
 use crate::yaml::Value::{self, Bool, Float, Int, Null, Text, Uint};
@@ -93,7 +93,7 @@ fn tags_convert_or_are_ignored() {
 }
 
 #[test]
-fn keys_know_whether_they_are_text() {
+fn keys_record_whether_they_are_strings() {
     let document = read("{8080: a, \"8080\": b, yes: c, true: d, ~: e}");
     let map = document.root.as_map().expect("a mapping");
     let keys: Vec<_> =
@@ -104,7 +104,7 @@ fn keys_know_whether_they_are_text() {
 }
 
 #[test]
-fn merge_keys_bring_in_what_is_not_there() {
+fn merge_keys_add_only_missing_entries() {
     let text_of = "
 base: &base {image: a, init: true, 1: one, null: none}
 other: &other {image: b, user: u}
@@ -118,7 +118,7 @@ both:
     assert_eq!(text(&document, "both/user"), "u");
     assert_eq!(text(&document, "both/tty"), "t");
     let merged = at(&document, "both").as_map().expect("a mapping");
-    // Into a mapping of text other keys come as text, and null does not come at all.
+    // Keys merged into a mapping with string keys become strings, and a null key is dropped.
     assert!(merged.entry("1").is_some_and(|it| it.key.is_text) && merged.entry("null").is_none());
     assert!(merged.entries[0].key.text == "init", "own keys come first");
     assert_eq!(text(&read("{\"<<\": {a: b}}"), "<</a"), "b");
@@ -129,13 +129,13 @@ both:
 }
 
 #[test]
-fn duplicates_are_answered_as_docker_answers_them() {
+fn duplicate_keys_produce_dockers_error() {
     let text = "a: 1\n'a': 2\nb: {c: 1, c: 2}\na: 3\n";
     let document = read(text);
     assert_eq!(at(&document, "a").value, Int(1));
     let lines: Vec<_> = document.duplicates.iter().map(|it| it.lines).collect();
     assert_eq!(lines, [(2, 1), (3, 3), (4, 1)]);
-    // Docker names every pair, but does not look inside.
+    // Docker lists every pair, but does not look at nested mappings.
     let answer = "yaml: unmarshal errors:
   line 2: mapping key \"a\" already defined at line 1
   line 4: mapping key \"a\" already defined at line 1

@@ -1,11 +1,11 @@
-//! Single repairs: what they edit, and what is wrong if they help.
+//! The individual repairs. Each has edits and the cause that it confirms if it succeeds.
 
 use super::Cause;
 use super::lines::Line;
 use super::patch::Edit;
 use crate::yaml::cursor::is_blank;
 
-/// A repair and what is wrong if it helps. The edits are in the order of the text.
+/// A possible repair, with its edits sorted by position and the cause that it confirms.
 #[derive(Clone, Debug)]
 pub(super) struct Candidate {
     pub(super) edits: Vec<Edit>,
@@ -35,15 +35,15 @@ pub(super) fn blank_control_characters(text: &str, from: usize) -> Vec<Edit> {
     text.get(from..)
         .unwrap_or_default()
         .char_indices()
-        .filter(|(_, it)| {
-            !matches!(it, '\t' | '\n' | '\r' | '\u{85}')
-                && (it.is_control() || matches!(it, '\u{FFFE}' | '\u{FFFF}'))
+        .filter(|(_, character)| {
+            !matches!(character, '\t' | '\n' | '\r' | '\u{85}')
+                && (character.is_control() || matches!(character, '\u{FFFE}' | '\u{FFFF}'))
         })
         .map(|(at, it)| Edit::blank(from + at, from + at + it.len_utf8()))
         .collect()
 }
 
-/// Replaces the tabs that begin lines, from the line of a place on.
+/// Replaces the tabs in the indentation of every line, starting with the line that contains `from`.
 pub(super) fn replace_tabs(text: &str, from: usize, width: usize) -> Candidate {
     let edits = std::iter::successors(Some(Line::at(text, from)), Line::next)
         .filter_map(|line| {
@@ -55,7 +55,8 @@ pub(super) fn replace_tabs(text: &str, from: usize, width: usize) -> Candidate {
     Candidate { edits, cause: Cause::Tab }
 }
 
-/// The quote and the brackets that are missing at a line's end; nothing is known of lines above.
+/// Returns the quote and brackets needed to close those opened on `line`. Earlier lines are
+/// ignored.
 fn missing_at_end(line: &Line) -> String {
     let mut open = Vec::new();
     let mut quote = None;
@@ -89,7 +90,7 @@ pub(super) fn close_quote(text: &str, start: usize) -> Vec<Candidate> {
     vec![Candidate { edits, cause: Cause::OpenQuote(start) }]
 }
 
-/// Closes a bracket at the end of its line, or before the line that does not fit.
+/// Closes a bracket at the end of its own line, or before the line `wrong`.
 pub(super) fn close_bracket(text: &str, start: usize, wrong: &Line) -> Vec<Candidate> {
     let line = Line::at(text, start);
     let missing = missing_at_end(&line);
@@ -112,7 +113,7 @@ pub(super) fn close_bracket(text: &str, start: usize, wrong: &Line) -> Vec<Candi
     found
 }
 
-/// Puts the item inside brackets that cannot be read into quotes, such as `${A:-b}`.
+/// Quotes an unparsable item inside brackets, such as `${A:-b}`.
 pub(super) fn quote_item(text: &str, at: usize) -> Option<Candidate> {
     let line = Line::at(text, at);
     let before = text.get(line.start..at)?;
@@ -121,7 +122,7 @@ pub(super) fn quote_item(text: &str, at: usize) -> Option<Candidate> {
     let rest = text.get(at..line.end)?;
     let end = at + rest.find([',', ']', ' ']).unwrap_or(rest.len());
     let item = text.get(start..end)?;
-    // The brace that closes the mapping around it does not belong to the item.
+    // A brace that closes the enclosing mapping is not part of the item.
     let more = item.matches('}').count().saturating_sub(item.matches('{').count());
     let end = end - if item.ends_with('}') { more.min(1) } else { 0 };
     let item = text.get(start..end)?;
@@ -129,7 +130,7 @@ pub(super) fn quote_item(text: &str, at: usize) -> Option<Candidate> {
     simple.then(|| Candidate::quoted(start, end))
 }
 
-/// Puts the value of a line into quotes.
+/// Quotes the value on a line.
 pub(super) fn quote_value(line: &Line) -> Option<Candidate> {
     let text = line.text();
     let key = text.find(": ").map(|it| it + 2);
@@ -143,7 +144,7 @@ pub(super) fn quote_value(line: &Line) -> Option<Candidate> {
     quotable.then(|| Candidate::quoted(start, start + value.len()))
 }
 
-/// Adds the blank behind a key's colon.
+/// Adds the missing space after a key's colon.
 pub(super) fn add_space(line: &Line) -> Option<Candidate> {
     let text = line.text().trim_start();
     let text = text.strip_prefix("- ").unwrap_or(text);
@@ -155,8 +156,8 @@ pub(super) fn add_space(line: &Line) -> Option<Candidate> {
     (fits && !value.is_empty()).then(|| Candidate { edits: vec![Edit::insert(at, " ")], cause })
 }
 
-/// Indents a line as some of so many lines above are.
-pub(super) fn indent_like_neighbours(line: &Line, count: usize) -> Vec<Candidate> {
+/// Indents a line like one of the `count` preceding lines.
+pub(super) fn indent_like_neighbors(line: &Line, count: usize) -> Vec<Candidate> {
     let mut widths: Vec<usize> = Vec::new();
     for above in line.above().take(count) {
         if above.indent() != line.indent() && !widths.contains(&above.indent()) {
@@ -172,7 +173,8 @@ pub(super) fn indent_like_neighbours(line: &Line, count: usize) -> Vec<Candidate
     widths.iter().take(2).map(indent).collect()
 }
 
-/// Adds the colon to a lone word that has something below it, and else gives the word up.
+/// Adds a colon to a lone word that has nested lines. If a sibling key follows instead, drops the
+/// word.
 pub(super) fn add_colon(line: &Line) -> Option<Candidate> {
     let word = line.text().trim();
     let (start, end) = (line.content(), line.content_end());
@@ -192,7 +194,7 @@ fn is_word(text: &str) -> bool {
     text.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-.".contains(&it))
 }
 
-/// Blanks what stands without a blank from a place on.
+/// Replaces the word that starts at `at` with spaces.
 pub(super) fn blank_word(text: &str, at: usize) -> Candidate {
     let at = at.min(text.len());
     let rest = text.get(at..).unwrap_or_default();

@@ -1,44 +1,45 @@
-//! Blanks around lines and comments.
+//! Normalizes the whitespace around lines and comments.
 
 use crate::yaml::format::Change;
-use crate::yaml::format::line::{Line, Role};
-use crate::yaml::scan::CommentPlace;
+use crate::yaml::format::line::{Line, LineRole};
+use crate::yaml::scan::CommentRange;
 use crate::yaml::token::{Kind, Style, Token};
 
-/// So many lines above are looked at for one that a comment belongs to.
-const MOST_ABOVE: usize = 200;
+/// The number of preceding lines to search for the line to which a comment belongs.
+const MAX_LINES_ABOVE: usize = 200;
 
-/// Comments move with what they stand beside: the line below in their column, else one above.
+/// Moves each comment with its line: the next content line if it has the same indentation, and
+/// otherwise a preceding one.
 pub(super) fn comments(lines: &mut [Line]) {
     let mut below = None;
     for at in (0..lines.len()).rev() {
         match lines[at].role {
-            Role::Content => below = Some(at),
-            Role::Comment => lines[at].shift = beside(lines, at, below),
-            Role::Blank | Role::Inner => {}
+            LineRole::Content => below = Some(at),
+            LineRole::Comment => lines[at].shift = comment_shift(lines, at, below),
+            LineRole::Blank | LineRole::Inner => {}
         }
     }
 }
 
-/// How far the line moves that a comment stands beside.
-fn beside(lines: &[Line], at: usize, below: Option<usize>) -> isize {
+/// Returns the shift of the line to which the comment on line `at` belongs.
+fn comment_shift(lines: &[Line], at: usize, below: Option<usize>) -> isize {
     let column = lines[at].indent;
     let below = below.and_then(|it| lines.get(it)).filter(|it| it.indent == column);
-    let above = lines[..at].iter().rev().take(MOST_ABOVE);
-    let mut above = above.filter(|it| it.role == Role::Content);
+    let above = lines[..at].iter().rev().take(MAX_LINES_ABOVE);
+    let mut above = above.filter(|it| it.role == LineRole::Content);
     let nearest = above.clone().next();
-    let beside = || above.find(|it| it.indent <= column).filter(|it| it.indent == column);
-    below.or_else(beside).or(nearest).map_or(0, |it| it.shift)
+    let same_column = || above.find(|it| it.indent <= column).filter(|it| it.indent == column);
+    below.or_else(same_column).or(nearest).map_or(0, |it| it.shift)
 }
 
-/// Indentation, blanks at the end of lines, and one empty line where there are several.
+/// Applies the new indentation, removes trailing whitespace, and collapses runs of empty lines.
 pub(super) fn tidy(text: &str, lines: &[&Line], changes: &mut Vec<Change>) {
     for line in lines {
         let content = text.get(line.start..line.end).unwrap_or_default();
         let is_empty = content.trim_end_matches([' ', '\t']).is_empty();
-        if line.shift != 0 && !(is_empty && line.role != Role::Inner) && !content.is_empty() {
+        if line.shift != 0 && !(is_empty && line.role != LineRole::Inner) && !content.is_empty() {
             let spaces = content.len() - content.trim_start_matches(' ').len();
-            let old = if line.role == Role::Inner { spaces } else { line.indent };
+            let old = if line.role == LineRole::Inner { spaces } else { line.indent };
             let new = old.saturating_add_signed(line.shift);
             changes.push(Change { range: line.start..line.start + old, new: " ".repeat(new) });
         }
@@ -50,7 +51,7 @@ pub(super) fn tidy(text: &str, lines: &[&Line], changes: &mut Vec<Change>) {
     let first = lines.first().map_or(0, |it| it.start);
     let mut above = !text[..first].trim_start_matches('\u{feff}').is_empty();
     for line in lines {
-        let is_blank = line.role == Role::Blank;
+        let is_blank = line.role == LineRole::Blank;
         if is_blank {
             let end = if above { line.end } else { line.next };
             changes.push(Change { range: line.start..end, new: String::new() });
@@ -59,9 +60,9 @@ pub(super) fn tidy(text: &str, lines: &[&Line], changes: &mut Vec<Change>) {
     }
 }
 
-/// A blank behind the `#` of a comment that has none. Comments in lines below each other are changed
-/// together or not at all: they may be a part of the file that somebody switched off.
-pub(super) fn hashes(text: &str, lines: &[&Line], all: &[CommentPlace], changes: &mut Vec<Change>) {
+/// Inserts a missing space after `#`. Consecutive comment lines are changed together or not at all,
+/// because they may be commented-out YAML.
+pub(super) fn hashes(text: &str, lines: &[&Line], all: &[CommentRange], changes: &mut Vec<Change>) {
     let of = |line: &Line| {
         let from = all.partition_point(|it| (it.start as usize) < line.start);
         all.get(from).filter(|it| it.start as usize <= line.end).map(|it| it.start as usize)
@@ -70,7 +71,7 @@ pub(super) fn hashes(text: &str, lines: &[&Line], all: &[CommentPlace], changes:
         let rest = text.get(at + 1..).unwrap_or_default();
         rest.starts_with(|c: char| c.is_alphanumeric())
     };
-    let is_comment = |it: &Line| it.role == Role::Comment;
+    let is_comment = |it: &Line| it.role == LineRole::Comment;
     for block in lines.chunk_by(|a, b| is_comment(a) && is_comment(b)) {
         let places: Vec<usize> = block.iter().filter_map(|it| of(it)).collect();
         if places.iter().all(|it| is_tight(*it)) {
@@ -80,21 +81,21 @@ pub(super) fn hashes(text: &str, lines: &[&Line], all: &[CommentPlace], changes:
     }
 }
 
-/// One line break at the end of the text.
+/// Makes the file end with exactly one line break.
 pub(super) fn end(text: &str, tokens: &[Token], lines: &[&Line], changes: &mut Vec<Change>) {
     let Some(last) = lines.last().filter(|it| it.next == text.len()) else { return };
-    // Behind a block of text it would belong to that.
+    // After a block scalar, a new line break would become part of its value.
     let content = tokens.iter().rfind(|it| it.end.at > it.start.at);
-    let is_text = |it: &Token| match &it.kind {
-        Kind::Scalar(it) => matches!(it.style, Style::Literal | Style::Folded),
+    let is_text = |token: &Token| match &token.kind {
+        Kind::Scalar(token) => matches!(token.style, Style::Literal | Style::Folded),
         _ => false,
     };
-    let ends_text = last.role == Role::Inner && content.is_some_and(is_text);
-    if last.end == last.next && !ends_text && last.role != Role::Blank {
+    let ends_text = last.role == LineRole::Inner && content.is_some_and(is_text);
+    if last.end == last.next && !ends_text && last.role != LineRole::Blank {
         let new = if text.contains("\r\n") { "\r\n" } else { "\n" };
         changes.push(Change { range: text.len()..text.len(), new: new.to_owned() });
     }
-    let blank = lines.iter().rev().take_while(|it| it.role == Role::Blank).last();
+    let blank = lines.iter().rev().take_while(|it| it.role == LineRole::Blank).last();
     if let Some(first) = blank {
         changes.retain(|it| it.range.start < first.start);
         changes.push(Change { range: first.start..text.len(), new: String::new() });
