@@ -1,27 +1,27 @@
-//! Which capabilities `cap_add` and `cap_drop` leave.
+//! Computes the effective `cap_add` and `cap_drop` lists.
 
 use std::collections::BTreeSet;
 
 const ALL: &str = "ALL";
-/// Means something in `docker service update` only.
+/// Has an effect only in `docker service update`.
 const RESET: &str = "RESET";
 
-/// Every capability of Linux, without its prefix.
+/// The Linux capabilities without their `CAP_` prefix, plus `ALL` and `RESET`, separated by spaces.
 pub const KNOWN: &str = "AUDIT_CONTROL AUDIT_READ AUDIT_WRITE BLOCK_SUSPEND BPF CHECKPOINT_RESTORE CHOWN DAC_OVERRIDE \
     DAC_READ_SEARCH FOWNER FSETID IPC_LOCK IPC_OWNER KILL LEASE LINUX_IMMUTABLE MAC_ADMIN \
     MAC_OVERRIDE MKNOD NET_ADMIN NET_BIND_SERVICE NET_BROADCAST NET_RAW PERFMON SETFCAP SETGID \
     SETPCAP SETUID SYSLOG SYS_ADMIN SYS_BOOT SYS_CHROOT SYS_MODULE SYS_NICE SYS_PACCT SYS_PTRACE \
     SYS_RAWIO SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG WAKE_ALARM ALL RESET";
 
-/// Whether Linux has a capability, written in any way that Docker reads.
+/// Whether `name` is a known capability, in any spelling that Docker accepts.
 pub fn is_known(name: &str) -> bool {
     let full = normalize(name);
     let name = full.strip_prefix("CAP_").unwrap_or(&full);
     KNOWN.split_whitespace().any(|it| it == name)
 }
 
-/// The lists as Docker sends them: normalised, sorted, without duplicates. `ALL` swallows the rest
-/// of its list, and what is added is not dropped.
+/// Returns the lists as Docker sends them: normalized, sorted and without duplicates. `ALL`
+/// replaces the rest of its list, and an added capability is never dropped.
 pub fn effective(add: &[&str], drop: &[&str]) -> (Vec<String>, Vec<String>) {
     let (add, drop) = (reduced(add), reduced(drop));
     let drop = drop.difference(&add).filter(|it| *it != RESET).cloned().collect();
@@ -34,7 +34,7 @@ fn reduced(names: &[&str]) -> BTreeSet<String> {
     if names.contains(ALL) { BTreeSet::from([ALL.to_owned()]) } else { names }
 }
 
-/// One capability in upper case and with its prefix: `net_admin` → `CAP_NET_ADMIN`.
+/// Converts a capability to upper case and adds its prefix: `net_admin` → `CAP_NET_ADMIN`.
 pub fn normalize(name: &str) -> String {
     let name: String = name.trim().chars().map(upper).collect();
     if name == ALL || name == RESET || name.starts_with("CAP_") {
@@ -43,7 +43,7 @@ pub fn normalize(name: &str) -> String {
     format!("CAP_{name}")
 }
 
-/// Go changes characters one for one.
+/// Converts to upper case as Go does, which never maps one character to several.
 fn upper(c: char) -> char {
     let mut upper = c.to_uppercase();
     match (upper.next(), upper.next()) {
@@ -57,7 +57,7 @@ mod tests {
     use super::effective;
 
     #[test]
-    fn lists_become_what_docker_sends() {
+    fn effective_lists_match_docker() {
         for (add, drop, added, dropped) in [
             (&["NET_ADMIN"][..], &[][..], &["CAP_NET_ADMIN"][..], &[][..]),
             (

@@ -1,9 +1,9 @@
-//! Values that variables brought in become numbers and booleans where the stack file wants them.
+//! Converts interpolated strings to the numbers and booleans that certain keys require.
 
 use crate::value::number::{self, read_float, read_integer};
 use crate::value::quote::lower_text;
 
-/// What a text becomes after interpolation.
+/// The type to which a string is converted after interpolation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cast {
     Integer,
@@ -11,7 +11,7 @@ pub enum Cast {
     Boolean,
 }
 
-/// A value after its cast.
+/// The result of a cast.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Scalar {
     Integer(i64),
@@ -19,7 +19,7 @@ pub enum Scalar {
     Boolean(bool),
 }
 
-/// Why a text cannot be cast.
+/// The reason why a string cannot be cast.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
     #[error(transparent)]
@@ -28,7 +28,7 @@ pub enum Reason {
     Boolean { text: String },
 }
 
-/// `*` stands for any one part of a path, `[]` for an item of a list.
+/// The paths that Docker casts. `*` matches any one segment, and `[]` matches a list item.
 const CASTS: &[(&str, Cast)] = &[
     ("services.*.configs.[].mode", Cast::Integer),
     ("services.*.secrets.[].mode", Cast::Integer),
@@ -62,8 +62,8 @@ const CASTS: &[(&str, Cast)] = &[
 ];
 
 impl Cast {
-    /// The cast for a path such as `services.web.ports.[].target`. Names with a dot in them count
-    /// as several parts, so that Docker casts nothing below them.
+    /// Returns the cast for a path such as `services.web.ports.[].target`. A name that contains a
+    /// dot counts as several segments, so Docker casts nothing under it.
     pub fn for_path(path: &str) -> Option<Self> {
         let matches = |pattern: &str| {
             let mut parts = path.split('.');
@@ -77,7 +77,7 @@ impl Cast {
         likely.find(|(pattern, _)| matches(pattern)).map(|(_, cast)| *cast)
     }
 
-    /// The value, or why it is none.
+    /// Converts `text` to this type.
     pub fn read(self, text: &str) -> Result<Scalar, Reason> {
         match self {
             Self::Integer => read_integer(text).map(Scalar::Integer).map_err(Reason::Number),
@@ -86,13 +86,13 @@ impl Cast {
         }
     }
 
-    /// The same, refused in Docker's words alone.
+    /// Like [`Self::read`], but returns the error as a string.
     #[deprecated(note = "see `Cast::read`")]
     pub fn apply(self, text: &str) -> Result<Scalar, String> {
         self.read(text).map_err(|it| it.to_string())
     }
 
-    /// Docker's whole message for a text at a path that cannot be cast.
+    /// Returns Docker's complete message for a value at `path` that cannot be cast.
     pub fn message(path: &str, reason: &str) -> String {
         format!("error while interpolating {path}: failed to cast to expected type: {reason}")
     }
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn texts_become_values_or_docker_says_why_not() {
+    fn casts_strings_or_returns_dockers_error() {
         for (cast, text, value) in [
             (Cast::Integer, "010", Scalar::Integer(10)),
             (Cast::Float, "1e-1", Scalar::Float(0.1)),

@@ -1,45 +1,45 @@
-//! CPU counts such as `0.5`, which Docker reads as fractions of any size.
+//! CPU amounts such as `0.5`, which Docker parses as arbitrary-precision fractions.
 
 use num_bigint::BigUint;
 
 use crate::value::{Misfit, Refusal};
 
-/// Longer texts are refused: no amount of CPU needs them, and their arithmetic takes time.
-const LONGEST: usize = 1 << 16;
+/// The maximum input length. No real value is longer, and big-number arithmetic would be slow.
+const MAX_LENGTH: usize = 1 << 16;
 
-/// Why a text is no number of CPUs.
+/// The reason why a CPU amount is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
     #[error("failed to parse {text} as a rational number")]
     Number { text: String },
-    /// Finer than a billionth.
+    /// The value is not a whole number of billionths.
     #[error("value is too precise")]
     TooPrecise,
 }
 
-/// Billionths of a CPU of a text such as `0.5`, `1/2` or `1e-3`.
+/// Parses an amount such as `0.5`, `1/2` or `1e-3` into billionths of a CPU.
 ///
-/// Exact, and negative numbers pass. What exceeds 64 bits loses its upper ones, as in Docker.
+/// The conversion is exact and accepts negative numbers. As in Docker, the result wraps at 64 bits.
 pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
     let refuse = |reason| Misfit::new(reason, 0..text.len());
-    let number = if text.len() > LONGEST { None } else { Number::read(text) };
+    let number = if text.len() > MAX_LENGTH { None } else { Number::read(text) };
     let Some(number) = number else {
         return Err(refuse(Reason::Number { text: text.to_owned() }));
     };
-    let Some(low_bits) = number.billions() else {
+    let Some(low_bits) = number.to_billionths() else {
         return Err(refuse(Reason::TooPrecise));
     };
     let nano_cpus = low_bits as i64;
     Ok(if number.negative { nano_cpus.wrapping_neg() } else { nano_cpus })
 }
 
-/// The same, refused in Docker's words alone.
+/// Like [`read`], but the error holds only Docker's message.
 #[deprecated(note = "see `read`")]
 pub fn parse(text: &str) -> Result<i64, Refusal> {
     read(text).map_err(Refusal::from)
 }
 
-/// numerator / denominator × 2^twos × 5^fives.
+/// The value `numerator / denominator × 2^twos × 5^fives`.
 struct Number {
     negative: bool,
     numerator: BigUint,
@@ -54,10 +54,11 @@ impl Number {
         let negative = text.starts_with('-');
         let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
         let whole = BigUint::from(1u8);
-        if let Some((above, below)) = unsigned.split_once('/') {
-            let (above, below) = (Digits::read(above, false)?, Digits::read(below, false)?);
-            let complete = above.rest.is_empty() && below.rest.is_empty();
-            let (numerator, denominator) = (above.value()?, below.value()?);
+        if let Some((numerator_digits, denominator_digits)) = unsigned.split_once('/') {
+            let (numerator_digits, denominator_digits) =
+                (Digits::read(numerator_digits, false)?, Digits::read(denominator_digits, false)?);
+            let complete = numerator_digits.rest.is_empty() && denominator_digits.rest.is_empty();
+            let (numerator, denominator) = (numerator_digits.value()?, denominator_digits.value()?);
             return (complete && denominator != BigUint::ZERO).then_some(Self {
                 negative,
                 numerator,
@@ -72,16 +73,16 @@ impl Number {
         if numerator == BigUint::ZERO {
             return Some(Self { negative, numerator, denominator: whole, twos: 0, fives: 0 });
         }
-        let behind = -(digits.behind_point as i64);
+        let scale = -(digits.fraction_length as i64);
         let (mut twos, mut fives) = match digits.radix {
-            2 => (behind, 0),
-            8 => (behind * 3, 0),
-            16 => (behind * 4, 0),
-            _ => (behind, behind),
+            2 => (scale, 0),
+            8 => (scale * 3, 0),
+            16 => (scale * 4, 0),
+            _ => (scale, scale),
         };
         twos = twos.wrapping_add(exponent);
         fives = if base == 10 { fives.wrapping_add(exponent) } else { fives };
-        // The bounds are Go's.
+        // These are the limits of Go's `big.Rat`.
         (fives.unsigned_abs() <= 1_000_000 && twos.unsigned_abs() <= 10_000_000).then_some(Self {
             negative,
             numerator,
@@ -91,8 +92,8 @@ impl Number {
         })
     }
 
-    /// The lowest 64 bits of a billion times the number, if that is whole.
-    fn billions(&self) -> Option<u64> {
+    /// Returns the low 64 bits of the number times a billion, or `None` if that is not an integer.
+    fn to_billionths(&self) -> Option<u64> {
         if self.numerator == BigUint::ZERO {
             return Some(0);
         }
@@ -101,10 +102,10 @@ impl Number {
         let factor = 5u64.wrapping_pow(u32::try_from(fives.max(0)).unwrap_or_default());
         let mut number = self.numerator.clone();
         if fives < 0 {
-            number = whole_part(&number, &power_of_five(fives.unsigned_abs(), number.bits())?)?;
+            number = exact_quotient(&number, &power_of_five(fives.unsigned_abs(), number.bits())?)?;
         }
         if self.denominator != BigUint::from(1u8) {
-            number = whole_part(&(number * 1_000_000_000u32), &self.denominator)?;
+            number = exact_quotient(&(number * 1_000_000_000u32), &self.denominator)?;
             return number.iter_u64_digits().next().or(Some(0));
         }
         if twos < 0 {
@@ -119,28 +120,28 @@ impl Number {
     }
 }
 
-/// 5^power, unless it has more than `bits` bits and so cannot divide a number of as many.
+/// Returns `5^power`, or `None` if it is too large to divide a number with `bits` bits.
 fn power_of_five(power: u64, bits: u64) -> Option<BigUint> {
     let power = u32::try_from(power).ok().filter(|it| u64::from(*it) * 2 < bits)?;
     Some(BigUint::from(5u8).pow(power))
 }
 
-fn whole_part(number: &BigUint, divisor: &BigUint) -> Option<BigUint> {
+fn exact_quotient(number: &BigUint, divisor: &BigUint) -> Option<BigUint> {
     let quotient = number / divisor;
     (&quotient * divisor == *number).then_some(quotient)
 }
 
-/// The digits at the beginning of a text, without underscores and point.
+/// The leading digits of a number, without underscores or the decimal point.
 struct Digits<'a> {
     values: Vec<u8>,
     radix: u32,
-    behind_point: usize,
+    fraction_length: usize,
     rest: &'a str,
 }
 
 impl<'a> Digits<'a> {
-    /// Go's `nat.scan` in base 0: `0x`, `0o` and `0b` choose the radix, and `0` alone octal where
-    /// no fraction is possible; underscores may stand between digits.
+    /// Go's `nat.scan` in base 0. The prefixes `0x`, `0o` and `0b` select the radix, and a leading
+    /// `0` selects octal unless `fraction` is set. Underscores are allowed between digits.
     fn read(text: &'a str, fraction: bool) -> Option<Self> {
         let bytes = text.as_bytes();
         let zero = bytes.first() == Some(&b'0');
@@ -172,12 +173,12 @@ impl<'a> Digits<'a> {
             }
             end += 1;
         }
-        let behind_point = point.map_or(0, |it| digits.len() - it);
+        let fraction_length = point.map_or(0, |it| digits.len() - it);
         let rest = text.get(end..)?;
         (previous != b'_' && !digits.is_empty()).then_some(Self {
             values: digits,
             radix,
-            behind_point,
+            fraction_length,
             rest,
         })
     }
@@ -187,7 +188,7 @@ impl<'a> Digits<'a> {
     }
 }
 
-/// Base and number of an exponent that fills the text: `e3` (of ten), `p-4` (of two) or nothing.
+/// Parses an optional exponent into `(base, power)`: `e3` has base 10, and `p-4` has base 2.
 fn exponent(text: &str) -> Option<(u32, i64)> {
     let mut bytes = text.bytes();
     let base = match bytes.next().map(|it| it | 0x20) {
@@ -248,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn more_than_nine_digits_behind_the_point_are_too_precise() {
+    fn more_than_nine_decimals_are_too_precise() {
         for text in [
             "1/3",
             "1e-10",
@@ -263,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn all_else_is_no_number() {
+    fn rejects_invalid_numbers() {
         let long = "1".repeat(1 << 17);
         for text in [
             "",

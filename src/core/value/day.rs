@@ -1,4 +1,4 @@
-//! Days of the calendar, as in `2026-11-12`.
+//! Calendar dates such as `2026-11-12`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,7 +9,7 @@ use serde::Deserialize;
 /// A day in UTC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize)]
 #[serde(try_from = "String")]
-#[expect(clippy::struct_field_names, reason = "a day of a month is called so")]
+#[expect(clippy::struct_field_names, reason = "`day` is the day of the month")]
 pub struct Day {
     year: u16,
     month: u8,
@@ -17,7 +17,7 @@ pub struct Day {
 }
 
 impl Day {
-    /// The day of a time since the first of January 1970.
+    /// Returns the date at the given time after the Unix epoch.
     pub fn at(since: Duration) -> Self {
         let mut left = since.as_secs() / 86_400;
         let mut year = 1970;
@@ -33,7 +33,7 @@ impl Day {
         Self { year, month, day: left as u8 + 1 }
     }
 
-    /// How many days have passed since another day; none where that comes later.
+    /// Returns the number of days since `other`, or 0 if `other` is later.
     pub fn since(self, other: Self) -> u64 {
         self.number().saturating_sub(other.number())
     }
@@ -68,7 +68,7 @@ impl fmt::Display for Day {
     }
 }
 
-/// A text is no day.
+/// The error for a string that is not a valid date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a day is written as 2026-11-12")]
 pub struct NoDay;

@@ -2,7 +2,7 @@
 
 use crate::value::{Misfit, Refusal};
 
-/// Why a text is no digest.
+/// The reason why a digest is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
     #[error("invalid checksum digest format")]
@@ -13,8 +13,8 @@ pub enum Reason {
     Length,
 }
 
-/// Checks a digest: an algorithm Docker knows, a colon and as many lower-case hexadecimal digits as
-/// the algorithm needs (opencontainers/go-digest).
+/// Validates a digest as opencontainers/go-digest does: a known algorithm, a colon, and the right
+/// number of lowercase hexadecimal digits.
 pub fn verify(text: &str) -> Result<(), Misfit<Reason>> {
     let refuse = |reason, from: usize| Err(Misfit::new(reason, from..text.len()));
     let Some((algorithm, encoded)) = text.split_once(':') else {
@@ -42,7 +42,7 @@ pub fn verify(text: &str) -> Result<(), Misfit<Reason>> {
     Ok(())
 }
 
-/// The same, refused in Docker's words alone.
+/// Like [`verify`], but the error holds only Docker's message.
 #[deprecated(note = "see `verify`")]
 pub fn check(text: &str) -> Result<(), Refusal> {
     verify(text).map_err(Refusal::from)

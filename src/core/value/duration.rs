@@ -1,4 +1,4 @@
-//! Spans of time as Go writes them: `1m30s`, `1.5h`, `-5s`.
+//! Durations in Go's format, such as `1m30s`, `1.5h` or `-5s`.
 
 use std::fmt::Write;
 use std::ops::Range;
@@ -8,7 +8,7 @@ use crate::value::{Misfit, Refusal};
 const LIMIT: u64 = 1 << 63;
 const SECOND: u64 = 1_000_000_000;
 
-/// Why a text is no duration.
+/// The reason why a duration is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
     #[error("time: invalid duration {}", quote(text))]
@@ -19,7 +19,7 @@ pub enum Reason {
     UnknownUnit { unit: String, text: String },
 }
 
-/// Nanoseconds of a text such as `1m30s` (Go's `time.ParseDuration`).
+/// Parses a duration such as `1m30s` into nanoseconds, like Go's `time.ParseDuration`.
 pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
     let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
     if unsigned == "0" {
@@ -58,7 +58,7 @@ pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
         rest = text.get(to..).unwrap_or_default();
         total = whole
             .checked_mul(unit)
-            .and_then(|it| it.checked_add(part_of(fraction, unit)))
+            .and_then(|it| it.checked_add(fraction_nanoseconds(fraction, unit)))
             .filter(|it| *it <= LIMIT)
             .and_then(|it| total.checked_add(it))
             .filter(|it| *it <= LIMIT)
@@ -71,21 +71,21 @@ pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
     }
 }
 
-/// The same, refused in Docker's words alone.
+/// Like [`read`], but the error holds only Docker's message.
 #[deprecated(note = "see `read`")]
 pub fn parse(text: &str) -> Result<i64, Refusal> {
     read(text).map_err(Refusal::from)
 }
 
-/// The digits' number, up to 2^63.
+/// Parses decimal digits. Returns `None` above 2^63.
 fn amount(digits: &str) -> Option<u64> {
     digits.bytes().try_fold(0u64, |sum, digit| {
         sum.checked_mul(10)?.checked_add(u64::from(digit - b'0')).filter(|it| *it <= LIMIT)
     })
 }
 
-/// Nanoseconds of the digits after the point, rounded as Go does.
-fn part_of(digits: &str, unit: u64) -> u64 {
+/// Converts the fractional digits of a `unit` to nanoseconds, with Go's rounding.
+fn fraction_nanoseconds(digits: &str, unit: u64) -> u64 {
     let (mut number, mut scale) = (0u64, 1.0f64);
     for digit in digits.bytes() {
         if number > (LIMIT - 1) / 10 {
@@ -114,7 +114,7 @@ fn unit(name: &str) -> Option<u64> {
     })
 }
 
-/// Nanoseconds the way Go prints them: `1m30s`, `2m0s`, `1.5s`, `300ms`, `0s`.
+/// Formats nanoseconds as Go does: `1m30s`, `2m0s`, `1.5s`, `300ms`, `0s`.
 pub fn format(nanoseconds: i64) -> String {
     let sign = if nanoseconds < 0 { "-" } else { "" };
     let length = nanoseconds.unsigned_abs();
@@ -145,7 +145,8 @@ pub fn format(nanoseconds: i64) -> String {
     out + name
 }
 
-/// Go's `time` package quotes by rules of its own: bytes of all but plain ASCII in hexadecimal.
+/// Quotes a string like Go's `time` package, which escapes control and non-ASCII bytes in
+/// hexadecimal.
 fn quote(text: &str) -> String {
     let mut out = String::from("\"");
     for c in text.chars() {
@@ -198,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn refusals_use_the_words_of_go_and_point_at_the_part() {
+    fn errors_have_gos_message_and_a_range() {
         for (text, message, range) in [
             ("", r#"time: invalid duration """#, 0..0),
             (" ", r#"time: invalid duration " ""#, 0..1),

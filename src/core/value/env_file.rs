@@ -1,33 +1,33 @@
-//! The files that `env_file` names.
+//! Parses the files listed in `env_file`.
 
 use std::ops::Range;
 
 use crate::value::{Misfit, Refusal};
 
-/// Docker reads lines of less than 64 KiB.
+/// Docker rejects lines of this many bytes or more.
 const LONGEST_LINE: usize = 1 << 16;
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-/// One variable of a file.
+/// A variable in an env file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Variable {
     pub name: String,
-    /// The raw text after the first `=`, quotes and all. Without `=` the value comes from the
-    /// environment, and where it has none the variable is left out.
+    /// The raw value after the first `=`, including any quotes. If there is no `=`, Docker takes
+    /// the value from the environment, and omits the variable if it is unset there.
     pub value: Option<String>,
-    /// From 1.
+    /// The 1-based line number.
     pub line: usize,
-    /// The bytes of the file from the name to the end of the value.
+    /// The byte range in the file, from the name to the end of the value.
     pub range: Range<usize>,
 }
 
-/// Why Docker cannot read a line. Its words repeat the line, and so perhaps a secret.
+/// The reason why Docker rejects a line. The message repeats the line, so it can contain a secret.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
-    /// 64 KiB or more.
+    /// The line has 64 KiB or more.
     #[error("bufio.Scanner: token too long")]
     TooLong,
-    /// `bytes` as Go prints them: `[65 61 255]`.
+    /// The line is not valid UTF-8. `bytes` is formatted as in Go: `[65 61 255]`.
     #[error("invalid utf8 bytes at line {line}: {bytes}")]
     NotUtf8 { line: usize, bytes: String },
     #[error("no variable name on line '{line}'")]
@@ -37,7 +37,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// What Docker's words repeat of the line.
+    /// Returns the part of the line that Docker's message repeats.
     pub fn repeated(&self) -> Option<&str> {
         match self {
             Self::TooLong => None,
@@ -48,13 +48,13 @@ impl Reason {
     }
 }
 
-/// Why a file is refused.
+/// The line for which Docker rejects an env file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadLine {
     pub reason: Reason,
-    /// What Docker says, without the file's name, and the bytes of the file.
+    /// Docker's message without the file name, and the byte range in the file.
     pub refusal: Refusal,
-    /// From 1.
+    /// The 1-based line number.
     pub line: usize,
 }
 
@@ -63,13 +63,13 @@ impl BadLine {
         Self { reason: misfit.reason.clone(), refusal: misfit.into(), line }
     }
 
-    /// Docker's whole message for a file at a path.
+    /// Returns Docker's complete message for the file at `path`.
     pub fn message(&self, path: &str) -> String {
         format!("invalid env file ({path}): {}", self.refusal)
     }
 }
 
-/// The variables of a file in order, duplicates included: the last one counts.
+/// Returns the variables in file order. Duplicates are included, and the last one takes effect.
 pub fn parse(file: &[u8]) -> Result<Vec<Variable>, BadLine> {
     let mut variables = Vec::new();
     let mut start = 0;
@@ -112,7 +112,7 @@ fn read_line(whole: &[u8], start: usize, line: usize) -> Result<Option<Variable>
     Ok(Some(Variable { name: name.to_owned(), value, line, range: start..end }))
 }
 
-/// Bytes as Go prints them: `[65 61 255]`.
+/// Formats bytes as Go does: `[65 61 255]`.
 fn numbers(bytes: &[u8]) -> String {
     let numbers: Vec<String> = bytes.iter().map(ToString::to_string).collect();
     format!("[{}]", numbers.join(" "))
@@ -149,14 +149,14 @@ mod tests {
     }
 
     #[test]
-    fn variables_know_their_line_and_bytes() {
+    fn variables_have_a_line_and_a_byte_range() {
         let found = parse("# é\r\n  A=b\r\nB".as_bytes()).expect("a file");
         let places: Vec<_> = found.iter().map(|it| (it.line, it.range.clone())).collect();
         assert_eq!(places, [(2, 8..11), (3, 13..14)]);
     }
 
     #[test]
-    fn bad_lines_are_refused_in_the_words_of_docker() {
+    fn invalid_lines_produce_dockers_error() {
         for (file, message, line, range) in [
             (&b"export A=b"[..], "variable 'export A' contains whitespaces", 1, 0..8),
             (b"A=1\nB C=2", "variable 'B C' contains whitespaces", 2, 4..7),

@@ -1,10 +1,10 @@
-//! Entries of `extra_hosts`: more lines for the container's `/etc/hosts`.
+//! Entries of `extra_hosts`, which add lines to the container's `/etc/hosts`.
 
 use std::fmt;
 
 use crate::value::number::format_float_plainly;
 
-/// A name and the address it stands for. Nothing is checked; `host-gateway` is an address, too.
+/// A host name and its address. Neither is validated, and the address can be `host-gateway`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExtraHost {
     pub name: String,
@@ -12,19 +12,19 @@ pub struct ExtraHost {
 }
 
 impl fmt::Display for ExtraHost {
-    /// As Swarm wants it: `ADDRESS NAME`.
+    /// Formats the entry as Swarm expects it: `ADDRESS NAME`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.address, self.name)
     }
 }
 
-/// An item of a list: `NAME=ADDRESS` or `NAME:ADDRESS`. Docker drops an item without separator.
+/// Parses a list item, `NAME=ADDRESS` or `NAME:ADDRESS`. Docker drops an item without a separator.
 pub fn from_item(item: &str) -> Option<ExtraHost> {
     let (name, address) = item.split_once('=').or_else(|| item.split_once(':'))?;
     Some(from_pair(&format!("{name}:{address}")))
 }
 
-/// The entries of a mapping, without null ones, in Docker's order: sorted by `NAME:ADDRESS`.
+/// Converts the non-null entries of a mapping. Like Docker, sorts them by `NAME:ADDRESS`.
 pub fn from_mapping<'a>(entries: impl IntoIterator<Item = (&'a str, Value<'a>)>) -> Vec<ExtraHost> {
     let pairs = entries.into_iter().map(|(name, value)| format!("{name}:{value}"));
     let mut pairs: Vec<String> = pairs.collect();
@@ -32,7 +32,7 @@ pub fn from_mapping<'a>(entries: impl IntoIterator<Item = (&'a str, Value<'a>)>)
     pairs.iter().map(|it| from_pair(it)).collect()
 }
 
-/// A value of the mapping. Numbers come out as Go's complaint about a number in place of a text.
+/// A value in the mapping form. Docker formats it with `%s`, so a number becomes `%!s(int=3)`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Value<'a> {
     Text(&'a str),
@@ -53,7 +53,7 @@ impl fmt::Display for Value<'_> {
     }
 }
 
-/// Splits at the first colon, and takes one pair of brackets off the address.
+/// Splits at the first colon, and removes one pair of brackets from the address.
 fn from_pair(pair: &str) -> ExtraHost {
     let (name, address) = pair.split_once(':').unwrap_or((pair, ""));
     let inside = address.strip_prefix('[').and_then(|it| it.strip_suffix(']'));

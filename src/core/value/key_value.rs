@@ -6,11 +6,11 @@ use crate::value::Part;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyValue {
     pub key: Part,
-    /// The text after the first `=`; none without one.
+    /// The part after the first `=`, or `None` if there is no `=`.
     pub value: Option<Part>,
 }
 
-/// Splits an entry at the first `=`. Blanks count, and the key may be empty.
+/// Splits an entry at the first `=`. Whitespace is kept, and the key may be empty.
 pub fn split(text: &str) -> KeyValue {
     let end = text.find('=').unwrap_or(text.len());
     let value = (end < text.len()).then(|| Part::of(text, end + 1..text.len()));

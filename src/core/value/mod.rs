@@ -1,69 +1,44 @@
-//! Scalars with a grammar of their own: text → value, no places, Docker's own words on refusal.
+//! Parsers for scalars that have their own syntax, such as ports and durations. They work on plain
+//! strings, and their errors match Docker's messages.
 
 use std::fmt;
 use std::ops::Range;
 
-/// Which capabilities `cap_add` and `cap_drop` leave.
 pub mod capability;
-/// Values that variables brought in become numbers and booleans.
 pub mod cast;
-/// Placement constraints, as Swarm reads and applies them.
 pub mod constraint;
-/// CPU counts such as `0.5`.
 pub mod cpus;
-/// Days of the calendar.
 pub mod day;
-/// Content digests such as `sha256:…`.
 pub mod digest;
-/// Spans of time such as `1m30s`.
 pub mod duration;
-/// The files that `env_file` names.
 pub mod env_file;
-/// Entries of `extra_hosts`.
 pub mod extra_host;
-/// Image references such as `registry.example.com/app:1.2`.
 pub mod image;
-/// Variables in a text, such as `${TAG:-latest}`.
 pub mod interpolation;
-/// `KEY=VALUE` entries of lists.
 pub mod key_value;
-/// The short syntax of `volumes`.
 pub mod mount;
-/// Names of services, networks and other objects inside a text.
 pub mod name;
-/// Numbers from text and back, the way Go does it.
 pub mod number;
-/// Paths from a stack file, which may come from another system.
 pub mod path;
-/// The short syntax of `ports`.
 pub mod port;
-/// Texts in double quotes, the way Go prints them.
 pub mod quote;
-/// Docker's versions, as far as they differ.
 pub mod release;
-/// The short `restart` policies.
 pub mod restart;
-/// Hashes in the place of values that must not be told.
 pub mod sha256;
-/// Names in commands that are offered for copying.
 pub mod shell;
-/// Commands written as one text.
 pub mod shlex;
-/// Signals such as `SIGTERM`.
 pub mod signal;
-/// Amounts of memory such as `512M`.
 pub mod size;
-/// Swarm's placeholders such as `{{.Node.Hostname}}`.
 pub mod template;
 
 #[cfg(test)]
 mod tests;
 
-/// Why a text is refused: one of the reasons of its grammar. Prints what Docker says.
+/// A parse error with a typed reason. It displays as Docker's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Misfit<R> {
     pub reason: R,
-    /// The bytes of the text that are to blame.
+    /// The byte range of the invalid part of the input.
     pub range: Range<usize>,
 }
 
@@ -72,7 +47,7 @@ impl<R> Misfit<R> {
         Self { reason, range }
     }
 
-    /// The same with its reason among others.
+    /// Converts the reason and keeps the range.
     pub(crate) fn map<T>(self, into: impl FnOnce(R) -> T) -> Misfit<T> {
         Misfit::new(into(self.reason), self.range)
     }
@@ -86,17 +61,17 @@ impl<R: fmt::Display> fmt::Display for Misfit<R> {
 
 impl<R: fmt::Debug + fmt::Display> std::error::Error for Misfit<R> {}
 
-/// Why a text is refused, in Docker's words alone.
+/// A parse error that holds only Docker's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
     pub message: String,
-    /// The bytes of the text that are to blame.
+    /// The byte range of the invalid part of the input.
     pub range: Range<usize>,
 }
 
 impl<R: fmt::Display> From<Misfit<R>> for Refusal {
-    fn from(it: Misfit<R>) -> Self {
-        Self { message: it.reason.to_string(), range: it.range }
+    fn from(misfit: Misfit<R>) -> Self {
+        Self { message: misfit.reason.to_string(), range: misfit.range }
     }
 }
 
@@ -108,7 +83,7 @@ impl fmt::Display for Refusal {
 
 impl std::error::Error for Refusal {}
 
-/// A piece of a text and the bytes it stands at.
+/// A substring with its byte range in the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Part {
     pub text: String,
@@ -116,7 +91,7 @@ pub struct Part {
 }
 
 impl Part {
-    /// The bytes `range` of `text`, which must lie between characters; else it is empty.
+    /// Copies `text[range]`. The result is empty if the range is not on character boundaries.
     pub(crate) fn of(text: &str, range: Range<usize>) -> Self {
         Self { text: text.get(range.clone()).unwrap_or_default().to_owned(), range }
     }

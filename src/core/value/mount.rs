@@ -6,17 +6,17 @@ use crate::value::path::{Resolved, resolve_bind};
 use crate::value::quote::is_letter;
 use crate::value::{Misfit, Part, Refusal};
 
-/// What a mount puts into the container.
+/// The type of a mount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Kind {
-    /// A named volume, or a nameless one where there is no source.
+    /// A named volume, or an anonymous one if there is no source.
     Volume,
-    /// A path of the node.
+    /// A path on the node.
     Bind,
 }
 
 impl Kind {
-    /// The word for it in long syntax.
+    /// Returns the value of `type` in the long syntax.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Volume => "volume",
@@ -29,18 +29,18 @@ impl Kind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mount {
     pub kind: Kind,
-    /// As written; see [`Mount::resolve_source`].
+    /// The source as written. See [`Mount::resolve_source`].
     pub source: Option<Part>,
     pub target: Part,
     pub read_only: bool,
     pub nocopy: bool,
-    /// The last propagation option, such as `rslave`. With a volume the deploy fails on it.
+    /// The last propagation option, such as `rslave`. On a volume it makes the deploy fail.
     pub propagation: Option<Part>,
-    /// What Docker passes over in silence: `z`, `cached`, typing errors.
+    /// The options that Docker silently ignores, such as `z`, `cached` and misspellings.
     pub ignored_options: Vec<Part>,
 }
 
-/// Why a text is no mount.
+/// The reason why a mount is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
     #[error("invalid empty volume spec")]
@@ -51,7 +51,7 @@ pub enum Reason {
     TooManyColons { text: String },
 }
 
-/// Ends a text in Docker's reading, and any section before it.
+/// The terminator that Docker appends to the input. It also ends a section if it occurs earlier.
 const END: char = '\0';
 
 /// Reads one item, such as `data:/var/lib/data:ro`.
@@ -67,7 +67,7 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
     };
     match text.len() {
         0 => return Err(Misfit::new(Reason::Empty, 0..0)),
-        // Too short for a source and a target, even `:` and `d:`.
+        // Docker treats anything this short as a target, even `:` and `d:`.
         1 | 2 => mount.target = Part::of(text, 0..text.len()),
         _ => {
             let mut start = 0;
@@ -87,18 +87,19 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
     Ok(mount)
 }
 
-/// The same, refused in Docker's words alone.
+/// Like [`read`], but the error holds only Docker's message.
 #[deprecated(note = "see `read`")]
 pub fn parse(text: &str) -> Result<Mount, Refusal> {
     read(text).map_err(Refusal::from)
 }
 
 impl Mount {
-    /// The source as Docker sends it: of a bind an absolute path, else as written.
+    /// Returns the source as Docker sends it: an absolute path for a bind mount, and otherwise
+    /// unchanged.
     pub fn resolve_source(&self, home: Option<&str>, working_dir: &str) -> Option<Resolved> {
-        self.source.as_ref().map(|it| match self.kind {
-            Kind::Bind => resolve_bind(&it.text, home, working_dir),
-            Kind::Volume => Resolved { path: it.text.clone(), home_missing: false },
+        self.source.as_ref().map(|source| match self.kind {
+            Kind::Bind => resolve_bind(&source.text, home, working_dir),
+            Kind::Volume => Resolved { path: source.text.clone(), home_missing: false },
         })
     }
 
@@ -141,7 +142,8 @@ impl Mount {
     }
 }
 
-/// Whether a section is a single letter and so takes a colon after it for a drive's.
+/// Whether a section is a single letter, so that Docker treats it and the next colon as a Windows
+/// drive.
 fn is_drive(section: &str) -> bool {
     let mut chars = section.chars();
     matches!((chars.next(), chars.next()), (Some(c), None) if is_letter(c))
@@ -214,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn the_parts_know_their_bytes() {
+    fn parts_have_byte_ranges() {
         let mount = read("./é:/b:ro,z,rslave").expect("a mount");
         assert_eq!(mount.source.map(|it| it.range), Some(0..4));
         assert_eq!(mount.target.range, 5..7);
@@ -223,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn refusals_use_the_words_of_docker_and_point_at_the_part() {
+    fn errors_have_dockers_message_and_a_range() {
         for (text, message, range) in [
             ("", "invalid empty volume spec", 0..0),
             ("data:/data:", "invalid spec: data:/data:: empty section between colons", 11..11),

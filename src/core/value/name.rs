@@ -1,6 +1,6 @@
-//! Names of services, networks and other objects inside a text.
+//! Searches a string for the name of a service, network or other object.
 
-/// Whether a text has a name in it, not as a part of a longer name.
+/// Whether `text` contains `name`, other than as part of a longer name.
 pub fn is_in(text: &str, name: &str) -> bool {
     let is_part = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-' | '.');
     !name.is_empty()
@@ -15,7 +15,7 @@ mod tests {
     use super::is_in;
 
     #[test]
-    fn a_name_is_found_where_it_stands_alone() {
+    fn matches_only_whole_names() {
         assert!(is_in("networks: [front, back]", "back"));
         assert!(is_in("back", "back"));
         assert!(is_in("back-up back", "back"));

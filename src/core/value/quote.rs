@@ -1,18 +1,18 @@
-//! Texts in double quotes, the way Go prints them.
+//! Go's string quoting and character classes.
 
 use std::fmt::Write;
 use std::sync::LazyLock;
 
 use regex::Regex;
 
-// Docker's Go knows the characters of Unicode 15.0.
+// The Go version that builds Docker supports Unicode 15.0.
 static PRINTABLE: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r"^[[\p{L}\p{M}\p{N}\p{P}\p{S}]&&\p{age:15.0}]$").ok());
 static LETTER: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r"^[\p{L}&&\p{age:15.0}]$").ok());
 
-/// The text as Go's `%q` and `strconv.Quote` show it: control and invisible characters escaped,
-/// all else as it is.
+/// Quotes a string like Go's `%q` and `strconv.Quote`, which escape control and invisible
+/// characters.
 pub fn quote(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 2);
     out.push('"');
@@ -56,12 +56,12 @@ fn matches(class: Option<&Regex>, c: char) -> bool {
     class.is_some_and(|it| it.is_match(c.encode_utf8(&mut [0; 4])))
 }
 
-/// The lower-case form Go gives a character: always one character.
+/// Converts to lower case as Go does, which always gives one character.
 pub(crate) fn lower(c: char) -> char {
     c.to_lowercase().next().unwrap_or(c)
 }
 
-/// The lower-case form Go gives a text, character by character.
+/// Converts a string to lower case as Go does, one character at a time.
 pub(crate) fn lower_text(text: &str) -> String {
     if text.is_ascii() { text.to_ascii_lowercase() } else { text.chars().map(lower).collect() }
 }
@@ -71,7 +71,7 @@ mod tests {
     use super::quote;
 
     #[test]
-    fn visible_characters_stand_as_they_are_and_others_are_escaped() {
+    fn escapes_only_invisible_characters() {
         for (text, quoted) in [
             ("", r#""""#),
             ("a b", r#""a b""#),

@@ -1,23 +1,24 @@
-//! Docker's versions, as far as its clients answer differently.
+//! The Docker versions whose clients behave differently.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// A version of Docker's client. What it refuses, and what it sends, is that of its last release.
+/// A major version of the Docker client. Its behavior is modeled on the release given for each
+/// variant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Release {
-    /// 28.2.2; older ones differ little.
+    /// Docker 28.2.2. Older versions behave almost the same.
     V28,
-    /// 29.7.
+    /// Docker 29.7.
     #[default]
     V29,
 }
 
 impl Release {
-    /// From the oldest to the newest.
+    /// All supported releases, oldest first.
     pub const ALL: [Self; 2] = [Self::V28, Self::V29];
 
-    /// The first part of its version, such as `28`.
+    /// Returns the major version, such as `28`.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::V28 => "28",
@@ -25,8 +26,8 @@ impl Release {
         }
     }
 
-    /// The release that behaves as a version such as `27.5.1` does: the nearest that is known. None
-    /// of a text that is no version.
+    /// Returns the supported release that is closest to a version such as `27.5.1`, or `None` if
+    /// the version is invalid.
     pub fn of_version(version: &str) -> Option<Self> {
         let Version(major, ..) = Version::read(version)?;
         Some(if major <= 28 { Self::V28 } else { Self::V29 })
@@ -44,7 +45,7 @@ impl fmt::Display for Release {
 pub struct Version(pub u32, pub u32, pub u32);
 
 impl Version {
-    /// Reads a version such as `28.2.2` or `20.10.24+dfsg1`; parts that are not written are 0.
+    /// Parses a version such as `28.2.2` or `20.10.24+dfsg1`. Missing components are 0.
     pub fn read(text: &str) -> Option<Self> {
         let digits = text.trim_start_matches('v').split(['-', '+', '~', ' ']).next()?;
         let mut parts = digits.split('.').map(|it| it.parse().ok());
@@ -54,7 +55,7 @@ impl Version {
 }
 
 impl fmt::Display for Version {
-    /// Without the zeros at its end, as people say it.
+    /// Omits trailing zero components.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
             Self(major, 0, 0) => write!(f, "{major}"),
@@ -64,7 +65,7 @@ impl fmt::Display for Version {
     }
 }
 
-/// There is no such release, or none that is known.
+/// The error for an unsupported release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("is 28 or 29")]
 pub struct UnknownRelease;
@@ -72,7 +73,7 @@ pub struct UnknownRelease;
 impl FromStr for Release {
     type Err = UnknownRelease;
 
-    /// `28` or `29`, with or without what follows the first point.
+    /// Parses `28` or `29`, and ignores everything after the first dot.
     fn from_str(text: &str) -> Result<Self, UnknownRelease> {
         let major = text.split('.').next().unwrap_or_default();
         Self::ALL.into_iter().find(|it| it.as_str() == major).ok_or(UnknownRelease)
@@ -106,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn a_release_is_asked_for_by_its_first_number() {
+    fn releases_are_parsed_from_the_major_version() {
         assert_eq!("28".parse(), Ok(Release::V28));
         assert_eq!("29.1".parse(), Ok(Release::V29));
         assert!("27".parse::<Release>().is_err() && "x".parse::<Release>().is_err());

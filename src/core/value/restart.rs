@@ -1,29 +1,29 @@
-//! The short `restart` policies, which count where `deploy.restart_policy` is absent.
+//! The short `restart` policies, which apply if `deploy.restart_policy` is absent.
 
 use crate::value::number::read_integer;
 use crate::value::release::Release;
 use crate::value::{Misfit, Refusal};
 
-/// What a short policy asks for in a swarm.
+/// The meaning of a short restart policy in a swarm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Policy {
-    /// `no` or nothing: Swarm's own default, which is to restart always.
+    /// `no` or an empty string. Swarm then uses its default, which is to always restart.
     Unsaid,
     /// `always` and `unless-stopped`. Client 28 drops a count after them.
     Any { max_attempts: Option<u64> },
-    /// `on-failure`. Client 28 always sends a count: 0, which means without limit, if none is
-    /// written, and an enormous one for a negative one. Client 29 leaves 0 out.
+    /// `on-failure`. Client 28 always sends a count: 0 (unlimited) if none is given, and a huge
+    /// number for a negative one. Client 29 omits a count of 0.
     OnFailure { max_attempts: Option<u64> },
 }
 
-/// Why a text is no policy.
+/// The reason why a restart policy is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
     #[error("invalid restart policy format: no policy provided before colon")]
     NoPolicy,
     #[error("invalid restart policy format: maximum retry count must be an integer")]
     Count,
-    /// Client 29 alone minds.
+    /// Only client 29 rejects this.
     #[error("invalid restart policy: maximum retry count cannot be negative")]
     NegativeCount,
     #[error("{}", unknown(text, *release))]
@@ -41,26 +41,26 @@ fn unknown(text: &str, release: Release) -> String {
     }
 }
 
-/// Reads a policy such as `on-failure:3`. The refusals follow `service NAME: ` in Docker.
+/// Parses a policy such as `on-failure:3`. Docker prefixes the error with `service NAME: `.
 pub fn read(text: &str) -> Result<Policy, Misfit<Reason>> {
     read_as(text, Release::default())
 }
 
-/// A policy as client 28 takes it.
+/// A restart policy as client 28 interprets it.
 #[deprecated(note = "see `Policy`")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Restart {
-    /// `no` or nothing: Swarm's own default, which is to restart always.
+    /// `no` or an empty string. Swarm then uses its default, which is to always restart.
     Unsaid,
     /// `always` and `unless-stopped`.
     Any,
-    /// `on-failure`; 0 is without limit.
+    /// `on-failure`. A count of 0 means unlimited.
     OnFailure { max_attempts: u64 },
 }
 
-/// Reads a policy as client 28 does, refused in Docker's words alone.
+/// Parses a policy as client 28 does. The error holds only Docker's message.
 #[deprecated(note = "see `read`")]
-#[expect(deprecated, reason = "it is of the same age")]
+#[expect(deprecated, reason = "returns the deprecated type")]
 pub fn parse(text: &str) -> Result<Restart, Refusal> {
     Ok(match read_as(text, Release::V28)? {
         Policy::Unsaid => Restart::Unsaid,
@@ -71,7 +71,7 @@ pub fn parse(text: &str) -> Result<Restart, Refusal> {
     })
 }
 
-/// Reads a policy as the client of a release does.
+/// Like [`read`], but with the behavior of a specific client release.
 pub fn read_as(text: &str, release: Release) -> Result<Policy, Misfit<Reason>> {
     let name = text.split(':').next().unwrap_or_default();
     let count = text.get(name.len() + 1..).unwrap_or_default();
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn refusals_use_the_words_of_docker() {
+    fn errors_match_docker() {
         let count = "invalid restart policy format: maximum retry count must be an integer";
         for (text, message, range) in [
             (":3", "invalid restart policy format: no policy provided before colon", 0..1),

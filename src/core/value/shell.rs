@@ -1,6 +1,6 @@
-//! Names in commands that are offered for copying: whatever a name holds, a shell takes it for one word.
+//! Shell quoting for names in suggested commands, so that they are safe to copy and run.
 
-/// The name as one word of a command.
+/// Quotes `name` if necessary, so that a shell reads it as one literal word.
 pub fn word(name: &str) -> String {
     let is_plain = |c: char| c.is_alphanumeric() || "_-./:=@%+,".contains(c);
     if !name.is_empty() && name.chars().all(is_plain) {
@@ -9,7 +9,7 @@ pub fn word(name: &str) -> String {
     format!("'{}'", name.replace('\'', "'\\''"))
 }
 
-/// The same for the first name after a command's options: one that begins with a dash is no option.
+/// Like [`word`], for the first positional argument. Adds `--` if the name starts with a dash.
 pub fn argument(name: &str) -> String {
     let end = if name.starts_with('-') { "-- " } else { "" };
     format!("{end}{}", word(name))
@@ -34,7 +34,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_is_no_option() {
+    fn a_leading_dash_is_not_read_as_an_option() {
         assert_eq!(argument("-rf"), "-- -rf");
         assert_eq!(argument("a b"), "'a b'");
     }

@@ -1,11 +1,11 @@
-//! Commands written as one text, split into words.
+//! Splits a command string into arguments.
 
 use std::iter::Peekable;
 use std::str::CharIndices;
 
 use crate::value::{Misfit, Refusal};
 
-/// Why a text is no command.
+/// The reason why a command cannot be split.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
     #[error("EOF found when expecting closing quote")]
@@ -16,10 +16,10 @@ pub enum Reason {
 
 type Text<'a> = Peekable<CharIndices<'a>>;
 
-/// The words of a command such as `sh -c "echo 'a b'"`, as google/shlex splits them.
+/// Splits a command such as `sh -c "echo 'a b'"` into words, as google/shlex does.
 ///
-/// Double quotes keep blanks and take a backslash before any character; single quotes are literal;
-/// `#` at the beginning of a word comments out the rest of the line. Nothing is expanded.
+/// In double quotes, a backslash escapes any character. Single quotes are literal. A `#` at the
+/// start of a word comments out the rest of the line. Nothing is expanded.
 pub fn words(text: &str) -> Result<Vec<String>, Misfit<Reason>> {
     let mut words = Vec::new();
     let mut rest = text.char_indices().peekable();
@@ -33,7 +33,7 @@ pub fn words(text: &str) -> Result<Vec<String>, Misfit<Reason>> {
     Ok(words)
 }
 
-/// The same, refused in Docker's words alone.
+/// Like [`words`], but the error holds only Docker's message.
 #[deprecated(note = "see `words`")]
 pub fn split(text: &str) -> Result<Vec<String>, Refusal> {
     words(text).map_err(Refusal::from)
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn an_open_end_is_refused_where_it_was_opened() {
+    fn unfinished_quotes_and_escapes_point_to_their_start() {
         for (text, message, range) in [
             ("a '", "EOF found when expecting closing quote", 2..3),
             ("a \"b c", "EOF found when expecting closing quote", 2..6),

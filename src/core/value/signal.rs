@@ -1,6 +1,6 @@
-//! Signals of Linux, by name or by number.
+//! Linux signals, by name or by number.
 
-/// The signals of Linux, but for those of the real-time range.
+/// The names of the Linux signals, except for the real-time signals.
 pub const KNOWN: &[&str] = &[
     "SIGABRT",
     "SIGALRM",
@@ -38,7 +38,7 @@ pub const KNOWN: &[&str] = &[
     "SIGXFSZ",
 ];
 
-/// Whether the Engine knows a signal; nothing stands for the signal of the image.
+/// Whether the Engine accepts `signal`. An empty string selects the image's stop signal.
 pub fn is_known(signal: &str) -> bool {
     let upper = signal.to_uppercase();
     let name = upper.strip_prefix("SIG").unwrap_or(&upper);

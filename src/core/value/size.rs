@@ -6,23 +6,23 @@ use crate::value::number::{self, read_float};
 use crate::value::quote::lower_text;
 use crate::value::{Misfit, Refusal};
 
-/// Why a text is no amount of memory.
+/// The reason why a memory size is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
-    /// There is no number, or one below zero.
+    /// The number is missing or negative.
     #[error("invalid size: '{text}'")]
     Invalid { text: String },
     #[error(transparent)]
     Number(number::Error),
-    /// No unit that Docker knows.
+    /// The unit is unknown.
     #[error("invalid suffix: '{suffix}'")]
     Suffix { suffix: String },
 }
 
-/// Bytes of a text such as `1.5g` (go-units' `RAMInBytes`).
+/// Parses a size such as `1.5g` into bytes, like `RAMInBytes` in go-units.
 ///
-/// Fractions of a byte are cut off. What reaches 2^63 bytes becomes the smallest negative number,
-/// silently, as in Docker on x86-64.
+/// Fractions of a byte are truncated. As in Docker on x86-64, 2^63 bytes or more silently become
+/// `i64::MIN`.
 pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
     let all = 0..text.len();
     let invalid =
@@ -48,7 +48,7 @@ pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
     Ok(to_integer(number * factor))
 }
 
-/// The same, refused in Docker's words alone.
+/// Like [`read`], but the error holds only Docker's message.
 #[deprecated(note = "see `read`")]
 pub fn parse(text: &str) -> Result<i64, Refusal> {
     read(text).map_err(Refusal::from)
@@ -73,7 +73,7 @@ fn factor(suffix: &str) -> Option<f64> {
     known.then(|| 1024f64.powi(power))
 }
 
-/// Go's conversion on x86-64, where whatever does not fit is the smallest number.
+/// Converts like Go on x86-64, which gives `i64::MIN` on overflow.
 fn to_integer(number: f64) -> i64 {
     if number < 9_223_372_036_854_775_808.0 { number as i64 } else { i64::MIN }
 }
@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn refusals_use_the_words_of_docker_and_point_at_the_part() {
+    fn errors_have_dockers_message_and_a_range() {
         for (text, message, range) in [
             ("m", "invalid size: 'm'", 0..1),
             ("inf", "invalid size: 'inf'", 0..3),

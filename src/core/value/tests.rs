@@ -1,4 +1,4 @@
-//! No text, however odd, makes a grammar panic.
+//! Property tests that no input makes a parser panic.
 
 use proptest::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::value::{
     key_value, mount, number, path, port, quote, restart, shlex, size, template,
 };
 
-/// Gives the text to every grammar, and counts those that take it.
+/// Runs every parser on `text`, and returns how many accept it.
 fn read_all(text: &str) -> usize {
     let lookup = |name: &str| name.len().is_multiple_of(2).then(|| name.to_owned());
     let _ = quote::quote(text);
@@ -50,7 +50,7 @@ proptest! {
     }
 
     #[test]
-    fn texts_of_telling_characters_are_read_without_panic(
+    fn special_characters_are_read_without_panic(
         text in "[-+:/.,_=!?$@%#\\\\{}()\\[\\]'\"~ \\n\\r\\t\\x000-9abcehkmnopstuxzKEPSé世ſ\u{212a}\u{130}]{0,24}",
     ) {
         prop_assert!(read_all(&text) <= 14);

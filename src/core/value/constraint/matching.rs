@@ -1,11 +1,12 @@
-//! Whether a node meets a constraint.
+//! Evaluates a constraint against a node.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use super::{Constraint, Key, Operator, same};
+use super::{Constraint, Key, Operator, equal_fold};
 
-/// What constraints can ask of a node. A node that has not described itself has empty texts.
+/// The properties of a node that constraints can test. They are empty if the node has not reported
+/// them.
 #[derive(Clone, Copy, Debug)]
 pub struct NodeFacts<'a> {
     pub id: &'a str,
@@ -13,15 +14,15 @@ pub struct NodeFacts<'a> {
     /// The node's address as the manager sees it, such as `10.0.0.5`.
     pub address: &'a str,
     pub role: Role,
-    /// As the engine reports it, such as `linux`.
+    /// The operating system that the Engine reports, such as `linux`.
     pub os: &'a str,
-    /// As the engine reports it, such as `x86_64`.
+    /// The architecture that the Engine reports, such as `x86_64`.
     pub arch: &'a str,
     pub labels: &'a BTreeMap<String, String>,
     pub engine_labels: &'a BTreeMap<String, String>,
 }
 
-/// What a node is in the swarm.
+/// The role of a node in the swarm.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Role {
     #[default]
@@ -29,7 +30,7 @@ pub enum Role {
     Manager,
 }
 
-/// What the value of a `node.ip` constraint means.
+/// The value of a `node.ip` constraint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Address {
     Single(IpAddr),
@@ -51,8 +52,8 @@ impl Address {
         (length <= bits).then_some(Self::Network(address, length))
     }
 
-    /// Whether a node with this address is meant. IPv4 and IPv6 do not mix, but for IPv4 written as
-    /// `::ffff:10.0.0.1`.
+    /// Whether this address or network matches `node`. IPv4 and IPv6 never match each other, except
+    /// for IPv4-mapped addresses such as `::ffff:10.0.0.1`.
     pub fn contains(self, node: IpAddr) -> bool {
         let node = node.to_canonical();
         let (network, length) = match self {
@@ -68,7 +69,7 @@ impl Address {
                 let node = node.to_ipv6_mapped().to_bits();
                 leading(net.to_bits(), 128, length) == leading(node, 128, length)
             }
-            // With a shorter prefix the network is an IPv6 one, which holds no IPv4 address.
+            // With a shorter prefix the network is IPv6, and contains no IPv4 address.
             (IpAddr::V6(net), _, IpAddr::V6(node)) => {
                 leading(net.to_bits(), 128, length) == leading(node.to_bits(), 128, length)
             }
@@ -77,7 +78,7 @@ impl Address {
     }
 }
 
-/// The first `length` of `width` bits.
+/// Returns the first `length` bits of a `width`-bit number.
 fn leading(bits: u128, width: u32, length: u32) -> u128 {
     bits.checked_shr(width.saturating_sub(length)).unwrap_or_default()
 }
@@ -107,7 +108,8 @@ impl Constraint {
         }
     }
 
-    /// Whether no node at all can meet the constraint: its key is unknown, or its value no address.
+    /// Whether no node can ever meet the constraint, because its key is unknown or its IP address
+    /// is invalid.
     pub fn is_hopeless(&self) -> bool {
         match self.key {
             Key::Unknown => true,
@@ -117,6 +119,6 @@ impl Constraint {
     }
 
     fn compare(&self, found: &str) -> bool {
-        same(found, &self.value.text) == (self.operator == Operator::Equal)
+        equal_fold(found, &self.value.text) == (self.operator == Operator::Equal)
     }
 }

@@ -12,19 +12,19 @@ use crate::value::{Misfit, Part, Refusal};
 const NODE_LABELS: &str = "node.labels.";
 const ENGINE_LABELS: &str = "engine.labels.";
 
-/// One condition that a node must meet.
+/// A parsed placement constraint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Constraint {
-    /// What of the node is compared.
+    /// The node property to compare.
     pub key: Key,
     /// The key as written.
     pub key_part: Part,
     pub operator: Operator,
-    /// Never empty; compared as a whole and without regard to case.
+    /// The value, which is never empty. It is compared as a whole, ignoring case.
     pub value: Part,
 }
 
-/// What of a node a constraint compares.
+/// The node property that a constraint compares.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Key {
     /// `node.id`
@@ -37,17 +37,17 @@ pub enum Key {
     Role,
     /// `node.platform.os`
     Os,
-    /// `node.platform.arch`, raw: `x86_64`, not `amd64`.
+    /// `node.platform.arch`, which is not normalized: `x86_64` does not match `amd64`.
     Arch,
-    /// `node.labels.NAME`; the name's case counts.
+    /// `node.labels.NAME`. The name is case-sensitive.
     NodeLabel(String),
-    /// `engine.labels.NAME`; the name's case counts.
+    /// `engine.labels.NAME`. The name is case-sensitive.
     EngineLabel(String),
     /// Anything else. No node meets such a constraint, not even with `!=`.
     Unknown,
 }
 
-/// The keys that Swarm knows, the label prefixes last.
+/// The keys that Swarm supports, followed by the two label prefixes.
 pub const KEYS: &[&str] = &[
     "node.id",
     "node.hostname",
@@ -59,7 +59,7 @@ pub const KEYS: &[&str] = &[
     ENGINE_LABELS,
 ];
 
-/// How a node's property and the value must relate.
+/// The comparison operator of a constraint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operator {
     Equal,
@@ -82,7 +82,7 @@ impl fmt::Display for Constraint {
     }
 }
 
-/// Why a text is no constraint.
+/// The reason why a constraint is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
     /// There is neither `==` nor `!=`.
@@ -94,9 +94,9 @@ pub enum Reason {
     Value { value: String },
 }
 
-/// Reads one constraint. The refusals are the manager's whole words.
+/// Parses a constraint. Errors display as the manager's complete message.
 pub fn read(text: &str) -> Result<Constraint, Misfit<Reason>> {
-    // `==` is looked for in the whole text before `!=` is.
+    // Swarm searches the whole string for `==` before it searches for `!=`.
     let split = [Operator::Equal, Operator::NotEqual]
         .into_iter()
         .find_map(|it| text.find(it.as_str()).map(|at| (it, at)));
@@ -114,7 +114,7 @@ pub fn read(text: &str) -> Result<Constraint, Misfit<Reason>> {
     Ok(Constraint { key: Key::read(&key_part.text), key_part, operator, value })
 }
 
-/// The same, refused in Docker's words alone.
+/// Like [`read`], but the error holds only Docker's message.
 #[deprecated(note = "see `read`")]
 pub fn parse(text: &str) -> Result<Constraint, Refusal> {
     read(text).map_err(Refusal::from)
@@ -126,7 +126,7 @@ fn trimmed(text: &str, range: Range<usize>) -> Part {
     Part::of(text, start..start + whole.trim().len())
 }
 
-/// At least two characters; the first is a letter or an underscore.
+/// A valid key has at least two characters and starts with a letter or an underscore.
 fn is_key(text: &str) -> bool {
     let mut chars = text.chars();
     let first = chars.next().is_some_and(|c| is_letter(c) || c == '_');
@@ -142,7 +142,7 @@ fn is_value_char(c: char) -> bool {
         || matches!(c, '\\' | '^' | '$' | '|' | '/')
 }
 
-/// ASCII, and what Go takes for `s` and `k` in other case.
+/// Matches ASCII letters, and the two characters that Go case-folds to `s` and `k`.
 fn is_letter(c: char) -> bool {
     c.is_ascii_alphabetic() || matches!(c, '\u{17f}' | '\u{212a}')
 }
@@ -151,7 +151,7 @@ impl Key {
     fn read(text: &str) -> Self {
         let label = |prefix: &str| {
             let (start, name) = text.split_at_checked(prefix.len())?;
-            (same(start, prefix) && !name.is_empty()).then(|| name.to_owned())
+            (equal_fold(start, prefix) && !name.is_empty()).then(|| name.to_owned())
         };
         if let Some(name) = label(NODE_LABELS) {
             return Self::NodeLabel(name);
@@ -171,8 +171,8 @@ impl Key {
     }
 }
 
-/// Go's `EqualFold`, exact where one text consists of the letters of keys and values.
-fn same(a: &str, b: &str) -> bool {
+/// Go's `strings.EqualFold`. Exact if one string has only characters that constraints allow.
+fn equal_fold(a: &str, b: &str) -> bool {
     if a.is_ascii() && b.is_ascii() {
         return a.eq_ignore_ascii_case(b);
     }

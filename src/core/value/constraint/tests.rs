@@ -1,4 +1,4 @@
-//! Recorded constraints against recorded nodes.
+//! Compares constraint parsing and matching with results recorded from Swarm.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -7,9 +7,9 @@ use serde_json::Value;
 
 use super::{Key, NodeFacts, Operator, Role, read};
 
-/// One node of the recording.
+/// A node in the recording.
 struct Node {
-    texts: BTreeMap<&'static str, String>,
+    properties: BTreeMap<&'static str, String>,
     role: Role,
     labels: BTreeMap<String, String>,
     engine_labels: BTreeMap<String, String>,
@@ -31,7 +31,7 @@ impl Node {
         let (platform, described) = (!is("no_platform"), !is("no_description"));
         let given =
             |known: bool, text: String| if known && described { text } else { String::new() };
-        let texts = BTreeMap::from([
+        let properties = BTreeMap::from([
             ("hostname", given(true, text("hostname", &id))),
             ("address", text("addr", "")),
             ("os", given(platform, text("os", "linux"))),
@@ -41,28 +41,28 @@ impl Node {
         let role = if text("role", "worker") == "manager" { Role::Manager } else { Role::Worker };
         let engine = !is("no_engine") && described;
         let engine_labels = if engine { labels("engine_labels") } else { BTreeMap::new() };
-        Self { texts, role, labels: labels("labels"), engine_labels }
+        Self { properties, role, labels: labels("labels"), engine_labels }
     }
 
     fn facts(&self) -> NodeFacts<'_> {
         NodeFacts {
-            id: &self.texts["id"],
-            hostname: &self.texts["hostname"],
-            address: &self.texts["address"],
+            id: &self.properties["id"],
+            hostname: &self.properties["hostname"],
+            address: &self.properties["address"],
             role: self.role,
-            os: &self.texts["os"],
-            arch: &self.texts["arch"],
+            os: &self.properties["os"],
+            arch: &self.properties["arch"],
             labels: &self.labels,
             engine_labels: &self.engine_labels,
         }
     }
 }
 
-/// What we say of a recorded case, in the recording's own form.
+/// Evaluates a recorded case, and returns the result in the format of the recording.
 fn answer(case: &Value, nodes: &[Node]) -> (bool, Option<String>, BTreeMap<String, bool>) {
     let list = case.get("exprs").and_then(Value::as_array).into_iter().flatten();
-    let texts = case.get("expr").into_iter().chain(list).filter_map(Value::as_str);
-    let constraints = match texts.map(read).collect::<Result<Vec<_>, _>>() {
+    let expressions = case.get("expr").into_iter().chain(list).filter_map(Value::as_str);
+    let constraints = match expressions.map(read).collect::<Result<Vec<_>, _>>() {
         Ok(constraints) => constraints,
         Err(refusal) => return (false, Some(refusal.to_string()), BTreeMap::new()),
     };
@@ -81,11 +81,11 @@ fn recorded(case: &Value) -> (bool, Option<String>, BTreeMap<String, bool>) {
 }
 
 #[test]
-#[expect(clippy::print_stdout, reason = "the figures are wanted")]
+#[expect(clippy::print_stdout, reason = "prints the conformance totals")]
 fn conformance_constraints() {
-    let folder =
+    let directory =
         std::env::var("CONFORMANCE_DIR").unwrap_or("../../fixtures/conformance".to_owned());
-    let path = PathBuf::from(folder).join("constraints.json");
+    let path = PathBuf::from(directory).join("constraints.json");
     let text = std::fs::read_to_string(&path).expect("recorded constraints");
     let recording: Value = serde_json::from_str(&text).expect("JSON");
     let nodes = recording.get("nodes").and_then(Value::as_array).expect("nodes");
@@ -101,7 +101,7 @@ fn conformance_constraints() {
 }
 
 #[test]
-fn the_parts_know_their_bytes() {
+fn parts_have_byte_ranges() {
     let constraint = read("  Node.Labels.Zone !=  eu 1 ").expect("a constraint");
     assert_eq!(constraint.key, Key::NodeLabel("Zone".to_owned()));
     assert_eq!(

@@ -28,24 +28,24 @@ static REFERENCE: LazyLock<Option<Regex>> = LazyLock::new(|| {
     Regex::new(&format!("^(?:({domain})/)?({path})(?::({tag}))?(?:@({digest}))?$")).ok()
 });
 
-/// Which image a service runs.
+/// A parsed image reference.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Image {
-    /// The registry, `docker.io` by default; empty for a bare identifier, and where Docker takes
-    /// what looks like one for a part of the repository, as with the `_` of `my_host.net/app`.
+    /// The registry, `docker.io` by default. Empty for a bare image ID, and if the host name is
+    /// invalid so that Docker treats it as part of the repository, as in `my_host.net/app`.
     pub domain: String,
     /// The repository in the registry, such as `library/nginx`; empty for a bare identifier.
     pub path: String,
     pub tag: Option<Part>,
     pub digest: Option<Part>,
-    /// The registry's bytes, if it is written.
+    /// The byte range of the registry, if the reference includes one.
     pub domain_range: Option<Range<usize>>,
-    /// The bytes of the repository without the registry.
+    /// The byte range of the repository, without the registry.
     pub path_range: Range<usize>,
 }
 
 impl Image {
-    /// Registry and repository in full, such as `docker.io/library/nginx`.
+    /// Returns the fully qualified repository, such as `docker.io/library/nginx`.
     pub fn name(&self) -> String {
         if self.domain.is_empty() {
             return self.path.clone();
@@ -53,7 +53,7 @@ impl Image {
         format!("{}/{}", self.domain, self.path)
     }
 
-    /// Registry and repository as people write them, such as `nginx`.
+    /// Returns the repository in its short form, such as `nginx`.
     pub fn familiar_name(&self) -> String {
         if self.domain != DEFAULT_DOMAIN {
             return self.name();
@@ -62,7 +62,7 @@ impl Image {
         short.unwrap_or(&self.path).to_owned()
     }
 
-    /// The whole reference as people write it, such as `nginx:1.27`.
+    /// Returns the whole reference in its short form, such as `nginx:1.27`.
     pub fn familiar(&self) -> String {
         let mut out = self.familiar_name();
         if let Some(tag) = &self.tag {
@@ -81,10 +81,11 @@ impl Image {
     }
 }
 
-/// Why a text is no reference.
+/// The reason why an image reference is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
-    /// Docker names the repository, or not.
+    /// The reference has uppercase letters. `name` is set if Docker's message includes the
+    /// repository.
     #[error("{}", uppercase(name.as_deref()))]
     Uppercase { name: Option<String> },
     #[error("invalid reference format")]
@@ -104,10 +105,10 @@ fn uppercase(name: Option<&str>) -> String {
     }
 }
 
-/// Reads a reference (`ParseAnyReference` of distribution/reference), 64 hexadecimal digits and
-/// bare digests included.
+/// Parses a reference like `ParseAnyReference` in distribution/reference. This also accepts a bare
+/// image ID or digest.
 ///
-/// The texts of refusals come after `invalid image reference for service NAME: ` in Docker.
+/// Docker prefixes the error with `invalid image reference for service NAME: `.
 pub fn read(text: &str) -> Result<Image, Misfit<Reason>> {
     let all = 0..text.len();
     let bare = text.len() == 64 && is_hexadecimal(text);
@@ -134,7 +135,7 @@ pub fn read(text: &str) -> Result<Image, Misfit<Reason>> {
         let reason = if uppercase { Reason::Uppercase { name: None } } else { Reason::Format };
         return Err(Misfit::new(reason, all));
     };
-    // The end of the whole is the end of the text; only its beginning may be added.
+    // `whole` differs from `text` only by a prefix, so offsets are mapped from the end.
     let part = |found: Range<usize>| {
         let from_end = |at: usize| text.len().saturating_sub(whole.len() - at);
         let range = from_end(found.start)..from_end(found.end);
@@ -161,13 +162,13 @@ pub fn read(text: &str) -> Result<Image, Misfit<Reason>> {
     })
 }
 
-/// The same, refused in Docker's words alone.
+/// Like [`read`], but the error holds only Docker's message.
 #[deprecated(note = "see `read`")]
 pub fn parse(text: &str) -> Result<Image, Refusal> {
     read(text).map_err(Refusal::from)
 }
 
-/// What the grammar finds in a reference.
+/// The capture groups of the reference grammar.
 struct Groups {
     has_domain: bool,
     path: Range<usize>,
@@ -189,7 +190,7 @@ fn groups(whole: &str) -> Option<Groups> {
     })
 }
 
-/// Registry, the rest, and where the registry ends if it is written.
+/// Returns the registry, the remainder, and the end offset of the registry if `text` includes one.
 fn split_domain(text: &str) -> (&str, String, Option<usize>) {
     let Some((first, rest)) = text.split_once('/') else {
         return (DEFAULT_DOMAIN, [OFFICIAL, text].concat(), None);

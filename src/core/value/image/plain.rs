@@ -1,4 +1,4 @@
-//! Plain references, as nearly all are: read without the grammar, and just as it would read them.
+//! A fast path that parses common references without the regular expression, with the same result.
 
 use std::ops::Range;
 
@@ -11,10 +11,9 @@ pub(super) struct Plain {
     pub tag: Option<Range<usize>>,
 }
 
-/// The longest tag.
 const LONGEST_TAG: usize = 128;
 
-/// Reads a reference that begins with a registry; none where only the grammar can tell.
+/// Parses a reference that starts with a registry. Returns `None` if the full grammar is needed.
 pub(super) fn read(whole: &str) -> Option<Plain> {
     let slash = whole.find('/')?;
     let rest = &whole[slash + 1..];
@@ -32,8 +31,8 @@ pub(super) fn read(whole: &str) -> Option<Plain> {
 
 fn is_domain(text: &str) -> bool {
     let (host, port) = text.split_once(':').unwrap_or((text, "0"));
-    let is_label = |it: &str| {
-        let bytes = it.as_bytes();
+    let is_label = |label: &str| {
+        let bytes = label.as_bytes();
         bytes.first().is_some_and(u8::is_ascii_alphanumeric)
             && bytes.last().is_some_and(u8::is_ascii_alphanumeric)
             && bytes.iter().all(|it| it.is_ascii_alphanumeric() || *it == b'-')
@@ -42,10 +41,10 @@ fn is_domain(text: &str) -> bool {
     is_port && host.split('.').all(is_label)
 }
 
-/// Small letters and digits in groups, single signs between them.
+/// Whether `text` consists of lowercase letters and digits, with single separators between them.
 fn is_component(text: &str) -> bool {
-    let is_group = |it: &[u8]| {
-        !it.is_empty() && it.iter().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit())
+    let is_group = |group: &[u8]| {
+        !group.is_empty() && group.iter().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit())
     };
     text.as_bytes().split(|it| matches!(it, b'.' | b'_' | b'-')).all(is_group)
 }
@@ -73,9 +72,8 @@ mod tests {
     }
 
     proptest! {
-        /// What is read has the parts that the grammar finds.
         #[test]
-        fn what_is_plain_is_read_as_the_grammar_reads_it(text in "[aB1._:/@-]{0,12}|[a-c]{1,2}[.:][a1]{1,2}/[a-c._-]{1,5}/?[a-c]{0,2}(:[A1._-]{0,4})?") {
+        fn fast_path_agrees_with_the_grammar(text in "[aB1._:/@-]{0,12}|[a-c]{1,2}[.:][a1]{1,2}/[a-c._-]{1,5}/?[a-c]{0,2}(:[A1._-]{0,4})?") {
             if let Some(plain) = read(&text) {
                 let grammar = REFERENCE.as_ref().expect("a grammar");
                 let groups = grammar.captures(&text).expect(&text);

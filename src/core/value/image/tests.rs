@@ -1,4 +1,4 @@
-//! References that Docker takes or refuses.
+//! Tests for valid and invalid image references.
 
 use super::{Image, read};
 
@@ -52,7 +52,7 @@ fn references_are_split_and_completed() {
 }
 
 #[test]
-fn the_parts_know_their_bytes() {
+fn parts_have_byte_ranges() {
     let digest = format!("sha256:{}", "a".repeat(64));
     for prefix in ["docker.io/", "index.docker.io/", "", "my.reg:5000/"] {
         let reference = format!("{prefix}nginx:1.2@{digest}");
@@ -67,7 +67,7 @@ fn the_parts_know_their_bytes() {
 }
 
 #[test]
-fn what_cannot_be_a_registry_is_a_part_of_the_repository() {
+fn an_invalid_host_becomes_part_of_the_repository() {
     let image = read("my_host.net/app:1").expect("Docker takes it");
     assert_eq!((image.domain.as_str(), image.path.as_str()), ("", "my_host.net/app"));
     assert_eq!((image.domain_range.clone(), image.path_range.clone()), (None, 0..15));
@@ -87,7 +87,7 @@ fn the_familiar_form_has_tag_and_digest() {
 }
 
 #[test]
-fn refusals_use_the_words_of_docker() {
+fn errors_match_docker() {
     let hex = "A".repeat(64);
     let long = format!("a/{}", "b".repeat(260));
     for (reference, message) in [

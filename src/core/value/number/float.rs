@@ -2,7 +2,7 @@
 
 use super::{Error, Fault};
 
-/// A number with a fraction, or Go's words of refusal. Beyond the range of a double it is refused.
+/// Parses a float. Values outside the range of `f64` are an error.
 pub fn read_float(text: &str) -> Result<f64, Error> {
     if let Some(special) = special(text) {
         return Ok(special);
@@ -14,7 +14,7 @@ pub fn read_float(text: &str) -> Result<f64, Error> {
     Ok(number)
 }
 
-/// The same, refused in words alone.
+/// Like [`read_float`], but returns the error as a string.
 #[deprecated(note = "see `read_float`")]
 pub fn parse_float(text: &str) -> Result<f64, String> {
     read_float(text).map_err(|it| it.to_string())
@@ -31,7 +31,7 @@ fn special(text: &str) -> Option<f64> {
     Some(if text.starts_with('-') { f64::NEG_INFINITY } else { f64::INFINITY })
 }
 
-/// The number, which is infinite when out of range.
+/// Parses a float. The result is infinite if the value is out of range.
 fn read(text: &str) -> Option<f64> {
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
     let bytes = unsigned.as_bytes();
@@ -45,13 +45,12 @@ fn read(text: &str) -> Option<f64> {
     }
     let plain: String = text.chars().filter(|it| *it != '_').collect();
     let digits = plain.strip_prefix(['+', '-']).unwrap_or(&plain);
-    // What remains of the difference to Rust's own grammar are the words for no numbers.
+    // Rust's parser would also accept words such as `inf`, which are handled separately.
     let numeric = digits.starts_with(|c: char| c.is_ascii_digit() || c == '.');
-    // An underscore may not stand in for the digits of an exponent.
     if numeric { plain.parse().ok() } else { None }
 }
 
-/// Whether each underscore stands between digits, or between `0x` and a digit.
+/// Whether every underscore is between two digits, or between a prefix such as `0x` and a digit.
 fn underscores_separate_digits(bytes: &[u8]) -> bool {
     let prefix = bytes.len() >= 2 && bytes[0] == b'0' && b"box".contains(&(bytes[1] | 0x20));
     let hexadecimal = prefix && bytes[1] | 0x20 == b'x';
@@ -68,7 +67,7 @@ fn underscores_separate_digits(bytes: &[u8]) -> bool {
     previous != b'_'
 }
 
-/// The number after `0x`, such as `1.8p4`; the exponent is obligatory.
+/// Parses the part after `0x`, such as `1.8p4`. The exponent is required.
 fn read_hexadecimal(bytes: &[u8]) -> Option<f64> {
     let (mut mantissa, mut lost, mut exponent) = (0u64, false, 0i64);
     let (mut digits, mut point) = (false, false);
@@ -107,8 +106,8 @@ fn read_hexadecimal(bytes: &[u8]) -> Option<f64> {
     Some(assemble(mantissa, lost, exponent + if negative { -written } else { written }))
 }
 
-/// mantissa × 2^exponent, rounded to the nearest double, ties to even; `lost` says that the true
-/// mantissa is a little bigger.
+/// Computes `mantissa × 2^exponent`, rounded to the nearest `f64` with ties to even. `lost` means
+/// that non-zero digits were cut off the mantissa.
 fn assemble(mantissa: u64, lost: bool, exponent: i64) -> f64 {
     if mantissa == 0 {
         return 0.0;
@@ -171,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn refusals_are_worded_as_by_go() {
+    fn errors_match_go() {
         for text in [
             "", " 50", "5.5.5", ".", "0x10", "1kb5", "1,5", "1 2", "4mb", "foo", "_1", "1_",
             "1__0", "1_.5", "1e_5", "1e", "1e+", "0x.p1", "0xp1", "0x1p", "0x1p_1", "+nan",

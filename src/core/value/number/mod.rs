@@ -1,14 +1,14 @@
-//! Numbers from text and back, the way Go does it.
+//! Parses and formats numbers as Go does.
 
 mod float;
 
-#[expect(deprecated, reason = "programs may call it")]
+#[expect(deprecated, reason = "part of the released API")]
 pub use float::parse_float;
 pub use float::read_float;
 
 use crate::value::quote::quote;
 
-/// A decimal integer (Go's `strconv.Atoi`), or Go's words of refusal.
+/// Parses a decimal integer, like Go's `strconv.Atoi`.
 pub fn read_integer(text: &str) -> Result<i64, Error> {
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
     if digits.is_empty() || !digits.bytes().all(|it| it.is_ascii_digit()) {
@@ -17,19 +17,21 @@ pub fn read_integer(text: &str) -> Result<i64, Error> {
     text.parse().map_err(|_| Error::new("Atoi", text, Fault::Range))
 }
 
-/// The same, refused in words alone.
+/// Like [`read_integer`], but returns the error as a string.
 #[deprecated(note = "see `read_integer`")]
 pub fn atoi(text: &str) -> Result<i64, String> {
     read_integer(text).map_err(|it| it.to_string())
 }
 
-/// A number as a label or variable has it (Go's `FormatFloat(x, 'g', -1, 64)`): the shortest
-/// digits that give it back, with an exponent below -4 and from 6 on.
+/// Formats a number for a label or variable, like Go's `FormatFloat(x, 'g', -1, 64)`. Uses the
+/// shortest digits that round-trip, and scientific notation if the exponent is below -4 or at least
+/// 6.
 pub fn format_float(number: f64) -> String {
     format_general(number, 6)
 }
 
-/// A number as Go's `%v` prints it: like [`format_float`], but with an exponent from 21 on only.
+/// Like [`format_float`], but large numbers use scientific notation only from exponent 21, as with
+/// Go's `%v`.
 pub fn format_float_plainly(number: f64) -> String {
     format_general(number, 21)
 }
@@ -51,17 +53,17 @@ fn format_general(number: f64, threshold: i32) -> String {
     format!("{digits}e{sign}{:02}", exponent.unsigned_abs())
 }
 
-/// Why a text is no number: Go's `strconv.NumError`.
+/// The error for an invalid number, like Go's `strconv.NumError`.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("strconv.{function}: parsing {}: {fault}", quote(text))]
 pub struct Error {
-    /// Go's function.
+    /// The name of the Go function, which appears in the message.
     function: &'static str,
     text: String,
     pub fault: Fault,
 }
 
-/// What is wrong with a text that is to be a number.
+/// The reason why a number is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Fault {
     #[error("invalid syntax")]

@@ -7,7 +7,7 @@ use std::ops::{Range, RangeInclusive};
 use crate::value::release::Release;
 use crate::value::{Misfit, Part, Refusal};
 
-/// How packets reach a port.
+/// The transport protocol of a port.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Protocol {
     #[default]
@@ -39,26 +39,26 @@ pub struct Port {
     pub protocol: Protocol,
     /// The port in the container.
     pub target: u16,
-    /// The port on the nodes; 0 leaves the choice to Swarm.
+    /// The port on the nodes. If it is 0, Swarm chooses one.
     pub published: u16,
 }
 
-/// What one item of `ports` in short syntax stands for.
+/// The ports that one short-syntax item expands to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ports {
-    /// In Docker's order, which sorts targets as text: 10, 11, 9.
+    /// The ports in Docker's order, which sorts targets as strings: 10, 11, 9.
     pub ports: Vec<Port>,
-    /// The address as written, if it has any effect on what Docker says: Swarm ignores it.
+    /// The host address, if Docker warns about it. Swarm ignores the address.
     pub ignored_address: Option<Part>,
-    /// What Docker prints about the address.
+    /// Docker's warnings about the address.
     pub warnings: Vec<String>,
-    /// The bytes of the published port or range.
+    /// The byte range of the published port or port range.
     pub published_range: Option<Range<usize>>,
-    /// The bytes of the target port or range.
+    /// The byte range of the target port or port range.
     pub target_range: Range<usize>,
 }
 
-/// Why a text is no port.
+/// The reason why a port is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
     #[error("no port specified: {text}<empty>")]
@@ -67,33 +67,33 @@ pub enum Reason {
     Target { text: String },
     #[error("invalid hostPort: {text}")]
     Published { text: String },
-    /// Ranges of different lengths.
+    /// The two port ranges have different lengths.
     #[error("invalid ranges specified for container and host Ports: {targets} and {published}")]
     Ranges { targets: String, published: String },
     #[error("invalid proto: {name}")]
     Protocol { name: String },
     #[error("invalid IP address: {text}")]
     Address { text: String },
-    /// Brackets that surround no address.
+    /// The brackets around the address are malformed.
     #[error("invalid IP address {text}: address {text}:: {fault}")]
     Brackets { text: String, fault: &'static str },
 }
 
 /// Reads one item, such as `8080:80/udp` (`nat.ParsePortSpec` of go-connections).
 ///
-/// The refusals are what `docker run --publish` says; for a stack Docker only says that the item
+/// Errors match those of `docker run --publish`. For a stack, Docker reports only that the item
 /// does not match the format.
 pub fn read(text: &str) -> Result<Ports, Misfit<Reason>> {
     read_as(text, Release::default())
 }
 
-/// The same, refused in Docker's words alone.
+/// Like [`read`], but the error holds only Docker's message.
 #[deprecated(note = "see `read`")]
 pub fn parse(text: &str) -> Result<Ports, Refusal> {
     read(text).map_err(Refusal::from)
 }
 
-/// Reads one item as the client of a release does.
+/// Like [`read`], but with the behavior of a specific client release.
 pub fn read_as(text: &str, release: Release) -> Result<Ports, Misfit<Reason>> {
     let (target, before) = last_section(text, text.len());
     let (host, address) = match before {
@@ -145,7 +145,7 @@ pub fn read_as(text: &str, release: Release) -> Result<Ports, Misfit<Reason>> {
     })
 }
 
-/// The bytes after the last colon before `end`, and where that colon stands.
+/// Returns the range after the last colon before `end`, and the offset of that colon.
 fn last_section(text: &str, end: usize) -> (Range<usize>, Option<usize>) {
     match text.get(..end).and_then(|it| it.rfind(':')) {
         Some(colon) => (colon + 1..end, Some(colon)),
@@ -153,8 +153,8 @@ fn last_section(text: &str, end: usize) -> (Range<usize>, Option<usize>) {
     }
 }
 
-/// Ports up to the first slash; the protocol up to the second, what follows is ignored by client 28
-/// and a part of the protocol for client 29.
+/// Splits a section into ports and protocol at the first slash. Client 28 ignores everything from a
+/// second slash on, while client 29 treats it as part of the protocol.
 fn split_protocol(
     text: &str,
     range: Range<usize>,
@@ -184,7 +184,7 @@ fn parse_range(text: &str, release: Release) -> Option<RangeInclusive<u16>> {
     (first <= last && is_read).then_some(first..=last)
 }
 
-/// Client 29 takes a `+` before the number, as Rust does.
+/// Client 29 accepts a leading `+`, as Rust's parser does.
 fn parse_port(text: &str, release: Release) -> Option<u16> {
     if release == Release::V28 && text.starts_with('+') { None } else { text.parse().ok() }
 }
@@ -206,7 +206,7 @@ fn combine(
     sorted(pairs.map(|(target, published)| Port { protocol, target, published }).collect())
 }
 
-/// Docker sorts the targets as text.
+/// Docker sorts the targets as strings.
 fn sorted(mut ports: Vec<Port>) -> Vec<Port> {
     ports.sort_by_cached_key(|it| it.target.to_string());
     ports
@@ -265,7 +265,7 @@ fn parse_address(part: &Part) -> Result<Option<Address>, Misfit<Reason>> {
     }
 }
 
-/// Go's `net.SplitHostPort` of the text and a colon.
+/// Applies Go's `net.SplitHostPort` to `text` followed by a colon.
 fn without_brackets(text: &str) -> Result<&str, &'static str> {
     let Some((host, rest)) = text.get(1..).and_then(|it| it.split_once(']')) else {
         return Err("missing ']' in address");

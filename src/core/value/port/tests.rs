@@ -1,4 +1,4 @@
-//! Recorded items of `ports` and what Docker makes of them.
+//! Compares port parsing with results recorded from Docker.
 
 use super::{Port, Ports, Protocol, read, read_as};
 use crate::value::release::Release;
@@ -9,7 +9,7 @@ fn triples(ports: &Ports) -> Vec<(&'static str, u16, u16)> {
 }
 
 #[test]
-fn items_become_the_ports_that_docker_makes_of_them() {
+fn items_expand_to_the_same_ports_as_in_docker() {
     for (text, expected) in [
         ("80", &[("tcp", 80, 0)][..]),
         ("8080:80", &[("tcp", 80, 8080)]),
@@ -60,7 +60,7 @@ fn an_address_is_ignored_with_a_warning_per_port() {
 }
 
 #[test]
-fn refusals_say_what_docker_run_says_and_point_at_the_part() {
+fn errors_match_docker_run_and_have_a_range() {
     for (text, message, range) in [
         ("", "no port specified: <empty>", 0..0),
         ("80:", "no port specified: 80:<empty>", 3..3),
@@ -112,7 +112,7 @@ fn refusals_say_what_docker_run_says_and_point_at_the_part() {
 }
 
 #[test]
-fn the_parts_know_their_bytes() {
+fn parts_have_byte_ranges() {
     let ports = read("127.0.0.1:8080:80/udp").expect("a port");
     assert_eq!((ports.published_range, ports.target_range), (Some(10..14), 15..17));
     assert_eq!(ports.ports, [Port { protocol: Protocol::Udp, target: 80, published: 8080 }]);

@@ -1,18 +1,18 @@
-//! The words of one `{{…}}`.
+//! Splits one `{{…}}` placeholder into tokens.
 
 use crate::value::Part;
 
-/// A piece of a placeholder that matters here.
+/// A token of a placeholder.
 pub(super) enum Token {
-    /// A chain such as `.Node.Hostname`, of the data given to the template.
+    /// A field of the template's data, such as `.Node.Hostname`.
     Field(Part),
     /// A function or a keyword.
     Word(Part),
-    /// A text, a number, a variable, a comment, a sign.
+    /// A string, number, variable, comment or operator.
     Other,
 }
 
-/// The tokens from `start` on, and where the placeholder ends if it does.
+/// Returns the tokens from `start` on, and the end of the placeholder if it is closed.
 pub(super) fn tokens(text: &str, start: usize) -> (Vec<Token>, Option<usize>) {
     let (mut found, mut at, mut chained) = (Vec::new(), start, false);
     loop {
@@ -39,13 +39,13 @@ pub(super) fn tokens(text: &str, start: usize) -> (Vec<Token>, Option<usize>) {
                 _ => Token::Other,
             });
         }
-        // A chain after a variable or a parenthesis is not of the template's data.
+        // A field after a variable or a parenthesis does not refer to the template's data.
         chained = first == '$' || first == ')';
         at += length;
     }
 }
 
-/// The length of a quoted text with its quotes.
+/// Returns the length of a quoted string, including its quotes.
 fn quoted(text: &str, mark: char) -> Option<usize> {
     let mut escaped = false;
     for (at, c) in text.char_indices().skip(1) {

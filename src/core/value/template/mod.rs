@@ -1,7 +1,7 @@
 //! Swarm's placeholders such as `{{.Node.Hostname}}`.
 //!
-//! The manager fills them in environment values, the hostname, sources and targets of mounts, and
-//! labels and options of their volumes, and nowhere else.
+//! Swarm expands them only in environment values, the hostname, the sources and targets of mounts,
+//! and the labels and options of their volumes.
 
 mod lex;
 
@@ -31,23 +31,23 @@ pub const FUNCTIONS: &[&str] = &[
     "or", "print", "printf", "println", "slice", "urlquery",
 ];
 
-/// Words of Go's template language that are no functions.
+/// The keywords of Go's template language.
 const KEYWORDS: &[&str] = &[
     "block", "break", "continue", "define", "else", "end", "false", "if", "nil", "range",
     "template", "true", "with",
 ];
 
-/// Words after which a field need not belong to Swarm's own data.
+/// The keywords that rebind `.`, so that later fields cannot be checked.
 const REBINDING: &[&str] = &["block", "define", "range", "template", "with"];
 
-/// One `{{…}}` of a text.
+/// A `{{…}}` placeholder.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Placeholder {
-    /// The bytes from `{{` to `}}`.
+    /// The byte range from `{{` to `}}`.
     pub range: Range<usize>,
-    /// The fields it names, such as `.Node.Hostname`.
+    /// The fields that it uses, such as `.Node.Hostname`.
     pub fields: Vec<Part>,
-    /// What the manager refuses in it.
+    /// The reasons why the manager refuses it.
     pub problems: Vec<Problem>,
 }
 
@@ -58,16 +58,16 @@ pub enum Problem {
     Unclosed,
     /// There is nothing between the braces.
     Empty,
-    /// No such field.
+    /// The field does not exist.
     UnknownField(Part),
-    /// `.Service.Labels.NAME`: refused when the service is created, as labels are filled in later.
-    /// `index .Service.Labels "NAME"` works.
+    /// `.Service.Labels.NAME`. The manager refuses it when the service is created, because the
+    /// labels are not available yet. `index .Service.Labels "NAME"` works.
     LabelField(Part),
-    /// No such function.
+    /// The function does not exist.
     UnknownFunction(Part),
 }
 
-/// The placeholders of a text, in order.
+/// Returns the placeholders in `text`, in order.
 pub fn placeholders(text: &str) -> Vec<Placeholder> {
     let (mut found, mut at, mut rebound) = (Vec::new(), 0, false);
     while let Some(start) = text.get(at..).and_then(|it| it.find("{{")).map(|it| at + it) {
@@ -103,7 +103,7 @@ impl Placeholder {
         let inner = |it: &&str| it.strip_prefix(text).is_some_and(|rest| rest.starts_with('.'));
         let known = FIELDS.contains(&text) || FIELDS.iter().any(inner);
         if rebound || known {
-            // Nothing to say.
+            // The field is valid or cannot be checked.
         } else if text.starts_with(".Service.Labels.") {
             self.problems.push(Problem::LabelField(part.clone()));
         } else {
@@ -129,9 +129,9 @@ mod tests {
     }
 
     #[test]
-    fn placeholders_know_their_fields_and_bytes() {
+    fn placeholders_have_fields_and_byte_ranges() {
         let found = placeholders("é-{{.Node.Hostname}}-{{ printf \"%s}}\" .Task.Slot | len }}");
-        let told: Vec<_> = found
+        let actual: Vec<_> = found
             .iter()
             .map(|found| {
                 let fields = found.fields.iter().map(|it| (it.text.as_str(), it.range.clone()));
@@ -140,12 +140,12 @@ mod tests {
             .collect();
         let expected =
             [(3..21, vec![(".Node.Hostname", 5..19)]), (22..58, vec![(".Task.Slot", 39..49)])];
-        assert_eq!(told, expected);
+        assert_eq!(actual, expected);
         assert!(placeholders("no {placeholder} }}").is_empty());
     }
 
     #[test]
-    fn what_the_manager_refuses_is_told() {
+    fn reports_placeholders_that_the_manager_refuses() {
         for (text, expected) in [
             ("{{.Service.Name}}.{{.Task.ID}}", &[][..]),
             ("{{.}} {{.Node}} {{- .Node.Platform.OS -}}", &[]),
