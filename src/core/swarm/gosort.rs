@@ -1,6 +1,7 @@
-//! The order in which Go's `sort.Slice` leaves what compares equal. Docker's client sorts ports
-//! by their published number alone, so the order of the rest is its sort's affair: pattern-defeating
-//! quicksort with Go's constants.
+//! Go's `sort.Slice`: pattern-defeating quicksort with Go's constants.
+//!
+//! The sort is unstable, so the order of equal items depends on the exact algorithm. That order is
+//! visible in Docker, for example because the client sorts ports only by published port.
 
 const INSERTION: usize = 12;
 const NINTHER: usize = 50;
@@ -12,7 +13,7 @@ enum Hint {
     Decreasing,
 }
 
-/// Sorts as Go does.
+/// Sorts `items`, leaving equal ones in the same order as Go does.
 pub(crate) fn sort_by<T>(items: &mut [T], less: fn(&T, &T) -> bool) {
     let n = items.len();
     let mut sort = Sort { items, less };
@@ -244,7 +245,7 @@ mod tests {
     use super::sort_by;
 
     #[test]
-    fn equals_are_left_as_docker_leaves_them() {
+    fn equal_items_end_up_in_gos_order() {
         let published = |target| match target {
             7 | 15 | 16 => 80,
             13 => 443,

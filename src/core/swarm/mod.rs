@@ -1,4 +1,4 @@
-//! What Swarm is asked to run: plain, comparable, in the Engine API's own form.
+//! The specs that a deploy sends to the Engine API, and the checks that Swarm applies to them.
 
 pub mod convert;
 pub(crate) mod gosort;

@@ -1,4 +1,4 @@
-//! What an Engine passes over in a spec without a word because it is older than the field.
+//! The service fields that older Engines silently ignore.
 
 use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::value::release::Version;
@@ -9,17 +9,17 @@ pub type Api = (u32, u32);
 /// A field of services that older Engines do not know.
 #[derive(Debug)]
 pub struct Newer {
-    /// By the keys of a stack file.
+    /// The name of the field in a stack file.
     pub name: &'static str,
-    /// The first Docker that knows it.
+    /// The first Docker version that supports the field.
     pub docker: &'static str,
     api: Api,
-    /// Takes it out of a spec, and says whether it was there.
+    /// Removes the field from a spec, and returns whether it was set.
     take: fn(&mut ServiceSpec) -> bool,
 }
 
 impl Newer {
-    /// The same, to be compared.
+    /// Returns [`Self::docker`] as a comparable version.
     pub fn since(&self) -> Version {
         Version::read(self.docker).unwrap_or(Version(0, 0, 0))
     }
@@ -75,24 +75,24 @@ static FIELDS: &[Newer] = &[
     },
 ];
 
-/// What a spec has that some Engines do not know.
+/// Returns the fields of `spec` that some Engines do not support.
 pub fn used(spec: &ServiceSpec) -> Vec<&'static Newer> {
     let mut spec = spec.clone();
     FIELDS.iter().filter(|it| (it.take)(&mut spec)).collect()
 }
 
-/// Leaves of a spec what an Engine of this version reads, and says what else there was. All is read
-/// where the version is not known.
+/// Removes the fields that API version `api` does not support, and returns those that were set.
+/// Removes nothing if the version is unknown.
 pub fn pass_over(spec: &mut ServiceSpec, api: Option<Api>) -> Vec<&'static Newer> {
     let Some(api) = api else { return Vec::new() };
     FIELDS.iter().filter(|it| api < it.api && (it.take)(spec)).collect()
 }
 
-/// All services as an Engine of this version reads them.
+/// Returns `specs` without the service fields that API version `api` does not support.
 pub fn read(specs: &Specs, api: Option<Api>) -> Specs {
     let mut specs = specs.clone();
-    for it in specs.services.values_mut() {
-        pass_over(it, api);
+    for service in specs.services.values_mut() {
+        pass_over(service, api);
     }
     specs
 }
@@ -104,7 +104,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn an_engine_reads_what_it_knows() {
+    fn older_engines_drop_newer_fields() {
         let spec = json!({ "TaskTemplate": { "ContainerSpec": {
             "Healthcheck": { "Retries": 3, "StartInterval": 5 },
             "Mounts": [{ "Target": "/a", "VolumeOptions": { "Subpath": "b" } }] } } });

@@ -1,4 +1,4 @@
-//! What nodes refuse of services that the client and the managers accept: each task is rejected.
+//! Specs that the client and the managers accept, but whose tasks are rejected by nodes.
 
 use std::fmt;
 use std::net::IpAddr;
@@ -12,10 +12,10 @@ use crate::value::{capability, signal};
 /// The smallest memory limit of a container, in bytes.
 pub const LEAST_MEMORY: i64 = 6 << 20;
 
-/// The word for the node's own address in `extra_hosts`.
+/// The special address in `extra_hosts` that refers to the node itself.
 pub const HOST_GATEWAY: &str = "host-gateway";
 
-/// Why every Linux node rejects the tasks of a service. Prints Docker's words.
+/// The reason why every Linux node rejects the tasks of a service. Displays as Docker's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Rejection {
     StopSignal(String),
@@ -26,9 +26,9 @@ pub enum Rejection {
     Address(String),
     /// A memory limit below [`LEAST_MEMORY`].
     Memory,
-    /// A mount in place of the whole file system.
+    /// A mount whose target is `/`.
     MountTarget,
-    /// A limit that is higher than the CPUs of the nodes, which have so many at most.
+    /// A CPU limit that exceeds every node. Holds the number of CPUs of the largest node.
     Cpus(i64),
 }
 
@@ -61,16 +61,16 @@ pub fn rejection(spec: &ServiceSpec) -> Option<Rejection> {
         return Some(Rejection::StopSignal(container.stop_signal.clone()));
     }
     let mut capabilities = container.capability_add.iter().chain(&container.capability_drop);
-    if let Some(it) = capabilities.find(|it| !capability::is_known(it)) {
-        return Some(Rejection::Capability(it.clone()));
+    if let Some(name) = capabilities.find(|it| !capability::is_known(it)) {
+        return Some(Rejection::Capability(name.clone()));
     }
     let dir = &container.dir;
     if !dir.is_empty() && !dir.starts_with('/') && !is_windows_absolute(dir) {
         return Some(Rejection::WorkingDirectory(dir.clone()));
     }
     let mut hosts = container.hosts.iter().filter_map(|it| it.rsplit_once(' '));
-    if let Some((it, _)) = hosts.find(|it| !is_address(it.0)) {
-        return Some(Rejection::Address(it.to_owned()));
+    if let Some((address, _)) = hosts.find(|it| !is_address(it.0)) {
+        return Some(Rejection::Address(address.to_owned()));
     }
     if container.mounts.iter().any(|it| is_root(&it.target)) {
         return Some(Rejection::MountTarget);
@@ -80,7 +80,8 @@ pub fn rejection(spec: &ServiceSpec) -> Option<Rejection> {
     (1..LEAST_MEMORY).contains(&memory).then_some(Rejection::Memory)
 }
 
-/// Whether a node can use this as the address of an extra host. Placeholders get their value on the node.
+/// Whether a node accepts `text` as the address of an extra host. Placeholders are accepted,
+/// because they are expanded on the node.
 pub fn is_address(text: &str) -> bool {
     let text = text.trim();
     text == HOST_GATEWAY || text.contains("{{") || text.parse::<IpAddr>().is_ok()
@@ -91,7 +92,8 @@ pub fn is_root(target: &str) -> bool {
     target.starts_with('/') && clean(Path::new(target)) == Path::new("/")
 }
 
-/// Whether a node with so many billionths of a CPU rejects the tasks of a service, whose limit is higher.
+/// Whether the service's CPU limit exceeds `nano_cpus`, so that a node of that size rejects its
+/// tasks.
 pub fn has_too_few_cpus(nano_cpus: i64, spec: &ServiceSpec) -> bool {
     let limits = spec.task_template.resources.as_ref().and_then(|it| it.limits.as_ref());
     limits.is_some_and(|it| it.nano_cpus > nano_cpus)
@@ -107,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_reject_what_no_container_can_have() {
+    fn nodes_reject_invalid_container_settings() {
         for (template, reason) in [
             (r#"{"ContainerSpec": {"StopSignal": "SIGQIUT"}}"#, "invalid signal: SIGQIUT"),
             (

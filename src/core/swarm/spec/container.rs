@@ -5,7 +5,7 @@ use crate::swarm::spec::{
 };
 use serde::{Deserialize, Serialize};
 
-/// What a container is made of.
+/// The configuration of a task's container.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct ContainerSpec {
@@ -21,7 +21,7 @@ pub struct ContainerSpec {
     pub args: Vec<String>,
     #[serde(skip_serializing_if = "is_empty")]
     pub hostname: String,
-    /// `NAME=value`, or `NAME` to take a variable of the image away.
+    /// Each entry is `NAME=value`, or `NAME` to unset a variable of the image.
     #[serde(skip_serializing_if = "is_empty")]
     pub env: Vec<String>,
     /// The working directory.
@@ -45,7 +45,7 @@ pub struct ContainerSpec {
     pub read_only: bool,
     #[serde(skip_serializing_if = "is_empty")]
     pub mounts: Vec<Mount>,
-    /// Between the stop signal and the kill.
+    /// The time between the stop signal and `SIGKILL`, in nanoseconds.
     #[serde(skip_serializing_if = "is_empty")]
     pub stop_grace_period: Option<i64>,
     #[serde(skip_serializing_if = "is_empty")]
@@ -73,11 +73,11 @@ pub struct ContainerSpec {
     pub oom_score_adj: i64,
 }
 
-/// How the Engine finds out whether a container is well; 0 takes the image's or Docker's default.
+/// A health check. A value of 0 inherits the image's setting or Docker's default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct HealthConfig {
-    /// `CMD` or `CMD-SHELL` and what to run, or `NONE`; empty takes the image's.
+    /// `CMD` or `CMD-SHELL` followed by the command, or `NONE`. If empty, the image's test is used.
     #[serde(skip_serializing_if = "is_empty")]
     pub test: Vec<String>,
     #[serde(skip_serializing_if = "is_empty")]
@@ -92,7 +92,7 @@ pub struct HealthConfig {
     pub retries: i64,
 }
 
-/// Who answers the container's name look-ups.
+/// The DNS settings of a container.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct DnsConfig {
@@ -104,7 +104,7 @@ pub struct DnsConfig {
     pub options: Vec<String>,
 }
 
-/// A limit of the kernel for one process.
+/// A per-process resource limit.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct Ulimit {

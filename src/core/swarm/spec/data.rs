@@ -1,11 +1,11 @@
-//! The content of a secret or config; its debug output never shows it.
+//! The content of a secret or config, which is never shown in debug output.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// Bytes, kept as the base64 text that is sent.
+/// Binary content, stored in the base64 encoding that the API uses.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Data(String);
@@ -15,12 +15,12 @@ impl Data {
         Self(STANDARD.encode(bytes))
     }
 
-    /// The text that is sent.
+    /// Returns the content as base64.
     pub fn base64(&self) -> &str {
         &self.0
     }
 
-    /// The content; none where the text is not base64.
+    /// Returns the decoded content, or `None` if it is not valid base64.
     pub fn bytes(&self) -> Option<Vec<u8>> {
         STANDARD.decode(&self.0).ok()
     }

@@ -1,9 +1,9 @@
-//! What `docker stack deploy` sends to the Engine, in the Engine API's own form: comparable, and
-//! the same JSON value in and out. What Go leaves out when empty is left out here too.
+//! The specs that `docker stack deploy` sends to the Engine. They round-trip through the JSON of
+//! the Engine API, and omit the same empty fields as Go does.
 //!
-//! Durations are nanoseconds and sizes are bytes. Words that the Engine does not check, such as a
-//! port's mode, stay the text that was sent. Unknown fields are passed over, so that what
-//! `docker service inspect` prints as `Spec` reads as well.
+//! Durations are in nanoseconds and sizes are in bytes. Values that the Engine does not validate,
+//! such as the mode of a port, are kept as strings. Unknown fields are ignored, so the `Spec` in
+//! the output of `docker service inspect` can be read too.
 
 mod container;
 mod data;
@@ -43,20 +43,20 @@ pub use update::UpdateConfig;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeMap;
 
-/// Keys and values without an order of their own: labels, options, sysctls.
+/// A string map, used for labels, options and sysctls.
 pub type Map = BTreeMap<String, String>;
 
-/// Everything one deploy of a stack sends.
+/// All specs that one deploy of a stack sends.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Specs {
-    /// By the service's name in the stack file.
+    /// The services, keyed by their name in the stack file.
     #[serde(deserialize_with = "nullable")]
     pub services: BTreeMap<String, ServiceSpec>,
-    /// Networks to create where they are missing, by their real name.
+    /// The networks to create if they are missing, keyed by their name in the swarm.
     #[serde(deserialize_with = "nullable")]
     pub networks: BTreeMap<String, NetworkSpec>,
-    /// Real names of the networks that must exist already, sorted.
+    /// The sorted names of the networks that must already exist in the swarm.
     #[serde(deserialize_with = "nullable")]
     pub external_networks: Vec<String>,
     /// Secrets to create or update, sorted by name.
@@ -72,7 +72,7 @@ fn is_empty<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-/// Reads `null`, which Go writes for maps and lists that were never made, as an empty one.
+/// Deserializes `null`, which Go writes for nil maps and slices, as an empty value.
 fn nullable<'de, D: Deserializer<'de>, T: Default + Deserialize<'de>>(
     deserializer: D,
 ) -> Result<T, D::Error> {

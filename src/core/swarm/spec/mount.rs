@@ -1,16 +1,16 @@
-//! What is mounted into a container.
+//! Mounts and their options.
 
 use crate::swarm::spec::{Map, is_empty};
 use serde::{Deserialize, Serialize};
 
-/// One mount.
+/// A mount in a container.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct Mount {
     /// `bind`, `volume`, `tmpfs`, `npipe`, `cluster` or `image`.
     #[serde(rename = "Type", skip_serializing_if = "is_empty")]
     pub kind: String,
-    /// A path of the node or a volume's name; empty for an anonymous volume.
+    /// A path on the node or the name of a volume. Empty for an anonymous volume.
     #[serde(skip_serializing_if = "is_empty")]
     pub source: String,
     /// The path in the container.
@@ -32,7 +32,7 @@ pub struct Mount {
     pub cluster_options: Option<ClusterOptions>,
 }
 
-/// Of a directory or file of the node.
+/// Options for a bind mount.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct BindOptions {
@@ -48,7 +48,7 @@ pub struct BindOptions {
     pub read_only_force_recursive: bool,
 }
 
-/// Of a named volume, which each node makes for itself when a task needs it.
+/// Options for a named volume. Each node creates the volume when a task first needs it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct VolumeOptions {
@@ -62,7 +62,7 @@ pub struct VolumeOptions {
     pub driver_config: Option<VolumeDriver>,
 }
 
-/// Who makes the volume.
+/// The driver that creates a volume.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct VolumeDriver {
@@ -72,7 +72,7 @@ pub struct VolumeDriver {
     pub options: Map,
 }
 
-/// Of the files of an image.
+/// Options for mounting the files of an image.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct ImageOptions {
@@ -80,11 +80,11 @@ pub struct ImageOptions {
     pub subpath: String,
 }
 
-/// Of a file system in memory.
+/// Options for a tmpfs mount.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct TmpfsOptions {
-    /// 0 is no limit.
+    /// The maximum size, or 0 for no limit.
     #[serde(skip_serializing_if = "is_empty")]
     pub size_bytes: i64,
     #[serde(skip_serializing_if = "is_empty")]
@@ -93,6 +93,6 @@ pub struct TmpfsOptions {
     pub options: Vec<Vec<String>>,
 }
 
-/// Of a cluster volume: nothing to set.
+/// Options for a cluster volume. The API defines none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClusterOptions {}

@@ -3,11 +3,11 @@
 use crate::swarm::spec::{Map, is_empty, nullable};
 use serde::{Deserialize, Serialize};
 
-/// The body of network create.
+/// The request body for creating a network.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct NetworkSpec {
-    /// The real name: in a stack `STACK_NETWORK`.
+    /// The name in the swarm, which is `STACK_NETWORK` by default.
     pub name: String,
     pub driver: String,
     pub scope: String,
@@ -17,7 +17,7 @@ pub struct NetworkSpec {
     pub enable_ipv6: Option<bool>,
     #[serde(rename = "IPAM")]
     pub ipam: Option<Ipam>,
-    /// Whether it is cut off from the outside.
+    /// Whether external access is blocked.
     pub internal: bool,
     /// Whether containers outside of Swarm may join.
     pub attachable: bool,
@@ -31,14 +31,14 @@ pub struct NetworkSpec {
 }
 
 impl NetworkSpec {
-    /// Whether what goes between nodes is encrypted. Docker's driver looks at the option's presence
-    /// alone: `false` turns it on as well.
+    /// Whether traffic between nodes is encrypted. The overlay driver checks only that the option
+    /// exists, so even `encrypted: false` enables it.
     pub fn is_encrypted(&self) -> bool {
         self.options.as_ref().is_some_and(|it| it.contains_key("encrypted"))
     }
 }
 
-/// Who hands out addresses, and which.
+/// The IP address management settings of a network.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct Ipam {

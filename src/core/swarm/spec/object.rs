@@ -3,29 +3,29 @@
 use crate::swarm::spec::{Data, Driver, Map, is_empty, nullable};
 use serde::{Deserialize, Serialize};
 
-/// The body of secret create.
+/// The request body for creating a secret.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct SecretSpec {
-    /// The real name: in a stack `STACK_SECRET`.
+    /// The name in the swarm, which is `STACK_SECRET` by default.
     #[serde(skip_serializing_if = "is_empty")]
     pub name: String,
     #[serde(deserialize_with = "nullable")]
     pub labels: Map,
     #[serde(skip_serializing_if = "is_empty")]
     pub data: Data,
-    /// Who has the content, where it is not sent.
+    /// The plugin that provides the content instead of `data`.
     #[serde(skip_serializing_if = "is_empty")]
     pub driver: Option<Driver>,
     #[serde(skip_serializing_if = "is_empty")]
     pub templating: Option<Driver>,
 }
 
-/// The body of config create.
+/// The request body for creating a config.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct ConfigSpec {
-    /// The real name: in a stack `STACK_CONFIG`.
+    /// The name in the swarm, which is `STACK_CONFIG` by default.
     #[serde(skip_serializing_if = "is_empty")]
     pub name: String,
     #[serde(deserialize_with = "nullable")]

@@ -1,4 +1,4 @@
-//! What the operating system lets a container do beyond the usual, or less.
+//! The security options of a container.
 
 use crate::swarm::spec::is_empty;
 use serde::{Deserialize, Serialize};
@@ -17,11 +17,11 @@ pub struct Privileges {
     pub no_new_privileges: bool,
 }
 
-/// Where a Windows container's managed account is described; one of the three.
+/// The source of a Windows managed service account. Exactly one field must be set.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct CredentialSpec {
-    /// The id of a config.
+    /// The ID of a config.
     pub config: String,
     pub file: String,
     pub registry: String,
@@ -39,13 +39,13 @@ pub struct SeLinuxContext {
     pub level: String,
 }
 
-/// Which system calls are open.
+/// The seccomp settings, which restrict system calls.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct Seccomp {
     #[serde(skip_serializing_if = "is_empty")]
     pub mode: String,
-    /// The profile, base64.
+    /// The profile, encoded as base64.
     #[serde(skip_serializing_if = "is_empty")]
     pub profile: String,
 }

@@ -11,7 +11,7 @@ pub struct SecretReference {
     pub file: Option<FileTarget>,
     #[serde(rename = "SecretID")]
     pub id: String,
-    /// The secret's real name.
+    /// The name of the secret in the swarm.
     #[serde(rename = "SecretName")]
     pub name: String,
 }
@@ -26,12 +26,13 @@ pub struct ConfigReference {
     pub runtime: Option<RuntimeTarget>,
     #[serde(rename = "ConfigID")]
     pub id: String,
-    /// The config's real name.
+    /// The name of the config in the swarm.
     #[serde(rename = "ConfigName")]
     pub name: String,
 }
 
-/// The file in the container; a secret's name counts from `/run/secrets`, a config's from `/`.
+/// The file in the container. The name is relative to `/run/secrets` for a secret, and to `/` for a
+/// config.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct FileTarget {
@@ -44,6 +45,6 @@ pub struct FileTarget {
     pub mode: u32,
 }
 
-/// Read by the runtime, as a credential spec is: nothing to set.
+/// Marks a config that the runtime reads, such as a credential spec. It has no options.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RuntimeTarget {}

@@ -1,4 +1,4 @@
-//! What a task may use at most, and what is kept free for it.
+//! Resource limits and reservations.
 
 use crate::swarm::spec::is_empty;
 use serde::{Deserialize, Serialize};
@@ -11,19 +11,19 @@ pub struct Resources {
     pub limits: Option<Limit>,
     #[serde(skip_serializing_if = "is_empty")]
     pub reservations: Option<Reservations>,
-    /// Since API 1.52, and by hand alone: a stack file cannot say it, so a deploy takes it away.
+    /// The swap limit, since API 1.52. A stack file cannot set it, so a deploy removes it.
     #[serde(skip_serializing_if = "is_empty")]
     pub swap_bytes: Option<i64>,
-    /// From 0 to 100, as above.
+    /// The swappiness, from 0 to 100. A deploy removes it, like `swap_bytes`.
     #[serde(skip_serializing_if = "is_empty")]
     pub memory_swappiness: Option<i64>,
 }
 
-/// The most that a task may use; 0 is no limit.
+/// The resource limits of a task. A value of 0 means no limit.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct Limit {
-    /// Billionths of a processor.
+    /// In billionths of a CPU.
     #[serde(rename = "NanoCPUs", skip_serializing_if = "is_empty")]
     pub nano_cpus: i64,
     #[serde(skip_serializing_if = "is_empty")]
@@ -32,11 +32,11 @@ pub struct Limit {
     pub pids: i64,
 }
 
-/// What a node must have free to take a task.
+/// The resources that a node must have available to accept a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct Reservations {
-    /// Billionths of a processor.
+    /// In billionths of a CPU.
     #[serde(rename = "NanoCPUs", skip_serializing_if = "is_empty")]
     pub nano_cpus: i64,
     #[serde(skip_serializing_if = "is_empty")]
@@ -45,7 +45,7 @@ pub struct Reservations {
     pub generic_resources: Vec<GenericResource>,
 }
 
-/// A resource that only the cluster's operator knows, such as a GPU: counted or named.
+/// A user-defined resource, such as a GPU. It is either counted or named.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct GenericResource {
@@ -55,7 +55,7 @@ pub struct GenericResource {
     pub discrete_resource_spec: Option<DiscreteResource>,
 }
 
-/// One resource by its name.
+/// A generic resource that is identified by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct NamedResource {
@@ -65,7 +65,7 @@ pub struct NamedResource {
     pub value: String,
 }
 
-/// So many of a kind.
+/// A number of units of a generic resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct DiscreteResource {

@@ -1,13 +1,13 @@
-//! A service: its name, how many tasks of what, and how it is reached.
+//! The spec of a service, with its mode and endpoints.
 
 use crate::swarm::spec::{Map, TaskSpec, UpdateConfig, is_empty, nullable};
 use serde::{Deserialize, Serialize};
 
-/// The body of service create and update.
+/// The request body for creating or updating a service.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct ServiceSpec {
-    /// The real name: in a stack `STACK_SERVICE`.
+    /// The name in the swarm, which is `STACK_SERVICE`.
     #[serde(skip_serializing_if = "is_empty")]
     pub name: String,
     /// Labels of the service itself; its containers have their own.
@@ -23,7 +23,7 @@ pub struct ServiceSpec {
     pub endpoint_spec: Option<EndpointSpec>,
 }
 
-/// How many tasks there are, and whether they are to end.
+/// The scheduling mode of a service.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Mode {
     Replicated(ReplicatedMode),
@@ -39,26 +39,26 @@ impl Default for Mode {
 }
 
 impl Mode {
-    /// Whether tasks run to their end instead of for ever.
+    /// Whether the tasks run to completion.
     pub fn is_job(&self) -> bool {
         matches!(self, Self::ReplicatedJob(_) | Self::GlobalJob(_))
     }
 }
 
-/// So many tasks, wherever they fit.
+/// Runs a fixed number of tasks on any suitable nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct ReplicatedMode {
-    /// The Engine makes one task where the number is absent.
+    /// The number of tasks. The Engine defaults to 1.
     #[serde(skip_serializing_if = "is_empty")]
     pub replicas: Option<u64>,
 }
 
-/// One task on each node that is allowed; nothing to set.
+/// Runs one task on each eligible node. It has no options.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GlobalMode {}
 
-/// So many tasks that end.
+/// Runs a fixed number of tasks to completion.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct JobMode {
@@ -68,11 +68,11 @@ pub struct JobMode {
     pub total_completions: Option<u64>,
 }
 
-/// How the service is found and reached.
+/// The service discovery mode and published ports of a service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct EndpointSpec {
-    /// `vip` or `dnsrr`; the Engine takes everything but `dnsrr` for `vip`.
+    /// `vip` or `dnsrr`. Empty means `vip`.
     #[serde(skip_serializing_if = "is_empty")]
     pub mode: String,
     #[serde(skip_serializing_if = "is_empty")]
@@ -85,27 +85,28 @@ pub struct EndpointSpec {
 pub struct PortConfig {
     #[serde(skip_serializing_if = "is_empty")]
     pub name: String,
-    /// `tcp`, `udp` or `sctp`; the Engine takes other words for `tcp`.
+    /// `tcp`, `udp` or `sctp`. The Engine treats any other value as `tcp`.
     #[serde(skip_serializing_if = "is_empty")]
     pub protocol: String,
     /// The port inside the container.
     #[serde(skip_serializing_if = "is_empty")]
     pub target_port: u32,
-    /// The port outside; 0 lets Swarm choose.
+    /// The published port. If it is 0, Swarm chooses one.
     #[serde(skip_serializing_if = "is_empty")]
     pub published_port: u32,
-    /// `ingress` or `host`; the Engine takes other words for `ingress`.
+    /// `ingress` or `host`. The Engine treats any other value as `ingress`.
     #[serde(skip_serializing_if = "is_empty")]
     pub publish_mode: String,
 }
 
 impl PortConfig {
-    /// Whether every node answers on the port; the Engine reads each word but `host` so.
+    /// Whether the port is published in the routing mesh, which is the case for any mode except
+    /// `host`.
     pub fn is_ingress(&self) -> bool {
         !self.publish_mode.eq_ignore_ascii_case("host")
     }
 
-    /// The protocol as the Engine reads it: `tcp` unless it is another that it knows.
+    /// Returns the effective protocol. Unknown values mean `tcp`.
     pub fn transport(&self) -> &'static str {
         let known = ["udp", "sctp"].into_iter().find(|it| it.eq_ignore_ascii_case(&self.protocol));
         known.unwrap_or("tcp")

@@ -1,4 +1,4 @@
-//! A task: what runs, where it may run, and when it is started again.
+//! The task template of a service: container, placement and restart policy.
 
 use crate::swarm::spec::{ContainerSpec, Map, Resources, is_empty};
 use serde::{Deserialize, Serialize};
@@ -18,21 +18,21 @@ pub struct TaskSpec {
     pub networks: Vec<NetworkAttachment>,
     #[serde(skip_serializing_if = "is_empty")]
     pub log_driver: Option<Driver>,
-    /// Counts forced updates: another number replaces all tasks.
+    /// A counter. Changing it replaces all tasks.
     pub force_update: u64,
-    /// What runs the task; empty and `container` are the same.
+    /// The runtime of the task. Empty means `container`.
     #[serde(skip_serializing_if = "is_empty")]
     pub runtime: String,
 }
 
-/// When a task that ended is started again.
+/// The policy for restarting tasks that have ended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct RestartPolicy {
     /// `none`, `on-failure` or `any`; empty is `any`.
     #[serde(skip_serializing_if = "is_empty")]
     pub condition: String,
-    /// The Engine waits five seconds where it is absent.
+    /// The delay before a restart, in nanoseconds. The default is five seconds.
     #[serde(skip_serializing_if = "is_empty")]
     pub delay: Option<i64>,
     #[serde(skip_serializing_if = "is_empty")]
@@ -49,15 +49,15 @@ pub struct Placement {
     pub constraints: Vec<String>,
     #[serde(skip_serializing_if = "is_empty")]
     pub preferences: Vec<Preference>,
-    /// The most tasks of the service on one node; 0 is no limit.
+    /// The maximum number of tasks per node, or 0 for no limit.
     #[serde(skip_serializing_if = "is_empty")]
     pub max_replicas: u64,
-    /// What the image was built for, where a registry told.
+    /// The platforms that the image supports, if the client resolved it in a registry.
     #[serde(skip_serializing_if = "is_empty")]
     pub platforms: Vec<Platform>,
 }
 
-/// A wish for how tasks are spread.
+/// A placement preference.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct Preference {
@@ -68,11 +68,11 @@ pub struct Preference {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct SpreadOver {
-    /// Such as `node.labels.zone`.
+    /// The label to spread over, such as `node.labels.zone`.
     pub spread_descriptor: String,
 }
 
-/// Hardware and operating system; an empty text stands for any.
+/// An architecture and operating system. An empty string matches any.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct Platform {
@@ -86,7 +86,7 @@ pub struct Platform {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct NetworkAttachment {
-    /// The network's name when sent, its id when inspected.
+    /// The network's name in a request, and its ID in the output of `inspect`.
     #[serde(skip_serializing_if = "is_empty")]
     pub target: String,
     #[serde(skip_serializing_if = "is_empty")]
@@ -95,7 +95,7 @@ pub struct NetworkAttachment {
     pub driver_opts: Map,
 }
 
-/// A driver and its options: of a log, a secret or a template.
+/// A logging, secret or template driver with its options.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct Driver {

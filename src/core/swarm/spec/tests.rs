@@ -1,4 +1,4 @@
-//! Every spec that Docker was seen to send is the same JSON value after it was read and written.
+//! Tests that every spec recorded from Docker survives a JSON round trip.
 
 use crate::swarm::spec::{ConfigSpec, Mode, NetworkSpec, SecretSpec, ServiceSpec, UpdateConfig};
 use serde::Serialize;
@@ -6,14 +6,14 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
-/// The recorded cases, where they are present.
+/// Returns the path of a recording, if it exists.
 fn recorded(name: &str) -> Option<PathBuf> {
     let default = concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures/conformance");
     let root = std::env::var("CONFORMANCE_DIR").unwrap_or_else(|_| default.to_owned());
     Some(Path::new(&root).join(name)).filter(|path| path.exists())
 }
 
-fn again<T: DeserializeOwned + Serialize>(value: &Value) -> Result<Value, serde_json::Error> {
+fn round_trip<T: DeserializeOwned + Serialize>(value: &Value) -> Result<Value, serde_json::Error> {
     serde_json::to_value(serde_json::from_value::<T>(value.clone())?)
 }
 
@@ -31,7 +31,7 @@ impl Tally {
             _ => Vec::new(),
         };
         for spec in list {
-            match again::<T>(spec) {
+            match round_trip::<T>(spec) {
                 Ok(written) if written == *spec => self.agreed += 1,
                 written => self.differing.push(format!("{case}: {spec}\n  became {written:?}")),
             }
@@ -47,11 +47,11 @@ impl Tally {
 }
 
 #[test]
-#[expect(clippy::print_stdout, reason = "the figures are what one runs it for")]
+#[expect(clippy::print_stdout, reason = "prints the conformance totals")]
 fn conformance_specs() {
-    let Some(folder) = recorded("stack") else { return };
+    let Some(directory) = recorded("stack") else { return };
     let mut tally = Tally::default();
-    for case in std::fs::read_dir(folder).expect("the folder of cases") {
+    for case in std::fs::read_dir(directory).expect("the folder of cases") {
         let case = case.expect("a case").path();
         for file in ["expected.json", "expected-29.json"] {
             let Ok(text) = std::fs::read_to_string(case.join(file)) else { continue };
@@ -71,13 +71,14 @@ fn conformance_specs() {
 #[test]
 fn ratios_are_written_as_go_writes_them() {
     for ratio in [json!(0), json!(0.1), json!(5), json!(0.3), json!(-0.25)] {
-        let written = again::<UpdateConfig>(&json!({ "MaxFailureRatio": ratio })).expect("json");
+        let written =
+            round_trip::<UpdateConfig>(&json!({ "MaxFailureRatio": ratio })).expect("json");
         assert_eq!(written["MaxFailureRatio"], ratio);
     }
 }
 
 #[test]
-fn what_inspect_adds_is_passed_over() {
+fn unknown_fields_from_inspect_are_ignored() {
     let inspected = json!({
         "Name": "web",
         "Labels": null,

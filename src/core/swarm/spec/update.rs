@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct UpdateConfig {
-    /// Tasks updated at once; 0 is all of them.
+    /// The number of tasks to update at the same time, or 0 for all.
     pub parallelism: u64,
     #[serde(skip_serializing_if = "is_empty")]
     pub delay: i64,
@@ -22,12 +22,12 @@ pub struct UpdateConfig {
     pub order: String,
 }
 
-/// A float of 32 bits as Go prints it: the fewest digits that give it back, none after the point
-/// where it is whole.
+/// Serializes an `f32` as Go does: with the shortest digits that round-trip, and without a fraction
+/// if it is a whole number.
 mod ratio {
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-    #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde calls it so")]
+    #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
     pub(super) fn serialize<S: Serializer>(ratio: &f32, serializer: S) -> Result<S::Ok, S::Error> {
         let digits = ratio.to_string();
         match digits.parse::<i64>() {

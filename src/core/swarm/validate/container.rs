@@ -1,4 +1,4 @@
-//! Placeholders, image, mount points and health check of a container.
+//! Validates the placeholders, image, mount points and health check of a container.
 
 use crate::stack::refused::{Amount, HealthTime, TemplateFault, Templated};
 use crate::swarm::spec::{ContainerSpec, HealthConfig, Map, Mount};
@@ -7,8 +7,8 @@ use crate::swarm::validate::template::expand;
 use crate::value::image;
 use rustc_hash::FxHashMap;
 
-/// A health check's times are 0 or at least this: a millisecond.
-const LEAST_TIME: i64 = 1_000_000;
+/// The shortest non-zero duration in a health check: one millisecond.
+const MIN_HEALTH_DURATION: i64 = 1_000_000;
 
 pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
     let mut refusals = env(&container.env);
@@ -74,12 +74,12 @@ fn image(image: &str) -> Option<Refusal> {
     is_wrong.then(|| Refusal::new(field, Refused::Image { image: image.to_owned() }))
 }
 
-/// An image's identifier, which Docker's client takes for a reference.
+/// Whether `image` is a bare image ID, which the client accepts but the manager refuses.
 fn is_identifier(image: &str) -> bool {
     image.len() == 64 && image.bytes().all(|it| matches!(it, b'0'..=b'9' | b'a'..=b'f'))
 }
 
-/// `targets` are expanded; none where the placeholders' values cannot be told.
+/// Finds duplicate mount targets. A target is `None` if its placeholders could not be expanded.
 fn mount_points(targets: &[Option<String>]) -> Vec<Refusal> {
     const TARGET: &str = "TaskTemplate.ContainerSpec.Mounts[].Target";
 
@@ -112,11 +112,12 @@ fn health(check: &HealthConfig) -> Vec<Refusal> {
             check.start_interval,
         ),
     ];
-    let too_short = times.into_iter().filter(|&(_, _, time)| time != 0 && time < LEAST_TIME);
+    let too_short =
+        times.into_iter().filter(|&(_, _, time)| time != 0 && time < MIN_HEALTH_DURATION);
     let mut refusals: Vec<_> = too_short
         .map(|(path, time, _)| Refusal::new(Field::of(path), Refused::HealthTime(time)))
         .collect();
-    // The Engine hands the number on in 32 bits.
+    // The Engine truncates the number to 32 bits.
     if (check.retries as i32) < 0 {
         let field = Field::of("TaskTemplate.ContainerSpec.Healthcheck.Retries");
         refusals.push(Refusal::new(field, Refused::Negative(Amount::HealthRetries)));

@@ -1,4 +1,4 @@
-//! What the Engine itself refuses while it translates a service for the manager.
+//! The checks that the Engine applies while it converts a service for the manager.
 
 use crate::stack::Object;
 use crate::stack::refused::{Choice, ReferenceFault};
@@ -11,14 +11,14 @@ pub(crate) fn all(spec: &ServiceSpec) -> Vec<Refusal> {
     let mut refusals = container(&spec.task_template.container_spec);
     refusals.extend(restart_condition(spec));
     let update = ["UpdateConfig.FailureAction", "UpdateConfig.Order"];
-    refusals.extend(spec.update_config.iter().flat_map(|it| pace(it, update)));
+    refusals.extend(spec.update_config.iter().flat_map(|it| update_choices(it, update)));
     let rollback = ["RollbackConfig.FailureAction", "RollbackConfig.Order"];
-    refusals.extend(spec.rollback_config.iter().flat_map(|it| pace(it, rollback)));
+    refusals.extend(spec.rollback_config.iter().flat_map(|it| update_choices(it, rollback)));
     refusals.extend(resolution_mode(spec));
     refusals
 }
 
-/// Refuses a word that is not among those of its key.
+/// Creates the refusal for a value that `choice` does not allow.
 fn refused(field: Field, choice: Choice, word: &str) -> Refusal {
     Refusal::new(field, Refused::Word(choice, word.to_owned()))
 }
@@ -71,12 +71,12 @@ fn propagation(index: usize, mount: &Mount) -> Option<Refusal> {
     unknown(word, choice).then(|| refused(field, choice, word))
 }
 
-/// Whether a word that may be absent is none of those of its key in any case of letters.
+/// Whether `word` is set and is not an allowed value, ignoring case.
 fn unknown(word: &str, choice: Choice) -> bool {
     !word.is_empty() && !choice.words().iter().any(|it| it.eq_ignore_ascii_case(word))
 }
 
-/// Whether a word that may be absent is none of those of its key, letter by letter.
+/// Whether `word` is set and is not an allowed value, comparing case-sensitively.
 fn differs(word: &str, choice: Choice) -> bool {
     !word.is_empty() && !choice.words().contains(&word)
 }
@@ -88,7 +88,7 @@ fn restart_condition(spec: &ServiceSpec) -> Option<Refusal> {
     differs(word, choice).then(|| refused(field, choice, word))
 }
 
-fn pace(config: &UpdateConfig, [action, order]: [&'static str; 2]) -> Vec<Refusal> {
+fn update_choices(config: &UpdateConfig, [action, order]: [&'static str; 2]) -> Vec<Refusal> {
     let words = [
         (action, Choice::FailureAction, &config.failure_action),
         (order, Choice::UpdateOrder, &config.order),

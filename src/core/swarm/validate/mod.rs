@@ -1,8 +1,8 @@
-//! What the Engine and the Swarm manager refuse although Docker's client sends it.
+//! Finds specs that the Docker client sends but the Engine or the Swarm manager refuses.
 //!
-//! Each function collects every refusal of one spec in the order of the checks, so the first is
-//! what Docker says. Managers of 2026 are followed; those up to Docker 20.10.14 take configs of
-//! less than 512,000 bytes only.
+//! Each function returns all refusals of one spec in the order of Docker's checks, so the first is
+//! the one that Docker reports. The checks follow the managers of 2026. Up to Docker 20.10.14,
+//! configs had to be smaller than 512,000 bytes.
 
 mod container;
 mod engine;

@@ -1,10 +1,11 @@
-//! Names that the manager takes.
+//! Validates object names.
 
 use crate::stack::Object;
 use crate::stack::refused::NameFault;
 use crate::swarm::validate::refusal::{Field, Refusal, Refused};
 
-/// Services and networks: at most 63 letters, digits, `-` and `_`, a letter or digit at both ends.
+/// Validates the name of a service or network: at most 63 letters, digits, `-` and `_`, starting
+/// and ending with a letter or digit.
 pub(crate) fn dns(name: &str, of: fn(NameFault) -> Refused) -> Vec<Refusal> {
     let refused = |fault| Refusal::new(Field::of("Name"), of(fault));
     if name.is_empty() {
@@ -20,8 +21,8 @@ pub(crate) fn dns(name: &str, of: fn(NameFault) -> Refused) -> Vec<Refusal> {
     refusals
 }
 
-/// Secrets and configs: at most 64 letters, digits, `-`, `_` and `.`, a letter or digit at both
-/// ends.
+/// Validates the name of a secret or config: at most 64 letters, digits, `-`, `_` and `.`, starting
+/// and ending with a letter or digit.
 pub(crate) fn object(name: &str, object: Object) -> Vec<Refusal> {
     let fault = match name.len() {
         0 => NameFault::Missing,

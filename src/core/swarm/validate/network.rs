@@ -1,4 +1,4 @@
-//! Networks.
+//! Validates networks and their address ranges.
 
 use crate::stack::Object;
 use crate::swarm::spec::{IpamConfig, NetworkSpec};
@@ -6,26 +6,26 @@ use crate::swarm::validate::name;
 use crate::swarm::validate::refusal::{Field, Refusal, Refused};
 use std::net::IpAddr;
 
-/// The name of the routing mesh's network, unless the operator chose another.
+/// The default name of the routing mesh's network.
 const INGRESS: &str = "ingress";
 
-/// Whether a network is that of the routing mesh, by its name.
+/// Whether `name` is the default name of the ingress network.
 pub fn is_ingress(name: &str) -> bool {
     name == INGRESS
 }
 
-/// A subnet as Go's `netip` prints it; none of what is no block of addresses.
+/// Formats a subnet as Go's `netip` does. Returns `None` if it is not valid CIDR notation.
 pub fn subnet(text: &str) -> Option<String> {
-    let Block { address, bits } = Block::parse(text)?;
+    let CidrBlock { address, bits } = CidrBlock::parse(text)?;
     Some(format!("{address}/{bits}"))
 }
 
-/// What is refused of a network whatever else the swarm has.
+/// Returns the refusals of a network that do not depend on the state of the swarm.
 pub fn network(spec: &NetworkSpec) -> Vec<Refusal> {
     let ranges = spec.ipam.iter().flat_map(|it| it.config.iter().flatten());
-    let ranges: Vec<_> = ranges.enumerate().map(|(index, it)| Range::new(index, it)).collect();
-    let six = spec.enable_ipv6 == Some(true);
-    let mut refusals: Vec<_> = ranges.iter().filter_map(|it| it.subnet(six)).collect();
+    let ranges: Vec<_> = ranges.enumerate().map(|(index, it)| IpamRange::new(index, it)).collect();
+    let has_ipv6 = spec.enable_ipv6 == Some(true);
+    let mut refusals: Vec<_> = ranges.iter().filter_map(|it| it.subnet(has_ipv6)).collect();
     refusals.extend(name::dns(&spec.name, |fault| Refused::ObjectName(Object::Network, fault)));
     if is_ingress(&spec.name) && !spec.ingress {
         let reason = Refused::IngressExists { name: INGRESS.to_owned() };
@@ -34,18 +34,18 @@ pub fn network(spec: &NetworkSpec) -> Vec<Refusal> {
     if spec.ingress && spec.attachable {
         refusals.push(Refusal::new(Field::of("Attachable"), Refused::IngressAttachable));
     }
-    refusals.extend(ranges.iter().flat_map(Range::contents));
+    refusals.extend(ranges.iter().flat_map(IpamRange::contents));
     refusals
 }
 
-/// A block of addresses: the address that was written, and how many of its bits count.
+/// A CIDR block: the address as written, and the prefix length.
 #[derive(Clone, Copy)]
-struct Block {
+struct CidrBlock {
     address: IpAddr,
     bits: u32,
 }
 
-impl Block {
+impl CidrBlock {
     fn parse(text: &str) -> Option<Self> {
         let (address, bits) = text.split_once('/')?;
         let address: IpAddr = address.parse().ok()?;
@@ -60,13 +60,13 @@ impl Block {
     /// The block's first address.
     fn start(self) -> IpAddr {
         match self.address {
-            IpAddr::V4(it) => {
+            IpAddr::V4(address) => {
                 let mask = u32::MAX.checked_shl(32 - self.bits).unwrap_or(0);
-                IpAddr::V4((u32::from(it) & mask).into())
+                IpAddr::V4((u32::from(address) & mask).into())
             }
-            IpAddr::V6(it) => {
+            IpAddr::V6(address) => {
                 let mask = u128::MAX.checked_shl(128 - self.bits).unwrap_or(0);
-                IpAddr::V6((u128::from(it) & mask).into())
+                IpAddr::V6((u128::from(address) & mask).into())
             }
         }
     }
@@ -81,22 +81,25 @@ fn width(address: IpAddr) -> u32 {
     if address.is_ipv4() { 32 } else { 128 }
 }
 
-struct Range<'a> {
+struct IpamRange<'a> {
     index: usize,
     config: &'a IpamConfig,
-    block: Option<Block>,
+    block: Option<CidrBlock>,
 }
 
-impl<'a> Range<'a> {
+impl<'a> IpamRange<'a> {
     fn new(index: usize, config: &'a IpamConfig) -> Self {
-        Self { index, config, block: Block::parse(&config.subnet) }
+        Self { index, config, block: CidrBlock::parse(&config.subnet) }
     }
 
-    /// The Engine looks at subnets before the manager does; at IPv6 ones only where IPv6 is on.
-    fn subnet(&self, six: bool) -> Option<Refusal> {
+    /// Validates the subnet, which the Engine does before the manager. The host bits of an IPv6
+    /// subnet are checked only if IPv6 is enabled.
+    fn subnet(&self, has_ipv6: bool) -> Option<Refusal> {
         let block = match self.block {
             None => None,
-            Some(it) if it.start() == it.address || (it.address.is_ipv6() && !six) => return None,
+            Some(it) if it.start() == it.address || (it.address.is_ipv6() && !has_ipv6) => {
+                return None;
+            }
             Some(it) => Some(format!("{}/{}", it.start(), it.bits)),
         };
         let field = Field::item("IPAM.Config[].Subnet", self.index);
@@ -104,10 +107,10 @@ impl<'a> Range<'a> {
         Some(Refusal::new(field, Refused::Subnet { subnet, block }))
     }
 
-    /// A range or gateway outside of the subnet.
+    /// Checks that the IP range and the gateway are valid and inside the subnet.
     fn contents(&self) -> Vec<Refusal> {
         let IpamConfig { subnet, ip_range, gateway, .. } = self.config;
-        let range = (!ip_range.is_empty()).then(|| Block::parse(ip_range).map(|it| it.address));
+        let range = (!ip_range.is_empty()).then(|| CidrBlock::parse(ip_range).map(|it| it.address));
         let gateway_ip = (!gateway.is_empty()).then(|| gateway.parse().ok());
         [
             ("IPAM.Config[].IPRange", "range", ip_range, range),
@@ -133,7 +136,7 @@ mod tests {
     use super::*;
     use crate::swarm::spec::Ipam;
 
-    fn said(subnet: &str, range: &str, gateway: &str) -> Vec<String> {
+    fn messages(subnet: &str, range: &str, gateway: &str) -> Vec<String> {
         let config = IpamConfig {
             subnet: subnet.to_owned(),
             ip_range: range.to_owned(),
@@ -146,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn a_subnet_is_a_block_that_begins_where_it_says() {
+    fn a_subnet_must_be_valid_cidr_without_host_bits() {
         for (subnet, why) in [
             ("10.1.0.0/24", None),
             ("0.0.0.0/0", None),
@@ -162,15 +165,15 @@ mod tests {
         ] {
             let message =
                 why.map(|it| format!("invalid network config:\ninvalid subnet {subnet}: {it}"));
-            assert_eq!(said(subnet, "", ""), Vec::from_iter(message), "{subnet}");
+            assert_eq!(messages(subnet, "", ""), Vec::from_iter(message), "{subnet}");
         }
     }
 
     #[test]
-    fn range_and_gateway_lie_in_the_subnet() {
-        assert!(said("10.1.0.0/16", "10.1.2.0/24", "10.1.0.1").is_empty());
+    fn range_and_gateway_must_be_in_the_subnet() {
+        assert!(messages("10.1.0.0/16", "10.1.2.0/24", "10.1.0.1").is_empty());
         assert_eq!(
-            said("10.1.0.0/16", "10.2.0.0/24", "x"),
+            messages("10.1.0.0/16", "10.2.0.0/24", "x"),
             [
                 "ipam configuration: subnet 10.1.0.0/16 does not contain range 10.2.0.0/24",
                 "ipam configuration: invalid gateway x",

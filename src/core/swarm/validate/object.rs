@@ -1,4 +1,4 @@
-//! Secrets and configs.
+//! Validates secrets and configs.
 
 use crate::stack::Object;
 use crate::swarm::spec::{ConfigSpec, Data, SecretSpec};
@@ -11,7 +11,7 @@ pub const SECRET_LIMIT: usize = 500 * 1024;
 /// A config's content must be smaller than this: 1,000 KiB (500 KiB up to Docker 20.10.14).
 pub const CONFIG_LIMIT: usize = 1000 * 1024;
 
-/// What is refused of a secret whatever else the swarm has.
+/// Returns the refusals of a secret that do not depend on the state of the swarm.
 pub fn secret(spec: &SecretSpec) -> Vec<Refusal> {
     let mut refusals = name::object(&spec.name, Object::Secret);
     match &spec.driver {
@@ -25,7 +25,7 @@ pub fn secret(spec: &SecretSpec) -> Vec<Refusal> {
     refusals
 }
 
-/// What is refused of a config whatever else the swarm has.
+/// Returns the refusals of a config that do not depend on the state of the swarm.
 pub fn config(spec: &ConfigSpec) -> Vec<Refusal> {
     let mut refusals = name::object(&spec.name, Object::Config);
     refusals.extend(size(&spec.data, Object::Config, CONFIG_LIMIT));

@@ -1,4 +1,4 @@
-//! References of a container to secrets and configs.
+//! Validates a container's references to secrets and configs.
 
 use crate::stack::Object;
 use crate::stack::refused::ReferenceFault;
@@ -6,7 +6,7 @@ use crate::swarm::spec::{ConfigReference, ContainerSpec, FileTarget, SecretRefer
 use crate::swarm::validate::refusal::{Field, Refusal, Refused};
 use rustc_hash::FxHashMap;
 
-/// What a reference says, whether to a secret or to a config.
+/// The fields that secret and config references have in common.
 struct Reference<'a> {
     id: &'a str,
     name: &'a str,
@@ -15,38 +15,38 @@ struct Reference<'a> {
 }
 
 impl<'a> From<&'a SecretReference> for Reference<'a> {
-    fn from(it: &'a SecretReference) -> Self {
-        Self { id: &it.id, name: &it.name, file: it.file.as_ref(), runtime: false }
+    fn from(secret: &'a SecretReference) -> Self {
+        Self { id: &secret.id, name: &secret.name, file: secret.file.as_ref(), runtime: false }
     }
 }
 
 impl<'a> From<&'a ConfigReference> for Reference<'a> {
-    fn from(it: &'a ConfigReference) -> Self {
-        let runtime = it.runtime.is_some();
-        Self { id: &it.id, name: &it.name, file: it.file.as_ref(), runtime }
+    fn from(config: &'a ConfigReference) -> Self {
+        let runtime = config.runtime.is_some();
+        Self { id: &config.id, name: &config.name, file: config.file.as_ref(), runtime }
     }
 }
 
-/// The two kinds of references and where they stand.
-struct Kind {
+/// A kind of reference, with the paths of its fields in the spec.
+struct ReferenceKind {
     object: Object,
     item: &'static str,
     file_name: &'static str,
 }
 
-const SECRET: Kind = Kind {
+const SECRET: ReferenceKind = ReferenceKind {
     object: Object::Secret,
     item: "TaskTemplate.ContainerSpec.Secrets[]",
     file_name: "TaskTemplate.ContainerSpec.Secrets[].File.Name",
 };
 
-const CONFIG: Kind = Kind {
+const CONFIG: ReferenceKind = ReferenceKind {
     object: Object::Config,
     item: "TaskTemplate.ContainerSpec.Configs[]",
     file_name: "TaskTemplate.ContainerSpec.Configs[].File.Name",
 };
 
-/// Incomplete references, files of the same name, and a credential spec without its config.
+/// Finds incomplete references, duplicate targets, and a credential spec without its config.
 pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
     let mut refusals = each(&SECRET, container.secrets.iter().map(Reference::from));
     refusals.extend(each(&CONFIG, container.configs.iter().map(Reference::from)));
@@ -54,27 +54,27 @@ pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
     refusals
 }
 
-fn each<'a>(kind: &Kind, references: impl Iterator<Item = Reference<'a>>) -> Vec<Refusal> {
+fn each<'a>(kind: &ReferenceKind, references: impl Iterator<Item = Reference<'a>>) -> Vec<Refusal> {
     let mut taken = FxHashMap::default();
     let object = kind.object;
-    let one = |(index, it): (usize, Reference<'a>)| {
+    let one = |(index, reference): (usize, Reference<'a>)| {
         let lacks = |field, fault| Some(Refusal::new(field, Refused::Reference(object, fault)));
         let item = Field::item(kind.item, index);
-        if it.id.is_empty() || it.name.is_empty() {
+        if reference.id.is_empty() || reference.name.is_empty() {
             return lacks(item, ReferenceFault::Malformed);
         }
-        let Some(file) = it.file else {
-            return if it.runtime { None } else { lacks(item, ReferenceFault::NoTarget) };
+        let Some(file) = reference.file else {
+            return if reference.runtime { None } else { lacks(item, ReferenceFault::NoTarget) };
         };
         let field = Field::item(kind.file_name, index);
         if file.name.is_empty() {
             return lacks(field, ReferenceFault::NoFileName);
         }
-        let (first, name) = *taken.entry(&file.name).or_insert((index, it.name));
+        let (first, name) = *taken.entry(&file.name).or_insert((index, reference.name));
         if first == index {
             return None;
         }
-        let names = [name.to_owned(), it.name.to_owned()];
+        let names = [name.to_owned(), reference.name.to_owned()];
         let reason = Refused::TargetTaken { object, names, target: file.name.clone() };
         Some(Refusal::new(field, reason).because_of(Field::item(kind.file_name, first)))
     };
@@ -91,14 +91,14 @@ fn credential_spec(container: &ContainerSpec) -> Option<Refusal> {
     Some(Refusal::new(field, Refused::CredentialConfig { config: config.clone() }))
 }
 
-/// Answers whether the swarm has the secret or config of this id and name.
+/// Looks up whether the swarm has a secret or config with a given ID and name.
 pub trait Known {
     fn secret(&self, id: &str, name: &str) -> bool;
     fn config(&self, id: &str, name: &str) -> bool;
 }
 
-/// References to secrets and configs that the swarm does not have. Docker's client looks them up
-/// by name beforehand, so a deploy meets this only when one is removed meanwhile.
+/// Finds references to secrets and configs that the swarm does not have. The client looks them up
+/// first, so a deploy hits this error only if one is removed in between.
 pub fn references(container: &ContainerSpec, known: &impl Known) -> Vec<Refusal> {
     let secrets = container.secrets.iter().map(|it| (&it.name, known.secret(&it.id, &it.name)));
     let configs = container.configs.iter().map(|it| (&it.name, known.config(&it.id, &it.name)));
@@ -106,7 +106,7 @@ pub fn references(container: &ContainerSpec, known: &impl Known) -> Vec<Refusal>
 }
 
 fn missing<'a>(
-    kind: &Kind,
+    kind: &ReferenceKind,
     references: impl Iterator<Item = (&'a String, bool)>,
 ) -> Option<Refusal> {
     let missing: Vec<_> = references.enumerate().filter(|(_, (_, known))| !known).collect();

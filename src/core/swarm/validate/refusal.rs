@@ -1,4 +1,4 @@
-//! What a refusal is: where in the spec, and why.
+//! A refusal and its location in a spec.
 
 use std::fmt;
 
@@ -7,20 +7,20 @@ pub use crate::stack::refused::{By, Code, Refused};
 /// Something that the Engine or the Swarm manager refuses at create or update.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
-    /// The place in the spec.
+    /// The field that is refused.
     pub field: Field,
-    /// The other place that explains it, such as the first of two duplicates.
+    /// A related field, such as the first of two duplicates.
     pub other: Option<Field>,
     pub reason: Refused,
     #[deprecated(note = "see `Refused::by`")]
     pub by: By,
-    /// The message, without the code that the manager's have in front.
+    /// The message, without the manager's `rpc error` prefix.
     #[deprecated(note = "print the `reason`")]
     pub message: String,
 }
 
 impl Refusal {
-    #[expect(deprecated, reason = "programs know who refuses, and in which words")]
+    #[expect(deprecated, reason = "the fields are part of the released API")]
     pub(crate) fn new(field: Field, reason: Refused) -> Self {
         Self { field, other: None, by: reason.by(), message: reason.to_string(), reason }
     }
@@ -31,16 +31,16 @@ impl Refusal {
 }
 
 impl fmt::Display for Refusal {
-    /// What stands after `Error response from daemon: `.
+    /// Writes the message that follows `Error response from daemon: `.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.reason.answer())
     }
 }
 
-/// A place in a spec, by the Engine API's names.
+/// The path of a field in a spec, with the names of the Engine API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Field {
-    /// Such as `TaskTemplate.Placement.Constraints[]`; the item of the list is in `index`.
+    /// A path such as `TaskTemplate.Placement.Constraints[]`. `index` selects the list item.
     pub path: &'static str,
     pub index: Option<usize>,
 }
@@ -56,7 +56,7 @@ impl Field {
 }
 
 impl fmt::Display for Field {
-    /// Such as `TaskTemplate.Placement.Constraints[2]`.
+    /// Writes the path with its index, such as `TaskTemplate.Placement.Constraints[2]`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self.path.split_once("[]"), self.index) {
             (Some((list, rest)), Some(index)) => write!(f, "{list}[{index}]{rest}"),

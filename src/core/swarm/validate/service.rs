@@ -1,4 +1,4 @@
-//! One service: mode, update and ports, and the order of all its checks.
+//! Runs all checks of a service in Docker's order, and validates its mode, update config and ports.
 
 use crate::stack::refused::Amount;
 use crate::swarm::spec::{EndpointSpec, JobMode, Mode, ServiceSpec, UpdateConfig};
@@ -6,7 +6,7 @@ use crate::swarm::validate::refusal::{Field, Refusal, Refused};
 use crate::swarm::validate::{container, engine, name, reference, task};
 use rustc_hash::FxHashMap;
 
-/// Everything about one service that is refused whatever else the swarm has.
+/// Returns the refusals of a service that do not depend on the state of the swarm.
 pub fn service(spec: &ServiceSpec) -> Vec<Refusal> {
     let template = &spec.task_template;
     let mut refusals = engine::all(spec);
@@ -23,11 +23,11 @@ pub fn service(spec: &ServiceSpec) -> Vec<Refusal> {
     refusals
 }
 
-/// Counts are refused where they are negative in 64 bits with a sign.
+/// The manager refuses counts that are negative when read as `i64`.
 fn mode(mode: &Mode) -> Vec<Refusal> {
     let counts = match mode {
-        Mode::Replicated(it) => {
-            vec![("Mode.Replicated.Replicas", Amount::Replicas, it.replicas)]
+        Mode::Replicated(replicated) => {
+            vec![("Mode.Replicated.Replicas", Amount::Replicas, replicated.replicas)]
         }
         Mode::ReplicatedJob(JobMode { max_concurrent, total_completions }) => vec![
             ("Mode.ReplicatedJob.MaxConcurrent", Amount::MaxConcurrent, *max_concurrent),
@@ -39,7 +39,7 @@ fn mode(mode: &Mode) -> Vec<Refusal> {
     negative.map(|it| Refusal::new(Field::of(it.0), Refused::Negative(it.1))).collect()
 }
 
-/// The manager never looks at a rollback's settings.
+/// Validates the update config. The manager never validates the rollback config.
 fn update(config: &UpdateConfig, mode: &Mode) -> Vec<Refusal> {
     let refused = |path, reason| Refusal::new(Field::of(path), reason);
     if mode.is_job() {
@@ -83,8 +83,8 @@ mod tests {
     use super::*;
     use serde_json::{Value, json};
 
-    /// What is said of a service called `web` of the image `nginx` with this besides.
-    fn said(task: &Value, rest: &Value) -> Vec<String> {
+    /// Returns the refusals of a service `web` with the image `nginx` and the given extra fields.
+    fn messages(task: &Value, rest: &Value) -> Vec<String> {
         let mut spec = json!({ "Name": "web", "TaskTemplate": task });
         spec["TaskTemplate"]["ContainerSpec"]["Image"] = json!("nginx");
         for (key, value) in rest.as_object().into_iter().flatten() {
@@ -97,7 +97,7 @@ mod tests {
     const INVALID: &str = "rpc error: code = InvalidArgument desc =";
 
     #[test]
-    fn every_refusal_is_told_in_the_order_of_the_checks() {
+    fn refusals_are_in_the_order_of_dockers_checks() {
         let task = json!({
             "ContainerSpec": {
                 "Mounts": [
@@ -115,7 +115,7 @@ mod tests {
         let container = "TaskTemplate.ContainerSpec";
         let reserved = "TaskTemplate.Resources.Reservations";
         assert_eq!(
-            said(&task, &rest),
+            messages(&task, &rest),
             [
                 format!("{container}.Mounts[2].Type: invalid MountType: \"disk\""),
                 format!(
@@ -153,9 +153,9 @@ mod tests {
     }
 
     #[test]
-    fn ports_and_the_way_to_find_a_service_fit_together() {
+    fn validates_ports_and_endpoint_mode() {
         let ports = |mode: &str, ports: Value| {
-            said(&json!({}), &json!({ "EndpointSpec": { "Mode": mode, "Ports": ports } }))
+            messages(&json!({}), &json!({ "EndpointSpec": { "Mode": mode, "Ports": ports } }))
         };
         let port = |mode: &str, protocol: &str, published: u16| json!({ "PublishMode": mode, "Protocol": protocol, "PublishedPort": published });
         let [first, second] = ["EndpointSpec.Ports[0]", "EndpointSpec.Ports[1]"];
@@ -183,7 +183,7 @@ mod tests {
         let spec = |source: Value, configs: Value| {
             let privileges = json!({ "CredentialSpec": source });
             let container = json!({ "Privileges": privileges, "Configs": configs });
-            said(&json!({ "ContainerSpec": container }), &json!({}))
+            messages(&json!({ "ContainerSpec": container }), &json!({}))
         };
         let runtime = json!([{ "ConfigID": "id", "ConfigName": "c", "Runtime": {} }]);
         assert!(spec(json!({ "Config": "id" }), runtime).is_empty());

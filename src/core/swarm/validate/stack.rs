@@ -1,4 +1,4 @@
-//! Objects of one stack that stand in each other's way.
+//! Finds conflicts between the objects of one stack.
 
 use crate::stack::Object;
 use crate::swarm::spec::{ServiceSpec, Specs};
@@ -10,29 +10,29 @@ use std::collections::hash_map::Entry;
 /// An object of the stack.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Subject {
-    /// By its name in the stack file.
+    /// A service, by its name in the stack file.
     Service(String),
-    /// By its real name.
+    /// A network, by its name in the swarm.
     Network(String),
-    /// By its real name.
+    /// A secret, by its name in the swarm.
     Secret(String),
-    /// By its real name.
+    /// A config, by its name in the swarm.
     Config(String),
 }
 
-/// Two objects of which the swarm takes one only. Docker sends them in random order; here the one
-/// that comes later by name is refused.
+/// Two objects that cannot both exist. Docker sends them in random order, while this model refuses
+/// the one whose name sorts later.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Clash {
-    /// What is refused.
+    /// The object that is refused.
     pub subject: Subject,
-    /// What stands in its way; the refusal's `other` is a field of this.
+    /// The object that it conflicts with. [`Refusal::other`] is a field of this object.
     pub with: Subject,
-    /// The other service's id, which only the swarm knows, is `<service-id>`.
+    /// The refusal. Its message has `<service-id>` for the other service's ID, which is not known.
     pub refusal: Refusal,
 }
 
-/// Published ports that two services want, and names that differ only in upper and lower case.
+/// Finds ports that two services publish, and names that differ only in case.
 pub fn stack(specs: &Specs) -> Vec<Clash> {
     let mut clashes = ports(&specs.services);
     let services = specs.services.iter();
@@ -79,24 +79,24 @@ fn same_names<'a>(
     clashes
 }
 
-/// Who published a port first.
+/// The first service that published a port.
 #[derive(Clone, Copy)]
-struct User<'a> {
+struct PortOwner<'a> {
     key: &'a str,
     name: &'a str,
     index: usize,
 }
 
-/// The first users of one published port.
+/// The first service to publish one port in each mode.
 #[derive(Default)]
-struct Users<'a> {
-    ingress: Option<User<'a>>,
-    host: Option<User<'a>>,
+struct PortOwners<'a> {
+    ingress: Option<PortOwner<'a>>,
+    host: Option<PortOwner<'a>>,
 }
 
-/// Two services may share a port if both publish it on the nodes themselves.
+/// Finds port conflicts. Two services can share a port only if both publish it in host mode.
 fn ports(services: &BTreeMap<String, ServiceSpec>) -> Vec<Clash> {
-    let mut taken: FxHashMap<_, Users> = FxHashMap::default();
+    let mut taken: FxHashMap<_, PortOwners> = FxHashMap::default();
     let mut clashes = Vec::new();
     for (key, spec) in services {
         let ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports).enumerate();
@@ -105,19 +105,19 @@ fn ports(services: &BTreeMap<String, ServiceSpec>) -> Vec<Clash> {
             let ingress = users.ingress.map(|it| (it, true));
             let host = users.host.filter(|_| port.is_ingress());
             let host = host.map(|it| (it, false));
-            // The services come by name, so the smaller key was there first.
+            // Services are visited by name, so the smaller key came first.
             let first = ingress.into_iter().chain(host).min_by_key(|(it, _)| it.key);
             if let Some((user, is_mesh)) = first.filter(|(it, _)| it.key != key) {
                 clashes.push(clash(key, index, port.published_port, user, is_mesh));
             }
             let slot = if port.is_ingress() { &mut users.ingress } else { &mut users.host };
-            slot.get_or_insert(User { key, name: &spec.name, index });
+            slot.get_or_insert(PortOwner { key, name: &spec.name, index });
         }
     }
     clashes
 }
 
-fn clash(key: &str, index: usize, port: u32, user: User, is_mesh: bool) -> Clash {
+fn clash(key: &str, index: usize, port: u32, user: PortOwner, is_mesh: bool) -> Clash {
     let reason = Refused::PortTaken { port, by: user.name.to_owned(), is_mesh };
     let other = Field::item("EndpointSpec.Ports[]", user.index);
     let field = Field::item("EndpointSpec.Ports[]", index);
@@ -139,14 +139,14 @@ mod tests {
             publish_mode: mode.to_owned(),
             ..PortConfig::default()
         };
-        // Port 0 is chosen by Swarm and never in anyone's way.
+        // Swarm chooses a free port for 0, so it never conflicts.
         let ports = EndpointSpec { ports: vec![port(0), port(80)], ..EndpointSpec::default() };
         let name = format!("stk_{key}");
         let spec = ServiceSpec { name, endpoint_spec: Some(ports), ..ServiceSpec::default() };
         (key.to_owned(), spec)
     }
 
-    fn said(specs: &Specs) -> Vec<String> {
+    fn messages(specs: &Specs) -> Vec<String> {
         stack(specs).iter().map(|it| format!("{}: {}", it.refusal.field, it.refusal)).collect()
     }
 
@@ -162,7 +162,7 @@ mod tests {
         ] {
             let services = [published("a", first), published("b", second)].into();
             let expected: Vec<_> = how.map(|it| format!("{in_use} {it}")).into_iter().collect();
-            assert_eq!(said(&Specs { services, ..Specs::default() }), expected);
+            assert_eq!(messages(&Specs { services, ..Specs::default() }), expected);
         }
     }
 
@@ -173,6 +173,6 @@ mod tests {
         let services = [("WEB".to_owned(), upper), ("web".to_owned(), lower)].into();
         let expected = "Name: rpc error: code = AlreadyExists desc = \
                         name conflicts with an existing object: service stk_web already exists";
-        assert_eq!(said(&Specs { services, ..Specs::default() }), [expected]);
+        assert_eq!(messages(&Specs { services, ..Specs::default() }), [expected]);
     }
 }

@@ -1,4 +1,4 @@
-//! Resources, restart policy and placement.
+//! Validates the resources, restart policy, placement and networks of a task.
 
 use crate::stack::refused::Amount;
 use crate::swarm::spec::{NetworkAttachment, Placement, Resources, RestartPolicy};
@@ -6,10 +6,10 @@ use crate::swarm::validate::network::is_ingress;
 use crate::swarm::validate::refusal::{Field, Refusal, Refused};
 use crate::value::constraint;
 
-/// The least that a limit or reservation may be, unless it is 0: a thousandth of a processor.
-const LEAST_CPU: i64 = 1_000_000;
+/// The smallest non-zero CPU limit or reservation: a thousandth of a CPU.
+const MIN_NANO_CPUS: i64 = 1_000_000;
 
-/// The least that a limit or reservation may be, unless it is 0: 4 MiB.
+/// The smallest non-zero memory limit or reservation: 4 MiB.
 const LEAST_MEMORY: i64 = 4 * 1024 * 1024;
 
 pub(crate) fn resources(resources: &Resources) -> Vec<Refusal> {
@@ -28,7 +28,7 @@ pub(crate) fn resources(resources: &Resources) -> Vec<Refusal> {
 }
 
 fn cpu(path: &'static str, nano_cpus: i64) -> Option<Refusal> {
-    let too_small = nano_cpus != 0 && nano_cpus < LEAST_CPU;
+    let too_small = nano_cpus != 0 && nano_cpus < MIN_NANO_CPUS;
     too_small.then(|| Refusal::new(Field::of(path), Refused::Cpus { nano_cpus }))
 }
 
@@ -59,7 +59,8 @@ pub(crate) fn placement(placement: &Placement) -> Vec<Refusal> {
         .collect()
 }
 
-/// Swarm itself attaches services to the mesh, by the ports that they publish.
+/// Refuses an explicit attachment to the ingress network. Swarm attaches services that publish
+/// ports automatically.
 pub(crate) fn networks(networks: &[NetworkAttachment]) -> Option<Refusal> {
     let index = networks.iter().position(|it| is_ingress(&it.target))?;
     let field = Field::item("TaskTemplate.Networks[]", index);

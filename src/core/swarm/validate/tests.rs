@@ -1,4 +1,4 @@
-//! What the manager was seen to refuse is refused, in its words; nothing else is.
+//! Compares validation with responses recorded from a Swarm manager.
 
 use crate::swarm::spec::{
     ConfigReference, ConfigSpec, Data, FileTarget, GlobalMode, HealthConfig, JobMode, Limit, Mode,
@@ -10,7 +10,7 @@ use crate::value::duration;
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
-/// The swarm that the recorded cases are created in, one after the other.
+/// A simulated swarm in which the recorded cases are created in order.
 #[derive(Default)]
 struct Swarm(Specs);
 
@@ -25,20 +25,20 @@ impl Known for Swarm {
 }
 
 impl Swarm {
-    /// Creates what a case asks for, or tells what the manager says.
+    /// Creates the object that a case describes, or returns the manager's error.
     fn create(&mut self, case: &Value) -> Result<(), String> {
         let mut specs = self.0.clone();
-        let refusals = if let Some(it) = case.get("secret") {
+        let refusals = if let Some(object) = case.get("secret") {
             specs.secrets.push(SecretSpec {
-                name: text(it, "name"),
-                data: data(it),
+                name: text(object, "name"),
+                data: data(object),
                 ..SecretSpec::default()
             });
             specs.secrets.last().map(secret)
-        } else if let Some(it) = case.get("config") {
+        } else if let Some(object) = case.get("config") {
             specs.configs.push(ConfigSpec {
-                name: text(it, "name"),
-                data: data(it),
+                name: text(object, "name"),
+                data: data(object),
                 ..ConfigSpec::default()
             });
             specs.configs.last().map(config)
@@ -74,7 +74,7 @@ fn time(value: &Value, key: &str) -> Option<i64> {
     value[key].as_str().map(|it| duration::read(it).expect("a duration"))
 }
 
-/// A recorded service; what it leaves out is as the recording program had it.
+/// Builds the spec for a recorded case, with the same defaults as the program that recorded it.
 fn read_service(case: &Value) -> ServiceSpec {
     let mut spec = ServiceSpec { name: text(case, "name"), ..ServiceSpec::default() };
     spec.mode = match case["mode"].as_str() {
@@ -133,12 +133,12 @@ fn read_service(case: &Value) -> ServiceSpec {
     spec
 }
 
-fn read_update(it: &Value) -> UpdateConfig {
+fn read_update(update: &Value) -> UpdateConfig {
     UpdateConfig {
         parallelism: 1,
-        delay: time(it, "delay").unwrap_or(0),
-        monitor: time(it, "monitor").unwrap_or(0),
-        max_failure_ratio: it["max_failure_ratio"].as_f64().unwrap_or(0.0) as f32,
+        delay: time(update, "delay").unwrap_or(0),
+        monitor: time(update, "monitor").unwrap_or(0),
+        max_failure_ratio: update["max_failure_ratio"].as_f64().unwrap_or(0.0) as f32,
         ..UpdateConfig::default()
     }
 }
@@ -151,7 +151,7 @@ fn recorded(name: &str) -> Option<Vec<Value>> {
 }
 
 #[test]
-#[expect(clippy::print_stdout, reason = "the figures are what one runs it for")]
+#[expect(clippy::print_stdout, reason = "prints the conformance totals")]
 fn conformance_validate() {
     let (Some(cases), Some(answers)) =
         (recorded("validate_input.json"), recorded("validate_output.json"))
@@ -161,9 +161,9 @@ fn conformance_validate() {
     let mut swarm = Swarm::default();
     let mut differing = Vec::new();
     for (case, answer) in cases.iter().zip(&answers) {
-        let said = swarm.create(case).err();
-        if said.as_deref() != answer["error"].as_str() {
-            differing.push(format!("{case}\n  said {said:?}\n  instead of {answer}"));
+        let error = swarm.create(case).err();
+        if error.as_deref() != answer["error"].as_str() {
+            differing.push(format!("{case}\n  got {error:?}\n  instead of {answer}"));
         }
     }
     println!("validate: {} agreed, {} differ", cases.len() - differing.len(), differing.len());

@@ -1,10 +1,10 @@
-//! The functions that placeholders may use: Go's own, and `join`.
+//! The functions that placeholders can call: Go's built-in ones and Swarm's `join`.
 
 /// A function and how many arguments it takes.
 struct Function {
     name: &'static str,
     least: usize,
-    /// Whether it takes more.
+    /// Whether the function accepts more than `least` arguments.
     more: bool,
 }
 
@@ -39,7 +39,7 @@ pub(super) fn exists(name: &str) -> bool {
     FUNCTIONS.iter().any(|it| it.name == name)
 }
 
-/// What Go says to this number of arguments, if it does not take it.
+/// Returns Go's error if the function does not accept `count` arguments.
 pub(super) fn refuses(name: &str, count: usize) -> Option<String> {
     let Function { least, more, .. } = FUNCTIONS.iter().find(|it| it.name == name)?;
     if count == *least || (*more && count > *least) {

@@ -1,4 +1,4 @@
-//! Text → tokens, as Go's template lexer cuts it.
+//! Splits a template into tokens, like the lexer of Go's `text/template`.
 
 use crate::value::quote::quote;
 
@@ -34,7 +34,7 @@ pub(super) enum Kind {
     Number,
     CharConstant,
     String,
-    /// A word of the language, `.` or `nil`.
+    /// A keyword, `.` or `nil`.
     Keyword,
 }
 
@@ -43,7 +43,7 @@ const KEYWORDS: [&str; 12] = [
     "with",
 ];
 
-/// All tokens; the last is the end or an error.
+/// Returns all tokens. The last one marks the end or an error.
 pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
     let mut lexer = Lexer { text, at: 0, depth: 0, inside: false, tokens: Vec::new() };
     while lexer.step() {}
@@ -53,7 +53,7 @@ pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
 struct Lexer<'a> {
     text: &'a str,
     at: usize,
-    /// Open parentheses.
+    /// The number of open parentheses.
     depth: usize,
     /// Whether we are between `{{` and `}}`.
     inside: bool,
@@ -81,7 +81,7 @@ impl<'a> Lexer<'a> {
         }
     }
 
-    /// Ends a token that began at `from`; true to go on.
+    /// Emits a token that started at `from`. Returns `true`, which means that lexing continues.
     fn emit(&mut self, kind: Kind, from: usize) -> bool {
         self.tokens.push(Token { kind, at: from, text: &self.text[from..self.at] });
         true
@@ -140,7 +140,7 @@ impl<'a> Lexer<'a> {
         true
     }
 
-    /// At a closing delimiter: whether it trims the text behind it.
+    /// If the cursor is at a closing delimiter, returns whether it trims the following whitespace.
     fn right_delim(&self) -> Option<bool> {
         let rest = self.rest();
         if rest.starts_with(is_space) && rest[1..].starts_with("-}}") {
@@ -212,7 +212,7 @@ impl<'a> Lexer<'a> {
 
     fn space(&mut self, from: usize) -> bool {
         self.eat(is_space);
-        // The last blank may belong to a closing delimiter that trims.
+        // The last space may be part of a trimming delimiter (` -}}`).
         if self.rest().starts_with("-}}") {
             self.at -= 1;
         }
@@ -239,7 +239,7 @@ impl<'a> Lexer<'a> {
         self.emit(Kind::String, from)
     }
 
-    /// A field or variable, of which the first character is read; a lone `.` is a keyword.
+    /// Lexes the rest of a field or variable. A lone `.` is a keyword.
     fn name(&mut self, kind: Kind, from: usize) -> bool {
         if self.at_end_of_word() {
             let lone_dot = kind == Kind::Field;
@@ -272,7 +272,7 @@ impl<'a> Lexer<'a> {
         self.peek().is_none_or(ends) || self.rest().starts_with("}}")
     }
 
-    /// A number, of which the first character is read. Whether it makes sense is another matter.
+    /// Lexes a number that starts at `from`. The parser validates its value later.
     fn number(&mut self, from: usize) -> bool {
         self.at = from;
         self.skip_one("+-");
@@ -330,7 +330,7 @@ fn is_word(c: char) -> bool {
     c == '_' || c.is_alphanumeric()
 }
 
-/// As Go's `%#U` prints a character: `U+0040 '@'`.
+/// Formats a character like Go's `%#U`: `U+0040 '@'`.
 fn code_point(c: char) -> String {
     let number = format!("U+{:04X}", u32::from(c));
     if c.is_control() { number } else { format!("{number} '{c}'") }

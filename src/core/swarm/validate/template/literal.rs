@@ -1,6 +1,6 @@
-//! Numbers and texts as Go writes them.
+//! Go's number and string literals.
 
-/// What a text between quotes says; none where Go does not know an escape.
+/// Returns the value of a quoted literal, or `None` if it has an invalid escape.
 pub(super) fn unquote(written: &str) -> Option<String> {
     let inner = written.get(1..written.len().checked_sub(1)?)?;
     if written.starts_with('`') {
@@ -41,7 +41,7 @@ fn escape(rest: &mut std::str::Chars, mark: char) -> Option<char> {
     char::from_u32(code)
 }
 
-/// Whether Go takes it for a number: whole, with a fraction, or imaginary.
+/// Whether `text` is a valid Go integer, float or imaginary literal.
 pub(super) fn is_number(text: &str) -> bool {
     let text = text.strip_prefix(['+', '-']).unwrap_or(text);
     let text = text.strip_suffix('i').unwrap_or(text);
@@ -65,7 +65,7 @@ pub(super) fn is_number(text: &str) -> bool {
         && exponent.is_none_or(|it| is_digits(it, 10))
 }
 
-/// At least one digit; underscores stand between digits.
+/// Whether `text` has at least one digit, with underscores only between digits.
 fn is_digits(text: &str, radix: u32) -> bool {
     text.split('_').all(|it| !it.is_empty() && it.chars().all(|c| c.is_digit(radix)))
 }

@@ -1,6 +1,8 @@
-//! Swarm's placeholders, such as `{{.Node.Hostname}}`, tried out as the manager tries them: with
-//! a made-up node and task. Go's templates, as far as placeholders need them; what goes further
-//! is taken as accepted, and its result as unknown.
+//! Validates placeholders such as `{{.Node.Hostname}}` as the manager does, by expanding them for a
+//! sample node and task.
+//!
+//! Only the common subset of Go's templates is evaluated. Anything else is accepted, with an
+//! unknown result.
 
 mod eval;
 mod function;
@@ -17,8 +19,8 @@ mod tests;
 
 use crate::stack::refused::TemplateFault;
 
-/// The text with its placeholders replaced; none where the result cannot be told. Refused in
-/// Go's words.
+/// Expands the placeholders in `text`. Returns `Ok(None)` if the result is unknown. Errors have
+/// Go's message.
 pub(crate) fn expand(text: &str) -> Result<Option<String>, TemplateFault> {
     if !text.contains("{{") {
         return Ok(Some(text.to_owned()));
@@ -26,6 +28,6 @@ pub(crate) fn expand(text: &str) -> Result<Option<String>, TemplateFault> {
     match parse::parse(text) {
         Ok(nodes) => eval::run(text, &nodes),
         Err(reader::Stop::Refused(fault)) => Err(fault),
-        Err(reader::Stop::TooMuch) => Ok(None),
+        Err(reader::Stop::LimitExceeded) => Ok(None),
     }
 }

@@ -1,31 +1,31 @@
-//! The tree of a template, and how Go prints its parts.
+//! The syntax tree of a template. It displays as in Go's error messages.
 
 use std::fmt;
 
-/// What stands in a text one after the other.
+/// A top-level element of a template.
 #[derive(Debug)]
 pub(super) enum Node {
     Text(String),
     Action(Pipeline),
     /// `if`, `with` and `range`.
     Control {
-        word: Word,
+        word: ControlKeyword,
         pipeline: Pipeline,
         then: Vec<Node>,
         other: Vec<Node>,
     },
-    /// Something that placeholders do not need, such as `{{template "x"}}`.
+    /// An action that is not modeled, such as `{{template "x"}}`.
     Other,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Word {
+pub(super) enum ControlKeyword {
     If,
     With,
     Range,
 }
 
-/// Commands of which each passes its result on.
+/// Commands separated by `|`, each of which passes its result to the next.
 #[derive(Debug, Default)]
 pub(super) struct Pipeline {
     /// The byte offset in the text.
@@ -44,16 +44,16 @@ pub(super) struct Command(pub(super) Vec<Operand>);
 pub(super) struct Operand {
     /// The byte offset in the text.
     pub(super) at: usize,
-    pub(super) what: What,
+    pub(super) what: OperandKind,
 }
 
 #[derive(Debug)]
-pub(super) enum What {
+pub(super) enum OperandKind {
     Dot,
     Nil,
     Bool(String),
     Number(String),
-    /// As it is written, and what it says.
+    /// A string literal, as written and unquoted.
     Text(String, String),
     /// `.A.B`
     Field(Vec<String>),
@@ -86,15 +86,16 @@ impl fmt::Display for Command {
 impl fmt::Display for Operand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.what {
-            What::Dot => f.write_str("."),
-            What::Nil => f.write_str("nil"),
-            What::Bool(text) | What::Number(text) | What::Text(text, _) | What::Function(text) => {
-                f.write_str(text)
-            }
-            What::Field(names) => names.iter().try_for_each(|name| write!(f, ".{name}")),
-            What::Variable(names) => f.write_str(&names.join(".")),
-            What::Pipeline(pipeline) => write!(f, "({pipeline})"),
-            What::Chain(first, names) => {
+            OperandKind::Dot => f.write_str("."),
+            OperandKind::Nil => f.write_str("nil"),
+            OperandKind::Bool(text)
+            | OperandKind::Number(text)
+            | OperandKind::Text(text, _)
+            | OperandKind::Function(text) => f.write_str(text),
+            OperandKind::Field(names) => names.iter().try_for_each(|name| write!(f, ".{name}")),
+            OperandKind::Variable(names) => f.write_str(&names.join(".")),
+            OperandKind::Pipeline(pipeline) => write!(f, "({pipeline})"),
+            OperandKind::Chain(first, names) => {
                 write!(f, "{first}")?;
                 names.iter().try_for_each(|name| write!(f, ".{name}"))
             }

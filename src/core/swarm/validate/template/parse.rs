@@ -1,10 +1,10 @@
-//! Tokens → tree, refusing what Go's template parser refuses in its words.
+//! Parses the actions and blocks of a template, with the same errors as Go's parser.
 
 use super::lex::Kind;
-use super::node::{Node, Word};
-use super::reader::{Parsed, Parser};
+use super::node::{ControlKeyword, Node};
+use super::reader::{ParseResult, Parser};
 
-pub(super) fn parse(text: &str) -> Parsed<Vec<Node>> {
+pub(super) fn parse(text: &str) -> ParseResult<Vec<Node>> {
     let mut parser = Parser::new(text);
     let (nodes, end) = parser.list(true)?;
     match end {
@@ -13,7 +13,7 @@ pub(super) fn parse(text: &str) -> Parsed<Vec<Node>> {
     }
 }
 
-/// What ended a list of nodes.
+/// The action that ended a list of nodes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Ending {
     End,
@@ -26,8 +26,8 @@ impl Ending {
     }
 }
 impl Parser<'_> {
-    /// Nodes up to `{{end}}` or `{{else}}`, or at the top up to the end of the text.
-    fn list(&mut self, top: bool) -> Parsed<(Vec<Node>, Option<Ending>)> {
+    /// Parses nodes up to `{{end}}` or `{{else}}`, or up to the end of the input if `top` is set.
+    fn list(&mut self, top: bool) -> ParseResult<(Vec<Node>, Option<Ending>)> {
         let mut nodes = Vec::new();
         loop {
             self.skip_space();
@@ -48,13 +48,13 @@ impl Parser<'_> {
         }
     }
 
-    fn action(&mut self) -> Parsed<Result<Node, Ending>> {
-        let token = self.take_solid();
+    fn action(&mut self) -> ParseResult<Result<Node, Ending>> {
+        let token = self.take_non_space();
         if token.kind == Kind::Keyword {
             match token.text {
-                "if" => return self.control(Word::If).map(Ok),
-                "with" => return self.control(Word::With).map(Ok),
-                "range" => return self.control(Word::Range).map(Ok),
+                "if" => return self.control(ControlKeyword::If).map(Ok),
+                "with" => return self.control(ControlKeyword::With).map(Ok),
+                "range" => return self.control(ControlKeyword::Range).map(Ok),
                 "end" => return self.expect_close("end").map(|()| Err(Ending::End)),
                 "else" => {
                     self.skip_space();
@@ -74,12 +74,12 @@ impl Parser<'_> {
         Ok(Ok(Node::Action(self.pipeline("command", &Kind::RightDelim)?)))
     }
 
-    fn expect_close(&mut self, context: &str) -> Parsed<()> {
-        let token = self.take_solid();
+    fn expect_close(&mut self, context: &str) -> ParseResult<()> {
+        let token = self.take_non_space();
         if token.kind == Kind::RightDelim { Ok(()) } else { self.unexpected(&token, context) }
     }
 
-    fn jump(&mut self, word: &str) -> Parsed<Node> {
+    fn jump(&mut self, word: &str) -> ParseResult<Node> {
         self.expect_close(word)?;
         if self.ranges == 0 {
             return self.refuse(format!("{word} outside {{{{range}}}}"));
@@ -87,12 +87,12 @@ impl Parser<'_> {
         Ok(Node::Other)
     }
 
-    fn template_name(&mut self, context: &str) -> Parsed<()> {
-        let token = self.take_solid();
+    fn template_name(&mut self, context: &str) -> ParseResult<()> {
+        let token = self.take_non_space();
         if token.kind == Kind::String { Ok(()) } else { self.unexpected(&token, context) }
     }
 
-    fn template(&mut self) -> Parsed<Node> {
+    fn template(&mut self) -> ParseResult<Node> {
         self.template_name("template clause")?;
         self.skip_space();
         if self.peek().kind == Kind::RightDelim {
@@ -103,7 +103,7 @@ impl Parser<'_> {
         Ok(Node::Other)
     }
 
-    fn definition(&mut self, word: &str) -> Parsed<Node> {
+    fn definition(&mut self, word: &str) -> ParseResult<Node> {
         let context = if word == "block" { "block clause" } else { "define clause" };
         self.template_name(context)?;
         if word == "block" {
@@ -111,31 +111,31 @@ impl Parser<'_> {
         } else {
             self.expect_close(context)?;
         }
-        match self.deeper(|it| it.list(false))?.1 {
+        match self.nested(|it| it.list(false))?.1 {
             Some(Ending::Else) => self.refuse(format!("unexpected {{{{else}}}} in {context}")),
             _ => Ok(Node::Other),
         }
     }
 
-    fn control(&mut self, word: Word) -> Parsed<Node> {
+    fn control(&mut self, word: ControlKeyword) -> ParseResult<Node> {
         let context = match word {
-            Word::If => "if",
-            Word::With => "with",
-            Word::Range => "range",
+            ControlKeyword::If => "if",
+            ControlKeyword::With => "with",
+            ControlKeyword::Range => "range",
         };
         let scope = self.variables.len();
         let pipeline = self.pipeline(context, &Kind::RightDelim)?;
-        let range = usize::from(word == Word::Range);
+        let range = usize::from(word == ControlKeyword::Range);
         self.ranges += range;
-        let (then, ending) = self.deeper(|it| it.list(false))?;
+        let (then, ending) = self.nested(|it| it.list(false))?;
         self.ranges -= range;
         let mut other = Vec::new();
         if ending == Some(Ending::Else) {
-            if word != Word::Range && self.is_keyword(context) {
+            if word != ControlKeyword::Range && self.is_keyword(context) {
                 self.next += 1;
-                other.push(self.deeper(|it| it.control(word))?);
+                other.push(self.nested(|it| it.control(word))?);
             } else {
-                let (nodes, ending) = self.deeper(|it| it.list(false))?;
+                let (nodes, ending) = self.nested(|it| it.list(false))?;
                 other = nodes;
                 if ending == Some(Ending::Else) {
                     return self.refuse("expected end; found {{else}}");

@@ -3,20 +3,20 @@
 use super::function;
 use super::lex::Kind;
 use super::literal;
-use super::node::{Command, Operand, Pipeline, What};
-use super::reader::{Parsed, Parser, Stop};
+use super::node::{Command, Operand, OperandKind, Pipeline};
+use super::reader::{ParseResult, Parser, Stop};
 use crate::stack::refused::TemplateFaultKind;
 use crate::value::quote::quote;
 
-const MOST_VARIABLES: usize = 200;
+const MAX_VARIABLES: usize = 200;
 
 impl Parser<'_> {
-    pub(super) fn pipeline(&mut self, context: &str, end: &Kind) -> Parsed<Pipeline> {
+    pub(super) fn pipeline(&mut self, context: &str, end: &Kind) -> ParseResult<Pipeline> {
         self.skip_space();
         let mut pipeline = Pipeline { at: self.peek().at, ..Pipeline::default() };
         self.declarations(context, &mut pipeline)?;
         loop {
-            let token = self.take_solid();
+            let token = self.take_non_space();
             match token.kind {
                 ref kind if kind == end => break,
                 Kind::Bool
@@ -45,7 +45,7 @@ impl Parser<'_> {
         Ok(pipeline)
     }
 
-    fn declarations(&mut self, context: &str, pipeline: &mut Pipeline) -> Parsed<()> {
+    fn declarations(&mut self, context: &str, pipeline: &mut Pipeline) -> ParseResult<()> {
         loop {
             self.skip_space();
             let start = self.next;
@@ -54,7 +54,7 @@ impl Parser<'_> {
                 return Ok(());
             }
             self.next += 1;
-            let sign = self.take_solid();
+            let sign = self.take_non_space();
             let comma = sign.kind == Kind::Char && sign.text == ",";
             if !comma && sign.kind != Kind::Assign && sign.kind != Kind::Declare {
                 self.next = start;
@@ -63,8 +63,8 @@ impl Parser<'_> {
             pipeline.assigns = sign.kind == Kind::Assign;
             pipeline.variables.push(variable.text.to_owned());
             self.variables.push(variable.text.to_owned());
-            if self.variables.len() > MOST_VARIABLES {
-                return Err(Stop::TooMuch);
+            if self.variables.len() > MAX_VARIABLES {
+                return Err(Stop::LimitExceeded);
             }
             if !comma {
                 return Ok(());
@@ -79,7 +79,7 @@ impl Parser<'_> {
         }
     }
 
-    fn command(&mut self) -> Parsed<Command> {
+    fn command(&mut self) -> ParseResult<Command> {
         let mut command = Command::default();
         loop {
             self.skip_space();
@@ -98,7 +98,7 @@ impl Parser<'_> {
         if command.0.is_empty() { self.refuse("empty command") } else { Ok(command) }
     }
 
-    fn operand(&mut self) -> Parsed<Option<Operand>> {
+    fn operand(&mut self) -> ParseResult<Option<Operand>> {
         let Some(first) = self.term()? else { return Ok(None) };
         let at = self.peek().at;
         let mut names = Vec::new();
@@ -109,16 +109,16 @@ impl Parser<'_> {
             return Ok(Some(first));
         }
         let what = match first.what {
-            What::Field(mut all) => {
+            OperandKind::Field(mut all) => {
                 all.append(&mut names);
-                What::Field(all)
+                OperandKind::Field(all)
             }
-            What::Variable(mut all) => {
+            OperandKind::Variable(mut all) => {
                 all.append(&mut names);
-                What::Variable(all)
+                OperandKind::Variable(all)
             }
-            What::Function(_) | What::Pipeline(_) | What::Chain(..) => {
-                What::Chain(Box::new(first), names)
+            OperandKind::Function(_) | OperandKind::Pipeline(_) | OperandKind::Chain(..) => {
+                OperandKind::Chain(Box::new(first), names)
             }
             _ => {
                 let term = quote(&first.to_string());
@@ -128,23 +128,23 @@ impl Parser<'_> {
         Ok(Some(Operand { at, what }))
     }
 
-    fn term(&mut self) -> Parsed<Option<Operand>> {
-        let token = self.take_solid();
+    fn term(&mut self) -> ParseResult<Option<Operand>> {
+        let token = self.take_non_space();
         let text = token.text.to_owned();
         let what = match token.kind {
             Kind::Identifier if !function::exists(&text) => {
                 let message = format!("function {} not defined", quote(&text));
                 return self.refuse_as(TemplateFaultKind::UnknownFunction, message);
             }
-            Kind::Identifier => What::Function(text),
-            Kind::Keyword if text == "." => What::Dot,
-            Kind::Keyword if text == "nil" => What::Nil,
+            Kind::Identifier => OperandKind::Function(text),
+            Kind::Keyword if text == "." => OperandKind::Dot,
+            Kind::Keyword if text == "nil" => OperandKind::Nil,
             Kind::Variable if !self.variables.contains(&text) => {
                 return self.refuse(format!("undefined variable {}", quote(&text)));
             }
-            Kind::Variable => What::Variable(vec![text]),
-            Kind::Field => What::Field(vec![text[1..].to_owned()]),
-            Kind::Bool => What::Bool(text),
+            Kind::Variable => OperandKind::Variable(vec![text]),
+            Kind::Field => OperandKind::Field(vec![text[1..].to_owned()]),
+            Kind::Bool => OperandKind::Bool(text),
             Kind::Number if !literal::is_number(&text) => {
                 return self.refuse(format!("illegal number syntax: {}", quote(&text)));
             }
@@ -153,13 +153,13 @@ impl Parser<'_> {
             {
                 return self.refuse(format!("malformed character constant: {text}"));
             }
-            Kind::Number | Kind::CharConstant => What::Number(text),
+            Kind::Number | Kind::CharConstant => OperandKind::Number(text),
             Kind::String => match literal::unquote(&text) {
-                Some(inner) => What::Text(text, inner),
+                Some(inner) => OperandKind::Text(text, inner),
                 None => return self.refuse("invalid syntax"),
             },
-            Kind::LeftParen => What::Pipeline(
-                self.deeper(|it| it.pipeline("parenthesized pipeline", &Kind::RightParen))?,
+            Kind::LeftParen => OperandKind::Pipeline(
+                self.nested(|it| it.pipeline("parenthesized pipeline", &Kind::RightParen))?,
             ),
             _ => {
                 self.next -= 1;
@@ -171,11 +171,15 @@ impl Parser<'_> {
 }
 
 impl Operand {
-    /// Whether it may stand behind a `|`.
+    /// Whether the operand can follow a `|`.
     fn can_run(&self) -> bool {
         !matches!(
             self.what,
-            What::Dot | What::Nil | What::Bool(_) | What::Number(_) | What::Text(..)
+            OperandKind::Dot
+                | OperandKind::Nil
+                | OperandKind::Bool(_)
+                | OperandKind::Number(_)
+                | OperandKind::Text(..)
         )
     }
 }

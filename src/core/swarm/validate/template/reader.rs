@@ -1,34 +1,34 @@
-//! Reads tokens one after the other, and words what is refused.
+//! The token cursor and error messages of the template parser.
 
 use super::lex::{Kind, Token, tokens};
 use crate::stack::refused::{TemplateFault, TemplateFaultKind};
 use crate::value::quote::quote;
 
-/// Why there is no tree.
+/// The reason why parsing stopped.
 pub(super) enum Stop {
     Refused(TemplateFault),
-    /// There is more of it than anybody would write: nested blocks, variables.
-    TooMuch,
+    /// The template exceeds this parser's limit on nesting or variables.
+    LimitExceeded,
 }
 
-pub(super) type Parsed<T> = Result<T, Stop>;
+pub(super) type ParseResult<T> = Result<T, Stop>;
 
-const DEEPEST: usize = 60;
+const MAX_DEPTH: usize = 60;
 
 pub(super) struct Parser<'a> {
     text: &'a str,
-    /// Where the text's line breaks are.
+    /// The byte offsets of the line breaks.
     breaks: Vec<usize>,
-    /// Ends with the end or an error, which is read again and again.
+    /// The tokens. The last one marks the end or an error, and is repeated when read past.
     tokens: Vec<Token<'a>>,
     pub(super) next: usize,
-    /// Those in scope, by name.
+    /// The names of the variables in scope.
     pub(super) variables: Vec<String>,
-    /// The line that the current action began in, from one.
+    /// The 1-based line on which the current action started.
     pub(super) action_line: usize,
-    /// Open `range` blocks.
+    /// The number of open `range` blocks.
     pub(super) ranges: usize,
-    /// Open blocks and parentheses.
+    /// The number of open blocks and parentheses.
     depth: usize,
 }
 impl<'a> Parser<'a> {
@@ -63,7 +63,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    pub(super) fn take_solid(&mut self) -> Token<'a> {
+    pub(super) fn take_non_space(&mut self) -> Token<'a> {
         self.skip_space();
         self.take()
     }
@@ -77,7 +77,7 @@ impl<'a> Parser<'a> {
         1 + self.breaks.partition_point(|&it| it < at)
     }
 
-    pub(super) fn refuse<T>(&self, message: impl std::fmt::Display) -> Parsed<T> {
+    pub(super) fn refuse<T>(&self, message: impl std::fmt::Display) -> ParseResult<T> {
         self.refuse_as(TemplateFaultKind::Syntax, message)
     }
 
@@ -85,14 +85,14 @@ impl<'a> Parser<'a> {
         &self,
         kind: TemplateFaultKind,
         message: impl std::fmt::Display,
-    ) -> Parsed<T> {
+    ) -> ParseResult<T> {
         let at = self.next.saturating_sub(1).min(self.tokens.len().saturating_sub(1));
         let line = self.line(self.tokens.get(at).map_or(0, |it| it.at));
         let words = format!("template: expansion:{line}: {message}");
         Err(Stop::Refused(TemplateFault::new(kind, words)))
     }
 
-    pub(super) fn unexpected<T>(&self, token: &Token, context: &str) -> Parsed<T> {
+    pub(super) fn unexpected<T>(&self, token: &Token, context: &str) -> ParseResult<T> {
         let shown = match &token.kind {
             Kind::Error(message) => return self.refuse(self.started(message, " in action", token)),
             Kind::Unclosed => return self.refuse(self.started("unclosed action", "", token)),
@@ -107,7 +107,7 @@ impl<'a> Parser<'a> {
         self.refuse(format!("unexpected {shown} in {context}"))
     }
 
-    /// A message with the line on which the action starts, where that is another one.
+    /// Appends the action's first line to `message` if the error is on a different line.
     fn started(&self, message: &str, action: &str, token: &Token) -> String {
         if self.action_line == self.line(token.at) {
             return message.to_owned();
@@ -115,9 +115,12 @@ impl<'a> Parser<'a> {
         format!("{message}{action} started at expansion:{}", self.action_line)
     }
 
-    pub(super) fn deeper<T>(&mut self, read: impl FnOnce(&mut Self) -> Parsed<T>) -> Parsed<T> {
-        if self.depth >= DEEPEST {
-            return Err(Stop::TooMuch);
+    pub(super) fn nested<T>(
+        &mut self,
+        read: impl FnOnce(&mut Self) -> ParseResult<T>,
+    ) -> ParseResult<T> {
+        if self.depth >= MAX_DEPTH {
+            return Err(Stop::LimitExceeded);
         }
         self.depth += 1;
         let result = read(self);

@@ -1,10 +1,10 @@
-//! Placeholders are filled in, or refused in Go's words.
+//! Tests for template expansion and its error messages.
 
 use super::expand;
 use proptest::prelude::*;
 
 #[test]
-fn placeholders_are_filled_in_with_the_made_up_task() {
+fn placeholders_expand_to_the_sample_values() {
     for (text, result) in [
         ("plain", "plain"),
         ("{{.Service.Name}}-{{.Task.Slot}}", "servicename-1"),
@@ -24,7 +24,7 @@ fn placeholders_are_filled_in_with_the_made_up_task() {
 }
 
 #[test]
-fn what_is_not_worked_out_is_taken_as_accepted() {
+fn unmodeled_templates_are_accepted() {
     for text in [
         "{{printf \"%s\" .Node.Platform.OS}}",
         "{{if eq .Task.Slot \"1\"}}a{{end}}",
@@ -38,7 +38,7 @@ fn what_is_not_worked_out_is_taken_as_accepted() {
 }
 
 #[test]
-fn refusals_are_in_the_words_of_go() {
+fn evaluation_errors_match_go() {
     for (text, why) in [
         (
             "{{.Foo}}",
@@ -97,9 +97,9 @@ fn refusals_are_in_the_words_of_go() {
     }
 }
 
-/// Recorded from Docker's own templates.
+/// The expected messages were recorded from Docker's template package.
 #[test]
-fn what_is_no_template_is_refused_in_the_words_of_go() {
+fn syntax_errors_match_go() {
     for (text, why) in [
         ("{{.Name", "1: unclosed action"),
         ("{{.Name}", "1: bad character U+007D '}'"),
@@ -191,7 +191,7 @@ fn nesting_has_a_bound() {
 
 proptest! {
     #[test]
-    fn no_text_makes_a_trial_panic(pieces in proptest::collection::vec(piece(), 0..12)) {
+    fn expansion_never_panics(pieces in proptest::collection::vec(piece(), 0..12)) {
         let text = pieces.concat();
         let words = match expand(&text) {
             Ok(_) => String::new(),

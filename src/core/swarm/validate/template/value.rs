@@ -1,34 +1,34 @@
-//! What a placeholder can name, with the values that the manager makes up for the trial.
+//! The fields that placeholders can use, with the sample values that the manager validates against.
 
-/// A value while a template is tried out.
+/// A value during template evaluation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Value {
-    /// What `.` is at first.
+    /// The initial value of `.`.
     Context,
     Service,
     Node,
     Task,
     Platform,
-    /// The service's labels: none in the trial.
+    /// The labels of the service, which are empty during validation.
     Labels,
     Text(String),
-    /// A value that is there, but that is not worked out.
+    /// A value that exists but is not computed.
     Unknown,
 }
 
-/// Why a field is not there.
-pub(super) enum Missing {
-    /// The type that lacks it, as Go prints it.
+/// The reason why a field lookup failed.
+pub(super) enum LookupError {
+    /// The struct has no such field. Holds the name of its Go type.
     Field(&'static str),
-    /// A key of a mapping.
+    /// The map has no such key.
     Key,
 }
 
 impl Value {
-    pub(super) fn field(&self, name: &str) -> Result<Self, Missing> {
+    pub(super) fn field(&self, name: &str) -> Result<Self, LookupError> {
         let text = |text: &str| Ok(Self::Text(text.to_owned()));
         match (self, name) {
-            // A method, which gives a text.
+            // `Expand` is a method that returns a string.
             (Self::Unknown, _) | (Self::Context, "Expand") => Ok(Self::Unknown),
             (Self::Context, "Service") => Ok(Self::Service),
             (Self::Context, "Node") => Ok(Self::Node),
@@ -44,8 +44,8 @@ impl Value {
             (Self::Task, "ID") => text(""),
             (Self::Task, "Name") => text("taskname"),
             (Self::Task, "Slot") => text("1"),
-            (Self::Labels, _) => Err(Missing::Key),
-            _ => Err(Missing::Field(self.go_type())),
+            (Self::Labels, _) => Err(LookupError::Key),
+            _ => Err(LookupError::Field(self.go_type())),
         }
     }
 
@@ -61,7 +61,7 @@ impl Value {
         }
     }
 
-    /// Whether `if` takes it for true; none where that cannot be told.
+    /// Returns whether `if` treats the value as true, or `None` if that is unknown.
     pub(super) fn truth(&self) -> Option<bool> {
         match self {
             Self::Unknown => None,
@@ -71,7 +71,7 @@ impl Value {
         }
     }
 
-    /// What is put in its place; none where that cannot be told.
+    /// Returns the value as the template prints it, or `None` if that is unknown.
     pub(super) fn print(self) -> Option<String> {
         match self {
             Self::Text(text) => Some(text),
