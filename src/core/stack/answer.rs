@@ -1,4 +1,5 @@
-//! What Docker prints where it refuses: made from the reason, in the words of the client's release.
+//! Builds the error that Docker prints for a problem, in the wording of the selected client
+//! release.
 
 use crate::sentence::Sentence;
 use crate::source::Unreadable;
@@ -10,26 +11,27 @@ use crate::value::interpolation::{Error, ErrorKind};
 use crate::value::quote::quote;
 use crate::value::release::Release;
 
-/// Which refusals Docker prints in one answer.
+/// The group of errors that Docker prints as one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Together {
-    /// This one alone.
+    /// The error is printed on its own.
     Alone,
-    /// All that the decoder finds in one service, or in one of the other sections.
+    /// All decoding errors of one service, or of one other section.
     Decoding,
     /// All forbidden keys of a file.
     Forbidden,
 }
 
 impl Problem {
-    /// Docker's answer if this were all that it refuses; none where it does not.
+    /// Returns the error that Docker would print if this were the only problem, or `None` if Docker
+    /// accepts it.
     pub fn answer(&self) -> Option<Sentence> {
         let refusal = self.refusal.as_ref()?;
         let line = self.line(refusal);
         Some(whole(self.together(), refusal.release, &[line]))
     }
 
-    /// Whether Docker says more than what is wrong here, or nothing of its own about it.
+    /// Whether Docker combines this problem with others in one message.
     pub fn is_told_with_others(&self) -> bool {
         self.together() != Together::Alone || matches!(self.fact, Fact::DuplicateKey { .. })
     }
@@ -49,7 +51,7 @@ impl Problem {
         }
     }
 
-    /// The part of Docker's answer that is about this problem.
+    /// Returns the part of Docker's message that describes this problem.
     pub(super) fn line(&self, refusal: &Refusal) -> String {
         let text = self.words(refusal);
         match &self.service {
@@ -64,7 +66,7 @@ impl Problem {
         matches!(self.fact, Fact::Undecodable { fault: Undecodable::Crash(_), .. })
     }
 
-    #[expect(clippy::too_many_lines, reason = "one table of sentences")]
+    #[expect(clippy::too_many_lines, reason = "one table of messages")]
     fn words(&self, refusal: &Refusal) -> String {
         let Refusal { field, release, .. } = refusal;
         match &self.fact {
@@ -177,7 +179,7 @@ impl Problem {
     }
 }
 
-/// One answer of several lines.
+/// Joins the lines of several problems into one of Docker's messages.
 pub(super) fn whole(together: Together, release: Release, lines: &[String]) -> Sentence {
     Sentence::new(match (together, release) {
         (Together::Alone, _) => lines.concat(),
@@ -207,7 +209,7 @@ fn undecodable(field: &str, found: &str, fault: &Undecodable, release: Release) 
             let value = if is_old { format!(", value: '{value}'") } else { String::new() };
             format!("'{field}' expected type 'string', got unconvertible type '{found}'{value}")
         }
-        // The library takes the wrong words for this type.
+        // Docker's decoder has a formatting bug for this type, which is reproduced here.
         Undecodable::Flag { value } => {
             let more = if is_old { format!(", value: '{value}'") } else { String::new() };
             format!(

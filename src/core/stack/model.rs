@@ -1,5 +1,5 @@
-//! The stack as declared, typed, with a place for every value. An absent value and one that Go's
-//! types cannot tell from an absent one are the same here.
+//! The typed model of a stack, with a location for every value. Values that Go cannot distinguish
+//! from absent ones are treated as absent.
 
 use crate::source::{Named, Place, Spanned};
 use crate::value::constraint::Constraint;
@@ -9,22 +9,22 @@ use crate::yaml::Node;
 pub type Text = Spanned<String>;
 pub type Texts = Vec<Spanned<String>>;
 pub type Flag = Option<Spanned<bool>>;
-/// Labels, options, sysctls: text by name.
+/// Named strings, used for labels, options and sysctls.
 pub type Labels = Vec<Named<Text>>;
 
 /// One service.
 #[derive(Clone, Debug, Default)]
 pub struct Service {
-    /// The service's mapping.
+    /// The location of the service's mapping.
     pub place: Place,
-    /// The keys that are written, whatever their value.
+    /// All keys that appear in the mapping, regardless of their value.
     pub keys: Vec<Text>,
     pub build: Option<Box<Build>>,
     pub cap_add: Texts,
     pub cap_drop: Texts,
     pub cgroupns_mode: Option<Text>,
     pub cgroup_parent: Option<Text>,
-    /// Split as a shell would.
+    /// The command, split into words.
     pub command: Option<Texts>,
     pub configs: Vec<FileReference>,
     pub container_name: Option<Text>,
@@ -45,7 +45,7 @@ pub struct Service {
     pub hostname: Option<Text>,
     pub healthcheck: Option<Healthcheck>,
     pub image: Option<Text>,
-    /// What `image` says, where it can be read.
+    /// The parsed `image`, if it is valid.
     pub reference: Option<Box<Image>>,
     pub init: Flag,
     pub ipc: Option<Text>,
@@ -65,7 +65,7 @@ pub struct Service {
     pub security_opt: Texts,
     pub shm_size: Option<Text>,
     pub stdin_open: Flag,
-    /// Nanoseconds.
+    /// In nanoseconds.
     pub stop_grace_period: Option<Spanned<i64>>,
     pub stop_signal: Option<Text>,
     pub sysctls: Labels,
@@ -80,7 +80,7 @@ pub struct Service {
 }
 
 impl Service {
-    /// The place of a key that is written.
+    /// Returns the location of `key`, if the service has it.
     pub fn key(&self, key: &str) -> Option<Place> {
         self.keys.iter().find(|it| it.value == key).map(|it| it.place)
     }
@@ -99,16 +99,16 @@ pub struct Build {
     pub target: Option<Text>,
 }
 
-/// An environment variable or a build argument; no value means that the shell's is wanted.
+/// An environment variable or build argument. Without a value, it is taken from the shell.
 #[derive(Clone, Debug, Default)]
 pub struct Variable {
     pub name: Text,
     pub value: Option<Text>,
-    /// The entry as a whole: in list form `NAME=value`, else the value.
+    /// The location of `NAME=value` in list form, and of the value in mapping form.
     pub place: Place,
     /// Whether the value was taken from the process environment.
     pub from_shell: bool,
-    /// The number of the env file in `env_file` that brought it.
+    /// The index in `env_file` of the file that defined the variable.
     pub env_file: Option<usize>,
 }
 
@@ -138,7 +138,7 @@ pub struct Healthcheck {
     pub test: Texts,
     /// Whether `test` was written as one string.
     pub test_is_shell: bool,
-    /// Nanoseconds, as the four durations below.
+    /// In nanoseconds, like the other durations.
     pub timeout: Option<Spanned<i64>>,
     pub interval: Option<Spanned<i64>>,
     pub retries: Option<Spanned<u64>>,
@@ -177,7 +177,7 @@ pub struct Port {
 }
 
 impl Port {
-    /// `tcp`, `udp` or `sctp`: the Engine takes an unknown or a missing protocol for TCP.
+    /// Returns `tcp`, `udp` or `sctp`. The Engine treats an unknown or missing protocol as TCP.
     pub fn transport(&self) -> &'static str {
         match text(self.protocol.as_ref()).to_ascii_lowercase().as_str() {
             "udp" => "udp",
@@ -190,7 +190,7 @@ impl Port {
 #[derive(Clone, Debug, Default)]
 pub struct Ulimit {
     pub place: Place,
-    /// Whether nothing is written, of which Docker dies when it deploys.
+    /// Whether the value is null, which crashes Docker during a deploy.
     pub is_null: bool,
     pub single: i64,
     pub soft: i64,
@@ -208,7 +208,7 @@ pub struct Mount {
     pub consistency: Option<Text>,
     pub bind: Option<Option<Text>>,
     pub volume: Option<VolumeOptions>,
-    /// Bytes.
+    /// The size limit of a tmpfs mount, in bytes.
     pub tmpfs: Option<i64>,
     pub image: Option<VolumeOptions>,
     pub cluster: bool,
@@ -240,7 +240,7 @@ pub struct Deploy {
 pub struct UpdateConfig {
     pub place: Place,
     pub parallelism: Option<Spanned<u64>>,
-    /// Nanoseconds, as `monitor`.
+    /// In nanoseconds, like `monitor`.
     pub delay: Option<Spanned<i64>>,
     pub failure_action: Option<Text>,
     pub monitor: Option<Spanned<i64>>,
@@ -257,9 +257,9 @@ pub struct Resources {
 #[derive(Clone, Debug, Default)]
 pub struct Resource {
     pub place: Place,
-    /// As written; Docker reads it only when it deploys.
+    /// The value as written. Docker parses it only during a deploy.
     pub cpus: Option<Text>,
-    /// Bytes.
+    /// In bytes.
     pub memory: Option<Spanned<i64>>,
     pub pids: Option<Spanned<i64>>,
     pub generic: Vec<GenericResource>,
@@ -278,7 +278,7 @@ pub struct GenericResource {
 pub struct RestartPolicy {
     pub place: Place,
     pub condition: Option<Text>,
-    /// Nanoseconds, as `window`.
+    /// In nanoseconds, like `window`.
     pub delay: Option<Spanned<i64>>,
     pub max_attempts: Option<Spanned<u64>>,
     pub window: Option<Spanned<i64>>,
@@ -288,9 +288,9 @@ pub struct RestartPolicy {
 pub struct Placement {
     pub place: Place,
     pub constraints: Texts,
-    /// What each constraint says, where Swarm can read it.
+    /// The parsed form of each constraint, or `None` if it is invalid.
     pub conditions: Vec<Option<Constraint>>,
-    /// What each preference spreads over.
+    /// The `spread` value of each preference.
     pub preferences: Vec<Option<Text>>,
     pub max_replicas_per_node: Option<Spanned<u64>>,
 }
@@ -353,7 +353,7 @@ pub fn is_true(flag: &Flag) -> bool {
     flag.as_ref().is_some_and(|it| it.value)
 }
 
-/// An optional text, with Go's view that absent and empty are the same.
-pub fn text(it: Option<&Text>) -> &str {
-    it.map_or("", |it| it.value.as_str())
+/// Returns an optional string, treating an absent one as empty, as Go does.
+pub fn text(value: Option<&Text>) -> &str {
+    value.map_or("", |it| it.value.as_str())
 }

@@ -2,7 +2,7 @@
 
 use crate::stack::keys::shape::{PAIRS, Record, SET, Shape, TEXT, Type, Unknown, Usage, key};
 
-/// A path or the details. Checked like everything else, then ignored.
+/// A path or a mapping. Docker validates it and then ignores it.
 pub(super) const BUILD: Shape = Shape::OneOf(&[TEXT, Shape::Record(&DETAILS)]);
 
 const IGNORED: Usage = Usage::Unsupported;

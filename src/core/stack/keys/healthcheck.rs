@@ -33,5 +33,5 @@ pub(super) static HEALTHCHECK: Record = Record::closed(&[
     key("disable", &BOOL, "`true` turns off the health check of the image.").cast(),
 ]);
 
-/// Older versions take any text, and fail on a wrong one later.
+/// Before version 3.4, the schema accepts any string, and an invalid duration fails later.
 const SINCE_3_4: Shape = Shape::Duration { since: 4 };

@@ -1,22 +1,22 @@
-//! The table of keys as a JSON Schema, by which editors complete and check stack files.
+//! Generates the JSON Schema that editors use to complete and validate stack files.
 
 use serde_json::{Map, Value, json};
 
 use crate::stack::keys::shape::{MapShape, Others, Record, Shape, Type, Unknown, Usage};
 use crate::stack::keys::{KeyDoc, TOP};
 
-/// A text with a variable, which may turn into anything.
+/// Matches a string with a variable, which can expand to anything.
 const VARIABLE: &str = r"\$";
-/// What Go reads as a duration.
+/// Matches a Go duration.
 const DURATION: &str = r"^[+-]?(0|((\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$|\$";
-/// `[[IP:]HOST:]CONTAINER[/PROTOCOL]`, near enough.
+/// An approximation of `[[IP:]HOST:]CONTAINER[/PROTOCOL]`.
 const PORT: &str =
     r"^(([^/]*:)?(\d+(-\d+)?)?:)?\d+(-\d+)?(/([tT][cC][pP]|[uU][dD][pP]|[sS][cC][tT][pP])?)?$|\$";
 
 /// The JSON Schema (draft 7) of stack files of the version `3.minor`.
 ///
-/// It takes what Docker's own schema takes and, since editors see files before variables are put
-/// in, a text with a variable wherever Docker would convert it.
+/// The schema accepts everything that Docker's schema accepts. Editors see files before
+/// interpolation, so it also accepts a string with a variable wherever Docker would cast one.
 pub fn json_schema(minor: u8) -> Value {
     let mut schema = Map::new();
     schema.insert("$schema".into(), json!("http://json-schema.org/draft-07/schema#"));
@@ -25,8 +25,8 @@ pub fn json_schema(minor: u8) -> Value {
     Value::Object(schema)
 }
 
-fn shape(it: &'static Shape, minor: u8, cast: bool) -> Map<String, Value> {
-    let found = match it {
+fn shape(source: &'static Shape, minor: u8, cast: bool) -> Map<String, Value> {
+    let found = match source {
         Shape::Any => json!({}),
         Shape::Plain(types) => plain(types, cast),
         Shape::Duration { since } if minor < *since => plain(&[Type::Text], cast),
@@ -53,8 +53,8 @@ fn shape(it: &'static Shape, minor: u8, cast: bool) -> Map<String, Value> {
             }
             found
         }
-        Shape::Map(it) => map(it, minor, cast),
-        Shape::Record(it) => record(it, minor, cast),
+        Shape::Map(source) => map(source, minor, cast),
+        Shape::Record(source) => record(source, minor, cast),
         Shape::OneOf(them) => {
             let them: Vec<_> = them.iter().map(|it| shape(it, minor, cast)).collect();
             json!({ "oneOf": them })
@@ -83,48 +83,48 @@ fn plain(types: &[Type], cast: bool) -> Value {
     found
 }
 
-fn name(it: Type) -> &'static str {
-    match it {
+fn name(kind: Type) -> &'static str {
+    match kind {
         Type::Mapping => "object",
         Type::List => "array",
         other => other.docker(),
     }
 }
 
-fn map(it: &'static MapShape, minor: u8, cast: bool) -> Value {
-    let pattern = it.names.pattern();
+fn map(source: &'static MapShape, minor: u8, cast: bool) -> Value {
+    let pattern = source.names.pattern();
     let mut found = json!({
         "type": "object",
-        "patternProperties": { pattern: shape(it.value, minor, cast) },
+        "patternProperties": { pattern: shape(source.value, minor, cast) },
     });
-    if it.others == Others::Refused {
+    if source.others == Others::Refused {
         found["additionalProperties"] = json!(false);
     }
     found
 }
 
-fn record(it: &'static Record, minor: u8, cast: bool) -> Value {
-    let mut found = plain(it.types, cast);
-    let keys = it.known(minor).map(|it| (it.name.to_owned(), key(it, minor)));
+fn record(source: &'static Record, minor: u8, cast: bool) -> Value {
+    let mut found = plain(source.types, cast);
+    let keys = source.known(minor).map(|it| (it.name.to_owned(), key(it, minor)));
     found["properties"] = Value::Object(keys.collect());
-    if !it.required.is_empty() {
-        found["required"] = json!(it.required);
+    if !source.required.is_empty() {
+        found["required"] = json!(source.required);
     }
-    if matches!(it.unknown, Unknown::Extensions(since) if minor >= since) {
+    if matches!(source.unknown, Unknown::Extensions(since) if minor >= since) {
         found["patternProperties"] = json!({ "^x-": {} });
     }
-    if !it.is_open(minor) {
+    if !source.is_open(minor) {
         found["additionalProperties"] = json!(false);
     }
     found
 }
 
-fn key(it: &'static KeyDoc, minor: u8) -> Value {
+fn key(entry: &'static KeyDoc, minor: u8) -> Value {
     let mut found = Map::new();
-    found.insert("description".into(), json!(it.doc));
-    if it.usage != Usage::Used {
+    found.insert("description".into(), json!(entry.doc));
+    if entry.usage != Usage::Used {
         found.insert("deprecated".into(), json!(true));
     }
-    found.extend(shape(it.shape, minor, it.cast));
+    found.extend(shape(entry.shape, minor, entry.cast));
     Value::Object(found)
 }

@@ -1,5 +1,5 @@
-//! The table of keys: every key of a stack file, the version that brought it, what it may hold and
-//! what Swarm does with it.
+//! The table of all stack file keys: the version that introduced each one, the values that it
+//! accepts, and its effect in Swarm.
 
 mod build;
 mod deploy;
@@ -25,23 +25,23 @@ pub use shape::{KeyDoc, MapShape, Names, Others, Record, Shape, Type, Unknown, U
 /// The newest minor version of the format: `3.13`.
 pub const NEWEST: u8 = 13;
 
-/// What a stack file as a whole must look like.
+/// The shape of a whole stack file.
 pub static TOP: Shape = Shape::Record(&ROOT);
 
-/// What is known about the key at a path, such as `services`, `web`, `deploy`, `replicas`. Places
-/// in lists count as a segment.
+/// Returns the table entry for a path such as `["services", "web", "deploy", "replicas"]`. List
+/// indexes count as segments.
 pub fn lookup(path: &[&str]) -> Option<&'static KeyDoc> {
     let (last, parents) = path.split_last()?;
     records(parents, NEWEST).into_iter().find_map(|it| it.key(last))
 }
 
-/// The keys that a mapping may hold, as far as the table names them; none where the user chooses
-/// the names.
+/// Returns the keys that the mapping at `path` allows. The result is empty if the user chooses the
+/// names.
 pub fn known(path: &[&str], minor: u8) -> Vec<&'static KeyDoc> {
     records(path, minor).into_iter().flat_map(|it| it.known(minor)).collect()
 }
 
-/// The shapes that a value may have at a path, alternatives told apart.
+/// Returns the possible shapes of the value at `path`, with alternatives flattened.
 pub fn shapes(path: &[&str], minor: u8) -> Vec<&'static Shape> {
     path.iter().fold(alternatives(&TOP, minor), |shapes, segment| {
         let inner = shapes.into_iter().filter_map(|it| inside(it, segment));
@@ -54,7 +54,7 @@ fn records(path: &[&str], minor: u8) -> Vec<&'static Record> {
     shapes(path, minor).into_iter().filter_map(record).collect()
 }
 
-/// What a value holds under a name or at an index.
+/// Returns the shape of the child with the given key or index.
 fn inside(shape: &'static Shape, segment: &str) -> Option<&'static Shape> {
     match shape {
         Shape::List { item, .. } => Some(*item),
@@ -64,7 +64,8 @@ fn inside(shape: &'static Shape, segment: &str) -> Option<&'static Shape> {
     }
 }
 
-/// A shape with its alternatives and versions taken apart. The nesting is that of the table.
+/// Flattens the alternatives of a shape and resolves its version. The recursion is bounded by the
+/// table.
 fn alternatives(shape: &'static Shape, minor: u8) -> Vec<&'static Shape> {
     match shape {
         Shape::OneOf(them) => them.iter().flat_map(|it| alternatives(it, minor)).collect(),
@@ -75,8 +76,8 @@ fn alternatives(shape: &'static Shape, minor: u8) -> Vec<&'static Shape> {
     }
 }
 
-/// Where a key exists, each as a path with `*` for what the user names: helps a user who wrote it
-/// in the wrong place. In the order of the table.
+/// Returns the paths at which `key` is valid, in table order, with `*` for user-chosen names. Used
+/// to suggest where a misplaced key belongs.
 pub fn places(key: &str, minor: u8) -> Vec<String> {
     let mut found = Vec::new();
     search(&TOP, key, minor, String::new(), &mut found);
@@ -96,11 +97,11 @@ fn search(shape: &'static Shape, key: &str, minor: u8, path: String, found: &mut
             search(if minor < *since { before } else { after }, key, minor, path, found);
         }
         Shape::Record(record) => {
-            for it in record.known(minor) {
-                if it.name == key {
+            for entry in record.known(minor) {
+                if entry.name == key {
                     found.push(join(key));
                 }
-                search(it.shape, key, minor, join(it.name), found);
+                search(entry.shape, key, minor, join(entry.name), found);
             }
         }
         _ => {}

@@ -6,7 +6,7 @@ use crate::stack::keys::shape::{BOOL, Record, SET, Shape, TEXT, Unknown, key};
 pub(super) const MOUNTS: Shape = Shape::Changed {
     before: &SET,
     since: 2,
-    // Docker's own rule of uniqueness sits one level too deep and has no effect.
+    // Docker's schema has `uniqueItems` one level too deep, so it has no effect.
     after: &Shape::List { item: &Shape::OneOf(&[TEXT, Shape::Record(&MOUNT)]), unique: false },
 };
 

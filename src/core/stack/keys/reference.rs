@@ -1,4 +1,4 @@
-//! What a service takes from the top level: networks, secrets, configs.
+//! A service's references to top-level networks, secrets and configs.
 
 use crate::stack::keys::shape::{
     MapShape, NUMBER, Names, OPTIONS, Others, Record, SET, Shape, TEXT, Type, Unknown, Usage, key,

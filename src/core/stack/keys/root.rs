@@ -51,7 +51,7 @@ pub static ROOT: Record = Record::closed(&[
 ])
 .with(Unknown::Extensions(4));
 
-/// Objects of one kind under their names.
+/// A mapping from object names to objects of the given shape.
 const fn objects(shape: &'static Shape) -> Shape {
     Shape::Map(MapShape { names: Names::Object, others: Others::Refused, value: shape })
 }

@@ -36,7 +36,7 @@ const EXISTS: &str = "`true` if it already exists. Docker does not create it, an
 const TEMPLATE: &str =
     "`golang` replaces template placeholders, such as `{{ .Service.Name }}`, for each task.";
 
-/// Unlike that of networks and volumes, this one takes unknown keys.
+/// Unlike `external` of networks and volumes, this accepts unknown keys.
 static EXTERNAL: Record = Record::closed(&[key(
     "name",
     &TEXT,

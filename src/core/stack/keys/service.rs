@@ -1,4 +1,4 @@
-//! A service.
+//! The keys of a service.
 
 use crate::stack::keys::build::BUILD;
 use crate::stack::keys::deploy::DEPLOY;

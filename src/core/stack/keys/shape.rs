@@ -1,8 +1,8 @@
-//! What a key may hold: the words in which the table of keys is written.
+//! The types that describe keys and their allowed values in the table of keys.
 
 use crate::yaml::is_same;
 
-/// A type of JSON, as Docker tells values apart.
+/// A JSON type, as used by Docker's schema.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Type {
     Text,
@@ -16,7 +16,7 @@ pub enum Type {
 }
 
 impl Type {
-    /// Docker's word for it.
+    /// Returns the name of the type in Docker's messages.
     pub const fn docker(self) -> &'static str {
         match self {
             Self::Text => "string",
@@ -29,42 +29,42 @@ impl Type {
         }
     }
 
-    /// Whether a value of the type `found` will do where this one is asked for.
+    /// Whether a value of type `found` is valid if this type is expected.
     pub fn takes(self, found: Self) -> bool {
         self == found || (self == Self::Number && found == Self::Integer)
     }
 }
 
-/// What a value must look like.
+/// The allowed form of a value.
 #[derive(Debug)]
 pub enum Shape {
     /// Anything at all.
     Any,
     /// A value of one of these types, in Docker's order.
     Plain(&'static [Type]),
-    /// A text in Go's grammar of durations; before this minor version any text.
+    /// A Go duration. Before minor version `since`, any string.
     Duration { since: u8 },
     /// A short port, in one of these types.
     Port(&'static [Type]),
-    /// One of these texts.
+    /// One of these strings.
     Enum(&'static [&'static str]),
     /// A whole number that is not negative.
     Size,
-    /// A list; `unique` ones may not hold the same value twice.
+    /// A list. If `unique` is set, duplicates are not allowed.
     List { item: &'static Shape, unique: bool },
-    /// A mapping with free names.
+    /// A mapping with user-chosen keys.
     Map(MapShape),
     /// A mapping with known keys.
     Record(&'static Record),
-    /// One of these, told apart by type.
+    /// One of these shapes, selected by the type of the value.
     OneOf(&'static [Shape]),
-    /// One thing before this minor version, another from it on.
+    /// The shape `before` until minor version `since`, and `after` from that version on.
     Changed { before: &'static Shape, since: u8, after: &'static Shape },
 }
 
 impl Shape {
-    /// The types that will do, in Docker's order: none where every type does, and none where one
-    /// has to choose between shapes first.
+    /// Returns the allowed types in Docker's order. The result is empty if any type is allowed, or
+    /// if an alternative or version must be selected first.
     pub const fn types(&self) -> &'static [Type] {
         match self {
             Self::Any | Self::OneOf(_) | Self::Changed { .. } => &[],
@@ -82,29 +82,29 @@ impl Shape {
 #[derive(Debug)]
 pub struct MapShape {
     pub names: Names,
-    /// What happens to an entry whose name does not fit.
+    /// The treatment of entries whose name does not match `names`.
     pub others: Others,
     pub value: &'static Shape,
 }
 
-/// Which names fit.
+/// The pattern that user-chosen names must match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Names {
     /// Letters, digits, `.`, `_` and `-`, as for services.
     Object,
     /// Lower-case letters, as for ulimits.
     Lowercase,
-    /// Anything but nothing.
+    /// Any non-empty name.
     NotEmpty,
-    /// Anything but nothing, without a line break.
+    /// Any non-empty name without a line break.
     OneLine,
 }
 
-/// What happens to an entry whose name does not fit.
+/// The treatment of an entry whose name does not match the pattern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Others {
     Refused,
-    /// The value may be anything.
+    /// The entry is accepted with any value.
     Unchecked,
 }
 
@@ -121,7 +121,7 @@ impl Names {
         }
     }
 
-    /// The names that fit, as a regular expression.
+    /// Returns the pattern as a regular expression.
     pub const fn pattern(self) -> &'static str {
         match self {
             Self::Object => "^[a-zA-Z0-9._-]+$",
@@ -135,16 +135,16 @@ impl Names {
 /// A mapping with known keys.
 #[derive(Debug)]
 pub struct Record {
-    /// In the order in which they are best shown.
+    /// The keys, in display order.
     pub keys: &'static [KeyDoc],
     pub required: &'static [&'static str],
-    /// What happens to a key that is not known.
+    /// The treatment of unknown keys.
     pub unknown: Unknown,
-    /// The types that will do, [`Type::Mapping`] among them, in Docker's order.
+    /// The allowed types in Docker's order. They include [`Type::Mapping`].
     pub types: &'static [Type],
 }
 
-/// What happens to an unknown key of a record.
+/// The treatment of unknown keys in a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unknown {
     Refused,
@@ -155,37 +155,37 @@ pub enum Unknown {
 }
 
 impl Record {
-    /// A mapping that takes no other keys than these.
+    /// Creates a record that refuses unknown keys.
     pub(super) const fn closed(keys: &'static [KeyDoc]) -> Self {
         Self { keys, required: &[], unknown: Unknown::Refused, types: &[Type::Mapping] }
     }
 
-    /// The same, with another treatment of unknown keys.
+    /// Sets the treatment of unknown keys.
     pub(super) const fn with(self, unknown: Unknown) -> Self {
         Self { unknown, ..self }
     }
 
-    /// The same, where other types will do as well.
+    /// Sets the allowed types.
     pub(super) const fn or(self, types: &'static [Type]) -> Self {
         Self { types, ..self }
     }
 
-    /// The same, with keys that must be there.
+    /// Sets the required keys.
     pub(super) const fn requiring(self, required: &'static [&'static str]) -> Self {
         Self { required, ..self }
     }
 
-    /// What is known about a key, whatever the version.
+    /// Returns the entry for a key, regardless of version.
     pub fn key(&self, name: &str) -> Option<&'static KeyDoc> {
         self.keys.iter().find(|it| is_same(it.name, name))
     }
 
-    /// The keys that may be written in a version, forbidden ones left out.
+    /// Returns the keys that are allowed in version `3.minor`.
     pub fn known(&self, minor: u8) -> impl Iterator<Item = &'static KeyDoc> + use<> {
         self.keys.iter().filter(move |it| it.since <= minor && !it.is_forbidden())
     }
 
-    /// Whether a key is an extension, which may hold anything, in a version.
+    /// Whether `name` is an extension key in version `3.minor`. Extensions can have any value.
     pub fn is_extension(&self, name: &str, minor: u8) -> bool {
         matches!(self.unknown, Unknown::Extensions(since) if minor >= since && name.starts_with("x-"))
     }
@@ -200,27 +200,27 @@ impl Record {
 #[derive(Debug)]
 pub struct KeyDoc {
     pub name: &'static str,
-    /// The minor version of the format that brought it: 7 stands for `3.7`.
+    /// The minor version that introduced the key, such as 7 for `3.7`.
     pub since: u8,
     pub shape: &'static Shape,
-    /// What it does on Swarm, in a sentence or two.
+    /// A short description of the key's effect in Swarm.
     pub doc: &'static str,
     pub usage: Usage,
-    /// Whether a text into which variables were put becomes the number or boolean asked for.
+    /// Whether Docker converts an interpolated string to the expected number or boolean.
     pub cast: bool,
 }
 
-/// What a deploy does with a key.
+/// The way in which a deploy treats a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Usage {
     Used,
-    /// Accepted without a word and without an effect.
+    /// Silently ignored.
     Ignored,
-    /// Named in a warning, without an effect.
+    /// Ignored with a warning.
     Unsupported,
-    /// Named in a warning with this text, without an effect.
+    /// Ignored with this warning.
     Deprecated(&'static str),
-    /// The deploy is refused with this text.
+    /// Refused with this message.
     Forbidden(&'static str),
 }
 
@@ -238,7 +238,7 @@ impl KeyDoc {
         Self { usage, ..self }
     }
 
-    /// The same, where variables may stand for a number or a boolean.
+    /// Allows variables in a number or boolean.
     pub(super) const fn cast(self) -> Self {
         Self { cast: true, ..self }
     }
@@ -253,13 +253,13 @@ pub(super) const INTEGER: Shape = Shape::Plain(&[Type::Integer]);
 pub(super) const NUMBER: Shape = Shape::Plain(&[Type::Number]);
 pub(super) const BOOL: Shape = Shape::Plain(&[Type::Bool]);
 pub(super) const DURATION: Shape = Shape::Duration { since: 0 };
-/// Texts, each once.
+/// A list of unique strings.
 pub(super) const SET: Shape = Shape::List { item: &TEXT, unique: true };
-/// Texts, in order.
+/// A list of strings.
 pub(super) const TEXTS: Shape = Shape::List { item: &TEXT, unique: false };
-/// One text or a set of them.
+/// A string, or a list of unique strings.
 pub(super) const TEXT_OR_SET: Shape = Shape::OneOf(&[TEXT, SET]);
-/// A command: one text, split like a shell does, or its words.
+/// A command, as one string that is split into words or as a list of words.
 pub(super) const COMMAND: Shape = Shape::OneOf(&[TEXT, TEXTS]);
 /// `KEY: value` or `- KEY=value`.
 pub(super) const PAIRS: Shape = Shape::OneOf(&[

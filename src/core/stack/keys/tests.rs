@@ -1,4 +1,4 @@
-//! The table holds together, and the published schema is up to date.
+//! Tests that the table is consistent and the published schema is up to date.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -7,26 +7,26 @@ use crate::stack::keys::{
     NEWEST, Record, Shape, TOP, Type, Usage, json_schema, known, lookup, places,
 };
 
-/// Calls `see` for every shape of the table.
-fn each(shape: &'static Shape, see: &mut dyn FnMut(&'static Shape)) {
-    see(shape);
+/// Calls `visit` for every shape of the table.
+fn each(shape: &'static Shape, visit: &mut dyn FnMut(&'static Shape)) {
+    visit(shape);
     match shape {
-        Shape::List { item, .. } => each(item, see),
-        Shape::Map(map) => each(map.value, see),
-        Shape::Record(record) => record.keys.iter().for_each(|it| each(it.shape, see)),
-        Shape::OneOf(them) => them.iter().for_each(|it| each(it, see)),
+        Shape::List { item, .. } => each(item, visit),
+        Shape::Map(map) => each(map.value, visit),
+        Shape::Record(record) => record.keys.iter().for_each(|it| each(it.shape, visit)),
+        Shape::OneOf(them) => them.iter().for_each(|it| each(it, visit)),
         Shape::Changed { before, after, .. } => {
-            each(before, see);
-            each(after, see);
+            each(before, visit);
+            each(after, visit);
         }
         _ => {}
     }
 }
 
-fn each_record(mut see: impl FnMut(&'static Record)) {
+fn each_record(mut visit: impl FnMut(&'static Record)) {
     each(&TOP, &mut |shape| {
         if let Shape::Record(record) = shape {
-            see(record);
+            visit(record);
         }
     });
 }
@@ -47,13 +47,13 @@ fn every_key_is_written_once_and_explained() {
 }
 
 #[test]
-fn alternatives_are_told_apart_by_type() {
+fn alternatives_have_distinct_types() {
     each(&TOP, &mut |shape| {
         let Shape::OneOf(them) = shape else { return };
         let mut seen = Vec::new();
-        for it in *them {
-            assert!(!it.types().is_empty(), "alternatives within alternatives: {shape:?}");
-            for kind in it.types() {
+        for alternative in *them {
+            assert!(!alternative.types().is_empty(), "alternatives within alternatives: {shape:?}");
+            for kind in alternative.types() {
                 assert!(!seen.contains(kind), "two alternatives take a {kind:?}: {shape:?}");
                 seen.push(*kind);
             }
@@ -105,7 +105,7 @@ fn a_misplaced_key_is_found_elsewhere() {
 }
 
 #[test]
-fn the_keys_that_a_deploy_names_in_warnings() {
+fn lists_unsupported_deprecated_and_ignored_keys() {
     let names = |usage: fn(Usage) -> bool| {
         let keys = known(&["services", "web"], NEWEST).into_iter();
         let mut names: Vec<_> = keys.filter(|it| usage(it.usage)).map(|it| it.name).collect();

@@ -1,4 +1,4 @@
-//! What the Engine and the Swarm manager refuse of what the client sends them.
+//! The reasons for which the Engine or the Swarm manager refuses a spec.
 
 mod words;
 
@@ -7,36 +7,35 @@ use std::fmt;
 use crate::stack::problem::Object;
 use crate::value::constraint;
 
-/// Why a spec is refused. Prints the message of whoever refuses, without the manager's code.
+/// The reason why a spec is refused. Displays as Docker's message, without the `rpc error` prefix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refused {
     ServiceName(NameFault),
     ObjectName(Object, NameFault),
-    /// A name that differs from another only in upper and lower case; of a service where there is
-    /// no object.
+    /// A name differs from another only in case. `object` is `None` for a service.
     NameTaken {
         object: Option<Object>,
         name: String,
     },
     Constraint(constraint::Reason),
-    /// One port twice in a service.
+    /// A service publishes the same port twice.
     DuplicatePort,
-    /// A port that the routing mesh publishes, of a service that it does not serve.
+    /// A service with `endpoint_mode: dnsrr` publishes a port in the routing mesh.
     MeshPortWithDnsrr,
-    /// A port that two services publish. `by` is the one that has it, and `is_mesh` says whether
-    /// through the routing mesh.
+    /// Two services publish the same port. `by` is the first, and `is_mesh` is whether it uses the
+    /// routing mesh.
     PortTaken {
         port: u32,
         by: String,
         is_mesh: bool,
     },
-    /// A word where only some are known.
+    /// A key has a value that is not one of its choices.
     Word(Choice, String),
-    /// Billionths of a CPU, fewer than the million that are the least.
+    /// A CPU amount is below the minimum of a million billionths.
     Cpus {
         nano_cpus: i64,
     },
-    /// Fewer than 4 MiB.
+    /// A memory amount is below 4 MiB.
     Memory {
         bytes: i64,
     },
@@ -45,9 +44,9 @@ pub enum Refused {
     JobUpdate,
     /// A failure ratio that is not between 0 and 1.
     FailureRatio,
-    /// A time of a health check that is shorter than a millisecond.
+    /// A duration of a health check is shorter than a millisecond.
     HealthTime(HealthTime),
-    /// No image, or no reference of one.
+    /// The image is missing or is not a valid reference.
     Image {
         image: String,
     },
@@ -61,42 +60,42 @@ pub enum Refused {
         names: [String; 2],
         target: String,
     },
-    /// A reference to a secret or config that lacks something.
+    /// A reference to a secret or config is incomplete.
     Reference(Object, ReferenceFault),
     /// Secrets or configs that the swarm does not have.
     NotFound {
         object: Object,
         names: Vec<String>,
     },
-    /// A placeholder such as `{{.Node.Hostname}}`.
+    /// A placeholder such as `{{.Node.Hostname}}` cannot be expanded.
     Template {
         of: Templated,
         fault: TemplateFault,
     },
-    /// The sources of a credential spec where there is not exactly one.
+    /// A credential spec does not have exactly one source. Holds the sources that it has.
     CredentialSources(Vec<&'static str>),
     /// A credential spec's config that the service does not refer to.
     CredentialConfig {
         config: String,
     },
-    /// A subnet that is none, or the block that it lies in.
+    /// A subnet is invalid. If it only has host bits set, `block` is the corrected subnet.
     Subnet {
         subnet: String,
         block: Option<String>,
     },
-    /// A range or gateway that is none, or that lies outside of the subnet.
+    /// An IP range or gateway is invalid or outside the subnet.
     Address {
         subnet: String,
         what: &'static str,
         address: String,
         is_outside: bool,
     },
-    /// A network with the name of the routing mesh's.
+    /// A network has the same name as the ingress network.
     IngressExists {
         name: String,
     },
     IngressAttachable,
-    /// The routing mesh's network among those of a service.
+    /// A service is explicitly attached to the ingress network.
     IngressAttached {
         name: String,
     },
@@ -109,17 +108,17 @@ pub enum Refused {
     },
 }
 
-/// What is wrong with a name.
+/// The reason why a name is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NameFault {
     Missing,
-    /// A character that no name has, or not at this end of it.
+    /// A character is not allowed, either anywhere or at the start or end.
     Characters,
-    /// Of a service or network: more than 63 characters.
+    /// The name of a service or network has more than 63 characters.
     TooLong,
 }
 
-/// A key that takes one of a few words.
+/// A key with a fixed set of values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Choice {
     EndpointMode,
@@ -131,21 +130,21 @@ pub enum Choice {
 }
 
 impl Choice {
-    /// The words that it takes, besides none.
+    /// Returns the allowed values. The key can also be left empty.
     pub fn words(self) -> &'static [&'static str] {
         match self {
             Self::EndpointMode => &["vip", "dnsrr"],
             Self::FailureAction => &["pause", "continue", "rollback"],
             Self::UpdateOrder => &["stop-first", "start-first"],
             Self::RestartCondition => &["none", "on-failure", "any"],
-            // The client also has `image`, which no manager accepts: moby/swarmkit#3198.
+            // The client also accepts `image`, but no manager does: moby/swarmkit#3198.
             Self::MountType => &["bind", "volume", "tmpfs", "npipe", "cluster"],
             Self::Propagation => &["private", "rprivate", "shared", "rshared", "slave", "rslave"],
         }
     }
 }
 
-/// What must not be below zero.
+/// A quantity that must not be negative.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Amount {
     Replicas,
@@ -158,7 +157,7 @@ pub enum Amount {
     HealthRetries,
 }
 
-/// A time of a health check.
+/// A duration setting of a health check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HealthTime {
     Interval,
@@ -168,7 +167,7 @@ pub enum HealthTime {
 }
 
 impl HealthTime {
-    /// Its key in a stack file.
+    /// Returns the key of this setting in a stack file.
     pub fn key(self) -> &'static str {
         match self {
             Self::Interval => "interval",
@@ -179,18 +178,18 @@ impl HealthTime {
     }
 }
 
-/// What a reference to a secret or config lacks.
+/// The reason why a reference to a secret or config is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReferenceFault {
     Malformed,
     NoTarget,
     NoFileName,
-    /// A config that is neither a file nor for the runtime.
+    /// A config reference has neither a file target nor a runtime target.
     NeitherFileNorRuntime,
     FileAndRuntime,
 }
 
-/// What the manager fills placeholders in.
+/// A value in which the manager expands placeholders.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Templated {
     /// An entry such as `NAME={{.Node.Hostname}}`.
@@ -203,47 +202,48 @@ pub enum Templated {
     Hostname,
 }
 
-/// Why a placeholder cannot be filled.
+/// The error for a placeholder that cannot be expanded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TemplateFault {
     pub kind: TemplateFaultKind,
-    /// Go's words, which repeat the value.
+    /// Go's message, which repeats part of the value.
     words: String,
 }
 
-/// What is wrong with a placeholder.
+/// The kind of error in a placeholder.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TemplateFaultKind {
-    /// No template.
+    /// The template syntax is invalid.
     Syntax,
-    /// A name without a point that is no function, as other tools have them: `{{ password }}`.
+    /// A name without a leading dot is not a function. Typical of other tools' templates, such as
+    /// `{{ password }}`.
     UnknownFunction,
-    /// What gives no value, such as `.Node.Name`.
+    /// An expression cannot be evaluated, such as `.Node.Name`.
     NoValue { expression: String },
 }
 
-/// Who refuses.
+/// The component that refuses a spec.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum By {
-    /// The Engine, before it asks the manager.
+    /// The Engine, before it forwards the request to the manager.
     Engine,
     /// The Swarm manager.
     Manager(Code),
 }
 
-/// The manager's own word for the kind of refusal, as it prints it.
+/// The gRPC status code that the manager prints with a refusal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
     InvalidArgument,
     AlreadyExists,
     #[deprecated(note = "no refusal has it")]
     FailedPrecondition,
-    /// A message that got no code, such as a constraint's.
+    /// The error has no specific code, as for an invalid constraint.
     Unknown,
 }
 
 impl Refused {
-    /// Who refuses this.
+    /// Returns the component that refuses the spec.
     pub fn by(&self) -> By {
         match self {
             Self::Word(..)
@@ -262,7 +262,7 @@ impl Refused {
         }
     }
 
-    /// What stands after `Error response from daemon: `.
+    /// Returns the message that follows `Error response from daemon: `.
     pub fn answer(&self) -> String {
         match self.by() {
             By::Engine => self.to_string(),

@@ -1,4 +1,4 @@
-//! The words in which the Engine and the manager refuse.
+//! The error messages of the Engine and the manager.
 
 use std::fmt;
 
@@ -10,7 +10,7 @@ use crate::value::number;
 use crate::value::quote::quote;
 
 impl fmt::Display for Refused {
-    #[expect(clippy::too_many_lines, reason = "one table of sentences")]
+    #[expect(clippy::too_many_lines, reason = "one table of messages")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::ServiceName(fault) | Self::ObjectName(Object::Network, fault) => {
