@@ -1,5 +1,5 @@
-//! Where an inventory and the running swarm differ. Tasks come and go and are not compared, nor what
-//! the inventory does not say.
+//! Compares an inventory with the running swarm. Tasks are not compared, and neither are properties
+//! that the inventory omits.
 
 use crate::cluster::{Amount, Cluster, Generic, Kind, Network, Node, Problem};
 use crate::source::{Named, SourceId, Span, Spanned};
@@ -7,24 +7,24 @@ use crate::value::constraint::Role;
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// One difference.
+/// A difference between an inventory and the swarm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Drift {
     /// A node that the swarm does not have.
     NodeGone { node: String },
     /// A node that the inventory does not have.
     NodeNew { node: String },
-    /// A property of a node.
+    /// A property of a node differs.
     Node { node: String, what: Property, file: String, live: String },
-    /// A label, or one of the engine; none where there is none.
+    /// A node label or engine label differs. A value is `None` if the label is missing.
     Label { node: String, label: String, engine: bool, file: Option<String>, live: Option<String> },
     /// A secret, config, network or service that the swarm does not have.
     Gone { what: &'static str, name: String },
-    /// One that the inventory does not have.
+    /// A secret, config, network or service that the inventory does not have.
     New { what: &'static str, name: String },
 }
 
-/// What may be different about a node.
+/// A property of a node that is compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Property {
     Role,
@@ -40,7 +40,7 @@ pub enum Property {
 }
 
 impl Property {
-    /// The key in an inventory.
+    /// Returns the key of the property in an inventory.
     pub fn key(self) -> &'static str {
         match self {
             Self::Role => "role",
@@ -57,7 +57,7 @@ impl Property {
     }
 }
 
-/// Compares an inventory, the text of which is a source, with the running swarm.
+/// Compares the inventory `file`, which was read from `source`, with the running swarm.
 pub fn drift(file: &Cluster, source: SourceId, live: &Cluster) -> Vec<Problem> {
     let mut found = Vec::new();
     let top = Span::new(source, 0, 0);
@@ -68,23 +68,23 @@ pub fn drift(file: &Cluster, source: SourceId, live: &Cluster) -> Vec<Problem> {
     let hosts: FxHashMap<&str, &Node> =
         live.nodes.iter().map(|it| (it.value.hostname.value.as_str(), &it.value)).collect();
     let mut known = FxHashSet::default();
-    for it in &file.nodes {
-        // Who does not write ids means the host's name.
-        let own = &it.value;
+    for entry in &file.nodes {
+        // If the inventory gives no matching ID, match by hostname.
+        let own = &entry.value;
         let same =
             ids.get(own.id.value.as_str()).or_else(|| hosts.get(own.hostname.value.as_str()));
         let Some(same) = same else {
-            let node = it.name.value.clone();
-            report(Drift::NodeGone { node }, it.name.place.span);
+            let node = entry.name.value.clone();
+            report(Drift::NodeGone { node }, entry.name.place.span);
             continue;
         };
         known.insert(same.id.value.as_str());
-        properties(it, same, &mut report);
-        labels(it, same, &mut report);
+        properties(entry, same, &mut report);
+        labels(entry, same, &mut report);
     }
     let last = file.nodes.last().map_or(top, |it| it.name.place.span);
-    for it in live.nodes.iter().filter(|it| !known.contains(it.value.id.value.as_str())) {
-        report(Drift::NodeNew { node: it.name.value.clone() }, last);
+    for added in live.nodes.iter().filter(|it| !known.contains(it.value.id.value.as_str())) {
+        report(Drift::NodeNew { node: added.name.value.clone() }, last);
     }
     let names = |them: &[Spanned<String>]| -> Vec<(String, Span)> {
         them.iter().map(|it| (it.value.clone(), it.place.span)).collect()
@@ -101,8 +101,8 @@ pub fn drift(file: &Cluster, source: SourceId, live: &Cluster) -> Vec<Problem> {
                 .collect(),
         )
     };
-    let services = |it: &Cluster| {
-        let all = it.services.as_deref()?;
+    let services = |cluster: &Cluster| {
+        let all = cluster.services.as_deref()?;
         Some(all.iter().map(|it| (it.name.value.clone(), it.name.place.span)).collect())
     };
     objects("secret", secrets(file), secrets(live), top, &mut report);
@@ -128,16 +128,16 @@ fn objects(
         report(Drift::Gone { what, name: name.clone() }, *span);
     }
     let last = file.last().map_or(top, |it| it.1);
-    // Every swarm has this one, and nobody writes it down.
+    // Every swarm has the ingress network, so inventories usually omit it.
     let is_new = |it: &&str| !here.contains(it) && *it != "ingress";
     for name in there.iter().copied().filter(is_new) {
         report(Drift::New { what, name: name.to_owned() }, last);
     }
 }
 
-fn properties(it: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
-    let (node, file) = (&it.name.value, &it.value);
-    let own = it.name.place.span;
+fn properties(named: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
+    let (node, file) = (&named.name.value, &named.value);
+    let own = named.name.place.span;
     let role = |it: Role| if it == Role::Manager { "manager" } else { "worker" };
     let platform = |it: &Node| it.platform.clone().unwrap_or_default();
     let number = |it: &Option<Spanned<i64>>| it.as_ref().map(|it| it.value.to_string());
@@ -211,15 +211,15 @@ fn properties(it: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span
 }
 
 fn generic(them: &[Generic]) -> String {
-    let one = |it: &Generic| match &it.amount {
-        Amount::Count(count) => format!("{}: {count}", it.kind),
-        Amount::Named(names) => format!("{}: {}", it.kind, names.join(" ")),
+    let one = |resource: &Generic| match &resource.amount {
+        Amount::Count(count) => format!("{}: {count}", resource.kind),
+        Amount::Named(names) => format!("{}: {}", resource.kind, names.join(" ")),
     };
     them.iter().map(one).collect::<Vec<_>>().join(", ")
 }
 
-fn labels(it: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
-    let file = &it.value;
+fn labels(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
+    let file = &entry.value;
     for (engine, ours, theirs) in
         [(false, &file.labels, &live.labels), (true, &file.engine_labels, &live.engine_labels)]
     {
@@ -229,7 +229,7 @@ fn labels(it: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
             if file_has == live_has {
                 continue;
             }
-            // `labels` come before those of the engine.
+            // `label_places` lists node labels before engine labels.
             let mut places = file.label_places.iter().filter(|it| it.name.value == *label);
             let place = if engine && file.labels.contains_key(label) {
                 places.nth(1)
@@ -238,13 +238,13 @@ fn labels(it: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
             };
             let span = place.filter(|_| file_has.is_some()).map(|it| it.name.place.span);
             let drift = Drift::Label {
-                node: it.name.value.clone(),
+                node: entry.name.value.clone(),
                 label: label.clone(),
                 engine,
                 file: file_has.cloned(),
                 live: live_has.cloned(),
             };
-            report(drift, span.unwrap_or(it.name.place.span));
+            report(drift, span.unwrap_or(entry.name.place.span));
         }
     }
 }
@@ -272,7 +272,7 @@ impl std::fmt::Display for Drift {
                             "`{node}` has the {whose} `{label}` in the swarm, but not in this file"
                         )
                     }
-                    // The values may be secrets: whoever wants to know them looks there.
+                    // Label values may be secrets, so they are not printed.
                     (Some(_), Some(_)) => {
                         write!(
                             f,
@@ -289,7 +289,7 @@ impl std::fmt::Display for Drift {
     }
 }
 
-/// Amounts in the units of an inventory.
+/// Formats a value in the units that an inventory uses.
 fn shown(what: Property, text: &str) -> String {
     let number = text.parse::<i64>().unwrap_or_default() as f64;
     match what {
@@ -305,15 +305,15 @@ mod tests {
     use crate::cluster::inventory::read;
     use crate::source::SourceId;
 
-    /// What is said of two inventories: the bytes of the first that it points at, and the words.
-    fn said(file: &str, live: &str) -> Vec<String> {
+    /// Returns each difference between two inventories as `source text: message`.
+    fn differences(file: &str, live: &str) -> Vec<String> {
         let source = SourceId::default();
         let found = drift(&read(source, file).0, source, &read(source, live).0);
         found.iter().map(|it| format!("{}: {}", &file[it.span.range()], it.message())).collect()
     }
 
     #[test]
-    fn what_differs_is_said_at_its_place() {
+    fn differences_are_reported_with_their_location() {
         for (file, live, expected) in [
             (
                 "nodes: {a: {}}",
@@ -379,12 +379,12 @@ mod tests {
                  this file",
             ),
         ] {
-            assert_eq!(said(file, live).join("|"), expected, "{file} / {live}");
+            assert_eq!(differences(file, live).join("|"), expected, "{file} / {live}");
         }
     }
 
     #[test]
-    fn what_is_not_said_does_not_differ() {
+    fn omitted_properties_are_not_compared() {
         for (file, live) in [
             (
                 "nodes: {a: {}}",
@@ -394,7 +394,7 @@ mod tests {
             ("nodes: {a: {}}", "nodes: {a: {}}\nsecrets: [b]\ntasks: [{service: x, node: a}]"),
             ("secrets: [a]", "nodes: {}"),
         ] {
-            assert_eq!(said(file, live), [""; 0], "{file} / {live}");
+            assert_eq!(differences(file, live), [""; 0], "{file} / {live}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What a node lets in.
+//! The firewall of a node, as described in the inventory.
 
 use crate::source::{Span, Spanned};
 use crate::value::constraint::Address;
@@ -6,15 +6,15 @@ use std::fmt;
 use std::net::IpAddr;
 use std::ops::RangeInclusive;
 
-/// The rules of one node for packets that come in.
+/// The rules of one node for incoming traffic.
 #[derive(Clone, Debug, Default)]
 pub struct Firewall {
-    /// What happens to packets that no rule lets in.
+    /// The policy for packets that match no rule.
     pub default: Spanned<Policy>,
     pub allow: Vec<Allow>,
 }
 
-/// What happens to a packet.
+/// The action that a firewall takes on a packet.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Policy {
     #[default]
@@ -22,7 +22,7 @@ pub enum Policy {
     Allow,
 }
 
-/// One rule: these may come in there.
+/// A rule that allows traffic from a source to some ports.
 #[derive(Clone, Debug)]
 pub struct Allow {
     pub from: Spanned<Peer>,
@@ -30,7 +30,7 @@ pub struct Allow {
     pub span: Span,
 }
 
-/// Who sends.
+/// The source of incoming traffic.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Peer {
     #[default]
@@ -44,7 +44,7 @@ pub enum Peer {
 }
 
 impl Peer {
-    /// `any`, `cluster`, an address, a network or a node's name.
+    /// Parses `any`, `cluster`, an address, a network or a node name.
     pub fn read(text: &str) -> Self {
         match text {
             "any" => Self::Any,
@@ -54,7 +54,7 @@ impl Peer {
     }
 }
 
-/// What may come in: `2377/tcp`, `30000-32767/tcp`, `esp`, or `all`.
+/// The traffic that a rule matches, such as `2377/tcp`, `30000-32767/tcp`, `esp` or `all`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ports {
     All,
@@ -68,7 +68,7 @@ impl Default for Ports {
     }
 }
 
-/// How packets reach a port.
+/// A transport protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Transport {
     #[default]
@@ -101,7 +101,7 @@ impl Ports {
         (first <= last).then_some(Self::Of(transport, first..=last))
     }
 
-    /// Whether every one of the wanted ports is among these.
+    /// Whether these ports include all of `wanted`.
     pub fn covers(&self, wanted: &Self) -> bool {
         match (self, wanted) {
             (Self::All, _) | (Self::Esp, Self::Esp) => true,
@@ -114,14 +114,14 @@ impl Ports {
 }
 
 impl Firewall {
-    /// Whether packets to these ports come in from anyone at all.
+    /// Whether `ports` are open to at least one source.
     pub fn opens(&self, ports: &Ports) -> bool {
         let opens = |it: &Allow| it.ports.iter().any(|it| it.covers(ports));
         self.default.value == Policy::Allow || self.allow.iter().any(opens)
     }
 
-    /// Whether packets to these ports come in. The sender is a node of the inventory by its name
-    /// and address, or anyone where it is none.
+    /// Whether `ports` are open to `from`, which is the name and address of a node, or `None` for
+    /// an arbitrary client.
     pub fn lets_in(&self, from: Option<(&str, &str)>, ports: &Ports) -> bool {
         self.default.value == Policy::Allow
             || self
@@ -182,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rule_lets_in_whom_it_names() {
+    fn a_rule_allows_only_its_source() {
         let rule = |from: &str, ports: &str| Allow {
             from: Spanned { value: Peer::read(from), ..Spanned::default() },
             ports: Ports::read(ports)

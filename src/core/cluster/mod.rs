@@ -1,5 +1,5 @@
-//! What is already there: nodes, networks, secrets, configs, services and tasks. Read from an
-//! inventory or from Docker's own JSON; records facts, words nothing.
+//! The existing state of a swarm: nodes, networks, secrets, configs, services and tasks. It is read
+//! from an inventory or from Docker's JSON output.
 
 pub mod drift;
 pub mod export;
@@ -28,14 +28,15 @@ use crate::swarm::convert::Existing;
 use crate::value::constraint::Role;
 use crate::value::release::Release;
 
-/// A swarm as it stands before a deploy.
+/// The state of a swarm before a deploy.
 ///
-/// A list that is none is not known; an empty one says that there is nothing.
+/// A list is `None` if it is unknown, and empty if the swarm is known to have no such objects.
 #[derive(Clone, Debug, Default)]
 pub struct Cluster {
     pub settings: Settings,
     pub defaults: Defaults,
-    /// In the order of the text, by the name that the user gave; from Docker's JSON the host name.
+    /// The nodes in source order. The name is the inventory's key, or the hostname in Docker's
+    /// JSON.
     pub nodes: Vec<Named<Node>>,
     pub secrets: Option<Vec<Spanned<String>>>,
     pub configs: Option<Vec<Spanned<String>>>,
@@ -44,20 +45,20 @@ pub struct Cluster {
     pub networks: Option<Vec<Named<Network>>>,
     pub services: Option<Vec<Named<Service>>>,
     pub tasks: Option<Vec<Task>>,
-    /// All of what runs that a deploy is compared with, where it is known that well.
+    /// The complete running state that a deploy is compared with, if it is available.
     pub running: Option<Box<Running>>,
 }
 
 impl Cluster {
-    /// The docker client that the managers have, as far as they say: the newest of several, for
-    /// clients are updated first.
+    /// Infers the Docker client release from the Engine versions of the managers. Uses the newest,
+    /// because clients are updated first.
     pub fn release(&self) -> Option<Release> {
         let managers = self.nodes.iter().filter(|it| it.role.value == Role::Manager);
         let versions = managers.filter_map(|it| Release::of_version(&it.engine.as_ref()?.value));
         versions.max()
     }
 
-    /// What a deploy looks up in the swarm.
+    /// Returns the names of the existing objects that a deploy looks up.
     pub fn existing(&self) -> Existing {
         let names = |them: &Option<Vec<Spanned<String>>>| {
             them.as_ref().map(|them| them.iter().map(|it| it.value.clone()).collect())
@@ -75,7 +76,7 @@ impl Cluster {
         }
     }
 
-    /// The place in `nodes` of the node with this name, id or host name, in this order.
+    /// Returns the index of the node that matches `name` by name, else by ID, else by hostname.
     pub fn node(&self, name: &str) -> Option<usize> {
         let position = |is: &dyn Fn(&Named<Node>) -> bool| self.nodes.iter().position(is);
         position(&|it| it.name.value == name)
@@ -83,7 +84,7 @@ impl Cluster {
             .or_else(|| position(&|it| it.hostname.value == name))
     }
 
-    /// The running service of this name.
+    /// Returns the running service called `name`.
     pub fn service(&self, name: &str) -> Option<&Named<Service>> {
         self.services.iter().flatten().find(|it| it.name.value == name)
     }

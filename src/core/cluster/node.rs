@@ -1,4 +1,4 @@
-//! A node as Swarm knows it, and what the user adds to that.
+//! A node as Swarm knows it, plus the properties that only the inventory provides.
 
 use crate::cluster::Firewall;
 use crate::source::{Named, Spanned};
@@ -9,55 +9,56 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default)]
 pub struct Node {
     pub id: Spanned<String>,
-    /// Empty where the node has not described itself.
+    /// Empty if the node has not reported its description.
     pub hostname: Spanned<String>,
     pub role: Spanned<Role>,
     pub availability: Spanned<Availability>,
     pub state: Spanned<NodeStatus>,
-    /// Its address as the managers see it; empty where not known.
+    /// The address as the managers see it. Empty if unknown.
     pub address: Spanned<String>,
-    /// None where the node has not described itself.
+    /// `None` if the node has not reported its description.
     pub platform: Option<Platform>,
     /// The version of its Docker Engine, such as `28.2.2`.
     pub engine: Option<Spanned<String>>,
-    /// Billionths of a processor. None where not known, which is taken for enough.
+    /// The CPU capacity in billionths. If it is unknown, it counts as unlimited.
     pub nano_cpus: Option<Spanned<i64>>,
-    /// None where not known, which is taken for enough.
+    /// The memory capacity. If it is unknown, it counts as unlimited.
     pub memory_bytes: Option<Spanned<i64>>,
     pub labels: BTreeMap<String, String>,
     pub engine_labels: BTreeMap<String, String>,
-    /// The labels with their places, `labels` first.
+    /// The labels with their source locations, node labels first.
     pub label_places: Vec<Named<Spanned<String>>>,
-    /// In the node's own order: the first entry of a kind says whether it is counted or named.
+    /// The generic resources in the node's order. The first entry of a kind decides whether it is
+    /// counted or named.
     pub generic_resources: Vec<Generic>,
-    /// None where not known, which is taken for all that may be asked for.
+    /// The installed plugins. If they are unknown, the node is assumed to have all of them.
     pub plugins: Option<Vec<Plugin>>,
     /// Drivers of cluster volumes.
     pub csi: Vec<Csi>,
-    /// What fails together with others: a rack, a room. Swarm does not know it.
+    /// The failure domain, such as a rack or a room. Swarm does not know it.
     pub zone: Option<Spanned<String>>,
-    /// The machine under it, where it is a virtual one. Swarm does not know it.
+    /// The physical host of a virtual machine. Swarm does not know it.
     pub host: Option<Spanned<String>>,
-    /// What the system and what runs beside Swarm needs; Swarm does not know it.
+    /// The CPU needed by the system and by workloads outside Swarm. Swarm does not know it.
     pub reserved_nano_cpus: Option<Spanned<i64>>,
     pub reserved_memory_bytes: Option<Spanned<i64>>,
     pub firewall: Option<Firewall>,
-    /// Of the network between the nodes.
+    /// The MTU of the network between the nodes.
     pub mtu: Option<Spanned<u32>>,
 }
 
 impl Node {
-    /// Whether Swarm gives it new tasks.
+    /// Whether Swarm can assign new tasks to the node.
     pub fn is_ready(&self) -> bool {
         self.state.value == NodeStatus::Ready && self.availability.value == Availability::Active
     }
 
-    /// Whether Swarm takes its tasks away.
+    /// Whether Swarm moves tasks off the node, because it is down or drained.
     pub fn is_lost(&self) -> bool {
         self.state.value == NodeStatus::Down || self.availability.value == Availability::Drain
     }
 
-    /// What constraints can ask of it.
+    /// Returns the properties that constraints can test.
     pub fn facts(&self) -> NodeFacts<'_> {
         NodeFacts {
             id: &self.id.value,
@@ -72,19 +73,19 @@ impl Node {
     }
 }
 
-/// Whether the operator wants tasks on the node.
+/// The scheduling availability that the operator has set for a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Availability {
     #[default]
     Active,
-    /// Nothing new.
+    /// The node keeps its tasks but gets no new ones.
     Pause,
-    /// Nothing at all.
+    /// The node runs no tasks.
     Drain,
 }
 
 impl Availability {
-    /// The words of the inventory, in the order of the variants.
+    /// The names of the variants in an inventory, in declaration order.
     pub const WORDS: [&str; 3] = ["active", "pause", "drain"];
 
     pub fn read(word: &str) -> Option<Self> {
@@ -97,7 +98,7 @@ impl Availability {
     }
 }
 
-/// Whether the managers hear from the node.
+/// The connection state of a node, as the managers see it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum NodeStatus {
     #[default]
@@ -108,7 +109,7 @@ pub enum NodeStatus {
 }
 
 impl NodeStatus {
-    /// The words of the inventory, in the order of the variants.
+    /// The names of the variants in an inventory, in declaration order.
     pub const WORDS: [&str; 4] = ["ready", "down", "disconnected", "unknown"];
 
     pub fn read(word: &str) -> Option<Self> {
@@ -121,35 +122,35 @@ impl NodeStatus {
     }
 }
 
-/// What the engine says of the machine, such as `linux` and `x86_64`.
+/// The operating system and architecture that the Engine reports, such as `linux` and `x86_64`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Platform {
     pub os: String,
     pub arch: String,
 }
 
-/// What the node has of one kind of resource, such as `GPU`.
+/// A generic resource of a node, such as `GPU`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Generic {
     pub kind: String,
     pub amount: Amount,
 }
 
-/// How much there is.
+/// The amount of a generic resource, as a count or a list of names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Amount {
     Count(i64),
     Named(Vec<String>),
 }
 
-/// A plugin by Swarm's own word for its type: `Volume`, `Network`, `Log`.
+/// An Engine plugin. `kind` is its type, such as `Volume`, `Network` or `Log`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plugin {
     pub kind: String,
     pub name: String,
 }
 
-/// A driver of cluster volumes, and where on its map the node is.
+/// A CSI driver for cluster volumes, with the node's position in its topology.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Csi {
     pub plugin: String,

@@ -1,26 +1,26 @@
-//! What a swarm holds besides its nodes.
+//! The settings, networks, volumes, services and tasks of a swarm.
 
 use crate::source::{Span, Spanned};
 use crate::swarm::spec::ServiceSpec;
 use std::collections::BTreeMap;
 
-/// What holds for the swarm as a whole; none is Docker's default.
+/// Swarm-wide settings. An absent value means Docker's default.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
-    /// The UDP port between the nodes: 4789.
+    /// The UDP port for overlay traffic. The default is 4789.
     pub data_path_port: Option<Spanned<u16>>,
-    /// Where the subnets of overlay networks come from: 10.0.0.0/8.
+    /// The address pools for overlay subnets. The default is 10.0.0.0/8.
     pub default_addr_pool: Vec<Spanned<String>>,
-    /// The length of their prefixes in bits: 24.
+    /// The prefix length of overlay subnets. The default is 24.
     pub subnet_size: Option<Spanned<u8>>,
 }
 
-/// What holds for every node that says nothing else.
+/// Default values for nodes that do not set their own.
 #[derive(Clone, Debug, Default)]
 pub struct Defaults {
-    /// `linux` where not said.
+    /// The default is `linux`.
     pub os: Option<Spanned<String>>,
-    /// `x86_64` where not said.
+    /// The default is `x86_64`.
     pub arch: Option<Spanned<String>>,
     pub mtu: Option<Spanned<u32>>,
 }
@@ -28,9 +28,9 @@ pub struct Defaults {
 /// A network that exists.
 #[derive(Clone, Debug, Default)]
 pub struct Network {
-    /// `overlay` where not said.
+    /// The default is `overlay`.
     pub driver: Spanned<String>,
-    /// `swarm` for overlay networks where not said, else `local`.
+    /// The default is `swarm` for overlay networks, and otherwise `local`.
     pub scope: Spanned<String>,
     pub attachable: bool,
     /// Whether the traffic between nodes is encrypted.
@@ -42,17 +42,17 @@ pub struct Network {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Volume {
     pub driver: String,
-    /// Empty for none.
+    /// The volume group, or an empty string.
     pub group: String,
     pub availability: VolumeAvailability,
-    /// Whether it can be used on several nodes at once.
+    /// Whether several nodes can use the volume at the same time.
     pub multi_node: bool,
     pub sharing: Sharing,
-    /// The places it can be reached from; everywhere where there are none.
+    /// The topologies from which the volume is accessible. If empty, it is accessible everywhere.
     pub topology: Vec<BTreeMap<String, String>>,
 }
 
-/// Whether the operator wants a volume used.
+/// The availability that the operator has set for a cluster volume.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum VolumeAvailability {
     #[default]
@@ -61,15 +61,15 @@ pub enum VolumeAvailability {
     Drain,
 }
 
-/// Who may use a volume at the same time.
+/// The way in which tasks can share a cluster volume.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Sharing {
-    /// One task.
+    /// Only one task can use it.
     #[default]
     None,
-    /// Every task, but only to read.
+    /// Any number of tasks can read it.
     ReadOnly,
-    /// Every task, and one of them may write.
+    /// Any number of tasks can read it, and one of them can write.
     OneWriter,
     All,
 }
@@ -78,7 +78,7 @@ pub enum Sharing {
 #[derive(Clone, Debug, Default)]
 pub struct Service {
     pub spec: ServiceSpec,
-    /// Its id where known, else empty.
+    /// The service ID, or an empty string if it is unknown.
     pub id: String,
     /// Whether the inventory only has the short form, so that most of the spec is not known.
     pub is_short: bool,
@@ -88,20 +88,20 @@ pub struct Service {
 #[derive(Clone, Debug)]
 pub struct Task {
     pub service: Spanned<String>,
-    /// As written: a name, an id or a host name.
+    /// The node's name, ID or hostname, as written.
     pub node: Spanned<String>,
-    /// The node's place in the list of nodes; none where there is no such node.
+    /// The index of the node in the cluster, or `None` if there is no such node.
     pub node_index: Option<usize>,
-    /// Of a replicated service; without it the tasks have consecutive slots.
+    /// The slot of a replicated task. If it is absent, the tasks get consecutive slots.
     pub slot: Option<u64>,
-    /// How many tasks the entry stands for.
+    /// The number of tasks that this entry represents.
     pub count: u64,
     pub state: TaskState,
     pub desired: TaskState,
     pub span: Span,
 }
 
-/// A moment of a task's life, in Swarm's order.
+/// The state of a task. The variants are in Swarm's lifecycle order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TaskState {
     New,
@@ -121,7 +121,7 @@ pub enum TaskState {
 }
 
 impl TaskState {
-    /// Swarm's words, in the order of the variants.
+    /// Swarm's names for the variants, in declaration order.
     pub const WORDS: [&str; 14] = [
         "new",
         "pending",

@@ -1,9 +1,9 @@
-//! Ranges of addresses, and which of them overlap.
+//! IP subnets and their overlaps.
 
 use crate::value::constraint::Address;
 use std::net::IpAddr;
 
-/// All addresses of a network, of one family.
+/// The range of IPv4 or IPv6 addresses in a subnet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Subnet {
     is_v6: bool,
@@ -12,7 +12,7 @@ pub struct Subnet {
 }
 
 impl Subnet {
-    /// Reads `10.1.0.0/24`; bits beyond the prefix do not count.
+    /// Parses a subnet such as `10.1.0.0/24`. Host bits are ignored.
     pub fn read(text: &str) -> Option<Self> {
         let Address::Network(address, length) = Address::read(text)? else { return None };
         let width = if address.is_ipv4() { 32 } else { 128 };
@@ -41,16 +41,17 @@ fn bits(address: IpAddr) -> (bool, u128) {
     }
 }
 
-/// Each subnet that overlaps another, with one that it overlaps: places in the list.
+/// Returns a pair of indexes for each subnet that is contained in another: the subnet, and one that
+/// contains it.
 pub fn overlaps(subnets: &[Subnet]) -> Vec<(usize, usize)> {
     let mut order: Vec<usize> = (0..subnets.len()).collect();
     order.sort_by_key(|&it| (subnets[it].is_v6, subnets[it].first, !subnets[it].last, it));
     let mut found = Vec::new();
     let mut widest: Option<usize> = None;
-    for it in order {
+    for index in order {
         match widest {
-            Some(other) if subnets[other].overlaps(subnets[it]) => found.push((it, other)),
-            _ => widest = Some(it),
+            Some(other) if subnets[other].overlaps(subnets[index]) => found.push((index, other)),
+            _ => widest = Some(index),
         }
     }
     found
@@ -61,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn networks_overlap_where_one_holds_the_other() {
+    fn subnets_overlap_if_one_contains_the_other() {
         let texts =
             ["10.1.0.0/16", "10.2.0.0/24", "10.1.7.9/24", "fd00::/8", "10.1.7.0/24", "::/0"];
         let subnets: Vec<_> = texts.iter().filter_map(|it| Subnet::read(it)).collect();

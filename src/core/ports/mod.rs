@@ -1,5 +1,5 @@
-//! Who must reach whom on which port, for the nodes to be a swarm and for clients to reach what is
-//! published. Facts; `output` words them and writes firewall rules.
+//! Computes which ports must be open between nodes, and from clients to published services. The
+//! `output` module formats the result and generates firewall rules.
 
 use crate::cluster::firewall::{Firewall, Peer, Ports, Transport};
 use crate::cluster::{Cluster, Node};
@@ -9,15 +9,15 @@ use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::value::constraint::Role;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Everything that must come in somewhere.
+/// All ports that must be open in a swarm.
 #[derive(Clone, Debug)]
 pub struct Matrix<'a> {
-    /// The stack's name; none where only the inventory is looked at.
+    /// The name of the stack, or `None` if only the inventory is checked.
     pub stack: Option<&'a str>,
     pub cluster: &'a Cluster,
-    /// What nodes need of nodes, then what clients need.
+    /// The ports needed between nodes, followed by those that clients need.
     pub rows: Vec<Row<'a>>,
-    /// Services with a port of the node that Docker chooses when a task starts.
+    /// The services with a host-mode port that Docker chooses when a task starts.
     pub unforeseen: BTreeSet<&'a str>,
 }
 
@@ -26,30 +26,30 @@ pub struct Matrix<'a> {
 pub struct Row<'a> {
     pub ports: Ports,
     pub purpose: Purpose<'a>,
-    /// Where: the nodes' places in the list of nodes, ascending.
+    /// The indexes of the nodes on which the ports must be open, in ascending order.
     pub to: Vec<u32>,
-    /// Where the inventory says that they are closed.
+    /// The nodes on which the inventory's firewall blocks these ports.
     pub closed: Vec<Closed>,
 }
 
-/// A node that does not let in all who need it.
+/// A node whose firewall blocks required traffic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Closed {
     pub node: u32,
-    /// The nodes that are kept out; none where it is clients.
+    /// The indexes of the blocked nodes. Empty if the blocked traffic comes from clients.
     pub from: Vec<u32>,
 }
 
-/// What ports are open for.
+/// The reason why ports must be open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Purpose<'a> {
-    /// From every node to the managers: join, tasks, certificates, raft.
+    /// Cluster management, from every node to the managers: joining, tasks, certificates and Raft.
     Control,
-    /// Between all nodes: who is where.
+    /// Node and service discovery, between all nodes.
     Gossip,
-    /// Between all nodes: the packets of overlay networks and of the routing mesh.
+    /// The traffic of overlay networks and the routing mesh, between all nodes.
     DataPath,
-    /// Between all nodes: the packets of these encrypted networks.
+    /// The traffic of these encrypted networks, between all nodes.
     Encryption(BTreeSet<&'a str>),
     /// From clients to every node, for these services: the routing mesh.
     Ingress(BTreeSet<&'a str>),
@@ -58,23 +58,23 @@ pub enum Purpose<'a> {
 }
 
 impl Purpose<'_> {
-    /// Whether only nodes of the swarm need the port, and nobody else may have it.
+    /// Whether only the swarm's nodes need the port, so that it should be closed to everyone else.
     pub fn is_inner(&self) -> bool {
         !matches!(self, Self::Ingress(_) | Self::Host(_))
     }
 }
 
-/// From where Swarm takes published ports that a service leaves to it.
-const CHOSEN: std::ops::RangeInclusive<u16> = 30_000..=32_767;
+/// The range from which Swarm assigns published ports.
+const DYNAMIC_PORTS: std::ops::RangeInclusive<u16> = 30_000..=32_767;
 
-/// The most pairs of nodes that are held against firewalls: of larger swarms each node is asked for
-/// fewer others.
-const MOST_PAIRS: usize = 1_000_000;
+/// The maximum number of node pairs that are checked against firewalls. In a larger swarm, each
+/// node is checked against only some of the others.
+const MAX_NODE_PAIRS: usize = 1_000_000;
 
-/// Ports of one mode of publishing: transport and first port give the rest.
+/// The ports of one publish mode with their services and nodes, keyed by transport and first port.
 type Published<'a> = BTreeMap<(u8, u16), (Ports, BTreeSet<&'a str>, BTreeSet<u32>)>;
 
-/// The matrix of a swarm, and of the services that run in it or are to run.
+/// Computes the required ports for a swarm with its running and planned services.
 pub fn matrix<'a>(
     stack: Option<&'a str>,
     specs: &'a Specs,
@@ -82,7 +82,7 @@ pub fn matrix<'a>(
     schedule: &Schedule<'a>,
 ) -> Matrix<'a> {
     let all: Vec<u32> = (0..cluster.nodes.len() as u32).collect();
-    let mut rows = inner(specs, cluster, &all);
+    let mut rows = node_ports(specs, cluster, &all);
     let (mut ingress, mut host) = (Published::new(), Published::new());
     let mut unforeseen = BTreeSet::new();
     for service in &schedule.services {
@@ -121,13 +121,13 @@ pub fn matrix<'a>(
     Matrix { stack, cluster, rows, unforeseen }
 }
 
-/// What nodes need of nodes.
-fn inner<'a>(specs: &'a Specs, cluster: &'a Cluster, all: &[u32]) -> Vec<Row<'a>> {
+/// Returns the ports that nodes need to reach each other.
+fn node_ports<'a>(specs: &'a Specs, cluster: &'a Cluster, all: &[u32]) -> Vec<Row<'a>> {
     let port = |transport, it: u16| Ports::Of(transport, it..=it);
     let row =
         |ports, purpose, to: &[u32]| Row { ports, purpose, to: to.to_vec(), closed: Vec::new() };
-    let is_manager = |it: &&u32| {
-        cluster.nodes.get(**it as usize).is_some_and(|it| it.role.value == Role::Manager)
+    let is_manager = |index: &&u32| {
+        cluster.nodes.get(**index as usize).is_some_and(|it| it.role.value == Role::Manager)
     };
     let managers: Vec<u32> = all.iter().filter(is_manager).copied().collect();
     let data_path = cluster.settings.data_path_port.as_ref().map_or(4789, |it| it.value);
@@ -144,14 +144,15 @@ fn inner<'a>(specs: &'a Specs, cluster: &'a Cluster, all: &[u32]) -> Vec<Row<'a>
     rows
 }
 
-/// The networks whose packets between nodes are encrypted.
+/// Returns the names of the encrypted overlay networks.
 fn encrypted<'a>(specs: &'a Specs, cluster: &'a Cluster) -> BTreeSet<&'a str> {
     let made = specs.networks.values().filter(|it| it.is_encrypted()).map(|it| it.name.as_str());
     let there = cluster.networks.iter().flatten().filter(|it| it.encrypted);
     made.chain(there.map(|it| it.name.value.as_str())).collect()
 }
 
-/// The ports of a service, none where Docker chooses it, and whether the routing mesh has it.
+/// Returns the published ports of a service, each with whether it is in the routing mesh. A port is
+/// `None` if it cannot be predicted.
 fn published(spec: &ServiceSpec) -> Vec<(Option<Ports>, bool)> {
     let ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports);
     let port = |config: &crate::swarm::spec::PortConfig| {
@@ -161,9 +162,9 @@ fn published(spec: &ServiceSpec) -> Vec<(Option<Ports>, bool)> {
             _ => Transport::Tcp,
         };
         let range = match u16::try_from(config.published_port) {
-            Ok(0) => config.is_ingress().then_some(CHOSEN),
+            Ok(0) => config.is_ingress().then_some(DYNAMIC_PORTS),
             Ok(port) => Some(port..=port),
-            // What Swarm refuses is no port.
+            // Swarm refuses ports above 65535.
             Err(_) => None,
         };
         (range.map(|it| Ports::Of(transport, it)), config.is_ingress())
@@ -171,13 +172,13 @@ fn published(spec: &ServiceSpec) -> Vec<(Option<Ports>, bool)> {
     ports.map(port).collect()
 }
 
-/// The nodes whose firewalls keep out somebody who needs the port.
+/// Returns the nodes whose firewalls block traffic that `row` requires.
 fn closed(row: &Row, cluster: &Cluster) -> Vec<Closed> {
     let mut found = Vec::new();
-    let looked_at = (MOST_PAIRS / cluster.nodes.len().max(1)).max(1);
+    let max_peers = (MAX_NODE_PAIRS / cluster.nodes.len().max(1)).max(1);
     for &node in &row.to {
-        let Some(it) = cluster.nodes.get(node as usize) else { continue };
-        let Some(firewall) = &it.firewall else { continue };
+        let Some(target) = cluster.nodes.get(node as usize) else { continue };
+        let Some(firewall) = &target.firewall else { continue };
         if !row.purpose.is_inner() {
             if !firewall.opens(&row.ports) {
                 found.push(Closed { node, from: Vec::new() });
@@ -185,7 +186,7 @@ fn closed(row: &Row, cluster: &Cluster) -> Vec<Closed> {
             continue;
         }
         let others = (0_u32..).zip(&cluster.nodes).filter(|(other, _)| *other != node);
-        let others = others.take(looked_at).filter(|(_, it)| !lets_in(firewall, it, &row.ports));
+        let others = others.take(max_peers).filter(|(_, it)| !lets_in(firewall, it, &row.ports));
         let from: Vec<u32> = others.map(|it| it.0).collect();
         if !from.is_empty() {
             found.push(Closed { node, from });
@@ -194,24 +195,25 @@ fn closed(row: &Row, cluster: &Cluster) -> Vec<Closed> {
     found
 }
 
-/// Whether a node gets in; taken for granted where its address is not known but would decide.
+/// Whether `firewall` allows traffic from the node `from`. If the node's address is unknown, any
+/// rule for an address range is assumed to match.
 #[doc(hidden)]
 pub fn lets_in(firewall: &Firewall, from: &Named<Node>, ports: &Ports) -> bool {
     let address = from.address.value.as_str();
-    let by_address = |it: &crate::cluster::firewall::Allow| {
-        matches!(it.from.value, Peer::Network(_)) && it.ports.iter().any(|it| it.covers(ports))
+    let by_address = |rule: &crate::cluster::firewall::Allow| {
+        matches!(rule.from.value, Peer::Network(_)) && rule.ports.iter().any(|it| it.covers(ports))
     };
     firewall.lets_in(Some((&from.name.value, address)), ports)
         || (address.is_empty() && firewall.allow.iter().any(by_address))
 }
 
 impl Matrix<'_> {
-    /// Whether every node reaches every other as it must, as far as the inventory says.
+    /// Whether the inventory's firewalls allow all required traffic between nodes.
     pub fn is_open(&self) -> bool {
         self.rows.iter().all(|it| it.closed.is_empty() || !it.purpose.is_inner())
     }
 
-    /// The name of a node by its place.
+    /// Returns the name of the node with this index.
     pub fn node(&self, index: u32) -> &str {
         self.cluster.nodes.get(index as usize).map_or("", |it| it.name.value.as_str())
     }

@@ -1,4 +1,4 @@
-//! The nodes of an inventory.
+//! Writes the `nodes` section of an inventory.
 
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
@@ -8,7 +8,7 @@ use crate::cluster::export::scalar::{cpus, list, map, memory, scalar};
 use crate::cluster::{Amount, Availability, Cluster, Node, NodeStatus};
 use crate::value::constraint::Role;
 
-/// Writes the nodes; the name of each in the inventory.
+/// Writes the nodes, and returns the name that each one has in the inventory.
 pub(super) fn all(cluster: &Cluster, out: &mut String) -> Vec<String> {
     let names = names(cluster);
     let owners = owners(cluster);
@@ -26,14 +26,14 @@ pub(super) fn all(cluster: &Cluster, out: &mut String) -> Vec<String> {
     names
 }
 
-/// Host names, as far as they tell the nodes apart.
+/// Returns a unique name for each node: its hostname, plus its ID if the hostname is ambiguous.
 fn names(cluster: &Cluster) -> Vec<String> {
     let mut counts: FxHashMap<&str, usize> = FxHashMap::default();
-    for it in &cluster.nodes {
-        *counts.entry(&it.name.value).or_default() += 1;
+    for node in &cluster.nodes {
+        *counts.entry(&node.name.value).or_default() += 1;
     }
-    let name = |it: &crate::source::Named<Node>| {
-        let (name, id) = (&it.name.value, &it.value.id.value);
+    let name = |node: &crate::source::Named<Node>| {
+        let (name, id) = (&node.name.value, &node.value.id.value);
         match counts.get(name.as_str()) {
             Some(1) if !name.is_empty() => name.clone(),
             _ => format!("{name}-{id}"),
@@ -42,12 +42,13 @@ fn names(cluster: &Cluster) -> Vec<String> {
     cluster.nodes.iter().map(name).collect()
 }
 
-/// Which node has an address now: a machine that joined again is listed twice, with one of them down.
+/// Maps each address to the node that currently has it. A machine that rejoined the swarm is listed
+/// twice, and the old entry is down.
 fn owners(cluster: &Cluster) -> BTreeMap<&str, usize> {
     let mut owners: BTreeMap<&str, usize> = BTreeMap::new();
-    for (at, it) in cluster.nodes.iter().enumerate() {
-        let is_ready = it.value.state.value == NodeStatus::Ready;
-        let address = it.value.address.value.as_str();
+    for (at, node) in cluster.nodes.iter().enumerate() {
+        let is_ready = node.value.state.value == NodeStatus::Ready;
+        let address = node.value.address.value.as_str();
         if is_ready || !owners.contains_key(address) {
             owners.insert(address, at);
         }
@@ -55,7 +56,7 @@ fn owners(cluster: &Cluster) -> BTreeMap<&str, usize> {
     owners
 }
 
-/// What differs from what goes without saying.
+/// Returns the lines for one node, omitting default values.
 fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
     let mut lines = Vec::new();
     let mut text = |key: &str, value: &str, usual: &str| {
@@ -74,9 +75,9 @@ fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
     text("os", &platform.os, "linux");
     text("arch", &platform.arch, "x86_64");
     lines.extend(node.nano_cpus.as_ref().map(|it| cpus(it.value)));
-    lines.extend(node.memory_bytes.as_ref().map(|it| {
-        let gib = it.value as f64 / f64::from(1 << 30);
-        let line = memory(it.value);
+    lines.extend(node.memory_bytes.as_ref().map(|bytes| {
+        let gib = bytes.value as f64 / f64::from(1 << 30);
+        let line = memory(bytes.value);
         if line.starts_with("memory_bytes") { format!("{line}  # {gib:.1} GiB") } else { line }
     }));
     for (key, labels) in [("labels", &node.labels), ("engine_labels", &node.engine_labels)] {
@@ -85,10 +86,10 @@ fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
         }
     }
     if !node.generic_resources.is_empty() {
-        let generic = node.generic_resources.iter().map(|it| match &it.amount {
-            Amount::Count(count) => format!("{}: {}", scalar(&it.kind), count.max(&0)),
+        let generic = node.generic_resources.iter().map(|resource| match &resource.amount {
+            Amount::Count(count) => format!("{}: {}", scalar(&resource.kind), count.max(&0)),
             Amount::Named(names) => {
-                format!("{}: {}", scalar(&it.kind), list(names.iter().map(String::as_str)))
+                format!("{}: {}", scalar(&resource.kind), list(names.iter().map(String::as_str)))
             }
         });
         let generic: Vec<_> = generic.collect();
@@ -100,8 +101,8 @@ fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
         lines.push(format!("plugins: {}", list(plugins.iter().map(String::as_str))));
     }
     if !node.csi.is_empty() {
-        let csi = node.csi.iter().map(|it| {
-            format!("{{plugin: {}, topology: {}}}", scalar(&it.plugin), map(&it.topology))
+        let csi = node.csi.iter().map(|driver| {
+            format!("{{plugin: {}, topology: {}}}", scalar(&driver.plugin), map(&driver.topology))
         });
         let csi: Vec<_> = csi.collect();
         lines.push(format!("csi: [{}]", csi.join(", ")));

@@ -1,4 +1,4 @@
-//! Networks, services and tasks of an inventory.
+//! Writes the `networks`, `services` and `tasks` sections of an inventory.
 
 use rustc_hash::FxHashSet;
 use std::fmt::Write;
@@ -7,22 +7,23 @@ use crate::cluster::export::scalar::{cpus, list, memory, scalar};
 use crate::cluster::{Cluster, Network, Service, Task, TaskState};
 use crate::swarm::spec::{GenericResource, Mode, PortConfig, Reservations};
 
-/// Networks that every machine has.
-const EVERYWHERE: [&str; 3] = ["bridge", "host", "none"];
+/// The networks that exist on every Docker host.
+const BUILT_IN_NETWORKS: [&str; 3] = ["bridge", "host", "none"];
 
 pub(super) fn networks(cluster: &Cluster, out: &mut String) {
     let Some(all) = &cluster.networks else { return out.push_str("# networks: not known\n") };
     let is_swarm = |it: &Network| it.scope.value == "swarm";
-    // Of two with one name that of the swarm counts.
+    // If two networks have the same name, keep the swarm-scoped one.
     let ours: FxHashSet<&str> =
         all.iter().filter(|it| is_swarm(&it.value)).map(|it| it.name.value.as_str()).collect();
     let mut seen = FxHashSet::default();
     let mut lines = String::new();
-    for it in all {
-        let name = it.name.value.as_str();
-        let is_told = is_swarm(&it.value) || !(EVERYWHERE.contains(&name) || ours.contains(name));
-        if is_told && seen.insert(name) {
-            let _ = writeln!(lines, "  {}: {{{}}}", scalar(name), network(&it.value));
+    for entry in all {
+        let name = entry.name.value.as_str();
+        let is_listed =
+            is_swarm(&entry.value) || !(BUILT_IN_NETWORKS.contains(&name) || ours.contains(name));
+        if is_listed && seen.insert(name) {
+            let _ = writeln!(lines, "  {}: {{{}}}", scalar(name), network(&entry.value));
         }
     }
     block("networks", "{}", &lines, out);
@@ -35,46 +36,46 @@ fn block(key: &str, empty: &str, lines: &str, out: &mut String) {
     };
 }
 
-fn network(it: &Network) -> String {
-    let mut parts = vec![format!("driver: {}", scalar(&it.driver.value))];
-    let usual = if it.driver.value == "overlay" { "swarm" } else { "local" };
-    if it.scope.value != usual && ["swarm", "local"].contains(&it.scope.value.as_str()) {
-        parts.push(format!("scope: {}", it.scope.value));
+fn network(network: &Network) -> String {
+    let mut parts = vec![format!("driver: {}", scalar(&network.driver.value))];
+    let usual = if network.driver.value == "overlay" { "swarm" } else { "local" };
+    if network.scope.value != usual && ["swarm", "local"].contains(&network.scope.value.as_str()) {
+        parts.push(format!("scope: {}", network.scope.value));
     }
-    for (key, is_so) in [("attachable", it.attachable), ("encrypted", it.encrypted)] {
+    for (key, is_so) in [("attachable", network.attachable), ("encrypted", network.encrypted)] {
         if is_so {
             parts.push(format!("{key}: true"));
         }
     }
-    if let Some(subnet) = it.subnet.as_ref().filter(|it| !it.value.is_empty()) {
+    if let Some(subnet) = network.subnet.as_ref().filter(|it| !it.value.is_empty()) {
         parts.push(format!("subnet: {}", scalar(&subnet.value)));
     }
     parts.join(", ")
 }
 
-/// The services in short: what decides where their tasks may run.
+/// Writes the services in the short form, with the fields that affect placement.
 pub(super) fn services(cluster: &Cluster, out: &mut String) {
     let Some(all) = &cluster.services else { return out.push_str("# services: not known\n") };
     let mut seen = FxHashSet::default();
     let mut lines = String::new();
-    for it in all.iter().filter(|it| seen.insert(it.name.value.as_str())) {
-        let _ = writeln!(lines, "  {}: {{{}}}", scalar(&it.name.value), service(&it.value));
+    for entry in all.iter().filter(|it| seen.insert(it.name.value.as_str())) {
+        let _ = writeln!(lines, "  {}: {{{}}}", scalar(&entry.name.value), service(&entry.value));
     }
     block("services", "{}", &lines, out);
 }
 
-fn service(it: &Service) -> String {
-    let task = &it.spec.task_template;
+fn service(service: &Service) -> String {
+    let task = &service.spec.task_template;
     let mut fields = Vec::new();
     let image = &task.container_spec.image;
     if !image.is_empty() {
         fields.push(format!("image: {}", scalar(image)));
     }
-    let (mode, count) = match &it.spec.mode {
-        Mode::Replicated(it) => (None, Some(it.replicas.unwrap_or(1))),
+    let (mode, count) = match &service.spec.mode {
+        Mode::Replicated(mode) => (None, Some(mode.replicas.unwrap_or(1))),
         Mode::Global(_) => (Some("global"), None),
-        Mode::ReplicatedJob(it) => {
-            (Some("replicated-job"), it.total_completions.or(it.max_concurrent))
+        Mode::ReplicatedJob(job) => {
+            (Some("replicated-job"), job.total_completions.or(job.max_concurrent))
         }
         Mode::GlobalJob(_) => (Some("global-job"), None),
     };
@@ -93,7 +94,7 @@ fn service(it: &Service) -> String {
     if let Some(reserved) = reserved.map(reservations).filter(|it| !it.is_empty()) {
         fields.push(format!("reservations: {{{}}}", reserved.join(", ")));
     }
-    let ports = it.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+    let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
     let ports: Vec<_> = ports.filter_map(port).collect();
     if !ports.is_empty() {
         fields.push(format!("ports: [{}]", ports.join(", ")));
@@ -105,60 +106,60 @@ fn service(it: &Service) -> String {
     fields.join(", ")
 }
 
-fn reservations(it: &Reservations) -> Vec<String> {
+fn reservations(reserved: &Reservations) -> Vec<String> {
     let mut parts = Vec::new();
-    if it.nano_cpus > 0 {
-        parts.push(cpus(it.nano_cpus));
+    if reserved.nano_cpus > 0 {
+        parts.push(cpus(reserved.nano_cpus));
     }
-    if it.memory_bytes > 0 {
-        parts.push(memory(it.memory_bytes));
+    if reserved.memory_bytes > 0 {
+        parts.push(memory(reserved.memory_bytes));
     }
-    let kind = |it: &GenericResource| {
-        let counted = it.discrete_resource_spec.as_ref()?;
+    let kind = |resource: &GenericResource| {
+        let counted = resource.discrete_resource_spec.as_ref()?;
         Some(format!("{}: {}", scalar(&counted.kind), counted.value.max(0)))
     };
-    let generic: Vec<_> = it.generic_resources.iter().filter_map(kind).collect();
+    let generic: Vec<_> = reserved.generic_resources.iter().filter_map(kind).collect();
     if !generic.is_empty() {
         parts.push(format!("generic_resources: {{{}}}", generic.join(", ")));
     }
     parts
 }
 
-/// A published port; none where Swarm is to choose it.
-fn port(it: &PortConfig) -> Option<String> {
+/// Formats a published port. Returns `None` if Swarm chooses the port.
+fn port(port: &PortConfig) -> Option<String> {
     let is_port = |it: u32| (1..=65535).contains(&it);
-    if !is_port(it.published_port) {
+    if !is_port(port.published_port) {
         return None;
     }
-    let mut parts = vec![format!("published: {}", it.published_port)];
-    if is_port(it.target_port) {
-        parts.push(format!("target: {}", it.target_port));
+    let mut parts = vec![format!("published: {}", port.published_port)];
+    if is_port(port.target_port) {
+        parts.push(format!("target: {}", port.target_port));
     }
-    if it.transport() != "tcp" {
-        parts.push(format!("protocol: {}", it.transport()));
+    if port.transport() != "tcp" {
+        parts.push(format!("protocol: {}", port.transport()));
     }
-    if !it.is_ingress() {
+    if !port.is_ingress() {
         parts.push("mode: host".to_owned());
     }
     Some(format!("{{{}}}", parts.join(", ")))
 }
 
-/// The tasks that are on nodes, by the names that these have in the inventory. Those that ended and
-/// are only remembered are left out.
+/// Writes the tasks that are assigned to nodes, using the node names in `names`. Tasks that have
+/// ended and remain only as history are omitted.
 pub(super) fn tasks(cluster: &Cluster, names: &[String], out: &mut String) {
     let Some(all) = &cluster.tasks else { return out.push_str("# tasks: not known\n") };
     let mut lines = String::new();
-    for it in all.iter().filter(|it| !is_history(it)) {
-        let Some(node) = it.node_index.and_then(|at| names.get(at)) else { continue };
+    for task in all.iter().filter(|it| !is_history(it)) {
+        let Some(node) = task.node_index.and_then(|at| names.get(at)) else { continue };
         let _ =
-            write!(lines, "  - {{service: {}, node: {}", scalar(&it.service.value), scalar(node));
-        if let Some(slot) = it.slot {
+            write!(lines, "  - {{service: {}, node: {}", scalar(&task.service.value), scalar(node));
+        if let Some(slot) = task.slot {
             let _ = write!(lines, ", slot: {slot}");
         }
-        if it.count != 1 {
-            let _ = write!(lines, ", count: {}", it.count);
+        if task.count != 1 {
+            let _ = write!(lines, ", count: {}", task.count);
         }
-        for (key, state) in [("state", it.state), ("desired_state", it.desired)] {
+        for (key, state) in [("state", task.state), ("desired_state", task.desired)] {
             if state != TaskState::Running {
                 let _ = write!(lines, ", {key}: {}", state.as_str());
             }
@@ -168,6 +169,6 @@ pub(super) fn tasks(cluster: &Cluster, names: &[String], out: &mut String) {
     block("tasks", "[]", &lines, out);
 }
 
-fn is_history(it: &Task) -> bool {
-    it.desired > TaskState::Complete && it.state > TaskState::Running
+fn is_history(task: &Task) -> bool {
+    task.desired > TaskState::Complete && task.state > TaskState::Running
 }

@@ -1,10 +1,10 @@
-//! Values on one line, as YAML reads them back.
+//! Formats values as single-line YAML that reads back unchanged.
 
 use std::fmt::Write;
 
 use crate::yaml::emit::reads_as_other;
 
-/// A text, in quotes where it needs them.
+/// Formats a string, with quotes if it needs them.
 pub(super) fn scalar(text: &str) -> String {
     let fits = |c: char| c.is_ascii_alphanumeric() || "_./-".contains(c);
     let starts = |c: char| c.is_ascii_alphanumeric() || c == '_' || c == '/';
@@ -15,7 +15,7 @@ pub(super) fn scalar(text: &str) -> String {
     for c in text.chars() {
         match c {
             '"' | '\\' => out.extend(['\\', c]),
-            // Neither control characters nor those that look like nothing.
+            // Escape control characters and invisible characters.
             c if c.is_control() || matches!(c, '\u{2028}' | '\u{2029}' | '\u{feff}') => {
                 let _ = write!(out, "\\u{:04x}", c as u32);
             }
@@ -29,13 +29,13 @@ pub(super) fn scalar(text: &str) -> String {
     out
 }
 
-/// A list of texts.
+/// Formats strings as a flow list.
 pub(super) fn list<'a>(texts: impl IntoIterator<Item = &'a str>) -> String {
     let texts: Vec<_> = texts.into_iter().map(scalar).collect();
     format!("[{}]", texts.join(", "))
 }
 
-/// A mapping of texts.
+/// Formats string pairs as a flow mapping.
 pub(super) fn map<'a>(entries: impl IntoIterator<Item = (&'a String, &'a String)>) -> String {
     let entries =
         entries.into_iter().map(|(key, value)| format!("{}: {}", scalar(key), scalar(value)));
@@ -43,14 +43,14 @@ pub(super) fn map<'a>(entries: impl IntoIterator<Item = (&'a String, &'a String)
     format!("{{{}}}", entries.join(", "))
 }
 
-/// A text that stands in a comment.
+/// Makes a string safe for a one-line comment.
 pub(super) fn comment(text: &str) -> String {
     text.chars()
         .map(|c| if c.is_control() || c == '\u{2028}' || c == '\u{2029}' { ' ' } else { c })
         .collect()
 }
 
-/// Processors: a number where it is a short one.
+/// Formats a CPU amount as `cpus` if two decimals are enough, and otherwise as `nano_cpus`.
 pub(super) fn cpus(nano: i64) -> String {
     const ONE: i64 = 1_000_000_000;
     let nano = nano.max(0);
@@ -64,7 +64,7 @@ pub(super) fn cpus(nano: i64) -> String {
     }
 }
 
-/// Memory: in MiB or GiB where that is exact.
+/// Formats a memory amount in GiB or MiB if that is exact, and otherwise in bytes.
 pub(super) fn memory(bytes: i64) -> String {
     let bytes = bytes.max(0);
     let is_whole = |unit: i64| bytes >= unit && bytes % unit == 0;

@@ -1,4 +1,4 @@
-//! Inventories that are written, and what they read back as.
+//! Tests that exported inventories read back correctly.
 
 use super::inventory;
 use crate::cluster::inventory::read;
@@ -69,7 +69,7 @@ fn cluster(text: &str) -> Cluster {
     cluster
 }
 
-/// Everything that is known of a node, but where it was written.
+/// Formats the properties of a node without their source locations.
 fn facts(node: &Node) -> String {
     let Node { id, hostname, role, availability, state, address, platform, .. } = node;
     let number = |it: &Option<crate::source::Spanned<i64>>| it.as_ref().map(|it| it.value);
@@ -92,13 +92,13 @@ fn facts(node: &Node) -> String {
 }
 
 #[test]
-fn what_is_written_reads_back_as_the_same_nodes() {
-    let told = cluster(&snapshot().to_string());
-    let text = inventory(&told, "ssh://deploy@m1\n x");
+fn exported_nodes_read_back_unchanged() {
+    let original = cluster(&snapshot().to_string());
+    let text = inventory(&original, "ssh://deploy@m1\n x");
     let again = cluster(&text);
-    // Docker's own JSON of nodes says the same.
+    // The output of `docker node inspect` gives the same nodes.
     let inspected = cluster(&snapshot()["nodes"].to_string());
-    for other in [&told, &inspected] {
+    for other in [&original, &inspected] {
         for (a, b) in again.nodes.iter().zip(&other.nodes) {
             assert_eq!(facts(&a.value), facts(&b.value), "{text}");
         }
@@ -106,12 +106,12 @@ fn what_is_written_reads_back_as_the_same_nodes() {
     }
     let names: Vec<_> = again.nodes.iter().map(|it| it.name.value.as_str()).collect();
     assert_eq!(names, ["m1", "twin-n2", "twin-n3", "silent"]);
-    // And so it goes on.
+    // Exporting again gives the same file.
     assert_eq!(inventory(&again, "ssh://deploy@m1\n x"), text);
 }
 
 #[test]
-fn what_exists_is_told_and_what_is_not_known_is_not() {
+fn known_objects_are_exported_and_unknown_lists_are_omitted() {
     let again = cluster(&inventory(&cluster(&snapshot().to_string()), "here"));
     assert_eq!(again.settings.data_path_port.as_ref().map(|it| it.value), Some(7789));
     assert_eq!(again.settings.subnet_size.as_ref().map(|it| it.value), Some(24));
@@ -139,7 +139,7 @@ fn what_exists_is_told_and_what_is_not_known_is_not() {
 }
 
 #[test]
-fn an_inventory_shows_no_secret_and_a_swarm_of_nothing_is_one() {
+fn export_omits_secrets_and_accepts_an_empty_cluster() {
     let text = inventory(&cluster(&snapshot().to_string()), "here");
     assert!(!text.contains("Kx9vTq27LmW"), "{text}");
     let text = inventory(&Cluster::default(), "here");
@@ -152,9 +152,9 @@ fn a_machine_that_joined_again_has_its_address_once() {
     let mut again = node("n2", "m1", "worker");
     again["Status"] = json!({ "State": "down", "Addr": "10.1.0.11" });
     let nodes = json!([again, node("n1", "m1", "manager")]).to_string();
-    let (told, problems) = read(SourceId::default(), &nodes);
+    let (original, problems) = read(SourceId::default(), &nodes);
     assert_eq!(problems.len(), 1);
-    let again = cluster(&inventory(&told, "here"));
+    let again = cluster(&inventory(&original, "here"));
     let addresses: Vec<_> = again.nodes.iter().map(|it| it.value.address.value.as_str()).collect();
     assert_eq!(addresses, ["", "10.1.0.11"]);
 }
