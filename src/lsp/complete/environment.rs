@@ -1,4 +1,4 @@
-//! The values of variables: the paths of secrets, the names of services that can be reached.
+//! Completes the values of environment variables with secret paths and reachable services.
 
 use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
@@ -14,7 +14,7 @@ use crate::lsp::place::Slot;
 use crate::lsp::trees;
 use crate::yaml::{Node, Value};
 
-/// What may stand as the value of a variable of a service, be it `NAME: VALUE` or `NAME=VALUE`.
+/// Completes the value in `NAME: VALUE` or `NAME=VALUE`.
 pub(super) fn of(context: &Context) -> Vec<Item> {
     if !context.is_at("services.*.environment.*") {
         return Vec::new();
@@ -32,25 +32,25 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     } else {
         hosts(context, &upper, value)
     };
-    let whole = |it: Item| {
-        let text = format!("{before}{}", it.label);
-        Item { label: text.clone(), insert: text, ..it }
+    let whole = |item: Item| {
+        let text = format!("{before}{}", item.label);
+        Item { label: text.clone(), insert: text, ..item }
     };
     found.into_iter().map(whole).collect()
 }
 
-/// The paths of secrets: first those that the service has, then those that it gets with the path. What is
-/// called like the variable comes first.
+/// Offers the paths of the service's secrets, and then of other secrets, which are also added to
+/// the service. Secrets named like the variable come first.
 fn secrets(context: &Context, variable: &str) -> Vec<Item> {
     let service = context.service();
     let listed = service.and_then(|it| it.get("secrets")).and_then(Node::as_list);
     let mut own = FxHashSet::default();
     let mut found = Vec::new();
-    for it in listed.unwrap_or_default() {
-        let source = it.as_text().or_else(|| it.get("source")?.as_text());
+    for secret in listed.unwrap_or_default() {
+        let source = secret.as_text().or_else(|| secret.get("source")?.as_text());
         let Some(source) = source else { continue };
         own.insert(source.to_owned());
-        let target = it.get("target").and_then(Node::as_text).unwrap_or(source);
+        let target = secret.get("target").and_then(Node::as_text).unwrap_or(source);
         let path = if target.starts_with('/') { String::new() } else { "/run/secrets/".to_owned() };
         found.push((source.to_owned(), Item::word(&(path + target)).detail("secret")));
     }
@@ -74,7 +74,8 @@ fn secrets(context: &Context, variable: &str) -> Vec<Item> {
     found.into_iter().map(|it| it.1.of_kind(CompletionItemKind::File)).collect()
 }
 
-/// Words in the names of variables that hold a host alone, and of those that hold its port as well.
+/// Words in a variable name that indicate a host name. Those in `ADDRESSES` indicate a host and
+/// port.
 const HOSTS: [&str; 4] = ["HOST", "HOSTS", "HOSTNAME", "SERVER"];
 const ADDRESSES: [&str; 10] = [
     "ADDR",
@@ -90,7 +91,7 @@ const ADDRESSES: [&str; 10] = [
 ];
 const URLS: [&str; 4] = ["URL", "URI", "DSN", "CONNECTION"];
 
-/// How the address begins of what speaks a protocol.
+/// The URL scheme of each protocol.
 const SCHEMES: &[(&str, &str)] = &[
     ("PostgreSQL", "postgres"),
     ("MySQL", "mysql"),
@@ -99,7 +100,8 @@ const SCHEMES: &[(&str, &str)] = &[
     ("AMQP", "amqp"),
 ];
 
-/// The services that share a network with this one, where the name of the variable asks for one.
+/// Offers the services that share a network with this one, if the variable's name suggests an
+/// address.
 fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
     let asks = |words: &[&str]| variable.split(['_', '.']).any(|it| words.contains(&it));
     let is_url = asks(&URLS) || value.contains("//");
@@ -107,23 +109,23 @@ fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
     if !has_port && !asks(&HOSTS) {
         return Vec::new();
     }
-    // Behind a user and a password only the host is missing.
+    // Keep everything before the host, such as the scheme and the credentials.
     let start = value.rfind(['@', '/', ',']).map_or(0, |it| it + 1);
     let own = context.place.path.get(1);
     let reached = context.service().map(networks).unwrap_or_default();
     let services = context.trees.iter().filter_map(|it| it.document.root.get("services")?.as_map());
     let mut found: Vec<Item> = Vec::new();
-    for it in services.flat_map(|it| &it.entries) {
-        if Some(&it.key.text) == own || networks(&it.node).is_disjoint(&reached) {
+    for service in services.flat_map(|it| &it.entries) {
+        if Some(&service.key.text) == own || networks(&service.node).is_disjoint(&reached) {
             continue;
         }
-        let image = it.node.get("image").and_then(Node::as_text).unwrap_or_default();
+        let image = service.node.get("image").and_then(Node::as_text).unwrap_or_default();
         let product = image::known(image).map(|it| it.product);
         let port = product.and_then(|it| it.ports.first()).filter(|_| has_port);
         let scheme = SCHEMES.iter().find(|own| product.is_some_and(|it| it.speaks == own.0));
         let scheme = scheme.filter(|_| is_url && value.is_empty()).map(|it| format!("{}://", it.1));
         let port = port.map(|it| format!(":{it}")).unwrap_or_default();
-        let (before, name) = (&value[..start], &it.key.text);
+        let (before, name) = (&value[..start], &service.key.text);
         let text = format!("{before}{}{name}{port}", scheme.unwrap_or_default());
         if found.iter().all(|own| own.label != text) {
             let item = Item::word(&text).of_kind(CompletionItemKind::Reference);
@@ -133,7 +135,7 @@ fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
     found
 }
 
-/// The networks of a service by their names in the stack.
+/// Returns the networks of a service, by their keys in the stack file.
 fn networks(service: &Node) -> BTreeSet<String> {
     match service.get("networks").map(|it| &it.value) {
         Some(Value::List(items)) => {

@@ -1,4 +1,5 @@
-//! Images: those of the stacks around, and those that the tables know, with their versions.
+//! Completes images with those used in the repository, and with well-known images and their
+//! versions.
 
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,8 +14,8 @@ use crate::lsp::complete::item::Item;
 use crate::lsp::files::Overlay;
 use crate::lsp::server::Server;
 
-/// So many stack files are looked through.
-const MOST: usize = 300;
+/// The maximum number of stack files that are searched for images.
+const MAX_STACK_FILES: usize = 300;
 
 pub(super) fn of(context: &Context) -> Vec<Item> {
     if !context.is_at("services.*.image") {
@@ -22,7 +23,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     }
     let mut texts: Vec<(String, &str)> =
         context.images.iter().map(|it| (it.clone(), "used in this repository")).collect();
-    // What is behind the name says that it is written to its end.
+    // If a tag has been started, the name is complete and only its versions are offered.
     let named = image::tag(context.typed()).map(|_| image::repository(context.typed()));
     let today = Some(clock::today());
     for name in if let Some(it) = named { vec![it] } else { image::names() } {
@@ -42,13 +43,13 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
 }
 
 impl Server {
-    /// The images of the stacks around a file, those that are used most first.
+    /// Returns the images used by the stacks in the same project, most frequent first.
     pub(super) fn images(&self, path: &Path, files: &Overlay) -> Vec<String> {
         let project = self.projects.around(&self.projects.folder_of(path), files);
         let paths: BTreeSet<&String> = project.stacks.iter().flat_map(|it| &it.files).collect();
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-        for it in paths.into_iter().take(MOST) {
-            let text = files.text(&project.path(it));
+        for file in paths.into_iter().take(MAX_STACK_FILES) {
+            let text = files.text(&project.path(file));
             for line in text.iter().flat_map(|it| it.lines()) {
                 let Some(value) = line.trim_start().strip_prefix("image:") else { continue };
                 let value = value.split(" #").next().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! What is offered, and how the protocol says it.
+//! Completion items and their conversion to LSP types.
 
 use gen_lsp_types::{
     CompletionItem, CompletionItemKind, CompletionItemTag, CompletionItemTextEdit, Documentation,
@@ -15,25 +15,25 @@ use crate::lsp::server::Server;
 use crate::rules;
 use crate::stack::keys;
 
-/// Something to offer.
+/// A completion, before it is adapted to the client.
 #[derive(Clone, Debug)]
 pub(super) struct Item {
     pub label: String,
     pub kind: CompletionItemKind,
-    /// What is put in: a snippet, of which lines after the first are indented from the key.
+    /// The text or snippet to insert. Continuation lines are indented relative to the key.
     pub insert: String,
     pub is_snippet: bool,
     pub detail: Option<String>,
-    /// Where its documentation is found when it is asked for.
+    /// The key with which `completionItem/resolve` finds the documentation.
     pub data: Value,
-    /// Nothing comes of it on Swarm.
+    /// Whether Swarm ignores the key, so that the item is shown as deprecated.
     pub is_dead: bool,
-    /// What is changed elsewhere along with it.
+    /// Additional edits elsewhere in the file.
     pub also: Vec<Edit>,
 }
 
 impl Item {
-    /// A word that is put in as it stands.
+    /// Creates an item that inserts its label.
     pub(super) fn word(text: &str) -> Self {
         Self {
             label: text.to_owned(),
@@ -47,7 +47,7 @@ impl Item {
         }
     }
 
-    /// A word of another kind.
+    /// Sets the kind of the item.
     pub(super) fn of_kind(self, kind: CompletionItemKind) -> Self {
         Self { kind, ..self }
     }
@@ -56,28 +56,28 @@ impl Item {
         Self { detail: Some(text.into()), ..self }
     }
 
-    /// Puts in something else than is shown.
+    /// Inserts `text` instead of the label.
     pub(super) fn inserting(self, text: impl Into<String>) -> Self {
         Self { insert: text.into(), ..self }
     }
 
-    /// Puts in a snippet.
+    /// Inserts a snippet instead of the label.
     pub(super) fn snippet(self, text: impl Into<String>) -> Self {
         Self { insert: text.into(), is_snippet: true, ..self }
     }
 
-    /// Documented by a rule's page.
+    /// Uses the page of a rule as the documentation.
     pub(super) fn rule(self, id: &str) -> Self {
         Self { data: json!({ "rule": id }), ..self }
     }
 
-    /// Documented by the table of keys.
+    /// Uses an entry in the table of keys as the documentation.
     pub(super) fn key(self, path: &[String]) -> Self {
         Self { data: json!({ "key": path }), ..self }
     }
 }
 
-/// Writes items for one place.
+/// Converts items to LSP completions for one cursor position.
 pub(super) struct Writer<'a> {
     pub client: &'a Client,
     pub document: &'a Document,
@@ -85,24 +85,24 @@ pub(super) struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    pub(super) fn write(&self, rank: usize, it: Item) -> CompletionItem {
+    pub(super) fn write(&self, rank: usize, item: Item) -> CompletionItem {
         let text = &self.document.text;
-        let is_key = it.kind == CompletionItemKind::Property;
+        let is_key = item.kind == CompletionItemKind::Property;
         let rest = text.get(self.place.end..).unwrap_or_default();
         let renames = is_key && rest.trim_start_matches(' ').starts_with([':', '=']);
-        let snippet = it.is_snippet && self.client.snippets;
-        let mut new = match (renames, it.is_snippet, snippet) {
-            // What stands behind the colon stays.
-            (true, _, _) => it.label.clone(),
-            (_, true, false) => plain(&it.insert),
-            _ => it.insert,
+        let snippet = item.is_snippet && self.client.snippets;
+        let mut new = match (renames, item.is_snippet, snippet) {
+            // The key already has a colon, so replace only its name.
+            (true, _, _) => item.label.clone(),
+            (_, true, false) => plain(&item.insert),
+            _ => item.insert,
         };
         let begins_list = self.place.slot == Slot::Key && new.starts_with("- ");
         if begins_list && !snippet {
             new = plain(&new);
         }
         if !self.client.snippets {
-            // Neovim before 0.10 writes a NUL byte in place of a line break.
+            // Neovim before 0.10 inserts a NUL byte instead of a line break.
             new.truncate(new.find('\n').unwrap_or(new.len()));
         }
         let end = if renames || self.place.slot != Slot::Value {
@@ -113,32 +113,33 @@ impl Writer<'_> {
         let range = self.document.lines.range(text, self.place.typed.start..end);
         let is_snippet = snippet && !renames && new.contains('$');
         let several = new.contains('\n');
-        // What is typed of a variable begins with the dollar. Neovim 0.11 filters by nothing else.
-        let is_variable = it.kind == CompletionItemKind::Variable;
-        let filter = if is_variable { new.clone() } else { it.label.clone() };
-        let also = it.also.into_iter();
+        // Filter variables by the inserted text. The typed prefix includes the `$`, and Neovim 0.11
+        // matches only against that.
+        let is_variable = item.kind == CompletionItemKind::Variable;
+        let filter = if is_variable { new.clone() } else { item.label.clone() };
+        let also = item.also.into_iter();
         let also = also.map(|edit| {
             TextEdit::new(self.document.lines.range(text, edit.span.range()), edit.replacement)
         });
         let also: Vec<TextEdit> = also.collect();
         CompletionItem {
-            label: it.label,
-            kind: Some(it.kind),
-            tags: it.is_dead.then(|| vec![CompletionItemTag::Deprecated]),
-            detail: it.detail,
+            label: item.label,
+            kind: Some(item.kind),
+            tags: item.is_dead.then(|| vec![CompletionItemTag::Deprecated]),
+            detail: item.detail,
             filter_text: Some(filter),
             sort_text: Some(format!("{rank:04}")),
             insert_text_format: is_snippet.then_some(InsertTextFormat::Snippet),
             insert_text_mode: several.then_some(InsertTextMode::AdjustIndentation),
             text_edit: Some(CompletionItemTextEdit::TextEdit(TextEdit::new(range, new))),
             additional_text_edits: (!also.is_empty()).then_some(also),
-            data: (!it.data.is_null()).then_some(it.data),
+            data: (!item.data.is_null()).then_some(item.data),
             ..CompletionItem::default()
         }
     }
 }
 
-/// A snippet without its marks, up to the first place to fill in that has no text of its own.
+/// Converts a snippet to plain text. Each placeholder becomes its default or its first choice.
 fn plain(snippet: &str) -> String {
     let mut text = String::new();
     let mut rest = snippet;
@@ -162,7 +163,7 @@ fn plain(snippet: &str) -> String {
     text.trim_end_matches('\n').to_owned()
 }
 
-/// The answer to `completionItem/resolve`: the item with its documentation.
+/// Handles `completionItem/resolve` by adding the documentation to an item.
 pub(in crate::lsp) fn resolve(server: &mut Server, item: &CompletionItem) -> Value {
     let mut item = item.clone();
     let data = item.data.clone().unwrap_or_default();

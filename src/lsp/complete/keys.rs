@@ -1,4 +1,4 @@
-//! Keys, with what follows them.
+//! Completes keys, with a snippet for their value.
 
 use gen_lsp_types::CompletionItemKind;
 
@@ -9,7 +9,7 @@ use crate::lsp::trees;
 use crate::stack::keys::{self, KeyDoc, NEWEST, Shape, Type, Usage};
 use crate::yaml::Node;
 
-/// The keys that may be written here and are not there yet; where a list belongs, its dash.
+/// Offers the keys that are valid here and not yet present, or list items if a list is expected.
 pub(super) fn of(context: &Context) -> Vec<Item> {
     let shapes = context.shapes();
     let mut found = Vec::new();
@@ -17,10 +17,10 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     for shape in &shapes {
         match shape {
             Shape::Record(record) => {
-                for it in record.known(NEWEST) {
-                    let is_there = present.iter().any(|own| own == it.name);
-                    if !is_there && !found.iter().any(|own: &Item| own.label == it.name) {
-                        found.push(key(context, it, record.required.contains(&it.name)));
+                for entry in record.known(NEWEST) {
+                    let is_there = present.iter().any(|own| own == entry.name);
+                    if !is_there && !found.iter().any(|own: &Item| own.label == entry.name) {
+                        found.push(key(context, entry, record.required.contains(&entry.name)));
                     }
                 }
             }
@@ -35,17 +35,17 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
             _ => {}
         }
     }
-    // What Swarm takes no notice of comes last, and what is better left out.
+    // Sort keys that Swarm ignores last, together with the obsolete `version`.
     found.sort_by_key(|it| it.is_dead || it.label == "version");
     found.retain(|it| !present.contains(&it.label));
-    // Nobody needs it who has begun without.
+    // Do not offer `version` in a file that was started without it, unless the user types it.
     if !present.is_empty() && !context.typed().starts_with('v') {
         found.retain(|it| it.label != "version" || !context.place.path.is_empty());
     }
     found
 }
 
-/// The keys that the mapping has besides the one that is being typed.
+/// Returns the keys of the mapping, except the one that is being typed.
 fn present(context: &Context) -> Vec<String> {
     let map = trees::at(context.root, &context.place.path).and_then(Node::as_map);
     let typed = &context.place.typed;
@@ -56,7 +56,7 @@ fn present(context: &Context) -> Vec<String> {
     others.map(|it| it.key.text.clone()).collect()
 }
 
-/// Items of a list that begins here, each with its dash.
+/// Offers the first item of a new list, including its dash.
 fn items(context: &Context) -> Vec<Item> {
     let mut path = context.place.path.clone();
     path.push("0".to_owned());
@@ -65,13 +65,13 @@ fn items(context: &Context) -> Vec<Item> {
     let inner = Context { place: &place, folder, found_here, ..*context };
     let mut found = super::values(&inner);
     found.extend(of(&inner));
-    for it in &mut found {
-        it.insert.insert_str(0, "- ");
-        it.label.insert_str(0, "- ");
-        if it.insert.contains('\n') {
-            it.insert = it.insert.replace('\n', "\n  ");
+    for item in &mut found {
+        item.insert.insert_str(0, "- ");
+        item.label.insert_str(0, "- ");
+        if item.insert.contains('\n') {
+            item.insert = item.insert.replace('\n', "\n  ");
         }
-        it.kind = CompletionItemKind::Value;
+        item.kind = CompletionItemKind::Value;
     }
     if found.is_empty() {
         found.push(Item::word("- ").detail("list item"));
@@ -79,27 +79,28 @@ fn items(context: &Context) -> Vec<Item> {
     found
 }
 
-fn key(context: &Context, it: &'static KeyDoc, required: bool) -> Item {
+fn key(context: &Context, entry: &'static KeyDoc, required: bool) -> Item {
     let mut path = context.place.path.clone();
-    path.push(it.name.to_owned());
-    let mut item = Item::word(it.name).of_kind(CompletionItemKind::Property).key(&path);
+    path.push(entry.name.to_owned());
+    let mut item = Item::word(entry.name).of_kind(CompletionItemKind::Property).key(&path);
     item = item.snippet(if context.place.flow {
-        format!("{}: {}", it.name, inline(it.shape))
+        format!("{}: {}", entry.name, inline_snippet(entry.shape))
     } else {
-        format!("{}:{}", it.name, below(it))
+        format!("{}:{}", entry.name, block_snippet(entry))
     });
-    item.is_dead = it.usage != Usage::Used;
-    let since = (it.since > 0).then(|| format!("since 3.{}", it.since));
-    let usage = match it.usage {
+    item.is_dead = entry.usage != Usage::Used;
+    let since = (entry.since > 0).then(|| format!("since 3.{}", entry.since));
+    let usage = match entry.usage {
         Usage::Used => required.then(|| "required".to_owned()),
         _ => Some("ignored by Swarm".to_owned()),
     };
-    let words: Vec<String> = [Some(kind(it.shape)), usage, since].into_iter().flatten().collect();
+    let words: Vec<String> =
+        [Some(kind(entry.shape)), usage, since].into_iter().flatten().collect();
     item.detail(words.join(", "))
 }
 
-/// What follows a key and its colon, as a snippet.
-fn below(key: &KeyDoc) -> String {
+/// Returns the snippet that follows a key's colon in block style.
+fn block_snippet(key: &KeyDoc) -> String {
     if key.usage != Usage::Used {
         return " $0".to_owned();
     }
@@ -110,18 +111,18 @@ fn below(key: &KeyDoc) -> String {
         },
         Shape::List { item, .. } => match first(item) {
             Shape::Record(_) => "\n  - $0".to_owned(),
-            shape => format!("\n  - {}", inline(shape)),
+            shape => format!("\n  - {}", inline_snippet(shape)),
         },
         Shape::Map(_) => match key.name {
             "services" => "\n  ${1:web}:\n    image: $0".to_owned(),
             _ => "\n  $0".to_owned(),
         },
-        shape => format!(" {}", inline(shape)),
+        shape => format!(" {}", inline_snippet(shape)),
     }
 }
 
-/// What stands in the line of a key, as a snippet.
-fn inline(shape: &'static Shape) -> String {
+/// Returns the snippet for a value on the same line as its key.
+fn inline_snippet(shape: &'static Shape) -> String {
     match first(shape) {
         Shape::Enum(words) => format!("${{1|{}|}}", words.join(",")),
         Shape::Plain([Type::Bool]) => "${1|true,false|}".to_owned(),
@@ -131,11 +132,11 @@ fn inline(shape: &'static Shape) -> String {
     }
 }
 
-/// Of several shapes the one that is written most: a list before a text, a mapping before a list.
+/// Returns the most commonly used alternative: a mapping before a list, and a list before a string.
 fn first(shape: &'static Shape) -> &'static Shape {
     match shape {
         Shape::OneOf(them) => {
-            let rank = |it: &&'static Shape| match it {
+            let rank = |shape: &&'static Shape| match shape {
                 Shape::Map(_) => 0,
                 Shape::List { .. } => 1,
                 Shape::Record(_) => 2,
@@ -154,7 +155,7 @@ fn first(shape: &'static Shape) -> &'static Shape {
     }
 }
 
-/// What a value is, in a word or two.
+/// Returns a short description of a shape, such as "list of strings".
 pub(in crate::lsp) fn kind(shape: &'static Shape) -> String {
     let word = match shape {
         Shape::Any => "anything",
@@ -186,8 +187,8 @@ fn plural(word: &str) -> String {
     if word.contains(' ') || word.ends_with('s') { word.to_owned() } else { format!("{word}s") }
 }
 
-fn type_word(it: Type) -> &'static str {
-    match it {
+fn type_word(kind: Type) -> &'static str {
+    match kind {
         Type::Text => "string",
         Type::Number => "number",
         Type::Integer => "whole number",
@@ -198,7 +199,7 @@ fn type_word(it: Type) -> &'static str {
     }
 }
 
-/// What is known about the key at a path.
+/// Returns the table entry for the key at `path`.
 pub(in crate::lsp) fn lookup(path: &[String]) -> Option<&'static KeyDoc> {
     let path: Vec<&str> = path.iter().map(String::as_str).collect();
     keys::lookup(&path)

@@ -1,4 +1,4 @@
-//! What may be written where the cursor stands.
+//! Code completion for stack files, inventories and settings.
 
 mod environment;
 mod images;
@@ -32,79 +32,79 @@ use crate::yaml::Node;
 
 pub(super) use item::resolve;
 
-/// All that completion looks at.
+/// The inputs of a completion request in a stack file.
 struct Context<'a> {
     document: &'a Document,
     place: &'a Place,
-    /// The tree of the file itself.
+    /// The tree of the current file.
     root: &'a Node,
     /// The trees of all files of the stack.
     trees: &'a [Tree],
     cluster: Option<&'a Cluster>,
     environment: &'a Environment,
-    /// Variables of env files of the stack.
+    /// The names of the variables in the stack's env files.
     settings_variables: &'a [String],
     folder: PathBuf,
-    /// The images of the stacks around, where one is asked for.
+    /// The images used in the project. Filled only when an image is being completed.
     images: &'a [String],
-    /// The rules that found something in the line.
+    /// The rules that have a finding on the current line.
     found_here: Vec<&'static str>,
 }
 
 impl Context<'_> {
-    /// The shapes of what belongs at the place.
+    /// Returns the shapes that are valid at the cursor.
     fn shapes(&self) -> Vec<&'static Shape> {
         let path: Vec<&str> = self.place.path.iter().map(String::as_str).collect();
         let (Slot::Item, Some((_, list))) = (self.place.slot, path.split_last()) else {
             return shapes(&path, NEWEST);
         };
-        // A dash belongs to a list, and never to a mapping that may stand there as well.
+        // After a dash, only the list form applies, even if the key also accepts a mapping.
         let lists = shapes(list, NEWEST).into_iter();
-        let items = lists.filter_map(|it| match it {
+        let items = lists.filter_map(|shape| match shape {
             Shape::List { item, .. } => Some(*item),
             _ => None,
         });
-        items.flat_map(apart).collect()
+        items.flat_map(alternatives).collect()
     }
 
-    /// Whether the path leads through these keys, `*` standing for any.
+    /// Whether the cursor's path matches `pattern`, in which `*` matches any segment.
     fn is_at(&self, pattern: &str) -> bool {
         matches(&self.place.path, pattern)
     }
 
-    /// The service around the place.
+    /// Returns the service that contains the cursor.
     fn service(&self) -> Option<&Node> {
         trees::at(self.root, self.place.path.get(..2)?)
     }
 
-    /// The image of that service.
+    /// Returns the image of the service that contains the cursor.
     fn image(&self) -> Option<&str> {
         self.service()?.get("image")?.as_text()
     }
 
-    /// What is written so far.
+    /// Returns the part of the key or value that has been typed so far.
     fn typed(&self) -> &str {
         self.document.text.get(self.place.typed.clone()).unwrap_or_default()
     }
 }
 
-/// A shape's alternatives, in the newest version.
-fn apart(shape: &'static Shape) -> Vec<&'static Shape> {
+/// Flattens the alternatives of a shape, using the newest version of the format.
+fn alternatives(shape: &'static Shape) -> Vec<&'static Shape> {
     match shape {
-        Shape::OneOf(them) => them.iter().flat_map(apart).collect(),
-        Shape::Changed { after, .. } => apart(after),
+        Shape::OneOf(them) => them.iter().flat_map(alternatives).collect(),
+        Shape::Changed { after, .. } => alternatives(after),
         _ => vec![shape],
     }
 }
 
-/// Whether a path is one of a kind, `*` standing for any step.
+/// Whether `path` matches the dotted `pattern`, in which `*` matches any segment.
 pub(super) fn matches(path: &[String], pattern: &str) -> bool {
     let mut steps = pattern.split('.');
     let fits = path.iter().all(|own| steps.next().is_some_and(|it| it == "*" || it == own));
     fits && steps.next().is_none()
 }
 
-/// The answer to `textDocument/completion`.
+/// Handles `textDocument/completion`.
 pub(super) fn complete(server: &mut Server, params: &CompletionParams) -> Value {
     let position = &params.text_document_position_params;
     let path = path_of(&position.text_document.uri);
@@ -144,7 +144,7 @@ fn items(
     }
     let place = place::place(&document.text, offset)?;
     let (own, trees) = server.around(path, offset)?;
-    // The last that was read will do: nodes change seldom.
+    // The last snapshot is recent enough, because nodes rarely change.
     let snapshot = server.last_snapshot(path);
     let cluster = snapshot.as_ref().and_then(|it| it.cluster.as_ref());
     let settings_variables = server.settings_variables(path, &files);
@@ -171,7 +171,7 @@ fn items(
 fn candidates(context: &Context) -> Vec<Item> {
     if context.place.slot == Slot::Rule {
         let mut all: Vec<_> = rules::ALL.iter().map(|it| it.rule).collect();
-        // What there is to ignore comes first.
+        // Offer the rules with a finding on this line first.
         all.sort_by_key(|it| !context.found_here.contains(&it.id));
         return all
             .into_iter()
@@ -186,7 +186,7 @@ fn candidates(context: &Context) -> Vec<Item> {
         Slot::Value => values(context),
         Slot::Item => {
             let mut found = values(context);
-            // Between brackets a mapping has brackets of its own.
+            // In a flow list, keys are valid only inside their own braces.
             if !context.place.flow {
                 found.extend(keys::of(context));
             }
@@ -196,7 +196,7 @@ fn candidates(context: &Context) -> Vec<Item> {
     }
 }
 
-/// What may stand as a value or an item.
+/// Offers completions for a value or a list item.
 fn values(context: &Context) -> Vec<Item> {
     let mut found = nodes::of(context);
     found.extend(images::of(context));

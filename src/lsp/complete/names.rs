@@ -1,5 +1,4 @@
-//! What the stack declares and a service may name: networks, secrets, configs, volumes, other
-//! services, anchors.
+//! Completes references to the stack's networks, secrets, configs, volumes, services and anchors.
 
 use gen_lsp_types::CompletionItemKind;
 
@@ -12,7 +11,7 @@ use crate::lsp::trees;
 use crate::source::SourceId;
 use crate::yaml::Node;
 
-/// Where names of a section are written.
+/// The paths that hold a reference, each with the top-level section that it refers to.
 const USES: &[(&str, &str)] = &[
     ("services.*.networks.*", "networks"),
     ("services.*.secrets.*", "secrets"),
@@ -45,20 +44,20 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     found
 }
 
-/// Where the image of the service keeps its data.
+/// Returns the directory in which the service's image stores its data, or an empty string.
 fn data_of(context: &Context) -> &'static str {
     let image = context.image().and_then(image::known);
     image.and_then(|it| it.data()).unwrap_or_default()
 }
 
-/// Names that could be declared: of what is in the swarm already and, where the file declares none,
-/// what others would call the first. Each with a word about it, and what declares it.
+/// Returns names that are not declared yet: objects that exist in the swarm, or a conventional name
+/// if the section is empty. Each comes with a description and the value that declares it.
 fn undeclared(context: &Context, section: &str) -> Vec<(String, &'static str, New)> {
     let external = || New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
     let plain = || New::Inline("{}".to_owned());
     let existing: Vec<&String> = match (section, context.cluster) {
-        ("networks", Some(it)) => {
-            let own = it.networks.iter().flatten().map(|it| &it.name.value);
+        ("networks", Some(cluster)) => {
+            let own = cluster.networks.iter().flatten().map(|it| &it.name.value);
             own.filter(|it| *it != "ingress").collect()
         }
         ("secrets", Some(it)) => it.secrets.iter().flatten().map(|it| &it.value).collect(),
@@ -87,12 +86,13 @@ fn undeclared(context: &Context, section: &str) -> Vec<(String, &'static str, Ne
     found
 }
 
-/// The edits that declare a name; none where the file cannot be read just now.
+/// Returns the edits that declare `name`, or `None` if the file does not currently parse.
 fn declare(context: &Context, section: &str, name: &str, value: New) -> Option<Vec<Edit>> {
     elsewhere(context, |top| top.insert(&[section, name], value))
 }
 
-/// Edits of other places of the file, which is given from its top; none where it cannot be read just now.
+/// Builds edits elsewhere in the file by calling `edit` on its root. Returns `None` if the file
+/// does not currently parse.
 pub(super) fn elsewhere(
     context: &Context,
     edit: impl FnOnce(&Site) -> Option<Patch>,
@@ -101,13 +101,13 @@ pub(super) fn elsewhere(
     let is_current = own.text == context.document.text && own.document.errors.is_empty();
     let top = Site::top(SourceId::default(), &own.text, &own.document.root);
     let patch = is_current.then(|| edit(&top))??;
-    // What is typed must stay apart from it.
+    // LSP does not allow additional edits to touch the main edit.
     let typed = &context.place.typed;
     let is_apart = |it: &Edit| it.span.start() > typed.end || it.span.end() < typed.start;
     patch.edits.iter().all(is_apart).then_some(patch.edits)
 }
 
-/// Names that stand as keys: the networks of a service in long form.
+/// Offers names that are written as keys, such as a service's networks in the long syntax.
 pub(super) fn keys(context: &Context) -> Vec<Item> {
     let section = match () {
         () if context.is_at("services.*.networks") => "networks",
@@ -123,7 +123,7 @@ pub(super) fn keys(context: &Context) -> Vec<Item> {
     others(context, section).iter().map(item).collect()
 }
 
-/// What is declared and not named here yet.
+/// Returns the declared names that the current list does not have yet.
 fn others(context: &Context, section: &str) -> Vec<String> {
     let own = context.place.path.get(1);
     let mut found = trees::declared(context.trees, section);
@@ -141,11 +141,11 @@ fn others(context: &Context, section: &str) -> Vec<String> {
     found
 }
 
-/// What a name stands for, in a few words.
+/// Returns a short description of a declared object.
 fn describe(context: &Context, section: &str, name: &str) -> String {
     let found = context.trees.iter().find_map(|it| it.document.root.get(section)?.get(name));
-    let is_external = found.is_some_and(|it| match it.get("external") {
-        Some(it) => it.as_bool() == Some(true) || it.as_map().is_some(),
+    let is_external = found.is_some_and(|node| match node.get("external") {
+        Some(node) => node.as_bool() == Some(true) || node.as_map().is_some(),
         None => false,
     });
     let singular = section.trim_end_matches('s');
@@ -156,7 +156,7 @@ fn describe(context: &Context, section: &str, name: &str) -> String {
     }
 }
 
-/// Anchors, where an alias is begun; those of mappings, where one is to be merged in.
+/// Offers anchors after a `*`. For a merge key, offers only anchors of mappings.
 pub(super) fn anchors(context: &Context) -> Vec<Item> {
     let is_merge = context.place.path.iter().rev().take(2).any(|it| it == "<<");
     let is_begun = context.typed().starts_with('*') || is_merge && context.typed().is_empty();
@@ -165,18 +165,20 @@ pub(super) fn anchors(context: &Context) -> Vec<Item> {
     }
     let own = context.trees.iter().find(|it| it.path == context.document.path);
     let text = &context.document.text;
-    let holds_keys = |it: &crate::yaml::Anchor| {
-        let after = text.get(it.span.end()..).unwrap_or_default();
+    let holds_keys = |anchor: &crate::yaml::Anchor| {
+        let after = text.get(anchor.span.end()..).unwrap_or_default();
         let (line, below) = after.split_once('\n').unwrap_or((after, ""));
         let is_list = below.trim_start().starts_with("- ");
         line.trim_start().starts_with('{') || line.trim().is_empty() && !is_list
     };
-    let fits = |it: &&crate::yaml::Anchor| {
-        it.span.end() <= context.place.typed.start && (!is_merge || holds_keys(it))
+    let fits = |anchor: &&crate::yaml::Anchor| {
+        anchor.span.end() <= context.place.typed.start && (!is_merge || holds_keys(anchor))
     };
     let anchors = own.into_iter().flat_map(|it| &it.document.anchors).filter(fits);
-    let item = |it: &crate::yaml::Anchor| {
-        Item::word(&format!("*{}", it.name)).of_kind(CompletionItemKind::Reference).detail("anchor")
+    let item = |anchor: &crate::yaml::Anchor| {
+        Item::word(&format!("*{}", anchor.name))
+            .of_kind(CompletionItemKind::Reference)
+            .detail("anchor")
     };
     anchors.map(item).collect()
 }

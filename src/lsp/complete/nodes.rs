@@ -1,4 +1,4 @@
-//! What constraints and preferences can ask of the nodes of the inventory.
+//! Completes placement constraints and preferences from the nodes in the inventory.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use crate::lsp::hover;
 
 pub(super) fn of(context: &Context) -> Vec<Item> {
     if context.is_at("services.*.deploy.placement.constraints.*") {
-        // Who has begun to exclude nodes wants the other sign.
+        // Keep the operator that the user has started to type.
         let sign = if context.typed().contains('!') { "!=" } else { "==" };
         constraints(context.cluster, sign)
     } else if context.is_at("services.*.deploy.placement.preferences.*.spread") {
@@ -63,7 +63,7 @@ fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<Item> {
     found
 }
 
-/// A condition, with the nodes that meet it.
+/// Creates the item for a constraint, with the matching nodes as its detail.
 fn condition(cluster: Option<&Cluster>, key: &str, sign: &str, value: &str) -> Item {
     let text = format!("{key} {sign} {value}");
     let item = Item::word(&text).of_kind(CompletionItemKind::Value);
@@ -91,7 +91,7 @@ fn preferences(cluster: Option<&Cluster>) -> Vec<Item> {
     found
 }
 
-/// The labels of all nodes, each with the values that it has.
+/// Returns each label of the nodes with the set of its values.
 fn labels(
     cluster: Option<&Cluster>,
     of: fn(&Node) -> &BTreeMap<String, String>,

@@ -1,4 +1,4 @@
-//! What may be written in an inventory and in a settings file: both are described by a schema.
+//! Completes inventories and settings files from their JSON Schemas.
 
 use std::path::Path;
 
@@ -14,10 +14,10 @@ use crate::plan::Survive;
 use crate::rules;
 use crate::yaml::Node;
 
-/// Keys of the settings that name files.
+/// The settings whose values are file paths.
 const FILES: &[&str] = &["nodes", "stacks.*.files.*", "stacks.*.env-files.*"];
 
-/// What may stand at a place of an inventory.
+/// Offers completions in an inventory.
 pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
     let map = trees::at(root, &place.path).and_then(Node::as_map);
     let others = map.into_iter().flat_map(|it| &it.entries);
@@ -30,15 +30,15 @@ pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
         let node = "${1:w1}: { role: ${2|worker,manager|}, cpus: ${3:4}, memory: ${4:8GiB} }";
         found.push(Item::word("NAME").snippet(node).detail("a node of the swarm"));
     }
-    for it in schema::at(schema::nodes(), &place.path) {
+    for subschema in schema::at(schema::nodes(), &place.path) {
         if place.slot == Slot::Value {
-            found.extend(schema::words(it).into_iter().map(word));
-            if schema::takes(it, "boolean") {
+            found.extend(schema::words(subschema).into_iter().map(word));
+            if schema::takes(subschema, "boolean") {
                 found.extend(["true", "false"].map(word));
             }
         } else {
-            found.extend(schema::words(it).into_iter().map(word));
-            found.extend(keys(schema::nodes(), it, &present, |name, value| {
+            found.extend(schema::words(subschema).into_iter().map(word));
+            found.extend(keys(schema::nodes(), subschema, &present, |name, value| {
                 let value = yaml(value, place.flow);
                 format!("{name}:{value}")
             }));
@@ -47,7 +47,7 @@ pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
     found
 }
 
-/// What follows a key of an inventory, as a snippet.
+/// Returns the snippet that follows a key in an inventory.
 fn yaml(value: &Value, flow: bool) -> String {
     let words = schema::words(value);
     if !words.is_empty() {
@@ -63,13 +63,13 @@ fn yaml(value: &Value, flow: bool) -> String {
     }
 }
 
-/// What may stand at a place of a settings file.
+/// Offers completions in a settings file.
 pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec<Item> {
     let text = &document.text;
     let typed = text.get(place.typed.clone()).unwrap_or_default();
-    let quoted = |it: Item| {
-        let insert = if place.quoted { it.insert } else { format!("\"{}\"", it.insert) };
-        Item { insert, ..it }
+    let quoted = |item: Item| {
+        let insert = if place.quoted { item.insert } else { format!("\"{}\"", item.insert) };
+        Item { insert, ..item }
     };
     if FILES.iter().any(|it| matches(&place.path, it)) {
         return words::files(folder, typed, "").into_iter().map(quoted).collect();
@@ -90,9 +90,9 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
     let key = |name: &str, value: &Value| match value.get("items") {
         Some(items) if is_top && schema::takes(items, "object") => {
             let required = items["required"].as_array().into_iter().flatten();
-            let lines = required.filter_map(Value::as_str).enumerate().map(|(at, it)| {
-                let (open, close) = if it == "files" { ("[\"", "\"]") } else { ("\"", "\"") };
-                format!("\n{it} = {open}${}{close}", at + 1)
+            let lines = required.filter_map(Value::as_str).enumerate().map(|(at, key)| {
+                let (open, close) = if key == "files" { ("[\"", "\"]") } else { ("\"", "\"") };
+                format!("\n{key} = {open}${}{close}", at + 1)
             });
             format!("[[{name}]]{}", lines.collect::<String>())
         }
@@ -102,7 +102,7 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
     found.flat_map(|it| keys(root, it, &present, key)).collect()
 }
 
-/// What follows a key of the settings, as a snippet.
+/// Returns the snippet for the value of a setting.
 fn in_line(value: &Value) -> String {
     let words = schema::words(value);
     if !words.is_empty() {
@@ -118,7 +118,7 @@ fn in_line(value: &Value) -> String {
     }
 }
 
-/// The names of tables, where a bracket is open.
+/// Offers table names after an opening bracket.
 fn headers(root: &Value, text: &str, place: &Place) -> Vec<Item> {
     let before = text.get(..place.typed.start).unwrap_or_default();
     let open = before.len() - before.trim_end_matches('[').len();
@@ -134,14 +134,14 @@ fn headers(root: &Value, text: &str, place: &Place) -> Vec<Item> {
         };
         let brackets = |sign: &str, there: usize| sign.repeat(depth - depth.min(there));
         let insert = format!("{}{name}{}", brackets("[", open), brackets("]", closed));
-        let said = schema::description(root, std::slice::from_ref(name)).unwrap_or_default();
+        let description = schema::description(root, std::slice::from_ref(name)).unwrap_or_default();
         let item = Item::word(name).of_kind(CompletionItemKind::Module);
-        Some(item.inserting(insert).detail(said))
+        Some(item.inserting(insert).detail(description))
     };
     properties.filter_map(header).collect()
 }
 
-/// The keys of a mapping that are not there yet, each with what follows it.
+/// Offers the keys of `schema` that are not `present`, each with a snippet for its value.
 fn keys(
     root: &Value,
     schema: &Value,
@@ -161,8 +161,8 @@ fn keys(
     let properties = schema.get("properties").and_then(Value::as_object).into_iter().flatten();
     let others = properties.filter(|it| !present.contains(it.0));
     let item = |(name, value): (&String, &Value)| {
-        let said = value.get("description").and_then(Value::as_str);
-        key(name, value).detail(said.unwrap_or_default())
+        let description = value.get("description").and_then(Value::as_str);
+        key(name, value).detail(description.unwrap_or_default())
     };
     others.map(item).collect()
 }

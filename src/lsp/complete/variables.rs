@@ -1,4 +1,4 @@
-//! Variables: those of an image, those of the files that give a stack its values.
+//! Completes variable names: those that an image reads, and those available for interpolation.
 
 use std::collections::BTreeSet;
 
@@ -16,10 +16,10 @@ use crate::value::interpolation;
 use crate::yaml::{Node, Value};
 use std::path::{Path, PathBuf};
 
-/// Where the variables of a service are set.
+/// The path of a service's environment.
 const ENVIRONMENT: &str = "services.*.environment";
 
-/// The names of variables, where `${` or `$` is begun in a value.
+/// Offers variable names after `$` or `${`. Returns `None` if the cursor is not in a variable.
 pub(super) fn open(context: &Context) -> Option<Vec<Item>> {
     if context.place.slot == Slot::Key && !context.typed().contains('$') {
         return None;
@@ -52,12 +52,12 @@ pub(super) fn open(context: &Context) -> Option<Vec<Item>> {
         let item = Item::word(name).of_kind(CompletionItemKind::Variable).detail(source);
         item.inserting(text)
     };
-    // What is typed right now is no variable yet.
+    // The partial name at the cursor was collected as a use, so remove it.
     names.retain(|it| it != name);
     Some(names.iter().map(item).collect())
 }
 
-/// The variables that a tree uses.
+/// Collects the names of the variables that a tree uses.
 fn used(node: &Node, found: &mut BTreeSet<String>) {
     let mut open = vec![node];
     while let Some(node) = open.pop() {
@@ -75,7 +75,7 @@ fn used(node: &Node, found: &mut BTreeSet<String>) {
     }
 }
 
-/// Variables as items of a list: `NAME=`.
+/// Offers the image's variables as list items, in the form `NAME=`.
 pub(super) fn of(context: &Context) -> Vec<Item> {
     let is_environment = context.is_at("services.*.environment.*");
     if !is_environment || context.place.slot != Slot::Item {
@@ -90,7 +90,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     image_variables(context).into_iter().map(item).collect()
 }
 
-/// Variables as keys of a mapping.
+/// Offers the image's variables as keys of a mapping.
 pub(super) fn keys(context: &Context) -> Vec<Item> {
     if !context.is_at(ENVIRONMENT) {
         return Vec::new();
@@ -112,7 +112,8 @@ fn detail(context: &Context, path: Option<&String>) -> String {
     }
 }
 
-/// The variables that the service's image reads from files, then those it reads as they are.
+/// Returns the variables of the service's image. Those that name a file come first, with a
+/// suggested path.
 fn image_variables(context: &Context) -> Vec<(String, Option<String>)> {
     let Some(image) = context.image() else { return Vec::new() };
     let known = image::file_variables(image);
@@ -124,9 +125,9 @@ fn image_variables(context: &Context) -> Vec<(String, Option<String>)> {
     let path = |variable: &str| {
         let wanted = variable.to_ascii_lowercase();
         let near = |it: &&&str| wanted.contains(&it.to_ascii_lowercase().replace('-', "_"));
-        let suffix = |it: &&&str| {
+        let suffix = |secret: &&&str| {
             let last = wanted.rsplit('_').next().unwrap_or_default();
-            it.to_ascii_lowercase().contains(last)
+            secret.to_ascii_lowercase().contains(last)
         };
         let secret = secrets.iter().find(near).or_else(|| secrets.iter().find(suffix));
         format!("/run/secrets/{}", secret.unwrap_or(&""))
@@ -136,8 +137,8 @@ fn image_variables(context: &Context) -> Vec<(String, Option<String>)> {
 }
 
 impl Server {
-    /// The variables that env files give to the stack of a file, by the settings or by `.env`
-    /// beside it.
+    /// Returns the variable names from the stack's configured env files and from the `.env` in the
+    /// file's directory.
     pub(in crate::lsp) fn settings_variables(&self, path: &Path, files: &Overlay) -> Vec<String> {
         let jobs = self.projects.stacks_of(path, files);
         let mut paths: Vec<PathBuf> = jobs.into_iter().flat_map(|it| it.env_files).collect();

@@ -1,4 +1,4 @@
-//! Words that a key takes, durations and sizes that people write, files on the disk.
+//! Completes fixed values, common durations and sizes, and file paths.
 
 use std::path::Path;
 
@@ -8,7 +8,7 @@ use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
 use crate::stack::keys::{Shape, Type};
 
-/// Words by path, the usual one first.
+/// The values for each path, most common first.
 const WORDS: &[(&str, &[&str])] = &[
     ("version", &["\"3.8\""]),
     ("services.*.deploy.mode", &["replicated", "global", "replicated-job", "global-job"]),
@@ -71,11 +71,11 @@ const DURATIONS: &[&str] = &["5s", "10s", "30s", "1m", "1m30s", "5m"];
 const FILES: &[&str] =
     &["services.*.env_file", "services.*.env_file.*", "secrets.*.file", "configs.*.file"];
 
-/// Keys whose value is a path once it begins like one.
+/// Keys whose value is completed as a path if it starts with `./` or `../`.
 const MOUNTED: &[&str] = &["services.*.volumes.*", "services.*.volumes.*.source"];
 
-/// The most files that are offered.
-const MOST: usize = 200;
+/// The maximum number of files to offer.
+const MAX_FILES: usize = 200;
 
 pub(super) fn of(context: &Context) -> Vec<Item> {
     if FILES.iter().any(|it| context.is_at(it)) {
@@ -116,15 +116,15 @@ fn word(text: &str) -> Item {
     Item::word(text).of_kind(CompletionItemKind::EnumMember)
 }
 
-/// The files of the folder that is being written, folders first; `start` stands before names
-/// without a folder.
+/// Offers the entries of the directory in `typed`, directories first. `start` is prepended if
+/// `typed` has no directory.
 pub(super) fn files(folder: &Path, typed: &str, start: &str) -> Vec<Item> {
     let below = folder;
     let (folder, prefix) = typed.rsplit_once('/').map_or(("", ""), |it| (it.0, "/"));
     let base = below.join(if folder.is_empty() && prefix == "/" { "/" } else { folder });
     let Ok(entries) = std::fs::read_dir(base) else { return Vec::new() };
     let mut found = Vec::new();
-    for entry in entries.flatten().take(MOST) {
+    for entry in entries.flatten().take(MAX_FILES) {
         let Ok(name) = entry.file_name().into_string() else { continue };
         let is_folder = entry.file_type().is_ok_and(|it| it.is_dir());
         if name == ".git" || name.chars().any(char::is_control) {

@@ -1,4 +1,4 @@
-//! What the editor says about what the pointer is on. Never a secret's value.
+//! Hover information. It never shows the value of a secret.
 
 mod schema;
 mod value;
@@ -23,7 +23,7 @@ use crate::yaml::Node;
 
 pub(super) use value::nodes_that_meet;
 
-/// The answer to `textDocument/hover`.
+/// Handles `textDocument/hover`.
 pub(super) fn hover(server: &mut Server, params: &HoverParams) -> Option<Hover> {
     let position = &params.text_document_position_params;
     let path = path_of(&position.text_document.uri);
@@ -71,7 +71,7 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
         parts.extend(value::meaning(server, path, &target));
     }
     if parts.is_empty() || target.on_key {
-        // Items of a list are documented where the list is.
+        // List items use the documentation of their list.
         let mut keys = target.path.clone();
         while keys.last().is_some_and(|it| it.bytes().all(|it| it.is_ascii_digit())) {
             keys.pop();
@@ -81,11 +81,11 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
     (!parts.is_empty()).then(|| (parts.join("\n\n"), span))
 }
 
-/// What is known about a key, in Markdown.
+/// Formats the documentation of a key as Markdown.
 pub(super) fn key_text(key: &KeyDoc) -> String {
     let mut text = format!("**{}**: {}", key.name, keys::kind(key.shape));
     if key.since > 0 {
-        // Writing to a text cannot fail.
+        // Writing to a string cannot fail.
         let _ = write!(text, ", since version 3.{}", key.since);
     }
     text.push_str("\n\n");
@@ -103,7 +103,7 @@ pub(super) fn key_text(key: &KeyDoc) -> String {
     text
 }
 
-/// The page of a rule that a comment names.
+/// Returns the documentation of the rule that a suppression comment names at `offset`.
 fn rule(text: &str, offset: usize) -> Option<(String, Span)> {
     let is_part = |c: char| c.is_ascii_alphanumeric() || c == '-';
     let before = text.get(..offset)?;
@@ -117,7 +117,7 @@ fn rule(text: &str, offset: usize) -> Option<(String, Span)> {
     Some((entry.documentation(), Span::new(crate::source::SourceId::default(), start, end)))
 }
 
-/// What an alias stands for, and where an anchor is used.
+/// Describes the anchor or alias at `offset`.
 fn anchor(tree: &Tree, offset: usize) -> Option<(String, Span)> {
     let holds = |it: &Span| crate::lsp::target::holds(*it, offset);
     for anchor in &tree.document.anchors {
@@ -135,7 +135,7 @@ fn anchor(tree: &Tree, offset: usize) -> Option<(String, Span)> {
     None
 }
 
-/// What a name stands for.
+/// Describes a declared service, network, volume, secret or config.
 fn describe(trees: &[Tree], kind: Kind, name: &str) -> Option<String> {
     let section = kind.section()?;
     let found = trees.iter().find_map(|it| it.document.root.get(section)?.get(name))?;
@@ -153,7 +153,7 @@ fn describe(trees: &[Tree], kind: Kind, name: &str) -> Option<String> {
     Some(format!("**{}** `{name}`{details}", kind.word()))
 }
 
-/// Whether a target is at a place of a kind.
+/// Whether the path of `target` matches `pattern`.
 fn is_at(target: &Target, pattern: &str) -> bool {
     matches(&target.path, pattern)
 }

@@ -1,4 +1,4 @@
-//! What keys of an inventory and of a settings file mean.
+//! Hover information for inventories and settings files.
 
 use crate::lsp::place::Slot;
 use crate::lsp::target::target;
@@ -7,19 +7,19 @@ use crate::rules;
 use crate::source::{SourceId, Span};
 use crate::yaml::Node;
 
-/// What a key of an inventory means.
+/// Describes the inventory key at `offset`.
 pub(super) fn inventory(root: &Node, offset: usize) -> Option<(String, Span)> {
     let target = target(root, offset)?;
     let mut path = target.path.clone();
-    // Items of a list are described where the list is.
+    // List items use the description of their list.
     while path.last().is_some_and(|it| it.bytes().all(|it| it.is_ascii_digit())) {
         path.pop();
     }
-    let said = schema::description(schema::nodes(), &path)?;
-    Some((format!("**{}**: {said}", path.last()?), target.span()))
+    let description = schema::description(schema::nodes(), &path)?;
+    Some((format!("**{}**: {description}", path.last()?), target.span()))
 }
 
-/// What a key of the settings means; of a rule its page.
+/// Describes the setting at `offset`. For a rule ID, returns the rule's documentation.
 pub(super) fn settings(text: &str, offset: usize) -> Option<(String, Span)> {
     let place = toml::place(text, offset)?;
     let span = Span::new(SourceId::default(), place.typed.start, place.end);
@@ -35,6 +35,6 @@ pub(super) fn settings(text: &str, offset: usize) -> Option<(String, Span)> {
     let keys: Vec<String> =
         path.iter().rev().skip_while(|it| it.parse::<usize>().is_ok()).cloned().collect();
     let path: Vec<String> = keys.into_iter().rev().collect();
-    let said = schema::description(schema::settings(), &path)?;
-    Some((format!("**{}**: {said}", path.last()?), span))
+    let description = schema::description(schema::settings(), &path)?;
+    Some((format!("**{}**: {description}", path.last()?), span))
 }

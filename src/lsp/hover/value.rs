@@ -1,4 +1,4 @@
-//! What values mean: constraints, ports, durations, amounts of memory, images.
+//! Hover information for constraints, ports, durations, memory sizes and images.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -13,10 +13,10 @@ use crate::lsp::target::Target;
 use crate::stack::keys::{self, NEWEST, Shape};
 use crate::value::{constraint, duration, port, size};
 
-/// So many names are listed.
-const MOST: usize = 12;
+/// The maximum number of names in a list.
+const MAX_NAMES: usize = 12;
 
-/// What a value means, as far as there is something to say.
+/// Explains the value at `target`. Returns nothing if it needs no explanation.
 pub(super) fn meaning(server: &mut Server, path: &Path, target: &Target) -> Vec<String> {
     let Some(text) = target.node.as_text().map(str::to_owned).or_else(|| number(target)) else {
         return Vec::new();
@@ -51,7 +51,7 @@ fn is_duration(target: &Target) -> bool {
     keys::shapes(&path, NEWEST).iter().any(|it| matches!(it, Shape::Duration { .. }))
 }
 
-/// The nodes that meet a constraint, in a few words; none where it cannot be read.
+/// Summarizes the nodes that meet a constraint. Returns `None` if the constraint is invalid.
 pub(in crate::lsp) fn nodes_that_meet(text: &str, cluster: &Cluster) -> Option<String> {
     let constraint = constraint::read(text).ok()?;
     let meeting: Vec<&str> = cluster
@@ -69,8 +69,8 @@ pub(in crate::lsp) fn nodes_that_meet(text: &str, cluster: &Cluster) -> Option<S
 }
 
 fn listed(names: &[&str]) -> String {
-    let shown = names.iter().take(MOST).copied().collect::<Vec<_>>().join(", ");
-    match names.len().saturating_sub(MOST) {
+    let shown = names.iter().take(MAX_NAMES).copied().collect::<Vec<_>>().join(", ");
+    match names.len().saturating_sub(MAX_NAMES) {
         0 => shown,
         more => format!("{shown} and {more} more"),
     }
@@ -94,7 +94,7 @@ fn ports(text: &str) -> Option<String> {
     let found = port::read(text).ok()?;
     let first = found.ports.first()?;
     let protocol = first.protocol.as_str();
-    let mut said = match (found.ports.len(), first.published) {
+    let mut description = match (found.ports.len(), first.published) {
         (1, 0) => format!("A free port ({protocol}) on every node, which Swarm chooses,"),
         (1, published) => format!("Port {published} ({protocol}) on every node"),
         (count, _) => format!("{count} ports ({protocol}) on every node"),
@@ -103,39 +103,39 @@ fn ports(text: &str) -> Option<String> {
         1 => format!(" leads to port {} of the tasks (mode `ingress`).", first.target),
         _ => " lead to the ports of the tasks (mode `ingress`).".to_owned(),
     };
-    said.push_str(&target);
+    description.push_str(&target);
     if let Some(address) = &found.ignored_address {
         let address = &address.text;
-        // Writing to a text cannot fail.
+        // Writing to a string cannot fail.
         let _ = write!(
-            said,
+            description,
             " Swarm ignores the address `{address}`, and opens the port on all addresses."
         );
     }
-    Some(said)
+    Some(description)
 }
 
 fn image_text(text: &str) -> Option<String> {
-    let mut said = Vec::new();
+    let mut description = Vec::new();
     if let Some(known) = image::known(text) {
         if let Some(data) = known.data() {
-            said.push(format!("Stores its data in `{data}`."));
+            description.push(format!("Stores its data in `{data}`."));
         }
         let ports: Vec<_> = known.product.ports.iter().map(u32::to_string).collect();
         if !ports.is_empty() {
-            said.push(format!("Listens on port {}.", ports.join(", ")));
+            description.push(format!("Listens on port {}.", ports.join(", ")));
         }
     }
     if let Some(end) = image::ended_by(text, Some(clock::today())) {
-        said.push(format!("No updates since {end}."));
+        description.push(format!("No updates since {end}."));
     }
     let files = image::file_variables(text);
     if !files.is_empty() {
         let names: Vec<_> = files.iter().map(|it| format!("`{}`", it.1)).collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
-        said.push(format!("Can read values from files: {}.", listed(&names)));
+        description.push(format!("Can read values from files: {}.", listed(&names)));
     }
-    (!said.is_empty()).then(|| said.join("\n\n"))
+    (!description.is_empty()).then(|| description.join("\n\n"))
 }
 
 /// A duration in words: `1 minute 30 seconds`.
@@ -161,7 +161,7 @@ fn spelled(nanoseconds: i64) -> String {
     if words.is_empty() { "0 seconds".to_owned() } else { format!("{sign}{}", words.join(" ")) }
 }
 
-/// What a deploy does to a service, and where its tasks go.
+/// Describes how a deploy would change a service and where its tasks would run.
 pub(super) fn placement(server: &mut Server, path: &Path, service: &str) -> Option<String> {
     let change = server.outlook(path).and_then(|it| it.outlook.told(service));
     let found = server.placements(path).unwrap_or_default();
@@ -183,10 +183,13 @@ mod tests {
     }
 
     #[test]
-    fn ports_say_where_they_are_open() {
-        let said = ports("127.0.0.1:8080:80").unwrap_or_default();
-        assert!(said.contains("Port 8080 (tcp) on every node leads to port 80"), "{said}");
-        assert!(said.contains("ignores the address `127.0.0.1`"), "{said}");
+    fn port_hover_describes_the_routing_mesh() {
+        let description = ports("127.0.0.1:8080:80").unwrap_or_default();
+        assert!(
+            description.contains("Port 8080 (tcp) on every node leads to port 80"),
+            "{description}"
+        );
+        assert!(description.contains("ignores the address `127.0.0.1`"), "{description}");
         assert!(ports("80").is_some_and(|it| it.contains("A free port (tcp)")));
     }
 }

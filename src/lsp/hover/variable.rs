@@ -1,4 +1,4 @@
-//! What a variable is set to, and by whom.
+//! Hover information for a variable: its value and where it comes from.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -11,9 +11,9 @@ use crate::source::{Place, Span, Written};
 use crate::value::interpolation::{self, VariableUse};
 
 /// The longest value that is shown, in characters.
-const LONGEST: usize = 200;
+const MAX_VALUE_CHARS: usize = 200;
 
-/// What is known about the variable at a byte.
+/// Describes the variable at `offset`.
 pub(super) fn at(
     server: &mut Server,
     path: &Path,
@@ -37,7 +37,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     let files = server.files();
     let jobs = server.projects.stacks_of(path, &files);
     let name = &used.written;
-    let mut said = format!("**variable** `{name}`");
+    let mut description = format!("**variable** `{name}`");
     // The environment of the process wins over files, and a later file over an earlier one.
     let own = server
         .environment
@@ -57,31 +57,31 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     match own.or_else(from_files) {
         Some((value, source)) => {
             let shown = if secret::in_variable(name, &value).is_empty() {
-                let short: String = value.chars().take(LONGEST).collect();
+                let short: String = value.chars().take(MAX_VALUE_CHARS).collect();
                 format!("`{}`", short.replace('`', "'").escape_debug())
             } else {
                 "a hidden value".to_owned()
             };
-            // Writing to a text cannot fail.
-            let _ = write!(said, " is {shown}, from {source}");
+            // Writing to a string cannot fail.
+            let _ = write!(description, " is {shown}, from {source}");
         }
         None if jobs.iter().any(|it| it.given.holds(name)) => {
-            said.push_str(" gets its value during the deploy");
+            description.push_str(" gets its value during the deploy");
         }
-        None => said.push_str(" is not set"),
+        None => description.push_str(" is not set"),
     }
     if let Some(operator) = used.operator {
         use interpolation::Operator::{DefaultIfEmpty, DefaultIfUnset};
         let is_default = matches!(operator, DefaultIfEmpty | DefaultIfUnset);
         if !is_default {
-            said.push_str("\n\nDocker refuses the file if it is not set.");
+            description.push_str("\n\nDocker refuses the file if it is not set.");
         } else if secret::in_variable(name, &used.argument).is_empty() {
             let shown = used.argument.replace('`', "'");
-            // Writing to a text cannot fail.
-            let _ = write!(said, "\n\nThe default is `{shown}`.");
+            // Writing to a string cannot fail.
+            let _ = write!(description, "\n\nThe default is `{shown}`.");
         } else {
-            said.push_str("\n\nIt has a default.");
+            description.push_str("\n\nIt has a default.");
         }
     }
-    said
+    description
 }
