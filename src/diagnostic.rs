@@ -1,4 +1,4 @@
-//! What we tell people: message, places, fix.
+//! Findings as they are reported to users: a message, locations and an optional fix.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -8,29 +8,30 @@ use crate::sentence::Sentence;
 use crate::source::{Place, Span, Spanned};
 use crate::stack::problem::Problem;
 
-/// How bad a finding is.
+/// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {
-    /// A matter of taste.
+    /// A matter of style.
     Hint,
-    /// Worth knowing.
+    /// Useful to know, but not a problem in itself.
     Info,
-    /// It works, but not as meant, or it is exposed.
+    /// The stack works, but probably not as intended, or it exposes something.
     Warning,
-    /// Docker refuses, tasks never run, data is lost or a secret leaks.
+    /// Docker refuses the stack, tasks never run, data is lost or a secret leaks.
     Error,
 }
 
 impl Severity {
-    /// Every severity, the mildest first.
+    /// All severities, lowest first.
     pub const ALL: [Self; 4] = [Self::Hint, Self::Info, Self::Warning, Self::Error];
 
-    /// That of something that speaks against a deploy: as bad for a rule as for a plan.
+    /// Returns the severity of a problem with a deploy. Rules and plans share this, so that they
+    /// agree.
     pub const fn of(cause: Cause) -> Self {
         if cause.is_fatal() { Self::Error } else { Self::Warning }
     }
 
-    /// `hint`, `info`, `warning`, `error`.
+    /// Returns `hint`, `info`, `warning` or `error`.
     pub fn word(self) -> &'static str {
         match self {
             Self::Hint => "hint",
@@ -40,7 +41,7 @@ impl Severity {
         }
     }
 
-    /// The severity that a word names.
+    /// Parses the name of a severity.
     pub fn parse(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|it| it.word() == word)
     }
@@ -52,33 +53,33 @@ impl fmt::Display for Severity {
     }
 }
 
-/// One finding.
+/// A finding of a rule.
 #[derive(Clone, Debug)]
 pub struct Diagnostic {
-    /// The rule that found it.
+    /// The ID of the rule.
     pub rule: &'static str,
     pub severity: Severity,
-    /// What is wrong, in one line, without a final period.
+    /// A one-line description of the problem, without a final period.
     #[deprecated(note = "see `Diagnostic::message`")]
     pub message: String,
     pub span: Span,
-    /// The service it is about.
+    /// The service that the finding is about.
     pub service: Option<String>,
-    /// Other places that explain the finding.
+    /// Related locations that explain the finding.
     pub related: Vec<Label>,
-    /// What to do about it.
+    /// Advice on how to resolve the finding.
     #[deprecated(note = "see `Diagnostic::advice`")]
     pub help: Option<String>,
-    /// What else is worth knowing, such as Docker's own words.
+    /// Additional information, such as Docker's own error message.
     #[deprecated(note = "see `Diagnostic::remarks`")]
     pub notes: Vec<String>,
     pub fix: Option<Fix>,
 }
 
-/// What the label of a place says where the same is wrong for the same cause.
+/// The label for another location that has the same problem with the same cause.
 pub const ALSO_HERE: &str = "also here";
 
-/// A place and what it has to do with a finding.
+/// A location related to a finding, with a short explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {
     pub span: Span,
@@ -86,56 +87,57 @@ pub struct Label {
     pub text: String,
 }
 
-/// Edits that resolve a finding, applied together. The module `edit` makes them.
+/// Edits that are applied together to resolve a finding. They are built by the `edit` module.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fix {
-    /// What the edits do, such as "quote the value".
+    /// A description of the edits, such as "quote the value".
     #[deprecated(note = "see `Fix::title`")]
     pub title: String,
     pub safety: Safety,
     pub edits: Vec<Edit>,
-    /// What may be read otherwise afterwards; everything else must stay.
+    /// The parts of the YAML tree that the fix may change. Everything else must stay the same.
     pub changes: Vec<Change>,
     pub effect: Effect,
-    /// The services whose findings it resolves; none where it is about no service.
+    /// The services whose findings the fix resolves. Empty if the finding is not about a service.
     pub services: BTreeSet<String>,
 }
 
-/// What a fix does to what a deploy sends.
+/// The effect of a fix on the specs that a deploy sends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// The same is sent.
+    /// The specs stay the same.
     None,
-    /// What the change stands for is sent otherwise.
+    /// The specs change.
     Changed,
 }
 
-/// Whether a fix may be applied without asking.
+/// Whether a fix can be applied without review.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Safety {
-    /// The file means the same afterwards, or provably what was intended.
+    /// The fix keeps the meaning of the file, or gives it the only meaning that can have been
+    /// intended.
     Safe,
-    /// A person should look at it.
+    /// The user should review the fix.
     Unsafe,
 }
 
-/// Bytes to put in place of others.
+/// A replacement for a range of a source file.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Edit {
     pub span: Span,
     pub replacement: String,
 }
 
-/// A place of the tree that a fix changes.
+/// A part of the YAML tree that a fix changes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Change {
-    /// A key whose entry goes, a value that becomes another, or the mapping that gets a key.
+    /// The key that is removed, the value that is replaced, or the mapping to which a key is added.
     pub span: Span,
-    /// The key that the mapping gets.
+    /// The key that is added to the mapping.
     pub adds: Option<String>,
 }
 
-#[expect(deprecated, reason = "the texts are kept as programs know them")]
+#[expect(deprecated, reason = "the fields are part of the released API")]
 impl Label {
     pub fn new(span: Span, text: impl Into<String>) -> Self {
         Self { span, text: text.into() }
@@ -147,22 +149,22 @@ impl Label {
 }
 
 impl Fix {
-    /// What the edits do, such as "quote the value".
-    #[expect(deprecated, reason = "the text is kept as programs know it")]
+    /// Returns a description of the edits, such as "quote the value".
+    #[expect(deprecated, reason = "the field is part of the released API")]
     pub fn title(&self) -> &Sentence {
         Sentence::of(&self.title)
     }
 
-    /// Says that a deploy sends the same afterwards; a fix that does not keep this is refused.
+    /// Declares that the fix does not change the specs. The fix is rejected if it does.
     pub fn without_effect(mut self) -> Self {
         self.effect = Effect::None;
         self
     }
 }
 
-#[expect(deprecated, reason = "the texts are kept as programs know them")]
+#[expect(deprecated, reason = "the fields are part of the released API")]
 impl Diagnostic {
-    /// A finding that says no more than what is wrong and where.
+    /// Creates a finding with only a message and a location.
     pub fn new(
         rule: &'static str,
         severity: Severity,
@@ -182,46 +184,46 @@ impl Diagnostic {
         }
     }
 
-    /// What is wrong, in one line, without a final period.
+    /// Returns a one-line description of the problem, without a final period.
     pub fn message(&self) -> &Sentence {
         Sentence::of(&self.message)
     }
 
-    /// What to do about it.
+    /// Returns advice on how to resolve the finding.
     pub fn advice(&self) -> Option<&Sentence> {
         self.help.as_ref().map(Sentence::of)
     }
 
-    /// What else is worth knowing, such as Docker's own words.
+    /// Returns additional information, such as Docker's own error message.
     pub fn remarks(&self) -> impl DoubleEndedIterator<Item = &Sentence> + Clone {
         self.notes.iter().map(Sentence::of)
     }
 
-    /// Every text that it prints, to be changed.
+    /// Returns mutable references to the message, help, notes and labels.
     pub(crate) fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
         let own = [&mut self.message].into_iter().chain(&mut self.help).chain(&mut self.notes);
         own.chain(self.related.iter_mut().map(|it| &mut it.text))
     }
 
-    /// Adds a place that explains the finding.
+    /// Adds a related location.
     pub fn related(&mut self, span: Span, text: impl Into<String>) -> &mut Self {
         self.related.push(Label::new(span, text));
         self
     }
 
-    /// Says what to do.
+    /// Sets the advice on how to resolve the finding.
     pub fn help(&mut self, text: impl Into<String>) -> &mut Self {
         self.help = Some(text.into());
         self
     }
 
-    /// Says what else is worth knowing.
+    /// Adds a note.
     pub fn note(&mut self, text: impl Into<String>) -> &mut Self {
         self.notes.push(text.into());
         self
     }
 
-    /// Offers edits that resolve the finding, where there are any.
+    /// Attaches a fix. Does nothing if `fix` is `None`.
     pub fn fix(&mut self, fix: impl Into<Option<Fix>>) -> &mut Self {
         let Some(mut fix) = fix.into() else { return self };
         fix.services = self.service.iter().cloned().collect();
@@ -242,7 +244,7 @@ impl Diagnostic {
     }
 }
 
-/// Where a finding points: a span, and the alias or merge key that pulled it in from elsewhere.
+/// The location of a finding: a span, and the alias or merge key through which it was included.
 #[derive(Clone, Copy, Debug)]
 pub struct Spot {
     pub span: Span,
@@ -262,8 +264,8 @@ impl From<Place> for Spot {
 }
 
 impl<T> From<&Spanned<T>> for Spot {
-    fn from(it: &Spanned<T>) -> Self {
-        it.place.into()
+    fn from(value: &Spanned<T>) -> Self {
+        value.place.into()
     }
 }
 
@@ -273,7 +275,7 @@ impl From<&Problem> for Spot {
     }
 }
 
-/// A text without its middle, if it is far too long to be read.
+/// Removes the middle of a very long message.
 #[deprecated(note = "see `Sentence::shortened`")]
 pub fn shortened(text: String) -> String {
     Sentence::from(text).shortened().into()

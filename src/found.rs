@@ -1,4 +1,4 @@
-//! What was found: of each rule the first findings in full, of the others where they are.
+//! Collects findings. The first ones of each rule are kept in full, and the rest are only counted.
 
 use std::collections::hash_map::Entry;
 use std::hash::Hasher;
@@ -9,71 +9,71 @@ use crate::diagnostic::{ALSO_HERE, Diagnostic, Label, Severity};
 use crate::sentence::Sentence;
 use crate::source::Span;
 
-/// The most findings of one rule about one stack that are told: whoever has more begins with these.
+/// The maximum number of findings that are listed per rule and stack.
 pub const MOST: usize = 1000;
 
-/// The most related places that one finding keeps when several are told as one.
-const MOST_PLACES: usize = 5;
+/// The maximum number of related locations that a finding collects when duplicates are merged.
+const MAX_RELATED: usize = 5;
 
 /// The findings about one stack.
 #[derive(Debug, Default)]
 pub struct Found {
-    /// What is listed in full.
+    /// The findings that are listed in full.
     #[deprecated(note = "see `Found::listed`")]
     pub told: Vec<Diagnostic>,
     #[deprecated(note = "see `Found::unlisted`")]
     pub untold: Vec<Unlisted>,
 }
 
-/// Findings that are counted only.
+/// Findings that are counted but not listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Unlisted {
     pub rule: &'static str,
-    /// The first of them.
+    /// The location of the first one.
     pub span: Span,
-    /// What the message comes to: two at one place with the same message are one.
+    /// A hash of the message. Findings with the same location and hash are duplicates.
     message: u64,
     pub severity: Severity,
     pub count: usize,
 }
 
-/// The name that [`Unlisted`] had.
+/// The former name of [`Unlisted`].
 #[deprecated(note = "use `Unlisted`")]
 pub type Untold = Unlisted;
 
 impl Unlisted {
-    /// So many findings of a rule, of which nothing else is known.
+    /// Creates an entry for `count` findings of a rule whose messages are unknown.
     pub fn of(rule: &'static str, span: Span, severity: Severity, count: usize) -> Self {
         Self { rule, span, message: 0, severity, count }
     }
 
-    /// The rule and what the message comes to: see [`digest`].
+    /// Returns the rule and the [`digest`] of the message.
     pub fn says(&self) -> (&'static str, u64) {
         (self.rule, self.message)
     }
 }
 
 impl From<&Diagnostic> for Unlisted {
-    fn from(it: &Diagnostic) -> Self {
-        let (rule, span, severity) = (it.rule, it.span, it.severity);
-        Self { rule, span, message: digest(it.message()), severity, count: 1 }
+    fn from(diagnostic: &Diagnostic) -> Self {
+        let (rule, span, severity) = (diagnostic.rule, diagnostic.span, diagnostic.severity);
+        Self { rule, span, message: digest(diagnostic.message()), severity, count: 1 }
     }
 }
 
-/// What a message comes to.
+/// Returns a hash of the message.
 pub fn digest(message: &str) -> u64 {
     let mut hasher = FxHasher::default();
     hasher.write(message.as_bytes());
     hasher.finish()
 }
 
-#[expect(deprecated, reason = "the lists are kept under the names that programs know")]
+#[expect(deprecated, reason = "the fields are part of the released API")]
 impl Found {
     pub fn new(listed: Vec<Diagnostic>, unlisted: Vec<Unlisted>) -> Self {
         Self { told: listed, untold: unlisted }
     }
 
-    /// What is listed in full.
+    /// Returns the findings that are listed in full.
     pub fn listed(&self) -> &[Diagnostic] {
         &self.told
     }
@@ -82,7 +82,7 @@ impl Found {
         &mut self.told
     }
 
-    /// What is counted only.
+    /// Returns the findings that are only counted.
     pub fn unlisted(&self) -> &[Unlisted] {
         &self.untold
     }
@@ -91,7 +91,7 @@ impl Found {
         &mut self.untold
     }
 
-    /// Adds what was found elsewhere.
+    /// Adds all findings of `other`.
     pub fn append(&mut self, mut other: Self) {
         self.told.append(&mut other.told);
         self.untold.append(&mut other.untold);
@@ -99,7 +99,8 @@ impl Found {
 }
 
 impl Found {
-    /// Of the findings of one rule, which begin at a number, tells the first by their place.
+    /// Limits the findings from index `from` on, which must all belong to one rule, to the first
+    /// [`MOST`] by location.
     #[inline]
     pub fn settle(&mut self, from: usize) {
         if self.listed().len() - from > MOST {
@@ -107,7 +108,8 @@ impl Found {
         }
     }
 
-    /// Lists only the first findings of those from this place on.
+    /// Merges the findings from index `from` on, and moves those beyond the limit to the unlisted
+    /// ones.
     #[cold]
     fn shorten(&mut self, from: usize) {
         let mut merged = merged(self.listed_mut().split_off(from));
@@ -116,8 +118,8 @@ impl Found {
         self.listed_mut().append(&mut merged);
     }
 
-    /// All findings by place; what is pulled in at several places is told once. What is not told is
-    /// told of in one finding for each rule and text.
+    /// Returns all findings sorted by location, with duplicates merged. Unlisted findings become
+    /// one summary per rule and file.
     pub fn into_diagnostics(mut self) -> Vec<Diagnostic> {
         let mut summaries = summaries(std::mem::take(self.unlisted_mut()));
         self.listed_mut().append(&mut summaries);
@@ -125,31 +127,31 @@ impl Found {
     }
 }
 
-/// Tells once what has one cause: of findings of these rules that say the same, the first, with the
-/// places of the others.
+/// Combines the findings of `rules` that have the same message and no fix. The first one is kept,
+/// with the locations of the others as labels.
 pub fn joined(diagnostics: Vec<Diagnostic>, rules: &[&str]) -> Vec<Diagnostic> {
     let mut first: FxHashMap<(&str, Sentence), usize> = FxHashMap::default();
     let mut joined: Vec<Diagnostic> = Vec::with_capacity(diagnostics.len());
-    for it in diagnostics {
-        if !rules.contains(&it.rule) || it.fix.is_some() {
-            joined.push(it);
+    for diagnostic in diagnostics {
+        if !rules.contains(&diagnostic.rule) || diagnostic.fix.is_some() {
+            joined.push(diagnostic);
             continue;
         }
-        match first.entry((it.rule, it.message().clone())) {
+        match first.entry((diagnostic.rule, diagnostic.message().clone())) {
             Entry::Vacant(entry) => {
                 entry.insert(joined.len());
-                joined.push(it);
+                joined.push(diagnostic);
             }
             Entry::Occupied(entry) => {
                 let others = &mut joined[*entry.get()].related;
-                others.push(Label::new(it.span, ALSO_HERE));
+                others.push(Label::new(diagnostic.span, ALSO_HERE));
             }
         }
     }
     joined
 }
 
-/// One finding for what is not told of each rule in each text.
+/// Returns one summary of the unlisted findings for each rule and file.
 pub fn summaries(mut unlisted: Vec<Unlisted>) -> Vec<Diagnostic> {
     unlisted.sort_unstable();
     unlisted.dedup_by_key(|it| (it.rule, it.span, it.message));
@@ -169,27 +171,28 @@ fn summary(unlisted: &[Unlisted]) -> Option<Diagnostic> {
     Some(summary)
 }
 
-/// Sorted by place, and what is pulled in at several places told once.
+/// Sorts findings by location and merges duplicates, which occur if several services use one
+/// anchor.
 fn merged(mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
     diagnostics.sort_by(|a, b| place(a).cmp(&place(b)));
     let mut merged: Vec<Diagnostic> = Vec::with_capacity(diagnostics.len());
-    for it in diagnostics {
+    for diagnostic in diagnostics {
         match merged.last_mut() {
-            Some(last) if place(last) == place(&it) => {
-                share_fix(last, &it);
-                for label in it.related {
-                    if !last.related.contains(&label) && last.related.len() < MOST_PLACES {
+            Some(last) if place(last) == place(&diagnostic) => {
+                share_fix(last, &diagnostic);
+                for label in diagnostic.related {
+                    if !last.related.contains(&label) && last.related.len() < MAX_RELATED {
                         last.related.push(label);
                     }
                 }
             }
-            _ => merged.push(it),
+            _ => merged.push(diagnostic),
         }
     }
     merged
 }
 
-/// One fix for what several services pull in from one place; none where they want different ones.
+/// Keeps the fix of a merged finding only if both duplicates propose the same edits.
 fn share_fix(first: &mut Diagnostic, other: &Diagnostic) {
     match (&mut first.fix, &other.fix) {
         (Some(fix), Some(other)) if fix.edits == other.edits => {
@@ -199,9 +202,9 @@ fn share_fix(first: &mut Diagnostic, other: &Diagnostic) {
     }
 }
 
-/// What a finding is sorted by, and told once for.
-pub fn place(it: &Diagnostic) -> (Span, &str, &str) {
-    (it.span, it.rule, it.message())
+/// Returns the key by which findings are sorted and deduplicated.
+pub fn place(diagnostic: &Diagnostic) -> (Span, &str, &str) {
+    (diagnostic.span, diagnostic.rule, diagnostic.message())
 }
 
 #[cfg(test)]
@@ -214,7 +217,7 @@ mod tests {
         Diagnostic::new(rule, severity, span, format!("{rule} at {at}"))
     }
 
-    /// Findings of one rule, told as they come.
+    /// Collects one finding per offset, and applies the limit along the way.
     fn found(places: impl Iterator<Item = usize>, severity: fn(usize) -> Severity) -> Found {
         let mut found = Found::default();
         found.listed_mut().push(diagnostic("before", 7, Severity::Hint));
@@ -229,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_by_place_are_told_and_the_others_counted() {
+    fn findings_beyond_the_limit_are_only_counted() {
         let mild = |at| if at == 4000 { Severity::Error } else { Severity::Info };
         let all = found((0..5000).rev(), mild).into_diagnostics();
         assert_eq!(all.len(), MOST + 2);
@@ -243,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn what_many_services_pull_in_from_one_place_takes_no_room() {
+    fn duplicates_do_not_count_toward_the_limit() {
         let all = found((0..5000).map(|at| at % 1001), |_| Severity::Info).into_diagnostics();
         assert_eq!(all.len(), MOST + 2);
         assert_eq!(*all[MOST + 1].message(), "one more finding of this rule is not listed");

@@ -1,29 +1,30 @@
-//! Characters that look like a space, or like nothing, and that YAML and TOML take for letters. They come
-//! with text that is copied from web pages and chats.
+//! Detects characters that look like a space or are invisible, but that YAML and TOML treat as
+//! content. They usually come from text copied from web pages and chats.
 
 use std::fmt;
 
 use crate::diagnostic::Diagnostic;
 use crate::source::{Sources, Span};
 
-/// Longer lines, in bytes, are written by programs and not searched.
-const LONGEST: usize = 2_000;
+/// The maximum length in bytes of a line that is searched. Longer lines are machine-generated.
+const MAX_LINE_LENGTH: usize = 2_000;
 
-/// Such a character in a text. It prints as `a no-break space (U+00A0)`.
+/// An invisible character in a source file. It displays like `a no-break space (U+00A0)`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Invisible {
-    /// The character's bytes.
+    /// The location of the character.
     pub(crate) span: Span,
     character: char,
 }
 
 impl Invisible {
-    /// The first one that explains an error at this place: in the indentation of its line, or in the place's
-    /// first line. A space between two words is taken to be meant.
+    /// Finds the first invisible character that explains an error at `place`. It must be in the
+    /// line's indentation or in the first line of the span. A special space between two words is
+    /// assumed to be intentional.
     pub(crate) fn at(sources: &Sources, place: Span) -> Option<Self> {
         let source = sources.get(place.source);
         let range = source.line_range(source.line_of(place.start()));
-        let line = Some(&source.text[range.clone()]).filter(|it| it.len() <= LONGEST)?;
+        let line = Some(&source.text[range.clone()]).filter(|it| it.len() <= MAX_LINE_LENGTH)?;
         let mut all = line.char_indices().filter(|it| is_space(it.1) || has_no_width(it.1));
         all.find_map(|(at, character)| {
             let (before, after) = (line[..at].trim(), line[at..].trim());
@@ -39,7 +40,7 @@ impl Invisible {
         })
     }
 
-    /// What to do about it.
+    /// Returns advice on how to fix the character.
     pub(crate) fn help(self) -> String {
         let code = u32::from(self.character);
         if is_space(self.character) {
@@ -61,20 +62,21 @@ impl fmt::Display for Invisible {
     }
 }
 
-/// Names such a character as the cause of an error, if there is one. The error's own help and fix go: they
-/// would remove a key that is right, or leave the character in.
+/// Points an error to the invisible character that causes it, if there is one. The original help
+/// and fix are dropped, because they would remove a correct key or keep the character.
 pub(crate) fn explain(error: &mut Diagnostic, sources: &Sources) {
-    if let Some(it) = Invisible::at(sources, error.span) {
-        error.related(it.span, format!("this is {it}")).help(it.help());
+    if let Some(invisible) = Invisible::at(sources, error.span) {
+        error.related(invisible.span, format!("this is {invisible}")).help(invisible.help());
         error.fix = None;
     }
 }
 
-fn is_space(it: char) -> bool {
-    matches!(it, '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}')
+fn is_space(character: char) -> bool {
+    matches!(character, '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}')
 }
 
-/// Whether a character looks like nothing. Joiners are left out: emoji and some scripts need them.
-pub(crate) fn has_no_width(it: char) -> bool {
-    matches!(it, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2060}' | '\u{feff}')
+/// Whether a character is invisible. Joiners are excluded, because emoji and some scripts need
+/// them.
+pub(crate) fn has_no_width(character: char) -> bool {
+    matches!(character, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2060}' | '\u{feff}')
 }

@@ -1,6 +1,7 @@
-//! Comments that silence rules: `# swarm-plan: ignore[rule-id, other] reason` speaks for its own
-//! line or, on a line of its own, for the block below; `ignore-file[…]` above the first key speaks
-//! for the whole file.
+//! Comments that silence rules.
+//!
+//! `# swarm-plan: ignore[rule-id, other] reason` applies to its line, or to the following block if
+//! it is on its own line. `ignore-file[…]` before the first key applies to the whole file.
 
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
@@ -11,16 +12,16 @@ use crate::found::{self, Found};
 use crate::source::{Source, SourceId, Span};
 use crate::yaml::Comment;
 
-/// One such comment.
+/// A suppression comment.
 #[derive(Clone, Debug)]
 pub struct Directive {
     pub span: Span,
-    /// The lines it speaks for, counted from zero; none where it stands in the wrong place.
+    /// The 0-based lines to which it applies. Empty if the comment is malformed.
     pub lines: Range<usize>,
     pub names: Vec<Name>,
-    /// What follows the names: why.
+    /// The explanation after the rule names.
     pub reason: Span,
-    /// What cannot be read: the directive's own words.
+    /// The reason why the comment is invalid, if it is.
     pub malformed: Option<Malformed>,
 }
 
@@ -28,18 +29,18 @@ pub struct Directive {
 #[derive(Clone, Debug)]
 pub struct Silenced {
     pub diagnostic: Diagnostic,
-    /// The directive's words about it, perhaps none.
+    /// The explanation in the directive, which can be empty.
     pub reason: Span,
 }
 
-/// Why a directive cannot be read.
+/// The reason why a directive is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Malformed {
     /// The word before the bracket is neither `ignore` nor `ignore-file`.
     Verb,
     /// There are no rule names in brackets.
     NoRules,
-    /// `ignore-file` below the first key.
+    /// `ignore-file` appears after the first key.
     NotAtTop,
 }
 
@@ -51,22 +52,22 @@ pub struct Name {
     pub standing: Standing,
 }
 
-/// What became of a rule's name in a directive.
+/// The effect that a rule name in a directive had.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
     /// It silenced a finding.
     Used,
     /// There was nothing to silence.
     Unused,
-    /// Docker refuses what the rule found, whatever a comment says.
+    /// The finding is an error from Docker, which cannot be silenced.
     Powerless,
-    /// The rule did not run, or could not see everything.
+    /// The rule did not run or had incomplete input, so the directive may still be needed.
     Unjudged,
     /// No rule has this name.
     Unknown,
 }
 
-/// The directives in a text's comments.
+/// Parses the directives in the comments of a file.
 pub fn directives(id: SourceId, source: &Source, comments: &[Comment]) -> Vec<Directive> {
     let mut found = Vec::new();
     let mut layout = Layout::of(source);
@@ -114,7 +115,7 @@ fn directive(
     Directive { span: comment.span, lines, names, reason, malformed }
 }
 
-/// The names between the brackets, and whether the bracket is closed.
+/// Returns the names between the brackets, and whether there is a closing bracket.
 fn names(id: SourceId, text: &str, open: usize, at: usize) -> (Vec<Name>, bool) {
     let Some(inside) = text.get(open + 1..) else { return (Vec::new(), false) };
     let end = inside.find(']');
@@ -133,10 +134,10 @@ fn names(id: SourceId, text: &str, open: usize, at: usize) -> (Vec<Name>, bool) 
     (names, end.is_some())
 }
 
-/// How the lines of a text belong together. Each line is looked at once, and each block once.
+/// The block structure of a file, cached so that each line and each block is scanned once.
 struct Layout<'a> {
     source: &'a Source,
-    /// For each line the next one, itself included, that holds more than a comment.
+    /// For each line, the first line at or after it that is neither empty nor a comment.
     next: Vec<usize>,
     first_key: usize,
     blocks: BTreeMap<usize, Range<usize>>,
@@ -158,8 +159,8 @@ impl<'a> Layout<'a> {
         Self { source, next, first_key, blocks: BTreeMap::new() }
     }
 
-    /// The next line that holds something, and all deeper lines that follow it; a list may stand
-    /// as deep as its key.
+    /// Returns the next line with content and the lines nested under it. A list can have the same
+    /// indentation as its key.
     fn block_below(&mut self, line: usize) -> Range<usize> {
         let first = self.next[line + 1];
         if first == self.source.lines() {
@@ -190,8 +191,8 @@ impl<'a> Layout<'a> {
     }
 }
 
-/// Takes the findings away that a directive speaks for, and notes which names silenced something.
-/// Returns what was taken away.
+/// Removes and returns the findings that the directives silence, and marks the rule names that were
+/// used.
 pub fn apply(
     directives: &mut [Directive],
     line_of: impl Fn(Span) -> usize,
@@ -234,7 +235,7 @@ pub fn apply(
     silenced
 }
 
-/// By text and rule.
+/// The sweeps, keyed by file and rule.
 type Sweeps = BTreeMap<(SourceId, String), Sweep>;
 
 fn sweeps(directives: &[Directive]) -> Sweeps {
@@ -251,20 +252,20 @@ fn sweeps(directives: &[Directive]) -> Sweeps {
     sweeps
 }
 
-/// Where one rule is silenced in one text, read from its top to its end.
+/// A cursor over the directives for one rule in one file. Lines must be queried in ascending order.
 #[derive(Default)]
 struct Sweep {
-    /// In the order of their lines.
+    /// `(lines, directive index, name index)`, sorted by first line.
     directives: Vec<(Range<usize>, usize, usize)>,
-    /// How many of them begin at the line that was read last, or above.
+    /// The number of directives that start at or before the last queried line.
     passed: usize,
     silent_until: usize,
-    /// The words of the directive that reaches furthest.
+    /// The explanation of the directive that extends furthest.
     reason: Span,
 }
 
 impl Sweep {
-    /// The words of the directive that silences a line, which is no line above the last one.
+    /// Returns the explanation of the directive that silences `line`, if there is one.
     fn reason(&mut self, line: usize, directives: &mut [Directive]) -> Option<Span> {
         while let Some((lines, at, name)) = self.directives.get(self.passed)
             && lines.start <= line
@@ -280,7 +281,7 @@ impl Sweep {
         (line < self.silent_until).then_some(self.reason)
     }
 
-    /// Back to the top.
+    /// Resets the cursor to the start of the file.
     fn rewind(&mut self) {
         (self.passed, self.silent_until) = (0, 0);
     }
