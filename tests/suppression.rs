@@ -1,4 +1,4 @@
-//! Comments that silence rules, apart from what the rules find.
+//! Tests for suppression comments.
 
 use swarm_plan::diagnostic::Diagnostic;
 use swarm_plan::diagnostic::Severity;
@@ -10,7 +10,7 @@ use swarm_plan::yaml::Comment;
 use crate::cli::{BAD, code, err, folder, out, run};
 use crate::support::Case;
 
-/// The lines, from one, that a directive for `image-missing` in a text speaks for.
+/// Returns the 1-based lines to which the directives in `text` apply.
 fn lines(text: &str) -> Vec<usize> {
     let mut sources = Sources::default();
     let id = sources.add("stack.yml", text);
@@ -33,18 +33,18 @@ fn comments(id: SourceId, text: &str) -> Vec<Comment> {
 }
 
 #[test]
-fn a_comment_behind_a_value_speaks_for_its_line() {
+fn a_trailing_comment_applies_to_its_line() {
     assert_eq!(lines("a:\n  b: 1 # swarm-plan: ignore[image-missing] why\n  c: 2\n"), [2]);
 }
 
 #[test]
-fn a_comment_on_its_own_line_speaks_for_the_block_below() {
+fn a_comment_on_its_own_line_applies_to_the_next_block() {
     let text = "a:\n  # swarm-plan: ignore[image-missing]\n\n  b:\n    c: 1\n\n    d: 2\n  e: 3\n";
     assert_eq!(lines(text), [4, 5, 6, 7]);
 }
 
 #[test]
-fn a_list_may_stand_as_deep_as_its_key() {
+fn a_block_includes_a_list_with_the_same_indentation() {
     let text = "# swarm-plan: ignore[image-missing]\nports:\n- 1\n- 2\nvolumes:\n- 3\n";
     assert_eq!(lines(text), [2, 3, 4]);
     let text = "ports:\n# swarm-plan: ignore[image-missing]\n- a: 1\n  b: 2\n- c: 3\n";
@@ -52,20 +52,20 @@ fn a_list_may_stand_as_deep_as_its_key() {
 }
 
 #[test]
-fn ignore_file_speaks_for_all_lines_from_the_top_only() {
+fn ignore_file_applies_only_before_the_first_key() {
     assert_eq!(lines("# x\n# swarm-plan: ignore-file[image-missing]\na: 1\n"), [1, 2, 3, 4]);
     assert!(lines("a: 1\n# swarm-plan: ignore-file[image-missing]\nb: 1\n").is_empty());
 }
 
 #[test]
-fn what_cannot_be_read_silences_nothing() {
+fn a_malformed_directive_silences_nothing() {
     for comment in ["ingore[image-missing]", "ignore", "ignore[]", "ignore[image-missing", "[x]"] {
         assert!(lines(&format!("# swarm-plan: {comment}\na: 1\n")).is_empty(), "{comment}");
     }
 }
 
 #[test]
-fn names_know_whether_they_silenced_something() {
+fn rule_names_record_whether_they_were_used() {
     let text = "\
 # swarm-plan: ignore[a, b] both
 x:
@@ -83,8 +83,8 @@ w: 1
         let start = source.line_range(line - 1).start;
         finding(rule, Span::new(id, start, start + 1))
     };
-    let told = vec![at(7, "a"), at(4, "c"), at(4, "a"), at(3, "a")];
-    let mut found = Found::new(told, Vec::new());
+    let listed = vec![at(7, "a"), at(4, "c"), at(4, "a"), at(3, "a")];
+    let mut found = Found::new(listed, Vec::new());
     let line_of = |span: Span| source.line_of(span.start());
     suppression::apply(&mut directives, line_of, &mut found);
 
@@ -98,9 +98,9 @@ w: 1
     assert_eq!(standing, [("a", true), ("b", false), ("a", true), ("a", false)]);
 }
 
-/// Docker reads no comments: what it refuses, it refuses.
+/// Docker ignores comments, so a comment cannot make a refused file deployable.
 #[test]
-fn what_docker_refuses_cannot_be_silenced() {
+fn errors_from_docker_cannot_be_silenced() {
     let file = "# swarm-plan: ignore-file[yaml-syntax, unknown-key, port-conflict] later\n";
     let ports =
         "services:\n  a: {image: 'a:1', ports: ['80:80']}\n  b: {image: 'b:1', ports: ['80:80']}\n";
@@ -120,16 +120,16 @@ fn what_docker_refuses_cannot_be_silenced() {
 #[test]
 fn settings_options_and_baselines_do_not_silence_a_refusal() {
     let settings = "[rules]\nunknown-key = \"off\"\n";
-    let it = folder(&[("stack.yml", BAD), ("swarm-plan.toml", settings)]);
-    let saved = run(it.path(), &["check", "--format", "json", "stack.yml"]);
-    std::fs::write(it.path().join("base.json"), &saved.stdout).unwrap();
+    let project = folder(&[("stack.yml", BAD), ("swarm-plan.toml", settings)]);
+    let saved = run(project.path(), &["check", "--format", "json", "stack.yml"]);
+    std::fs::write(project.path().join("base.json"), &saved.stdout).unwrap();
     for (option, words) in [
         (&[][..], "swarm-plan: `unknown-key` is always an error"),
         (&["--ignore", "unknown-key"], "swarm-plan: `unknown-key` is always an error"),
         (&["--baseline", "base.json"], "1 finding of the baseline cannot be accepted"),
     ] {
         let args = [&["check", "--format", "short", "stack.yml"], option].concat();
-        let output = run(it.path(), &args);
+        let output = run(project.path(), &args);
         assert_eq!(code(&output), 1, "{option:?}");
         assert!(out(&output).contains("[unknown-key]"), "{}", out(&output));
         assert!(err(&output).contains(words), "{}", err(&output));

@@ -1,4 +1,4 @@
-//! The YAML reader against what Docker's library made of the same texts.
+//! Compares the YAML parser with results recorded from go-yaml.
 
 use std::error::Error;
 use std::path::PathBuf;
@@ -6,12 +6,12 @@ use std::path::PathBuf;
 use serde_json::{Value, json};
 use swarm_plan::yaml::{Step, trace};
 
-/// Where the recorded cases are.
+/// Returns the directory of the recorded cases.
 fn conformance() -> PathBuf {
     std::env::var_os("CONFORMANCE_DIR").map_or_else(|| "fixtures/conformance".into(), PathBuf::from)
 }
 
-/// A step as the recording writes it.
+/// Converts a step to the format of the recording.
 fn recorded(step: &Step) -> Value {
     match step {
         Step::Document => json!(["D"]),
@@ -31,7 +31,7 @@ fn recorded(step: &Step) -> Value {
 }
 
 #[test]
-#[expect(clippy::print_stdout, reason = "whoever measures wants the figures")]
+#[expect(clippy::print_stdout, reason = "prints the conformance totals")]
 fn conformance_yaml() -> Result<(), Box<dyn Error>> {
     let text = std::fs::read_to_string(conformance().join("yaml/cases.json"))?;
     let cases: Vec<Value> = serde_json::from_str(&text)?;

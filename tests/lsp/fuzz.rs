@@ -1,5 +1,5 @@
-//! Thousands of random edits: the server's text stays the client's, every request is answered, and
-//! in the end the findings are those of the command line.
+//! Applies thousands of random edits. The server's text must match the client's, every request must
+//! get a response, and the final findings must match those of the command line.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -10,10 +10,10 @@ use serde_json::{Value, json};
 use super::{Client, Folder};
 use crate::support::{Dice, files, read};
 
-/// So many edits over all files.
+/// The total number of edits across all files.
 const EDITS: usize = 10_000;
 
-/// After so many edits the editor asks for something.
+/// The number of edits between two requests.
 const PAUSE: usize = 50;
 
 const METHODS: &[&str] = &[
@@ -64,7 +64,7 @@ const WORDS: &[&str] = &[
     "swarm-plan: ignore[",
 ];
 
-/// The start of a character, or the end.
+/// Returns a random character boundary.
 fn place(text: &str, dice: &mut Dice) -> usize {
     let mut at = dice.index(text.len() + 1);
     while !text.is_char_boundary(at) {
@@ -73,7 +73,7 @@ fn place(text: &str, dice: &mut Dice) -> usize {
     at
 }
 
-/// As the protocol counts: UTF-16, lines ended by `\n`, `\r\n` or `\r`.
+/// Converts an offset to an LSP position: UTF-16 columns, with lines ended by `\n`, `\r\n` or `\r`.
 fn position(text: &str, offset: usize) -> Value {
     let (mut line, mut character) = (0, 0);
     let mut chars = text[..offset].chars().peekable();
@@ -92,7 +92,7 @@ fn position(text: &str, offset: usize) -> Value {
     json!({ "line": line, "character": character })
 }
 
-/// Whether a place is inside a line break, where no editor can be.
+/// Whether `offset` is inside a `\r\n`, where an editor's cursor cannot be.
 fn splits(text: &str, offset: usize) -> bool {
     text[..offset].ends_with('\r') && text[offset..].starts_with('\n')
 }
@@ -160,7 +160,7 @@ fn edit(client: &mut Client, uri: &str, own: &mut String, origin: &str, dice: &m
             let (a, b) = (place(origin, dice), place(origin, dice));
             origin[a.min(b)..a.max(b)].chars().take(60).collect()
         }
-        // Zero bytes mark binary files, which the command line does not read.
+        // No word has a NUL byte, because the command line would skip the file as binary.
         _ => WORDS[dice.index(WORDS.len())].to_owned(),
     };
     let range = json!({ "start": position(own, start), "end": position(own, end) });
@@ -184,11 +184,14 @@ fn ask(client: &mut Client, uri: &str, own: &str, dice: &mut Dice) {
     assert!(answer.get("error").is_none(), "{method}: {answer}\n{own}");
 }
 
-fn brief(it: &Value) -> (u64, String) {
-    (it["range"]["start"]["line"].as_u64().unwrap() + 1, it["code"].as_str().unwrap().to_owned())
+fn brief(diagnostic: &Value) -> (u64, String) {
+    (
+        diagnostic["range"]["start"]["line"].as_u64().unwrap() + 1,
+        diagnostic["code"].as_str().unwrap().to_owned(),
+    )
 }
 
-/// The findings that `swarm-plan check` tells of the stack file in a folder.
+/// Returns the findings that `swarm-plan check` reports for the stack file in `folder`.
 fn of_command_line(folder: &Folder) -> Vec<(u64, String)> {
     let output = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
         .args(["check", "--format", "json", "."])
@@ -196,13 +199,13 @@ fn of_command_line(folder: &Folder) -> Vec<(u64, String)> {
         .env_clear()
         .output()
         .unwrap();
-    // Without a stack file nothing is written.
+    // The output is empty if the edited file is no longer recognized as a stack.
     let report: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
     let findings = report["findings"].as_array().cloned().unwrap_or_default();
     let own = findings.iter().filter(|it| it["path"] == "stack.yml");
-    let brief = |it: &Value| {
-        let line = it["range"]["start"]["line"].as_u64().unwrap();
-        (line, it["rule"].as_str().unwrap().to_owned())
+    let brief = |finding: &Value| {
+        let line = finding["range"]["start"]["line"].as_u64().unwrap();
+        (line, finding["rule"].as_str().unwrap().to_owned())
     };
     let mut found: Vec<_> = own.map(brief).collect();
     found.sort();

@@ -1,4 +1,4 @@
-//! Blanks where they belong, and the colours of what stands inside of values.
+//! Tests for formatting and semantic tokens.
 
 use serde_json::{Value, json};
 
@@ -20,7 +20,7 @@ services:
 ";
 
 #[test]
-fn a_file_is_laid_out() {
+fn formats_files_and_ranges() {
     let (folder, mut client, uri) = editor(TEXT);
     let options = json!({ "tabSize": 8, "insertSpaces": false });
     let mut params = json!({ "textDocument": { "uri": uri }, "options": options });
@@ -42,7 +42,7 @@ services:
     client.replace(&uri, &after);
     assert_eq!(client.ask("textDocument/formatting", params.clone()), json!([]));
 
-    // Some lines, and a file that cannot be read.
+    // Format a range, and then a file with a syntax error.
     client.replace(&uri, TEXT);
     params["range"] =
         json!({ "start": { "line": 2, "character": 0 }, "end": { "line": 3, "character": 0 } });
@@ -51,7 +51,7 @@ services:
     client.replace(&uri, "services:\n  web:   [\n");
     assert_eq!(client.ask("textDocument/formatting", params.clone()), json!([]));
 
-    // An inventory is laid out, too, and what is not ours is left alone.
+    // Inventories are formatted too, but unrelated YAML files are not.
     for (name, wanted) in [("nodes.yml", 1), ("values.yml", 0)] {
         let uri = folder.uri(name);
         client.open(&uri, "nodes:   {}\n");
@@ -61,25 +61,25 @@ services:
     }
 }
 
-/// `KIND TEXT` of each token.
-fn told(text: &str, kinds: &Value, data: &Value) -> Vec<String> {
+/// Decodes semantic tokens into `KIND TEXT` strings.
+fn decode_tokens(text: &str, kinds: &Value, data: &Value) -> Vec<String> {
     let (mut line, mut column) = (0, 0);
     let numbers: Vec<usize> =
         data.as_array().unwrap().iter().map(|it| it.as_u64().unwrap() as usize).collect();
-    let token = |it: &[usize]| {
-        if it[0] > 0 {
-            (line, column) = (line + it[0], 0);
+    let token = |token: &[usize]| {
+        if token[0] > 0 {
+            (line, column) = (line + token[0], 0);
         }
-        column += it[1];
+        column += token[1];
         let units: Vec<u16> = text.lines().nth(line).unwrap().encode_utf16().collect();
-        let own = String::from_utf16(&units[column..column + it[2]]).unwrap();
-        format!("{} {own}", kinds[it[3]].as_str().unwrap())
+        let own = String::from_utf16(&units[column..column + token[2]]).unwrap();
+        format!("{} {own}", kinds[token[3]].as_str().unwrap())
     };
     numbers.chunks(5).map(token).collect()
 }
 
 #[test]
-fn what_means_something_inside_of_values_has_a_colour() {
+fn semantic_tokens_cover_the_syntax_inside_values() {
     let folder = Folder::of(&[]);
     let (mut client, answer) = Client::with(&folder, json!({}));
     let kinds = &answer["capabilities"]["semanticTokensProvider"]["legend"]["tokenTypes"];
@@ -101,24 +101,24 @@ fn what_means_something_inside_of_values_has_a_colour() {
         "operator !=",
         "string manager",
     ];
-    assert_eq!(told(TEXT, kinds, &all["data"]), wanted);
+    assert_eq!(decode_tokens(TEXT, kinds, &all["data"]), wanted);
     let range =
         json!({ "start": { "line": 5, "character": 0 }, "end": { "line": 6, "character": 0 } });
     let params = json!({ "textDocument": document, "range": range });
     let some = client.ask("textDocument/semanticTokens/range", params);
-    assert_eq!(told(TEXT, kinds, &some["data"]), wanted[5..6]);
+    assert_eq!(decode_tokens(TEXT, kinds, &some["data"]), wanted[5..6]);
 
-    // Later only the difference is sent.
+    // After an edit, only the difference is sent.
     let text = TEXT.replace("1m30s", "90s");
     client.replace(&uri, &text);
     let params = json!({ "textDocument": document, "previousResultId": all["resultId"] });
     let delta = client.ask("textDocument/semanticTokens/full/delta", params);
     let mut data = all["data"].as_array().unwrap().clone();
-    for it in delta["edits"].as_array().unwrap() {
-        let start = it["start"].as_u64().unwrap() as usize;
-        let end = start + it["deleteCount"].as_u64().unwrap() as usize;
-        data.splice(start..end, it["data"].as_array().unwrap().clone());
+    for edit in delta["edits"].as_array().unwrap() {
+        let start = edit["start"].as_u64().unwrap() as usize;
+        let end = start + edit["deleteCount"].as_u64().unwrap() as usize;
+        data.splice(start..end, edit["data"].as_array().unwrap().clone());
     }
-    assert!(told(&text, kinds, &json!(data)).contains(&"number 90s".to_owned()));
+    assert!(decode_tokens(&text, kinds, &json!(data)).contains(&"number 90s".to_owned()));
     assert!(delta["edits"][0]["data"].as_array().unwrap().len() < 5, "{delta}");
 }

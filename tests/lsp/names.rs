@@ -1,5 +1,4 @@
-//! Names: what they mean, where they are declared and used, and other names for them; the shape of
-//! a file.
+//! Tests for hover, definitions, references, renaming and document structure.
 
 use serde_json::{Value, json};
 
@@ -83,7 +82,7 @@ fn editor(folder: &Folder) -> (Client, String) {
     (client, uri)
 }
 
-/// The position of the first `needle` in a text, `skip` characters into it.
+/// Returns the position `skip` characters into the first occurrence of `needle`.
 fn position(text: &str, needle: &str, skip: usize) -> Value {
     let offset = text.find(needle).unwrap() + skip;
     let line = text[..offset].matches('\n').count();
@@ -95,11 +94,12 @@ fn at(uri: &str, needle: &str, skip: usize) -> Value {
     json!({ "textDocument": { "uri": uri }, "position": position(WEB, needle, skip) })
 }
 
-/// `FILE:LINE:START-END` of places, the lines counted from one.
+/// Formats locations as `FILE:LINE:START-END`, with 1-based lines.
 fn places(answer: &Value) -> Vec<String> {
-    let place = |it: &Value| {
-        let (start, end) = (&it["range"]["start"], &it["range"]["end"]);
-        let file = it["uri"].as_str().map(|it| it.rsplit('/').next().unwrap().to_owned() + ":");
+    let place = |location: &Value| {
+        let (start, end) = (&location["range"]["start"], &location["range"]["end"]);
+        let file =
+            location["uri"].as_str().map(|it| it.rsplit('/').next().unwrap().to_owned() + ":");
         let line = start["line"].as_u64().unwrap() + 1;
         let file = file.unwrap_or_default();
         format!("{file}{line}:{}-{}", start["character"], end["character"])
@@ -108,10 +108,10 @@ fn places(answer: &Value) -> Vec<String> {
 }
 
 #[test]
-fn hover_says_what_things_mean() {
+fn hover_explains_keys_and_values() {
     let folder = folder();
     let (mut client, uri) = editor(&folder);
-    for (needle, skip, said) in [
+    for (needle, skip, expected) in [
         ("deploy:", 1, "How Swarm runs the service"),
         ("container_name", 1, "Ignored: Swarm chooses the name"),
         ("VERSION", 1, "**variable** `VERSION` is `1.25`, from `shop.env`"),
@@ -130,7 +130,7 @@ fn hover_says_what_things_mean() {
     ] {
         let hover = client.ask("textDocument/hover", at(&uri, needle, skip));
         let text = hover["contents"]["value"].as_str().unwrap_or_default();
-        assert!(text.contains(said), "{needle}: {hover}");
+        assert!(text.contains(expected), "{needle}: {hover}");
         assert!(!text.contains("ghp_"), "{needle}: {hover}");
     }
     let nothing =
@@ -168,7 +168,7 @@ fn names_lead_to_their_declarations_and_uses() {
 }
 
 #[test]
-fn a_name_is_changed_everywhere() {
+fn rename_updates_all_files() {
     let folder = folder();
     let (mut client, uri) = editor(&folder);
     let prepared = client.ask("textDocument/prepareRename", at(&uri, "- password", 3));
@@ -196,7 +196,7 @@ fn a_name_is_changed_everywhere() {
 }
 
 #[test]
-fn a_file_has_a_shape() {
+fn provides_symbols_folding_selections_and_links() {
     let folder = folder();
     let (mut client, uri) = editor(&folder);
     let document = json!({ "textDocument": { "uri": uri } });
@@ -216,10 +216,10 @@ fn a_file_has_a_shape() {
     params["positions"] = json!([position(WEB, "\"back\"", 2)]);
     let selection = client.ask("textDocument/selectionRange", params);
     let mut texts = Vec::new();
-    let mut it = &selection[0];
-    while it.is_object() {
-        texts.push(places(&json!([it]))[0].clone());
-        it = &it["parent"];
+    let mut range = &selection[0];
+    while range.is_object() {
+        texts.push(places(&json!([range]))[0].clone());
+        range = &range["parent"];
     }
     assert_eq!(texts[..3], ["6:22-28", "6:14-29", "6:4-29"], "{texts:?}");
 

@@ -1,4 +1,4 @@
-//! Values that are completed because the stack, its neighbors or its image say what fits.
+//! Tests for values that are completed from the stack, other stacks and the image.
 
 use serde_json::{Value, json};
 
@@ -28,7 +28,7 @@ fn editor() -> (Folder, Client, String) {
     (folder, client, uri)
 }
 
-/// What is offered at the `‸` of a text, as far as an editor shows it for what is typed.
+/// Returns the completions at `‸`, filtered by the typed prefix as an editor would.
 fn offered(client: &mut Client, uri: &str, text: &str) -> (String, Vec<Value>) {
     let (text, at) = split(text);
     client.replace(uri, &text);
@@ -36,17 +36,17 @@ fn offered(client: &mut Client, uri: &str, text: &str) -> (String, Vec<Value>) {
     let answer = client.ask("textDocument/completion", params);
     let line = text.lines().nth(at["line"].as_u64().unwrap() as usize).unwrap_or_default();
     let end = at["character"].as_u64().unwrap() as usize;
-    let fits = |it: &&Value| {
-        let start = it["textEdit"]["range"]["start"]["character"].as_u64().unwrap() as usize;
+    let fits = |item: &&Value| {
+        let start = item["textEdit"]["range"]["start"]["character"].as_u64().unwrap() as usize;
         let typed: String = line.chars().skip(start).take(end - start).collect();
-        it["label"].as_str().unwrap().to_lowercase().starts_with(&typed.to_lowercase())
+        item["label"].as_str().unwrap().to_lowercase().starts_with(&typed.to_lowercase())
     };
     let items = answer["items"].as_array().unwrap().iter().filter(fits).cloned().collect();
     (text, items)
 }
 
 #[test]
-fn values_are_offered_where_the_stack_knows_them() {
+fn completes_values_from_the_context() {
     let (_folder, mut client, uri) = editor();
     let web = "services:\n  web:\n    image: nginx:1.27\n    ";
     let constraints = "deploy:\n      placement:\n        constraints: ";
@@ -138,8 +138,8 @@ fn values_are_offered_where_the_stack_knows_them() {
     ] {
         let (_, items) = offered(&mut client, &uri, &text);
         let labels: Vec<_> = items.iter().map(|it| it["label"].as_str().unwrap()).collect();
-        for it in wanted {
-            assert!(labels.contains(it), "{it} is not offered in {text}: {labels:?}");
+        for label in wanted {
+            assert!(labels.contains(label), "{label} is not offered in {text}: {labels:?}");
         }
         let others = ["far", "*list", "node.labels.disk == hdd"];
         assert!(!others.iter().any(|it| labels.contains(it)), "{text}: {labels:?}");
@@ -147,7 +147,7 @@ fn values_are_offered_where_the_stack_knows_them() {
 }
 
 #[test]
-fn what_is_offered_brings_what_it_needs() {
+fn completions_add_the_declarations_they_need() {
     let (_folder, mut client, uri) = editor();
     for (text, label, wanted) in [
         (

@@ -1,4 +1,4 @@
-//! Another name changes nothing but the name: the stack is loaded before and after.
+//! Checks that renaming changes only the name, by comparing the specs before and after.
 
 use serde_json::{Value, json};
 

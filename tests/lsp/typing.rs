@@ -1,4 +1,4 @@
-//! A file typed key by key: what is offered at each pause, and that nothing ever fails.
+//! Types files one key at a time, and checks the completions and findings along the way.
 
 use serde_json::{Value, json};
 
@@ -6,11 +6,11 @@ use super::client::short;
 use super::{Client, Folder, lens};
 use crate::support::{expect_file, read, root};
 
-/// Marks a pause in the typing, after which the editor asks.
+/// Marks a position at which the editor requests completions.
 const PAUSE: char = '‸';
 
-/// So many labels are shown of what is offered.
-const MOST: usize = 10;
+/// The maximum number of labels in the transcript.
+const MAX_LABELS: usize = 10;
 
 const SETTINGS: &str = "\
 nodes = \"nodes.yml\"
@@ -44,7 +44,7 @@ fn editor(folder: &Folder, snippets: bool) -> Client {
 }
 
 #[test]
-fn what_is_offered_while_a_file_is_typed() {
+fn completions_while_typing_match_the_transcript() {
     let folder = folder();
     let mut client = editor(&folder, true);
     let uri = folder.uri("stack.yml");
@@ -82,12 +82,11 @@ fn completions(client: &mut Client, uri: &str, at: Value) -> Vec<Value> {
     items
 }
 
-/// What an editor keeps of what is offered: items that hold the letters of the word before the
-/// cursor, in their order.
+/// Filters items as an editor does: the typed word must be a subsequence of the item's text.
 fn filtered(items: &[Value], line: &str) -> Vec<Value> {
-    let fits = |it: &&Value| {
-        let start = it["textEdit"]["range"]["start"]["character"].as_u64().unwrap() as usize;
-        let text = it["filterText"].as_str().or(it["label"].as_str()).unwrap().to_lowercase();
+    let fits = |item: &&Value| {
+        let start = item["textEdit"]["range"]["start"]["character"].as_u64().unwrap() as usize;
+        let text = item["filterText"].as_str().or(item["label"].as_str()).unwrap().to_lowercase();
         let mut rest = text.chars();
         let word: String = line.chars().skip(start).collect();
         word.to_lowercase().chars().all(|c| rest.any(|own| own == c))
@@ -96,9 +95,10 @@ fn filtered(items: &[Value], line: &str) -> Vec<Value> {
 }
 
 fn shown(items: &[Value]) -> String {
-    let labels: Vec<_> = items.iter().map(|it| it["label"].as_str().unwrap()).take(MOST).collect();
-    let more = items.len().saturating_sub(MOST);
-    // Of the rules there are more every month.
+    let labels: Vec<_> =
+        items.iter().map(|it| it["label"].as_str().unwrap()).take(MAX_LABELS).collect();
+    let more = items.len().saturating_sub(MAX_LABELS);
+    // The number of rules keeps growing, so do not record it.
     let more = match more {
         0 => String::new(),
         1..100 => format!(" … {more} more"),
@@ -107,7 +107,7 @@ fn shown(items: &[Value]) -> String {
     if labels.is_empty() { "nothing".to_owned() } else { labels.join(" | ") + &more }
 }
 
-/// The text after the first offer with a label is taken at the mark.
+/// Returns the text after accepting the first completion with `label` at the mark.
 fn taken(client: &mut Client, uri: &str, text: &str, label: &str) -> String {
     let offset = text.find(PAUSE).unwrap();
     let plain = text.replace(PAUSE, "");
@@ -133,7 +133,7 @@ fn taken(client: &mut Client, uri: &str, text: &str, label: &str) -> String {
 }
 
 #[test]
-fn what_is_taken_stands_where_it_belongs() {
+fn accepted_completions_are_inserted_correctly() {
     let folder = folder();
     for (snippets, text, label, after) in [
         (true, "ser‸", "services", "services:\n  ${1:web}:\n    image: $0"),
@@ -188,7 +188,7 @@ fn what_is_taken_stands_where_it_belongs() {
 }
 
 #[test]
-fn documentation_comes_when_it_is_asked_for() {
+fn documentation_is_added_on_resolve() {
     let folder = folder();
     let mut client = editor(&folder, true);
     let uri = folder.uri("stack.yml");
@@ -202,12 +202,12 @@ fn documentation_comes_when_it_is_asked_for() {
     assert_eq!(dead["tags"], json!([1]), "{dead}");
     let resolved = client.ask("completionItem/resolve", dead);
     assert!(resolved["documentation"]["value"].as_str().unwrap().contains("Ignored: Swarm"));
-    // What Swarm uses comes first.
+    // Keys that Swarm uses come first.
     let place = |label: &str| items.iter().position(|it| it["label"] == label).unwrap();
     assert!(place("image") < place("container_name"));
 }
 
-/// Each service has one finding that Docker accepts.
+/// Seven services, each with one finding that is not an error from Docker.
 const SEVEN: &str = "\
 services:
   one:
@@ -231,7 +231,7 @@ networks:
   front:
 ";
 
-/// Typed above the service `four`.
+/// The service that is typed in before the service `four`.
 const SERVICE: &str = "  api:
     image: registry.example.com/api:1.4
     command: [\"serve\", \"--port\", \"8080\"]
@@ -244,7 +244,7 @@ const SERVICE: &str = "  api:
       replicas: 2
 ";
 
-/// A text in which somebody types.
+/// Simulates a user who is typing in an editor.
 struct Typist {
     text: String,
     at: usize,
@@ -253,7 +253,7 @@ struct Typist {
 }
 
 impl Typist {
-    /// Types a key; none where the editor only moves the cursor.
+    /// Types a key and returns the change, or `None` if the editor only moves the cursor.
     fn press(&mut self, key: char) -> Option<Value> {
         let pairs = [('[', ']'), ('{', '}'), ('"', '"'), ('\'', '\'')];
         let closed = pairs.iter().find(|it| self.closes && it.0 == key);
@@ -272,7 +272,7 @@ impl Typist {
 }
 
 #[test]
-fn all_else_stays_as_it_is_while_a_service_is_typed() {
+fn typing_a_service_keeps_other_findings_and_lenses() {
     for closes in [false, true] {
         let folder = lens::repository(&[("stack.yml", SEVEN)]);
         let pulls = json!({ "textDocument": { "diagnostic": {} } });
@@ -284,25 +284,25 @@ fn all_else_stays_as_it_is_while_a_service_is_typed() {
             let report = client.ask("textDocument/diagnostic", params);
             report["items"].as_array().unwrap().iter().map(short).collect()
         };
-        // What is below the new lines moves with the text.
+        // Findings after the inserted lines move down with the text.
         let place = SEVEN.find("  four:").unwrap();
         let first = SEVEN[..place].matches('\n').count();
         let moved = |all: &[String], by: usize| -> Vec<String> {
-            let line = |it: &String| {
-                let (line, rest) = it.split_once([' ', ':']).unwrap();
+            let line = |finding: &String| {
+                let (line, rest) = finding.split_once([' ', ':']).unwrap();
                 let line: usize = line.parse().unwrap();
                 format!(
                     "{}{}",
                     if line < first { line } else { line + by },
-                    &it[it.len() - rest.len() - 1..]
+                    &finding[finding.len() - rest.len() - 1..]
                 )
             };
             all.iter().map(line).collect()
         };
-        let (found, told) = (findings(&mut client), lens::lenses(&mut client, &uri));
-        assert_eq!((found.len(), told.len()), (7, 7), "{found:?} {told:?}");
+        let (found, initial_lenses) = (findings(&mut client), lens::lenses(&mut client, &uri));
+        assert_eq!((found.len(), initial_lenses.len()), (7, 7), "{found:?} {initial_lenses:?}");
         let mut typist = Typist { text: SEVEN.to_owned(), at: place, closes };
-        // A new line to type in, as the editor makes it.
+        // Open an empty line to type in.
         typist.text.insert(place, '\n');
         client.replace(&uri, &typist.text);
         let mut has_own = false;
@@ -311,15 +311,15 @@ fn all_else_stays_as_it_is_while_a_service_is_typed() {
             client.change(&uri, &change);
             let by = typist.text.matches('\n').count() - SEVEN.matches('\n').count();
             let now = findings(&mut client);
-            for it in moved(&found, by) {
+            for finding in moved(&found, by) {
                 assert!(
-                    now.contains(&it),
-                    "no {it} in {now:?} after\n{}",
+                    now.contains(&finding),
+                    "no {finding} in {now:?} after\n{}",
                     &typist.text[place..typist.at]
                 );
             }
             let now = lens::lenses(&mut client, &uri);
-            let others = moved(&told, by);
+            let others = moved(&initial_lenses, by);
             let own = now.iter().filter(|it| !others.contains(it)).count();
             assert!(
                 now.len() == 7 + own && own <= 1 && (own == 1 || !has_own),
@@ -332,7 +332,7 @@ fn all_else_stays_as_it_is_while_a_service_is_typed() {
     }
 }
 
-/// Lines that are broken, or hide what is below them, at some letter or other.
+/// Lines of which some prefix is invalid YAML or hides the lines that follow.
 const BROKEN: [&str; 12] = [
     "    comm",
     "    command: \"run x",
@@ -360,7 +360,7 @@ fn a_broken_line_hides_nothing_elsewhere() {
             client.ask("textDocument/diagnostic", json!({ "textDocument": { "uri": uri } }));
         report["items"].as_array().unwrap().clone()
     };
-    let (found, told) = (findings(&mut client), lens::lenses(&mut client, &uri));
+    let (found, initial_lenses) = (findings(&mut client), lens::lenses(&mut client, &uri));
     for above in ["  two:\n    image: nginx:1.27\n", "services:\n"] {
         let place = SEVEN.find(above).unwrap() + above.len();
         let first = SEVEN[..place].matches('\n').count() as u64;
@@ -369,19 +369,19 @@ fn a_broken_line_hides_nothing_elsewhere() {
                 let text = format!("{}{}\n{}", &SEVEN[..place], &line[..end], &SEVEN[place..]);
                 client.replace(&uri, &text);
                 let now = findings(&mut client);
-                let moved = |it: &Value| {
-                    let line = it["range"]["start"]["line"].as_u64().unwrap();
-                    (it["code"].clone(), line + u64::from(line >= first))
+                let moved = |finding: &Value| {
+                    let line = finding["range"]["start"]["line"].as_u64().unwrap();
+                    (finding["code"].clone(), line + u64::from(line >= first))
                 };
-                let is_there = |it: &Value| {
+                let is_there = |finding: &Value| {
                     now.iter().any(|own| {
                         (own["code"].clone(), own["range"]["start"]["line"].as_u64().unwrap())
-                            == moved(it)
+                            == moved(finding)
                     })
                 };
                 assert!(found.iter().all(is_there), "{now:#?} after {:?}", &line[..end]);
-                // The line may be a service itself.
-                let more = lens::lenses(&mut client, &uri).len() - told.len();
+                // The broken line can itself look like a service.
+                let more = lens::lenses(&mut client, &uri).len() - initial_lenses.len();
                 assert!(more <= 1, "{more} more lenses after {:?}", &line[..end]);
             }
             client.replace(&uri, SEVEN);

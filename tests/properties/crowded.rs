@@ -1,4 +1,4 @@
-//! Many services on too few nodes: what is left out to save time changes no answer.
+//! Checks that the shortcuts for overfull clusters give the same results as a full simulation.
 
 use serde_json::json;
 use swarm_plan::cluster::{Cluster, TaskState, inventory};
@@ -49,9 +49,9 @@ fn stack(dice: &mut Dice, services: usize) -> Specs {
     Specs { services: (0..services).map(service).collect(), ..Specs::default() }
 }
 
-/// The plan plays few of the services that wait, and not to the end.
+/// The plan simulates only some of the pending services, and stops early.
 #[test]
-fn a_crash_ends_as_where_the_whole_swarm_is_played() {
+fn crash_outcome_matches_a_full_simulation() {
     let (mut crashes, options) = (0, Options::default());
     for seed in 0..8 {
         with_plan(&stack(&mut Dice::new(seed), 30), &nodes(4), |plan| {
@@ -73,9 +73,9 @@ fn a_crash_ends_as_where_the_whole_swarm_is_played() {
                 let old =
                     course.last.iter().filter(|it| it.0 == TaskState::Running && &*it.1 == "old");
                 let state = course.update.as_ref().unwrap().state;
-                let told = &update.crash;
+                let predicted = &update.crash;
                 assert_eq!(
-                    (told.state, told.min_running, told.old_running),
+                    (predicted.state, predicted.min_running, predicted.old_running),
                     (state, course.min_running, old.count() as u64),
                     "seed {seed}: {name}"
                 );
@@ -87,40 +87,46 @@ fn a_crash_ends_as_where_the_whole_swarm_is_played() {
 }
 
 #[test]
-fn services_that_wait_take_what_an_update_frees_as_where_all_of_them_are_played() {
-    let (mut robbed, options) = (0, Options::default());
+fn pending_services_take_freed_capacity_as_in_a_full_simulation() {
+    let (mut displaced, options) = (0, Options::default());
     for seed in 0..32 {
         let dice = &mut Dice::new(seed);
         let (mut stack, cluster) = (stack(dice, 40), nodes(4));
-        for it in stack.services.values_mut().map(|it| &mut it.task_template) {
+        for task in stack.services.values_mut().map(|it| &mut it.task_template) {
             if seed & 8 != 0 {
-                let reserved = it.resources.as_mut().unwrap().reservations.as_mut().unwrap();
+                let reserved = task.resources.as_mut().unwrap().reservations.as_mut().unwrap();
                 reserved.nano_cpus += dice.below(500) as i64 * 1_000_000;
             }
             if seed & 16 != 0 {
-                it.placement.as_mut().unwrap().max_replicas = 1 + dice.below(2);
+                task.placement.as_mut().unwrap().max_replicas = 1 + dice.below(2);
             }
         }
         let all: Vec<_> = stack.services.values().collect();
         let (schedule, networks) = (schedule(&all, &cluster, &options), &options.networks);
         let settled = Settled::new(&cluster, &schedule, networks);
-        for it in schedule.services.iter().filter(|it| it.pending() < it.tasks.len()) {
-            let mut next = it.spec.clone();
+        for service in schedule.services.iter().filter(|it| it.pending() < it.tasks.len()) {
+            let mut next = service.spec.clone();
             next.task_template.force_update += 1;
             let usual = Containers::default;
-            let whole = Scenario::of_update(&cluster, &schedule, networks, usual(), it.name, &next);
+            let whole =
+                Scenario::of_update(&cluster, &schedule, networks, usual(), service.name, &next);
             let end = |timeline: Timeline| {
-                let course = timeline.course(it.name).unwrap();
+                let course = timeline.course(service.name).unwrap();
                 (course.initial_running, course.end_running, course.min_running, course.done_at)
             };
             for choice in [Choice::ByName, Choice::Reverse] {
-                let told = end(settled.update(&next, usual(), choice.clone()));
-                assert_eq!(told, end(rollout::play_by(&whole, choice)), "seed {seed}: {}", it.name);
-                robbed += usize::from(told.1 < told.0);
+                let predicted = end(settled.update(&next, usual(), choice.clone()));
+                assert_eq!(
+                    predicted,
+                    end(rollout::play_by(&whole, choice)),
+                    "seed {seed}: {}",
+                    service.name
+                );
+                displaced += usize::from(predicted.1 < predicted.0);
             }
         }
     }
-    assert!(robbed > 20, "{robbed}");
+    assert!(displaced > 20, "{displaced}");
 }
 
 fn specs<'a>(plan: &Plan<'a>) -> Vec<&'a ServiceSpec> {
@@ -128,7 +134,7 @@ fn specs<'a>(plan: &Plan<'a>) -> Vec<&'a ServiceSpec> {
 }
 
 #[test]
-fn services_that_wait_end_as_where_all_nodes_are_asked_after_each_service() {
+fn deferred_retries_match_retrying_after_each_service() {
     let options = Options { deploy: Deploy::Sequential, ..Options::default() };
     for seed in 0..10 {
         let (stack, cluster) = (stack(&mut Dice::new(seed), 60), nodes(9));
@@ -137,9 +143,9 @@ fn services_that_wait_end_as_where_all_nodes_are_asked_after_each_service() {
         assert!(schedule.services.iter().any(|it| it.pending() > 0));
         let mut state = State::new(&cluster);
         let mut plain = Vec::new();
-        for it in &schedule.services {
-            let demand = Demand::of(it.spec, &options.networks);
-            plain.push((demand, Live::default(), it.tasks.len(), None));
+        for service in &schedule.services {
+            let demand = Demand::of(service.spec, &options.networks);
+            plain.push((demand, Live::default(), service.tasks.len(), None));
             let mut moves = true;
             while std::mem::take(&mut moves) {
                 for (demand, live, left, words) in plain.iter_mut().filter(|it| it.2 > 0) {
@@ -151,15 +157,19 @@ fn services_that_wait_end_as_where_all_nodes_are_asked_after_each_service() {
                 }
             }
         }
-        for (it, (_, live, left, words)) in schedule.services.iter().zip(plain) {
-            let said = it.sentence().map(ToString::to_string);
-            assert_eq!((&it.live, it.pending(), said), (&live, left, words), "seed {seed}");
+        for (service, (_, live, left, words)) in schedule.services.iter().zip(plain) {
+            let message = service.sentence().map(ToString::to_string);
+            assert_eq!(
+                (&service.live, service.pending(), message),
+                (&live, left, words),
+                "seed {seed}"
+            );
         }
     }
 }
 
 #[test]
-fn a_large_stack_gets_fixes_for_each_cause_and_is_told_that_some_are_left_out() {
+fn a_large_stack_gets_fixes_for_each_cause_and_a_note_on_omitted_ones() {
     with_plan(&stack(&mut Dice::new(1), 50), &nodes(4), |plan| {
         assert!(plan.pending.len() > 20);
         assert!(!written(plan).contains("not simulated"));
@@ -175,7 +185,7 @@ fn a_large_stack_gets_fixes_for_each_cause_and_is_told_that_some_are_left_out() 
 }
 
 #[test]
-fn what_has_ended_for_good_takes_no_room_from_an_update() {
+fn completed_tasks_do_not_block_an_update() {
     let text = "nodes: {a: {role: manager, cpus: 2}}\n\
                 services:\n  job: {mode: replicated-job, replicas: 1, reservations: {cpus: 1}}\n  \
                 once: {replicas: 1, reservations: {cpus: 1}}\n\

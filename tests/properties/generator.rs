@@ -12,7 +12,7 @@ pub fn plain<T: Default>(value: T) -> Spanned<T> {
     Spanned { value, ..Spanned::default() }
 }
 
-/// One to eight nodes; some are lost, small, or of another kind.
+/// Generates one to eight nodes with varied state, size and platform.
 pub fn nodes(dice: &mut Dice) -> Vec<Named<Node>> {
     let managers = dice.below(4);
     let count = 1 + dice.below(8);
@@ -74,7 +74,7 @@ pub fn cluster(dice: &mut Dice) -> Cluster {
     Cluster { nodes, services: Some(vec![]), tasks: Some(vec![]), ..Cluster::default() }
 }
 
-/// The settings of one service, as the Engine API has them.
+/// Generates the spec of one service.
 pub fn service(dice: &mut Dice, name: &str) -> ServiceSpec {
     let mode = match dice.below(12) {
         0 | 1 => json!({ "Global": {} }),
@@ -185,7 +185,7 @@ pub fn stack(dice: &mut Dice) -> Specs {
     Specs { services: services.collect(), ..Specs::default() }
 }
 
-/// The same stack with something changed here and there.
+/// Returns a copy of the stack with random changes.
 pub fn changed(dice: &mut Dice, specs: &Specs) -> Specs {
     let mut specs = specs.clone();
     for (key, spec) in &mut specs.services {

@@ -1,4 +1,4 @@
-//! What holds of every plan, on random swarms and stacks. A failure names its seed.
+//! Property tests for plans on random swarms and stacks. A failure prints its seed.
 
 mod crowded;
 mod generator;
@@ -17,7 +17,8 @@ use termcolor::NoColor;
 use self::generator::{changed, cluster, plain, stack};
 use crate::support::Dice;
 
-/// How many swarms are made for a property of the placement alone, and of whole plans.
+/// The number of random cases for properties of the scheduler. `PLANNED` is the number for whole
+/// plans.
 const PLACED: u64 = 2_000;
 const PLANNED: u64 = if cfg!(debug_assertions) { 40 } else { 1_000 };
 
@@ -34,13 +35,13 @@ fn with_plan<T>(specs: &Specs, cluster: &Cluster, look: impl FnOnce(&Plan) -> T)
     look(&plan)
 }
 
-/// The swarm in which everything runs as planned.
+/// Returns the cluster after the plan has been carried out.
 fn settled(plan: &Plan) -> Cluster {
     let services = plan.services.iter().map(|it| (it.spec, it.tasks.as_slice()));
     running(services.collect(), plan.cluster)
 }
 
-/// The swarm in which everything runs as scheduled.
+/// Returns the cluster after the schedule has been carried out.
 fn after(schedule: &Schedule, cluster: &Cluster) -> Cluster {
     let services = schedule.services.iter().map(|it| (it.spec, it.tasks.as_slice()));
     running(services.collect(), cluster)
@@ -50,12 +51,12 @@ fn running(them: Vec<(&ServiceSpec, &[scheduler::Task])>, cluster: &Cluster) -> 
     let mut tasks = Vec::new();
     let mut services = Vec::new();
     for (spec, own) in them {
-        for it in own.iter().filter(|it| is_running(it)) {
+        for task in own.iter().filter(|it| is_running(it)) {
             tasks.push(Task {
                 service: plain(spec.name.clone()),
                 node: plain(String::new()),
-                node_index: it.node.map(|it| it as usize),
-                slot: it.slot,
+                node_index: task.node.map(|it| it as usize),
+                slot: task.slot,
                 count: 1,
                 state: TaskState::Running,
                 desired: TaskState::Running,
@@ -76,7 +77,7 @@ fn written(plan: &Plan) -> String {
 }
 
 #[test]
-fn every_task_has_a_place_that_is_allowed_or_waits_because_there_is_none() {
+fn tasks_are_placed_validly_or_fit_nowhere() {
     let (mut placed, mut waiting) = (0, 0);
     for seed in 0..PLACED {
         let dice = &mut Dice::new(seed);
@@ -86,7 +87,7 @@ fn every_task_has_a_place_that_is_allowed_or_waits_because_there_is_none() {
         let schedule = schedule(&services, &cluster, &options);
         let counts = naive::check(&naive::of_schedule(&schedule), &cluster, seed);
         (placed, waiting) = (placed + counts.0, waiting + counts.1);
-        // And the same stack again, on nodes that are no longer the same.
+        // Deploy the same stack again after the state of one node has changed.
         let mut later = after(&schedule, &cluster);
         let lost = dice.below(later.nodes.len() as u64) as usize;
         later.nodes[lost].value.state = generator::nodes(dice)[0].value.state.clone();
@@ -113,17 +114,17 @@ fn the_same_input_gives_the_same_plan() {
 }
 
 #[test]
-fn a_settled_plan_stays() {
+fn redeploying_an_unchanged_stack_moves_no_task() {
     for seed in 0..PLANNED {
         let dice = &mut Dice::new(seed);
         let (cluster, mut specs) = (cluster(dice), stack(dice));
         // Every deploy runs a job again.
         specs.services.retain(|_, it| !it.mode.is_job());
         let facts = |plan: &Plan| {
-            let facts = plan.services.iter().map(|it| {
-                let nodes: Vec<_> = it.tasks.iter().filter(|it| is_running(it)).collect();
+            let facts = plan.services.iter().map(|service| {
+                let nodes: Vec<_> = service.tasks.iter().filter(|it| is_running(it)).collect();
                 let nodes: Vec<_> = nodes.iter().map(|it| (it.slot, it.node)).collect();
-                (it.name.to_owned(), nodes, it.waiting(), it.message.clone())
+                (service.name.to_owned(), nodes, service.waiting(), service.message.clone())
             });
             facts.collect::<Vec<_>>()
         };
@@ -148,17 +149,18 @@ fn every_task_of_a_lost_node_is_accounted_for() {
                 let is_hit = |it: &&(u32, _)| failure.nodes.contains(&it.0);
                 let hit = naive::placed(plan).iter().filter(is_hit).count();
                 assert_eq!(failure.moves.len(), hit, "seed {seed}: {:?}", failure.lost);
-                // What stays where it is, and what comes to it.
+                // Start with the surviving tasks, and add each replacement.
                 let mut then = naive::placed(plan);
                 then.retain(|it| !failure.nodes.contains(&it.0));
-                for it in &failure.moves {
-                    let spec = plan.services[it.service].spec;
-                    let kind = match &it.outcome {
+                for moved_task in &failure.moves {
+                    let spec = plan.services[moved_task.service].spec;
+                    let kind = match &moved_task.outcome {
                         Outcome::To(node) => {
                             assert!(!failure.nodes.contains(node), "seed {seed}");
-                            let suits = naive::suits(spec, &plan.cluster.nodes[*node as usize]);
+                            let is_eligible =
+                                naive::is_eligible(spec, &plan.cluster.nodes[*node as usize]);
                             let has_room = naive::has_room(spec, *node, plan.cluster, &then);
-                            assert!(suits && has_room, "seed {seed}: {}", spec.name);
+                            assert!(is_eligible && has_room, "seed {seed}: {}", spec.name);
                             then.push((*node, spec));
                             0
                         }
@@ -198,9 +200,9 @@ fn every_task_of_a_lost_node_is_accounted_for() {
     assert!(outcomes.iter().all(|it| *it > 2), "{outcomes:?}");
 }
 
-/// The loss of a node is not played from the start: what comes out is the same.
+/// The incremental simulation of a node loss must match scheduling from scratch.
 #[test]
-fn only_the_tasks_of_a_lost_node_look_for_another() {
+fn node_loss_matches_scheduling_from_scratch() {
     let mut moved = 0;
     for seed in 0..PLANNED {
         let dice = &mut Dice::new(seed);
@@ -217,18 +219,22 @@ fn only_the_tasks_of_a_lost_node_look_for_another() {
                     left.nodes[*node as usize].value.state.value = NodeStatus::Down;
                 }
                 let schedule = schedule(&services, &left, &options);
-                for it in &failure.moves {
-                    let Mode::Replicated(_) = plan.services[it.service].spec.mode else { continue };
-                    let mut tasks = schedule.services[it.service].tasks.iter();
-                    let next = tasks.find(|next| next.slot == it.slot && next.fate == Fate::Placed);
+                for moved_task in &failure.moves {
+                    let Mode::Replicated(_) = plan.services[moved_task.service].spec.mode else {
+                        continue;
+                    };
+                    let mut tasks = schedule.services[moved_task.service].tasks.iter();
+                    let next = tasks
+                        .find(|next| next.slot == moved_task.slot && next.fate == Fate::Placed);
                     let next = next.and_then(|it| it.node);
-                    let told = if let Outcome::To(node) = it.outcome { Some(node) } else { None };
-                    assert_eq!(told, next, "seed {seed}: {:?}", failure.lost);
-                    moved += usize::from(told.is_some());
-                    if let Some(words) = it.outcome.message() {
+                    let predicted =
+                        if let Outcome::To(node) = moved_task.outcome { Some(node) } else { None };
+                    assert_eq!(predicted, next, "seed {seed}: {:?}", failure.lost);
+                    moved += usize::from(predicted.is_some());
+                    if let Some(words) = moved_task.outcome.message() {
                         assert_eq!(
                             Some(words),
-                            schedule.services[it.service].sentence(),
+                            schedule.services[moved_task.service].sentence(),
                             "seed {seed}"
                         );
                     }
@@ -240,13 +246,13 @@ fn only_the_tasks_of_a_lost_node_look_for_another() {
 }
 
 #[test]
-fn a_node_less_is_never_more_room() {
+fn removing_a_node_never_adds_capacity() {
     for seed in 0..PLANNED {
         let dice = &mut Dice::new(seed);
         let (cluster, mut specs) = (cluster(dice), stack(dice));
-        // Where services compete, a node less may change who comes first; one alone is left room.
+        // Removing a node can change which of two competing services wins, so test only one.
         specs.services.retain(|key, _| key == "s0");
-        // Where a node goes, its address can be given to a task.
+        // Removing a node frees an overlay address for a task, so test without networks.
         specs.services.values_mut().for_each(|it| it.task_template.networks.clear());
         let room = |it: &plan::Capacity| it.more.unwrap_or(u64::MAX);
         let facts = |plan: &Plan| (plan.services[0].running(), plan.capacities.first().map(room));
@@ -265,7 +271,7 @@ fn a_node_less_is_never_more_room() {
 }
 
 #[test]
-fn the_room_to_grow_is_exactly_that() {
+fn reported_spare_capacity_is_exact() {
     let mut limited = 0;
     for seed in 0..PLANNED {
         let dice = &mut Dice::new(seed);
@@ -276,12 +282,12 @@ fn the_room_to_grow_is_exactly_that() {
         });
         for (service, more) in rooms {
             let key = format!("s{service}");
-            // Those that the network has addresses for are beyond the nodes' limit.
+            // Larger values may be limited by the network's addresses and not by the nodes.
             let Some(more) = more.filter(|it| *it < 200) else { continue };
             limited += 1;
             for (add, is_enough) in [(more, true), (more + 1, false)] {
                 let mut specs = specs.clone();
-                // Room is for those that wait, too.
+                // Pending tasks count against the spare capacity, so start from the running ones.
                 let spec = specs.services.get_mut(&key).unwrap();
                 let running = later.tasks.iter().flatten();
                 let running = running.filter(|it| it.service.value == spec.name).count() as u64;
@@ -290,8 +296,8 @@ fn the_room_to_grow_is_exactly_that() {
                 let name = spec.name.clone();
                 specs.services.retain(|it, _| *it == key);
                 with_plan(&specs, &later, |plan| {
-                    let it = plan.services.iter().find(|it| it.name == name).unwrap();
-                    assert_eq!(it.waiting() == 0, is_enough, "seed {seed}: {key} + {add}");
+                    let scaled = plan.services.iter().find(|it| it.name == name).unwrap();
+                    assert_eq!(scaled.waiting() == 0, is_enough, "seed {seed}: {key} + {add}");
                 });
             }
         }
@@ -300,7 +306,7 @@ fn the_room_to_grow_is_exactly_that() {
 }
 
 #[test]
-fn the_loss_of_every_node_is_looked_at() {
+fn the_loss_of_every_node_is_simulated() {
     for seed in 0..PLANNED / 2 {
         let dice = &mut Dice::new(seed);
         let (cluster, specs) = (cluster(dice), stack(dice));
@@ -315,7 +321,7 @@ fn the_loss_of_every_node_is_looked_at() {
 }
 
 #[test]
-fn a_deploy_replaces_what_it_changes_and_nothing_else() {
+fn a_deploy_replaces_only_changed_tasks() {
     let (mut replaced, mut kept, mut stuck) = (0, 0, 0);
     for seed in 0..PLANNED * 2 {
         let dice = &mut Dice::new(seed);
@@ -324,10 +330,11 @@ fn a_deploy_replaces_what_it_changes_and_nothing_else() {
         let specs = changed(dice, &specs);
         with_plan(&specs, &later, |plan| {
             let never_ends = plan.updates.iter().filter(|it| it.is_deploy && it.never_ends());
-            // A task that waits on its node is not replaced where only the placement changes: it
-            // waits for what was asked for before.
-            let waits_for_what_was = plan.services.iter().any(|it| {
-                it.waiting() > 0 && it.change.as_ref().is_some_and(|it| it.fields == ["placement"])
+            // If only the placement changes, a task that is pending on its node is not replaced. It
+            // keeps waiting with its old spec.
+            let waits_for_what_was = plan.services.iter().any(|service| {
+                service.waiting() > 0
+                    && service.change.as_ref().is_some_and(|it| it.fields == ["placement"])
             });
             if never_ends.count() == 0 && !waits_for_what_was {
                 naive::check(&naive::of_plan(plan), &later, seed);
@@ -335,24 +342,25 @@ fn a_deploy_replaces_what_it_changes_and_nothing_else() {
                 stuck += usize::from(!waits_for_what_was);
                 assert!(!plan.succeeds(), "seed {seed}");
             }
-            for it in plan.services.iter().filter(|it| !it.spec.mode.is_job()) {
-                let count = |fate: &Fate| it.tasks.iter().filter(|it| it.fate == *fate).count();
-                let Some(change) = &it.change else {
-                    assert_eq!(count(&Fate::Replaced), 0, "seed {seed}: {}", it.name);
+            for service in plan.services.iter().filter(|it| !it.spec.mode.is_job()) {
+                let count =
+                    |fate: &Fate| service.tasks.iter().filter(|it| it.fate == *fate).count();
+                let Some(change) = &service.change else {
+                    assert_eq!(count(&Fate::Replaced), 0, "seed {seed}: {}", service.name);
                     continue;
                 };
                 replaced += change.replaced;
                 let is_mere = change.fields.iter().all(|it| *it == "replicas");
-                if is_mere && it.waiting() == 0 {
+                if is_mere && service.waiting() == 0 {
                     kept += count(&Fate::Kept);
-                    assert_eq!(change.replaced, 0, "seed {seed}: {}", it.name);
+                    assert_eq!(change.replaced, 0, "seed {seed}: {}", service.name);
                     assert!(count(&Fate::Removed) == 0 || count(&Fate::Placed) == 0, "seed {seed}");
                 }
                 if change.fields.contains(&"image") {
                     let ended = plan.updates.iter().any(|update| {
-                        plan.services[update.service].name == it.name && !update.never_ends()
+                        plan.services[update.service].name == service.name && !update.never_ends()
                     });
-                    assert!(!ended || count(&Fate::Kept) == 0, "seed {seed}: {}", it.name);
+                    assert!(!ended || count(&Fate::Kept) == 0, "seed {seed}: {}", service.name);
                 }
             }
         });

@@ -1,4 +1,4 @@
-//! The rules of the swarm once more, in the plainest way: what must hold of any placement.
+//! A deliberately simple reimplementation of Swarm's filters, used to check any placement.
 
 use swarm_plan::cluster::{Availability, Cluster, Node, NodeStatus};
 use swarm_plan::plan::{Plan, is_running};
@@ -6,26 +6,26 @@ use swarm_plan::scheduler::{Fate, Schedule, Task};
 use swarm_plan::source::Named;
 use swarm_plan::swarm::spec::{Mode, ServiceSpec};
 
-/// Who runs where: the spec of each task on each node.
+/// The node index and spec of each placed task.
 pub type Placed<'a> = Vec<(u32, &'a ServiceSpec)>;
 
 /// The tasks that have a node in the end.
 pub fn placed<'p>(plan: &'p Plan) -> Placed<'p> {
-    let of = |it: &'p swarm_plan::plan::Service| {
-        let own = it.tasks.iter().filter(|it| is_running(it));
-        own.map(|task| (task.node.unwrap(), it.spec))
+    let of = |service: &'p swarm_plan::plan::Service| {
+        let own = service.tasks.iter().filter(|it| is_running(it));
+        own.map(|task| (task.node.unwrap(), service.spec))
     };
     plan.services.iter().flat_map(of).collect()
 }
 
-/// Whether the node is one on which the task may be, whatever else runs there.
-pub fn suits(spec: &ServiceSpec, node: &Node) -> bool {
+/// Whether `node` is eligible for the service, regardless of its other tasks.
+pub fn is_eligible(spec: &ServiceSpec, node: &Node) -> bool {
     let takes =
         node.state.value == NodeStatus::Ready && node.availability.value == Availability::Active;
     takes && meets(spec, node) && runs(spec, node) && has_plugins(spec, node)
 }
 
-/// The constraints that the generator knows.
+/// Evaluates the constraints that the generator produces.
 pub fn meets(spec: &ServiceSpec, node: &Node) -> bool {
     let placement = spec.task_template.placement.as_ref();
     placement.iter().flat_map(|it| &it.constraints).all(|text| {
@@ -73,8 +73,8 @@ fn has_plugins(spec: &ServiceSpec, node: &Node) -> bool {
 
 fn reserved(spec: &ServiceSpec) -> (i64, i64) {
     let resources = spec.task_template.resources.as_ref();
-    let it = resources.and_then(|it| it.reservations.as_ref());
-    it.map_or((0, 0), |it| (it.nano_cpus, it.memory_bytes))
+    let reservations = resources.and_then(|it| it.reservations.as_ref());
+    reservations.map_or((0, 0), |it| (it.nano_cpus, it.memory_bytes))
 }
 
 fn host_ports(spec: &ServiceSpec) -> Vec<(String, u32)> {
@@ -83,7 +83,7 @@ fn host_ports(spec: &ServiceSpec) -> Vec<(String, u32)> {
     host.map(|it| (it.protocol.clone(), it.published_port)).collect()
 }
 
-/// Whether one more task of the service has its place on the node.
+/// Whether the node at index `at` has capacity for one more task of the service.
 pub fn has_room(spec: &ServiceSpec, at: u32, cluster: &Cluster, placed: &Placed) -> bool {
     let node = &cluster.nodes[at as usize];
     let there = || placed.iter().filter(|it| it.0 == at).map(|it| it.1);
@@ -99,16 +99,16 @@ pub fn has_room(spec: &ServiceSpec, at: u32, cluster: &Cluster, placed: &Placed)
     fits && (most == 0 || own < most) && is_free
 }
 
-/// A service and its tasks, wherever they come from.
-pub struct Seen<'a> {
+/// A service with its tasks, taken from either a plan or a schedule.
+pub struct ServiceTasks<'a> {
     spec: &'a ServiceSpec,
     tasks: &'a [Task],
     message: Option<&'a str>,
     is_deployed: bool,
 }
 
-pub fn of_plan<'p>(plan: &'p Plan) -> Vec<Seen<'p>> {
-    let seen = |it: &'p swarm_plan::plan::Service| Seen {
+pub fn of_plan<'p>(plan: &'p Plan) -> Vec<ServiceTasks<'p>> {
+    let seen = |it: &'p swarm_plan::plan::Service| ServiceTasks {
         spec: it.spec,
         tasks: &it.tasks,
         message: it.message.as_deref(),
@@ -117,8 +117,8 @@ pub fn of_plan<'p>(plan: &'p Plan) -> Vec<Seen<'p>> {
     plan.services.iter().map(seen).collect()
 }
 
-pub fn of_schedule<'s>(schedule: &'s Schedule) -> Vec<Seen<'s>> {
-    let seen = |it: &'s swarm_plan::scheduler::Scheduled| Seen {
+pub fn of_schedule<'s>(schedule: &'s Schedule) -> Vec<ServiceTasks<'s>> {
+    let seen = |it: &'s swarm_plan::scheduler::Scheduled| ServiceTasks {
         spec: it.spec,
         tasks: &it.tasks,
         message: it.message.as_deref(),
@@ -127,14 +127,14 @@ pub fn of_schedule<'s>(schedule: &'s Schedule) -> Vec<Seen<'s>> {
     schedule.services.iter().map(seen).collect()
 }
 
-/// Checks every task; how many were placed, and how many wait.
-pub fn check(services: &[Seen], cluster: &Cluster, seed: u64) -> (usize, usize) {
-    // What ends still holds what it has.
+/// Checks every task. Returns the numbers of placed and pending tasks.
+pub fn check(services: &[ServiceTasks], cluster: &Cluster, seed: u64) -> (usize, usize) {
+    // A task that is shutting down still holds its resources.
     let ends = |it: &&Task| matches!(it.fate, Fate::Leaving | Fate::Removed);
     let stays = |it: &&Task| matches!(it.fate, Fate::Kept | Fate::Placed);
     let all = |which: &dyn Fn(&&Task) -> bool| -> Placed {
-        let of = |it: &Seen<'_>| -> Vec<_> {
-            it.tasks.iter().filter(which).map(|task| task.node.unwrap()).collect()
+        let of = |service: &ServiceTasks<'_>| -> Vec<_> {
+            service.tasks.iter().filter(which).map(|task| task.node.unwrap()).collect()
         };
         services.iter().flat_map(|it| of(it).into_iter().map(|node| (node, it.spec))).collect()
     };
@@ -147,8 +147,8 @@ pub fn check(services: &[Seen], cluster: &Cluster, seed: u64) -> (usize, usize) 
                 Fate::Placed => {
                     placed += 1;
                     let at = task.node.unwrap();
-                    let suits = suits(service.spec, &cluster.nodes[at as usize]);
-                    assert!(suits, "seed {seed}: {name} on n{at}");
+                    let is_eligible = is_eligible(service.spec, &cluster.nodes[at as usize]);
+                    assert!(is_eligible, "seed {seed}: {name} on n{at}");
                     let mut others = staying.clone();
                     let is_own = |it: &(u32, &ServiceSpec)| it.0 == at && it.1.name == *name;
                     others.remove(others.iter().position(is_own).unwrap());
@@ -162,14 +162,14 @@ pub fn check(services: &[Seen], cluster: &Cluster, seed: u64) -> (usize, usize) 
                 }
                 Fate::Pending(own) => {
                     waiting += 1;
-                    let said = own.as_deref().or(service.message).unwrap_or_default();
-                    assert!(!said.is_empty(), "seed {seed}: {name} waits without a word");
+                    let message = own.as_deref().or(service.message).unwrap_or_default();
+                    assert!(!message.is_empty(), "seed {seed}: {name} waits without a word");
                     let nodes = task.node.map_or(0..cluster.nodes.len() as u32, |it| it..it + 1);
                     let mut there = staying.clone();
                     there.extend(ending.iter().filter(|it| it.1.name != *name));
                     for at in nodes {
-                        let suits = suits(service.spec, &cluster.nodes[at as usize]);
-                        let takes = suits && has_room(service.spec, at, cluster, &there);
+                        let is_eligible = is_eligible(service.spec, &cluster.nodes[at as usize]);
+                        let takes = is_eligible && has_room(service.spec, at, cluster, &there);
                         let own = ending.iter().any(|it| it.0 == at && it.1.name == *name);
                         assert!(!takes || own, "seed {seed}: {name} waits; n{at} would take it");
                     }
@@ -182,27 +182,27 @@ pub fn check(services: &[Seen], cluster: &Cluster, seed: u64) -> (usize, usize) 
     (placed, waiting)
 }
 
-/// A service has as many tasks as it is to have, running or waiting.
-fn count(service: &Seen, cluster: &Cluster, seed: u64) {
+/// Checks that a service has the desired number of running and pending tasks.
+fn count(service: &ServiceTasks, cluster: &Cluster, seed: u64) {
     let name = &service.spec.name;
     let is_wanted = |it: &&Task| matches!(it.fate, Fate::Kept | Fate::Placed | Fate::Pending(_));
     let counted = service.tasks.iter().filter(is_wanted).count();
     match &service.spec.mode {
-        Mode::Replicated(it) if it.replicas.unwrap_or(1) != counted as u64 => {
-            // What is never restarted is lost with its node.
+        Mode::Replicated(mode) if mode.replicas.unwrap_or(1) != counted as u64 => {
+            // With `condition: none`, a task on a lost node is not replaced.
             let policy = service.spec.task_template.restart_policy.as_ref();
             let is_lost = service.tasks.iter().any(|it| it.fate == Fate::Leaving);
             let stays = policy.is_some_and(|it| it.condition == "none") && is_lost;
-            assert!(stays, "seed {seed}: {name} has {counted} of {:?}", it.replicas);
+            assert!(stays, "seed {seed}: {name} has {counted} of {:?}", mode.replicas);
         }
         Mode::Global(_) if service.is_deployed => {
             let is_active = |it: &Node| it.availability.value == Availability::Active;
-            let wants = |it: &&Named<Node>| {
-                is_active(it) && it.state.value != NodeStatus::Down && meets(service.spec, it)
+            let wants = |node: &&Named<Node>| {
+                is_active(node) && node.state.value != NodeStatus::Down && meets(service.spec, node)
             };
             let wanted = cluster.nodes.iter().filter(wants).count();
-            let paused = service.tasks.iter().filter(|it| it.fate == Fate::Kept).filter(|it| {
-                let node = &cluster.nodes[it.node.unwrap() as usize];
+            let paused = service.tasks.iter().filter(|it| it.fate == Fate::Kept).filter(|task| {
+                let node = &cluster.nodes[task.node.unwrap() as usize];
                 node.availability.value == Availability::Pause
             });
             let not_restarted = service.tasks.iter().filter(|it| it.fate == Fate::Ended).count();
