@@ -93,7 +93,8 @@ pub fn one(swarm: &Swarm, case: &Case, tally: &mut Tally) {
     }
     for (service, real) in &real {
         let planned = &planned[service];
-        let varies = plan.varies(service);
+        // On a busy machine, the manager schedules the services one by one, in the client's order.
+        let varies = plan.varies(service) || plan.depends_on_order();
         let kind = match (varies, real == planned) {
             (true, true) => "services with equals, as planned",
             (true, false) => "services with equals, by another lot",

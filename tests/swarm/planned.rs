@@ -91,6 +91,12 @@ impl Plan {
         list(&self.0["services"]).any(|it| it["name"] == service && it["varies"] == true)
     }
 
+    /// Whether the plan reports that the result depends on the random order of the services.
+    pub fn depends_on_order(&self) -> bool {
+        let (least, most) = self.waiting();
+        least != most
+    }
+
     /// How many tasks wait at first, at least and at most; those of jobs may have their turn later.
     pub fn waiting(&self) -> (u64, u64) {
         let services = list(&self.0["services"]);
