@@ -127,7 +127,8 @@ def main():
     words.add_argument("--out", type=pathlib.Path, default=ROOT / "target/packages")
     args = words.parse_args()
     target = args.target or output("rustc", "-vV").split("host: ")[1].split()[0]
-    about = json.loads(output("cargo", "metadata", "--no-deps", "--format-version", "1"))["packages"][0]
+    packages = json.loads(output("cargo", "metadata", "--no-deps", "--format-version", "1"))["packages"]
+    about = next(it for it in packages if it["name"] == "swarm-plan")
     platforms, system, processor = TARGETS[target]
     program = "swarm-plan.exe" if system == "win32" else "swarm-plan"
     data, pages = args.program.read_bytes(), manual(args.program.resolve())

@@ -1,5 +1,6 @@
-# A release, from a tag such as `v0.1.0`: one compilation for each platform makes its archive, wheel, npm
-# package, extension for VS Code and part of the image. CONTRIBUTING.md says what has to be set up before the first one.
+# Publishes a release from a tag such as `v0.1.0`. The program is compiled once per platform, for its archive, wheel,
+# npm package, VS Code extension and image. Each job skips what is already published, so a failed run can be repeated.
+# CONTRIBUTING.md describes the setup before the first release.
 name: release
 on:
   push:
@@ -48,12 +49,14 @@ jobs:
     steps:
       - uses: actions/download-artifact@v8
         with: {path: dist, merge-multiple: true}
-      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes dist/swarm-plan-*
+      - run: |
+          gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1 || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
+          gh release upload "$GITHUB_REF_NAME" --clobber dist/swarm-plan-*
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
 
-  # PyPI, npm and crates.io know this workflow: there are no passwords.
+  # This workflow is a trusted publisher at PyPI, npm and crates.io, so it needs no passwords.
   wheels:
     needs: build
     runs-on: ubuntu-24.04
@@ -62,7 +65,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@v8
         with: {path: dist, merge-multiple: true}
-      - run: pipx run 'uv>=0.9,<1' publish --trusted-publishing always dist/*.whl
+      - run: pipx run --spec 'twine>=6.1,<7' twine upload --non-interactive --skip-existing dist/*.whl
 
   npm:
     needs: build
@@ -72,35 +75,54 @@ jobs:
     steps:
       - uses: actions/download-artifact@v8
         with: {path: dist, merge-multiple: true}
-      - name: The programs, and then the package that asks for them
+      - name: Publish the programs, and then the package that depends on them
         run: |
           for package in dist/npm-swarm-plan-[a-z]*.tgz dist/npm-swarm-plan-[0-9]*.tgz; do
-            npx --yes npm@11 publish --access public "./$package"
+            name=$(tar -xOzf "$package" package/package.json | jq -r '.name + "@" + .version')
+            if [ -n "$(npm view "$name" version 2> /dev/null)" ]; then
+              echo "$name is already published"
+            else
+              npx --yes npm@11 publish --access public "./$package"
+            fi
           done
 
   vscode:
     needs: [build, archives]
     runs-on: ubuntu-24.04
     environment: release
-    permissions: {contents: write}
+    permissions: {contents: write, id-token: write}
     steps:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - uses: actions/download-artifact@v8
         with: {path: dist, merge-multiple: true}
       - name: One package for each platform, with its program, and one without
+        id: package
         working-directory: editors/vscode
         run: npm run package -- ../../dist/npm-swarm-plan-{linux,darwin,win32}-*.tgz
-      - run: gh release upload "$GITHUB_REF_NAME" editors/vscode/*.vsix
+      - run: gh release upload "$GITHUB_REF_NAME" --clobber editors/vscode/*.vsix
         env:
           GH_TOKEN: ${{ github.token }}
-      - name: The marketplaces of VS Code and of VSCodium
+      # Each marketplace is tried even if an earlier step of publishing failed.
+      - name: Sign in to Microsoft Entra ID
+        if: ${{ !cancelled() && steps.package.outcome == 'success' && vars.AZURE_CLIENT_ID != '' }}
+        uses: azure/login@v2
+        with:
+          client-id: ${{ vars.AZURE_CLIENT_ID }}
+          tenant-id: ${{ vars.AZURE_TENANT_ID }}
+          allow-no-subscriptions: true
+      - name: Visual Studio Marketplace
+        if: ${{ !cancelled() && steps.package.outcome == 'success' }}
         working-directory: editors/vscode
-        run: |
-          npx vsce publish --packagePath *.vsix
-          npx --yes ovsx@1 publish --packagePath *.vsix
+        run: npx vsce publish --skip-duplicate ${AZURE_CLIENT_ID:+--azure-credential} --packagePath ./*.vsix
         env:
+          AZURE_CLIENT_ID: ${{ vars.AZURE_CLIENT_ID }}
           VSCE_PAT: ${{ secrets.VSCE_PAT }}
+      - name: Open VSX
+        if: ${{ !cancelled() && steps.package.outcome == 'success' }}
+        working-directory: editors/vscode
+        run: npx --yes ovsx@1 publish --skip-duplicate --packagePath ./*.vsix
+        env:
           OVSX_PAT: ${{ secrets.OVSX_PAT }}
 
   crate:
@@ -113,7 +135,14 @@ jobs:
         with: {persist-credentials: false}
       - uses: rust-lang/crates-io-auth-action@c6f97d42243bad5fab37ca0427f495c86d5b1a18 # v1.0.5
         id: registry
-      - run: cargo publish --workspace --locked --no-verify
+      - run: |
+          for crate in swarm-plan-core swarm-plan; do
+            if cargo info --registry crates-io "$crate@${GITHUB_REF_NAME#v}" > /dev/null 2>&1; then
+              echo "$crate is already published"
+            else
+              cargo publish --package "$crate" --locked --no-verify
+            fi
+          done
         env:
           CARGO_REGISTRY_TOKEN: ${{ steps.registry.outputs.token }}
 
@@ -127,7 +156,7 @@ jobs:
       - uses: actions/download-artifact@v8
         with: {path: dist, merge-multiple: true}
       - uses: docker/setup-qemu-action@96fe6ef7f33517b61c61be40b68a1882f3264fb8 # v4.2.0
-      - name: The programs in place of those that the Dockerfile compiles
+      - name: Build the image from the compiled programs
         run: |
           mkdir -p programs/amd64 programs/arm64
           tar xzf dist/swarm-plan-x86_64-unknown-linux-musl.tgz -C programs/amd64

@@ -4,6 +4,9 @@ import { build } from "esbuild";
 import { copyFileSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
+// The extension offers to download the program only if the project owns its name in the registries.
+const published = process.env.SWARM_PLAN_PUBLISHED === "true" || /^published = true$/m.test(readFileSync("../../pyproject.toml", "utf8"));
+
 const { metafile } = await build({
   entryPoints: ["src/extension.ts"],
   outfile: "dist/extension.js",
@@ -13,6 +16,7 @@ const { metafile } = await build({
   platform: "node",
   target: "node20",
   external: ["vscode"],
+  define: { PUBLISHED: String(published) },
   logLevel: "warning",
 });
 

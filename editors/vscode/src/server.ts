@@ -13,6 +13,9 @@ import * as run from "./run";
 import { SETTINGS, serverArguments } from "./stack";
 import { configured } from "./workspace";
 
+/** Whether the program can be downloaded from npm and PyPI. `build.mjs` sets it. */
+declare const PUBLISHED: boolean;
+
 /** How often a missing program is looked for, in milliseconds. */
 const PAUSE = 2_000;
 
@@ -38,7 +41,7 @@ export class Server implements Disposable {
   constructor(context: ExtensionContext) {
     this.version = String(context.extension.packageJSON.version);
     this.storage = path.join(context.globalStorageUri.fsPath, this.version);
-    this.ways = ways(this.version, process.platform, process.arch);
+    this.ways = PUBLISHED ? ways(this.version, process.platform, process.arch) : [];
     const own = [context.asAbsolutePath("bin/swarm-plan"), ...this.ways.map((it) => path.join(this.storage, it.file))];
     this.machine = { ...run.machine, own };
     this.status.name = "Swarm Plan";
@@ -53,7 +56,7 @@ export class Server implements Disposable {
     if ("file" in search) return search.file;
     const text = program.missing(wish, search.missing);
     this.output.error(`${text}\nSearched in:\n  ${search.missing.join("\n  ")}`);
-    this.fail(text, wish === "" ? INSTALL : OPEN_SETTINGS);
+    this.fail(text, wish === "" && PUBLISHED ? INSTALL : OPEN_SETTINGS);
     clearInterval(this.waiting);
     this.waiting = setInterval(() => {
       if ("file" in this.search().search) void this.restart();

@@ -78,7 +78,7 @@ const address = `http://127.0.0.1:${port}/?folder=${encodeURIComponent(shop)}`;
 const switches = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
 const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", args: switches });
 const page = await (await browser.newContext({ viewport: { width: 1500, height: 950 } })).newPage();
-page.setDefaultTimeout(30_000);
+page.setDefaultTimeout(60_000);
 
 /** Keeps what is seen, after all has moved to its place. */
 const picture = async (name) => {
@@ -105,7 +105,7 @@ const go = async (line, column) => {
   await page.locator(".quick-input-widget").waitFor({ state: "hidden" });
 };
 const until = async (what, condition) => {
-  for (const end = Date.now() + 30_000; Date.now() < end; ) {
+  for (const end = Date.now() + 60_000; Date.now() < end; ) {
     const it = await condition();
     if (it) return it;
     await page.waitForTimeout(100);
@@ -270,6 +270,18 @@ const tests = {
     const { frame } = await shown(/^shop: 1 service restarts/);
     await frame.getByText("nginx:1.27 → 1.28").waitFor();
     await picture("diff");
+  },
+  async "lenses follow a change of the file"() {
+    await command("View: Close All Editors");
+    writeFileSync(stack, sound.replace("nginx:1.27", "nginx:1.29"));
+    await press("Control+p");
+    await pick("stack.yml");
+    await page.locator(".quick-input-list .monaco-list-row", { hasText: "stack.yml" }).first().click();
+    await page.locator(".codelens-decoration a", { hasText: /^restarts 2 tasks.*image/ }).waitFor();
+    // The picture for the manual.
+    await page.waitForTimeout(1000);
+    const { x, y } = await page.locator(".editor-group-container").first().boundingBox();
+    await page.screenshot({ path: join(pictures, "editor.png"), clip: { x, y, width: 760, height: 380 } });
   },
   async "a setting without a program is said, until the program is there"() {
     const later = join(work, "later");

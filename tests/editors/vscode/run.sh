@@ -28,7 +28,8 @@ command -v chromium > /dev/null || { apt-get update -qq && apt-get install -y -q
 strip -o "$packages/swarm-plan" "$program"
 python3 "$project/.ci/package.py" "$packages/swarm-plan" --out "$packages" > /dev/null
 cd "$project/editors/vscode"
-npm run package --silent -- "$packages"/npm-swarm-plan-*-*-*.tgz > "$packages/log" 2>&1 || { cat "$packages/log" >&2; exit 1; }
+# The test serves the npm package itself, so the extension may offer to download it.
+SWARM_PLAN_PUBLISHED=true npm run package --silent -- "$packages"/npm-swarm-plan-*-*-*.tgz > "$packages/log" 2>&1 || { cat "$packages/log" >&2; exit 1; }
 mv ./*.vsix "$packages"
 mkdir -p "$pictures"
 node "$here/run.mjs" "$tools" "$packages" "$pictures"
