@@ -1,15 +1,16 @@
-# Hooks for https://pre-commit.com.
+# Hooks for https://pre-commit.com. Both always run, because pre-commit does not pass deleted files.
 - id: swarm-plan
   name: swarm-plan
-  description: What `docker stack deploy` would refuse, ignore or run into, in the stacks that a commit touches.
+  description: Check the Docker Swarm stacks that a commit changes.
   entry: swarm-plan check --changed
   language: python
-  # One run sees all files: a stack is checked once.
+  always_run: true
+  # One run gets all files, so that each stack is checked once.
   require_serial: true
 - id: swarm-plan-system
   name: swarm-plan
-  description: The same over all stacks of the repository, with the program that is installed.
+  description: Check all Docker Swarm stacks of the repository, with the installed program.
   entry: swarm-plan check
   language: system
+  always_run: true
   pass_filenames: false
-  files: '\.(ya?ml|env)$|(^|/)(swarm-plan\.toml|\.env)$'
