@@ -1,100 +1,153 @@
 #!/usr/bin/env bash
-# Each way to install, in a fresh place, and the main job with what it installed.
-# The packages are made from the program that the packages of crates.io compile to, and the commands of the
-# README find them in place of published ones. What compiles does so without optimizations, to take a minute
-# and not ten.
+# Tries each way to install in a fresh directory, and checks a stack with the installed program.
+#
+# The first part is what a new user does with a clone and the README, without any package of swarm-plan. The
+# second part builds the packages of a release, and lets the commands of docs/install.md find them instead of
+# published ones. Everything compiles without optimizations, to save time.
 set -euo pipefail
 project=$(cd "$(dirname "$0")/.." && pwd)
 work=$(mktemp -d)
 trap 'kill "${registry:-}" 2> /dev/null || true; rm -rf "$work"' EXIT
 packages="$work/packages"
+export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-$project/target/install}" CARGO_INSTALL_ROOT="$work/cargo"
+export CARGO_PROFILE_RELEASE_OPT_LEVEL=0 PIP_DISABLE_PIP_VERSION_CHECK=1 PRE_COMMIT_HOME="$work/hooks"
+export GIT_CONFIG_GLOBAL="$work/gitconfig"
+git config --global user.name test
+git config --global user.email test@example.org
+git config --global safe.directory '*'
 
 mkdir "$work/stacks"
 right='services: {web: {image: "nginx:1.27"}}'
 wrong='services: {web: {image: "nginx:1.27", imaeg: x}}'
 echo "$right" > "$work/stacks/right.yml"
 echo "$wrong" > "$work/stacks/wrong.yml"
-# What a machine without Rust has. Node.js may stand elsewhere.
+# The PATH of a machine without Rust.
 bare=/usr/bin:/bin
 command -v node > /dev/null && bare="$(dirname "$(command -v node)"):$bare"
 
 fail() { cat "$work/log"; echo "$1" >&2; exit 1; }
-# Fails unless the program finds the mistake of a stack and passes a right one: NAME COMMAND…
+# Runs a command, and sets `code` to its exit code.
+attempt() { "$@" > "$work/log" 2>&1 && code=0 || code=$?; }
+# Fails unless the program passes a correct stack and finds the mistake in another: NAME COMMAND…
 main_job() {
     local name=$1
     shift
     cd "$work/stacks"
-    PATH="$bare" "$@" check right.yml > "$work/log" 2>&1 || fail "$name: a right stack fails"
+    PATH="$bare" "$@" check right.yml > "$work/log" 2>&1 || fail "$name: a correct stack fails"
     ! PATH="$bare" "$@" check wrong.yml > "$work/log" 2>&1 || fail "$name: a wrong stack passes"
-    grep -q 'unknown key `imaeg`' "$work/log" || fail "$name: the mistake is not named"
+    grep -q 'unknown key `imaeg`' "$work/log" || fail "$name: the mistake is not reported"
     cd "$work"
 }
-# Fails unless the manual lies where `man` looks for it: NAME FOLDER, the one above `share`.
+# Fails unless the manual is where `man` looks for it: NAME PREFIX
 manual() { [ -s "$2/share/man/man1/swarm-plan-check.1" ] || fail "$1: no manual"; }
-# Runs a command and says how long it took: NAME COMMAND…
+# Runs an installation, and prints how long it took: NAME COMMAND…
 timed() {
-    local name=$1 start=$EPOCHREALTIME
+    local name=$1 start=$SECONDS
     shift
     "$@" > "$work/log" 2>&1 || fail "$name: cannot be installed"
-    awk -v a="$start" -v b="$EPOCHREALTIME" -v n="$name" 'BEGIN { printf "%5.1f s  %s\n", b - a, n }'
+    printf '%4d s  %s\n' $((SECONDS - start)) "$name"
+}
+# Prints the first code block of a language after a heading: FILE HEADING LANGUAGE
+block() {
+    awk -v heading="$2" -v fence="\`\`\`$3" \
+        '$0 == heading { found = 1 } on && /^```/ { exit } on; found && $0 == fence { on = 1 }' "$1" | grep .
+}
+# Commits all files, and fails unless the hook reacts as expected: passes|blocked DESCRIPTION
+commit() {
+    git add --all
+    git commit --quiet -m "$2" > "$work/log" 2>&1 && got=passes || got=blocked
+    [ "$got" = "$1" ] || fail "the hook: $2: $got"
+}
+# Sets up the hook as the README says, in a new repository, and tries it: NAME REPOSITORY-OF-THE-HOOK
+hook() {
+    cd "$(mktemp -d -p "$work")" && git init --quiet
+    block "$work/clone/README.md" "## Check every commit" yaml | sed "s|repo: .*|repo: file://$2|" > .pre-commit-config.yaml
+    timed "$1" env PATH="$work/tools/bin:$PATH" PIP_NO_INDEX=1 sh -ec "$(block "$work/clone/README.md" "## Check every commit" sh)"
+    echo "read me" > readme.txt
+    commit passes "a commit without a stack"
+    echo one > site.conf
+    echo 'services: {web: {image: "nginx:1.27", configs: [site]}}
+configs: {site: {file: site.conf}}' > stack.yml
+    commit passes "a correct stack"
+    rm site.conf
+    commit blocked "a deleted config file"
+    grep -q 'site.conf' "$work/log" || fail "the hook: the deleted file is not reported"
+    echo "$wrong" > stack.yml
+    commit blocked "a wrong stack"
+    grep -q 'unknown key `imaeg`' "$work/log" || fail "the hook: the mistake is not reported"
+    cd "$work"
 }
 
-export GIT_CONFIG_GLOBAL="$work/gitconfig"
-git config --global user.name test
-git config --global user.email test@example.org
-git config --global safe.directory '*'
-# Whoever asks for the published repository gets what is committed here.
-git clone --quiet --bare "$project" "$work/origin"
-address=$(sed -n 's/^repository = "\(.*\)"/\1/p' "$project/Cargo.toml")
-git config --global "url.file://$work/origin.insteadOf" "$address"
-
-# What is fetched in the name of the published repository stays apart from what the user's cargo keeps.
-export CARGO_TARGET_DIR="$project/target/install" CARGO_INSTALL_ROOT="$work/cargo" CARGO_NET_GIT_FETCH_WITH_CLI=true
-cargo_home="$CARGO_TARGET_DIR/home"
-mkdir -p "$cargo_home"
-for it in "${CARGO_HOME:-$HOME/.cargo}"/{registry,config.toml}; do
-    [ ! -e "$it" ] || ln -sfn "$it" "$cargo_home/"
-done
-export CARGO_HOME="$cargo_home"
-export CARGO_PROFILE_RELEASE_OPT_LEVEL=0 CARGO_PROFILE_DEV_DEBUG=0 CARGO_PROFILE_DEV_STRIP=symbols
-
-# The packages of crates.io, compiled from what stands in them.
-cd "$project"
-timed "cargo package" cargo package --workspace --locked --allow-dirty
-program="$CARGO_TARGET_DIR/debug/swarm-plan"
-main_job "the package of crates.io" "$program"
-
-python3 "$project/.ci/package.py" "$program" --out "$packages"
-python3 -m venv "$work/venv"
 python3 -m venv "$work/tools"
-"$work/tools/bin/pip" install --quiet --disable-pip-version-check pre-commit uv
-export PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_FIND_LINKS="$packages"
-python3 "$project/.ci/registry.py" "$packages" > "$work/registry" &
-registry=$!
-until [ -s "$work/registry" ]; do sleep 0.1; done
-npm=(env "npm_config_registry=$(cat "$work/registry")" "npm_config_prefix=$work/npm" "npm_config_cache=$work/cache")
+"$work/tools/bin/pip" install --quiet pre-commit uv
 
-# The commands of the README, as they stand there.
+# Part 1: a clone and the README.
+git clone --quiet "file://$project" "$work/clone"
+# The hook goes first. Its checkout is newer than the clone, so cargo can reuse its build for the clone.
+hook "the hook, compiled from a Git URL" "$work/clone"
+block "$work/clone/README.md" "## Install and run" sh > "$work/commands"
 while IFS= read -r line; do
+    cd "$work/clone"
     case $line in
-    "pip install "*)
-        PATH="$work/venv/bin:$bare" PIP_NO_INDEX=1 timed "$line" sh -c "$line"
-        main_job "$line" "$work/venv/bin/swarm-plan"
-        manual "$line" "$work/venv"
-        ;;
-    "npm install "*)
-        PATH="$bare" timed "$line" "${npm[@]}" sh -c "$line"
-        main_job "$line" "$work/npm/bin/swarm-plan"
-        manual "$line" "$work/npm"
-        ;;
     "cargo install "*)
         timed "$line" sh -c "$line"
         main_job "$line" "$work/cargo/bin/swarm-plan"
         ;;
-    "cargo binstall "*) echo "not tried, for it takes what is published: $line" ;;
-    *) echo "the README installs by a command that is not tried: $line" >&2; exit 1 ;;
+    "swarm-plan "*)
+        attempt env PATH="$work/cargo/bin:$bare" sh -c "$line"
+        [ "$code" = 1 ] && grep -q undefined-network "$work/log" || fail "$line: the example has no finding"
+        ;;
+    "cargo test"*) ;; # The step `tests` runs it.
+    *) echo "the README has a command that is not tried: $line" >&2; exit 1 ;;
     esac
-done < <(awk '/^```sh$/ { on = 1; next } /^```$/ && on { exit } on' "$project/README.md")
+done < "$work/commands"
+
+# Part 2: a release. The program comes from the packages for crates.io.
+cd "$project"
+timed "cargo package" cargo package --workspace --locked --allow-dirty
+program="$work/swarm-plan"
+strip -o "$program" "$CARGO_TARGET_DIR/debug/swarm-plan"
+main_job "the package for crates.io" "$program"
+
+python3 "$project/.ci/package.py" "$program" --out "$packages"
+python3 - "$project/Cargo.toml" "$packages" << 'PYTHON'
+import email, json, pathlib, sys, tarfile, tomllib, zipfile
+
+package = tomllib.loads(pathlib.Path(sys.argv[1]).read_text())["package"]
+(wheel,) = map(zipfile.ZipFile, pathlib.Path(sys.argv[2]).glob("*.whl"))
+metadata = email.message_from_string(wheel.read(next(it for it in wheel.namelist() if it.endswith("/METADATA"))).decode())
+assert metadata["Summary"] == package["description"], metadata["Summary"]
+assert metadata["Keywords"].split(",") == package["keywords"], metadata["Keywords"]
+manifests = [json.load(tarfile.open(it).extractfile("package/package.json")) for it in pathlib.Path(sys.argv[2]).glob("npm-*")]
+assert [it["description"] for it in manifests] == [package["description"]] * 2, manifests
+assert [it["keywords"] for it in manifests if it["name"] == "swarm-plan"] == [package["keywords"]], manifests
+print("the wheel and the npm packages have the description of swarm-plan")
+PYTHON
+
+python3 -m venv "$work/venv"
+export PIP_FIND_LINKS="$packages"
+python3 "$project/.ci/registry.py" "$packages" > "$work/registry" &
+registry=$!
+until [ -s "$work/registry" ]; do kill -0 "$registry" && sleep 0.1 || exit 1; done
+npm=(env "npm_config_registry=$(cat "$work/registry")" "npm_config_prefix=$work/npm" "npm_config_cache=$work/cache")
+
+block "$project/docs/install.md" "## From a published release" sh > "$work/commands"
+while IFS= read -r line; do
+    case $line in
+    "pip install "*)
+        PATH="$work/venv/bin:$bare" PIP_NO_INDEX=1 timed "$line" sh -c "$line" < /dev/null
+        main_job "$line" "$work/venv/bin/swarm-plan"
+        manual "$line" "$work/venv"
+        ;;
+    "npm install "*)
+        PATH="$bare" timed "$line" "${npm[@]}" sh -c "$line" < /dev/null
+        main_job "$line" "$work/npm/bin/swarm-plan"
+        manual "$line" "$work/npm"
+        ;;
+    "cargo binstall "*) echo "not tried, because it downloads a published release: $line" ;;
+    *) echo "docs/install.md has a command that is not tried: $line" >&2; exit 1 ;;
+    esac
+done < "$work/commands"
 main_job "npx swarm-plan" "${npm[@]}" npm_config_yes=true npx swarm-plan
 main_job "uvx swarm-plan" env UV_FIND_LINKS="$packages" UV_NO_INDEX=1 UV_CACHE_DIR="$work/uv" \
     "$work/tools/bin/uvx" swarm-plan
@@ -105,47 +158,34 @@ timed "the archive" tar xzf "$packages/swarm-plan-$target.tgz" -C "$work/archive
 main_job "the archive" "$work/archive/swarm-plan"
 manual "the archive" "$work/archive"
 
-# The hook, by the real pre-commit.
-export PRE_COMMIT_HOME="$work/hooks"
-git init --quiet "$work/repository" && cd "$work/repository"
-cat > .pre-commit-config.yaml << YAML
-repos:
-  - repo: file://$work/origin
-    rev: $(git -C "$project" rev-parse HEAD)
-    hooks: [{id: swarm-plan}]
-YAML
-git add .
-timed "the hook of pre-commit" "$work/tools/bin/pre-commit" install --install-hooks
-# Commits all that is there; $1 is what is expected, $2 the case.
-commit() {
-    git add .
-    git commit --quiet -m "$2" > "$work/log" 2>&1 && got=passes || got=blocked
-    [ "$got" = "$1" ] || fail "the hook: $2 $got"
-}
-echo "read me" > readme.txt
-commit passes "a text without a stack"
-echo "$right" > stack.yml
-commit passes "a right stack"
-echo "$wrong" > stack.yml
-commit blocked "a wrong stack"
-grep -q 'unknown key `imaeg`' "$work/log" || fail "the hook: the mistake is not named"
+# After the setup for a release, the hook installs the wheel and compiles nothing.
+git clone --quiet "file://$project" "$work/published" && cd "$work/published"
+.ci/set-owner Example > /dev/null
+! git grep -E 'OWNER/swarm[-]plan|ghcr\.io/[E]xample' || { echo "set-owner missed these lines" >&2; exit 1; }
+sed -i 's/^published = false$/published = true/' pyproject.toml
+echo "does not compile" > src/main.rs
+git commit --quiet --all --message "Publish"
+hook "the hook, from the published wheel" "$work/published"
 
-# The action of GitHub and the job of GitLab, which install the wheel.
-cd "$work" && mkdir -p workspace/deploy temporary && cp stacks/wrong.yml workspace/deploy/stack.yml
-ends() { "$@" > "$work/log" 2>&1 && code=0 || code=$?; }
-action() { ends env PIP_NO_INDEX=1 "$work/tools/bin/python" "$project/.ci/action.py" "$work/workspace" "$work/temporary" "$@"; }
-action working-directory=deploy sarif-file=out.sarif "args=stack.yml; touch a \$(touch b)"
-[ "$code" = 2 ] && [ "$(ls workspace/deploy)" = stack.yml ] || fail "the action: text of an input is run"
+# The GitHub action and the GitLab job.
+mkdir -p workspace/deploy temporary && cp stacks/wrong.yml workspace/deploy/stack.yml
+action() { attempt env PIP_NO_INDEX=1 "$work/tools/bin/python" "$work/clone/.ci/action.py" "$work/workspace" "$work/temporary" "$@"; }
+action install=pypi working-directory=deploy sarif-file=out.sarif "args=stack.yml; touch a \$(touch b)"
+[ "$code" = 2 ] && [ "$(ls workspace/deploy)" = stack.yml ] || fail "the action: the text of an input is run"
+[ -x temporary/swarm-plan/bin/swarm-plan ] || fail "the action: the wheel is not installed"
+rm -r temporary/swarm-plan
 action working-directory=deploy sarif-file=out.sarif args=stack.yml
 [ "$code" = 1 ] && grep -q '^::error file=.*unknown key `imaeg`' log || fail "the action: no annotation"
 grep -q unknown-key workspace/deploy/out.sarif || fail "the action: no SARIF report"
 cd workspace
 "$work/tools/bin/python" - "$project/.gitlab/swarm-plan.yml" > ../job.sh << 'PYTHON'
-import sys, yaml
-job = yaml.safe_load(open(sys.argv[1]))["swarm-plan"]
-print("set -e", *job["before_script"], *job["script"], sep="\n")
+import shlex, sys, yaml
+pipeline = yaml.safe_load(open(sys.argv[1]))
+variables = pipeline["variables"] | {"SWARM_PLAN_INSTALL": "pip install --quiet swarm-plan"}
+exports = [f"export {name}={shlex.quote(value)}" for name, value in variables.items()]
+print("set -e", *exports, *pipeline["swarm-plan"]["before_script"], *pipeline["swarm-plan"]["script"], sep="\n")
 PYTHON
 python3 -m venv "$work/job"
-ends env PATH="$work/job/bin:$bare" PIP_NO_INDEX=1 sh ../job.sh
-[ "$code" = 1 ] && grep -q unknown-key gl-code-quality-report.json || fail "the job of GitLab: no report"
-echo "GitHub's action and GitLab's job: the wheel is installed, and its findings are reported"
+attempt env PATH="$work/job/bin:$bare" PIP_NO_INDEX=1 sh ../job.sh
+[ "$code" = 1 ] && grep -q unknown-key gl-code-quality-report.json || fail "the GitLab job: no report"
+echo "the GitHub action and the GitLab job install the program and report its findings"

@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# The program where people work: the real pre-commit, real readers of the formats, the image.
-# Usage: places.sh PROGRAM. What cannot be had here is said and passed over.
+# Tries the program with the real pre-commit, with other programs that read its formats, and as an image.
+# Usage: places.sh PROGRAM. A part whose tools are not available is skipped with a message.
 set -euo pipefail
 program=$(realpath "$1")
 project=$(cd "$(dirname "$0")/.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-tools=(pre-commit junitparser check-jsonschema sarif-tools)
+packages=(pre-commit junitparser check-jsonschema sarif-tools)
 if command -v python3 > /dev/null && python3 -m venv "$work/venv" 2> /dev/null &&
-    timeout 300 "$work/venv/bin/pip" install --quiet --disable-pip-version-check "${tools[@]}" > "$work/pip" 2>&1; then
+    timeout 300 "$work/venv/bin/pip" install --quiet --disable-pip-version-check "${packages[@]}" > "$work/pip" 2>&1; then
     tools="$work/venv/bin"
 else
-    echo "passed over, for Python's packages cannot be had: pre-commit, readers of the formats"
+    echo "skipped, because the Python packages are not available: pre-commit, readers of the formats"
     tools=
 fi
 
@@ -46,13 +46,13 @@ YAML
     git add . && git commit --quiet -m text > "$work/out" 2>&1 || { cat "$work/out"; exit 1; }
     echo "pre-commit: a bad commit is blocked, good ones pass"
 
-    # The other hook, with the program that is here in place of one that it would build.
+    # The other hook, with this program instead of one that it would compile.
     mkdir "$work/other" && cd "$work/other" && git init --quiet
     entry=$(sed -n 's/^  entry: \(.*--changed\)$/\1/p' "$project/.pre-commit-hooks.yaml")
     cat > .pre-commit-config.yaml << YAML
 repos:
   - repo: local
-    hooks: [{id: swarm-plan, name: swarm-plan, language: system, require_serial: true, entry: $entry}]
+    hooks: [{id: swarm-plan, name: swarm-plan, language: system, require_serial: true, always_run: true, entry: $entry}]
 YAML
     "$tools/pre-commit" install > /dev/null
     echo "read me" > readme.txt
@@ -100,5 +100,5 @@ if docker info > /dev/null 2>&1; then
     docker run --rm --volume "$PWD:/work:ro" swarm-plan:gate
     [ ! -d .git ] || docker run --rm --volume "$PWD:/work:ro" swarm-plan:gate diff --git HEAD
 else
-    echo "passed over, for there is no Docker engine: the image"
+    echo "skipped, because no Docker Engine runs: the image"
 fi
