@@ -1,0 +1,77 @@
+// Draws the terminal output and the HTML plan in Chromium. `make.sh` calls it.
+//
+//     node draw.mjs PROGRAM TOOLS NAME…
+
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+const [program, tools, ...names] = process.argv.slice(2);
+const { chromium } = createRequire(join(tools, "package.json"))("playwright-core");
+const here = dirname(fileURLToPath(import.meta.url));
+const work = mkdtempSync(join(tmpdir(), "swarm-plan-pictures-"));
+
+/** Copies a directory of fixtures to a directory of this name, and returns its path. */
+function copy(fixture, name) {
+  cpSync(join(here, "../../fixtures", fixture), join(work, name), { recursive: true });
+  return join(work, name);
+}
+
+function run(directory, ...args) {
+  const env = { PATH: process.env.PATH, COLUMNS: "80", TERM: "xterm" };
+  const done = spawnSync(program, args, { cwd: directory, env, encoding: "utf8" });
+  assert.ok(done.status === 0 || done.status === 1, done.stderr);
+  return done.stdout;
+}
+
+const COLORS = ["#484f58", "#ff7b72", "#3fb950", "#d29922", "#58a6ff", "#bc8cff", "#39c5cf", "#e6edf3"];
+const STYLES = { 1: "font-weight:bold", 2: "opacity:.65", 3: "font-style:italic", 4: "text-decoration:underline" };
+
+/** Converts text with ANSI colors to HTML. */
+function ansiToHtml(text) {
+  let style = "";
+  const escaped = text.replace(/\x1b\]8;.*?(\x1b\\|\x07)/g, "").replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+  const converted = escaped.replace(/\x1b\[([\d;]*)m/g, (_, list) => {
+    const codes = list.split(";").map(Number);
+    if (codes[0] === 38) codes.splice(0, 3, 30 + (codes[2] % 8));
+    for (const code of codes) {
+      style = code === 0 ? "" : `${style};${STYLES[code] ?? `color:${COLORS[code % 10]}`}`;
+    }
+    return `</span><span style="${style}">`;
+  });
+  return `<span>${converted}</span>`;
+}
+
+const switches = ["--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
+const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", args: switches });
+const page = await browser.newPage({ viewport: { width: 1100, height: 900 }, deviceScaleFactor: 1.5 });
+
+async function terminal(name, directory, ...args) {
+  const output = `\x1b[2m$\x1b[0m swarm-plan ${args.join(" ")}\n${run(directory, ...args, "--color", "always")}`;
+  const style = "display:inline-block;margin:0;padding:16px 20px;min-width:80ch;background:#0d1117;color:#e6edf3;font:14px/1.35 'DejaVu Sans Mono',monospace";
+  await page.setContent(`<pre style="${style}">${ansiToHtml(output.trimEnd())}</pre>`);
+  await page.locator("pre").screenshot({ path: join(here, `${name}.png`) });
+}
+
+const pictures = {
+  check: () => terminal("check", copy("readme/first", "first"), "check"),
+  diff() {
+    const shop = copy("readme/shop/1", "shop");
+    const git = (...args) => execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@example.org", ...args], { cwd: shop });
+    git("init", "--quiet", "--initial-branch", "main");
+    git("add", ".");
+    git("commit", "--quiet", "--message", "first");
+    return terminal("diff", copy("readme/shop/2", "shop"), "diff", "--git", "main");
+  },
+  async plan() {
+    await page.setContent(run(copy("plan/healthy", "plan"), "plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", "shop", "--format", "html"));
+    await page.screenshot({ path: join(here, "plan.png") });
+  },
+};
+for (const name of names) await pictures[name]?.();
+await browser.close();
+rmSync(work, { recursive: true });
