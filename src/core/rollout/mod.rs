@@ -7,6 +7,9 @@
 //!
 //! A task's [`Place`] is its slot, or its node if the service is global. All times are in
 //! milliseconds.
+//!
+//! [`Timeline`]: crate::rollout::Timeline
+//! [`Place`]: crate::rollout::Place
 
 mod agent;
 mod claims;

@@ -57,7 +57,7 @@ impl<'a> Bare<'a> {
         known.cloned().unwrap_or_else(|| Arc::new(Demand::of(spec, &options.networks)))
     }
 
-    /// Like [`schedule`](crate::scheduler::schedule), but does not count ties.
+    /// Like [`schedule`](crate::scheduler::schedule()), but does not count ties.
     pub(crate) fn schedule(
         &self,
         services: &[&'a ServiceSpec],

@@ -5,6 +5,8 @@
 //! result is deterministic and is one that Swarm can produce. [`varies`] reports which services
 //! could be placed differently.
 //!
+//! [`varies`]: crate::scheduler::varies
+//!
 //! # Terms
 //!
 //! - A *node index* is a position in the cluster's list of nodes. A *name rank* is a position in

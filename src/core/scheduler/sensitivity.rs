@@ -41,7 +41,7 @@ pub fn varies(
     varies
 }
 
-/// Like [`schedule`](crate::scheduler::schedule), but breaks ties randomly with the seed `lot`.
+/// Like [`schedule`](crate::scheduler::schedule()), but breaks ties randomly with the seed `lot`.
 pub fn by_lot<'a>(
     services: &[&'a ServiceSpec],
     cluster: &'a Cluster,

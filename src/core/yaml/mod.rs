@@ -198,7 +198,7 @@ pub fn parse(source: SourceId, text: &str) -> Document {
     }
 }
 
-/// Like [`parse`], but also accepts the `\u` surrogate pairs of JSON.
+/// Like [`parse()`], but also accepts the `\u` surrogate pairs of JSON.
 pub fn parse_json(source: SourceId, text: &str) -> Document {
     if u32::try_from(text.len()).is_ok() {
         let (graph, end) = compose::compose_json(text);
