@@ -8,8 +8,8 @@
 //! | any other, such as ` ```sh ` or ` ```text ` | none |
 //!
 //! A command that names `fixtures/` runs in the project's root, and any other in the page's
-//! directory. The page can leave out whole paragraphs of the output. `UPDATE=1 cargo test manual::`
-//! replaces outdated output.
+//! directory. Pages other than the tutorial can leave out whole paragraphs of the output.
+//! `UPDATE=1 cargo test manual::` replaces outdated output.
 
 use std::ops::Range;
 use std::path::Path;
@@ -87,7 +87,11 @@ pub fn run_page(path: &Path, directory: &Path, docker_host: &str) -> Vec<String>
                     let output = run(&format!("exec 2>&1; {command}"), &directory, docker_host);
                     let printed = String::from_utf8(output.stdout).unwrap();
                     let has_run = matches!(output.status.code(), Some(0 | 1));
-                    if has_run && contains_paragraphs(&printed, &page[shown.clone()]) {
+                    let text = &page[shown.clone()];
+                    let is_excerpt = !path.ends_with("tutorial.md")
+                        && (!text.is_empty() || !command.starts_with("swarm-plan "))
+                        && contains_paragraphs(&printed, text);
+                    if has_run && (text == printed || is_excerpt) {
                         continue;
                     }
                     if has_run && env::var_os("UPDATE").is_some() {
