@@ -82,7 +82,7 @@ python3 -m venv "$work/tools"
 "$work/tools/bin/pip" install --quiet pre-commit uv
 
 # Part 1: a clone and the README.
-git clone --quiet "file://$project" "$work/clone"
+git clone --quiet --no-tags "file://$project" "$work/clone"
 # The hook goes first. Its checkout is newer than the clone, so cargo can reuse its build for the clone.
 hook "the hook, compiled from a Git URL" "$work/clone"
 block "$work/clone/README.md" "## Install and run" sh > "$work/commands"
@@ -159,7 +159,7 @@ main_job "the archive" "$work/archive/swarm-plan"
 manual "the archive" "$work/archive"
 
 # After the setup for a release, the hook installs the wheel and compiles nothing.
-git clone --quiet "file://$project" "$work/published" && cd "$work/published"
+git clone --quiet --no-tags "file://$project" "$work/published" && cd "$work/published"
 .ci/set-owner Example > /dev/null
 ! git grep -E 'OWNER/swarm[-]plan|ghcr\.io/[E]xample' || { echo "set-owner missed these lines" >&2; exit 1; }
 sed -i 's/^published = false$/published = true/' pyproject.toml

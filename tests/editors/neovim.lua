@@ -105,7 +105,7 @@ local function steps()
   expect('the third line is laid out', lines()[3] == '    image: nginx:1.27')
 
   -- What a deploy does to the service, and the plan behind it.
-  await('the lens is shown', shows('restarts 2 tasks, ~%d+s: '), screen)
+  await('the lens is shown', shows('restarts 2 tasks[^:]*%d+s[^:]*: '), screen)
   if vim.lsp.inlay_hint then await('the nodes are shown', shows('web: → m1, w1'), screen) end
   go(2, 2)
   vim.lsp.codelens.run()

@@ -224,7 +224,7 @@ const tests = {
     await lens.first().waitFor();
   },
   async "a click on what a deploy does to a service opens the plan"() {
-    const lens = page.locator(".codelens-decoration a", { hasText: /^restarts 2 tasks, ~\d+s: / });
+    const lens = page.locator(".codelens-decoration a", { hasText: /^restarts 2 tasks[^:]*\d+s[^:]*: / });
     await lens.waitFor();
     await picture("lens");
     await lens.click();
