@@ -45,6 +45,9 @@ pub mod rules;
 /// What Docker's error texts mean, and what to do about them.
 pub mod explain;
 
+/// The tools that deploy stacks, and the flags of a deploy.
+mod tools;
+
 /// The settings file: which rules run, and how loudly.
 pub mod settings;
 
@@ -63,6 +66,13 @@ pub mod disk;
 
 /// Which stacks a repository deploys: read from its scripts, its lists and the look of its files.
 pub mod project;
+
+/// Work shared among the processors.
+mod parallel;
+
+/// One deploy, the same for all commands and for the language server.
+#[expect(clippy::disallowed_methods, reason = "the inputs of a deploy are files and variables")]
+mod deploy;
 
 /// A stack as one side of a comparison: what its deploy sends, now or at a revision.
 pub mod side;

@@ -13,7 +13,7 @@ use crate::rule::{Rule, Subjects};
 use crate::rules;
 use crate::source::{Sources, Span};
 use crate::stack::neighbors::Neighbors;
-use crate::stack::{self, Input, Stack, beside, exposure};
+use crate::stack::{Stack, beside, exposure};
 use crate::suppression;
 use crate::swarm::convert;
 use crate::swarm::manager;
@@ -33,14 +33,7 @@ impl<'a> Known<'a> {
     /// What the files say.
     pub(super) fn read(subject: Subject<'a>) -> Self {
         let Subject { sources, request, neighbors } = subject;
-        let input = Input {
-            files: request.files,
-            working_dir: request.working_dir,
-            environment: request.environment,
-            interpolate: true,
-            disk: request.disk,
-        };
-        let stack = stack::load(sources, &input);
+        let stack = crate::analysis::load(sources, &request, true);
         Self {
             sources,
             request,

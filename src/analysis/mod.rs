@@ -4,6 +4,7 @@ mod comments;
 mod deploy;
 mod doubt;
 mod known;
+pub(crate) mod object_names;
 mod problems;
 mod sift;
 
@@ -18,9 +19,9 @@ use crate::rule::Subjects;
 use crate::rules;
 use crate::settings::Levels;
 use crate::source::{Files, SourceId, Sources};
-use crate::stack::Stack;
 use crate::stack::environment::Environment;
 use crate::stack::neighbors::Neighbors;
+use crate::stack::{self, Input, Stack};
 use crate::suppression::Silenced;
 use crate::swarm::convert::Existing;
 use crate::swarm::spec::Specs;
@@ -69,6 +70,18 @@ pub struct Subject<'a> {
     pub request: Request<'a>,
     /// The other stacks of its swarm, as far as they are known.
     pub neighbors: &'a Arc<Neighbors>,
+}
+
+/// Merges the files of a stack as its deploy does, with the names that the deploy tool gives to
+/// configs and secrets. Texts of env files are added to the sources.
+pub(crate) fn load(sources: &mut Sources, request: &Request, interpolate: bool) -> Stack {
+    let Request { files, working_dir, environment, disk, .. } = *request;
+    let mut stack =
+        stack::load(sources, &Input { files, working_dir, environment, interpolate, disk });
+    if let Some(pattern) = request.levels.object_names() {
+        object_names::give(&mut stack, pattern, request.stack_name, working_dir, disk);
+    }
+    stack
 }
 
 /// Analyzes a stack. Never fails: what is wrong is in the result. Texts of env files are added to

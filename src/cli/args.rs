@@ -7,6 +7,7 @@ use clap::{Args, ValueEnum};
 use crate::diagnostic::Severity;
 use crate::output::{self, CheckFormat};
 use crate::rule;
+use crate::tools::{Flags, ResolveImage};
 use crate::value::release::Release;
 
 /// What every command takes.
@@ -28,10 +29,13 @@ pub(super) struct Global {
     /// managers, or the newest
     #[arg(long, global = true, value_name = "VERSION", hide_short_help = true)]
     pub docker: Option<Release>,
+    /// Treat unknown variables and files as absent, and report what would then fail
+    #[arg(long, global = true, hide_short_help = true)]
+    pub strict: bool,
 }
 
 /// What belongs to the loading of one stack.
-#[derive(Clone, Debug, Args)]
+#[derive(Clone, Debug, Default, Args)]
 pub(super) struct Stack {
     /// A stack file, or `-` for standard input; several files are merged in this order
     #[arg(short = 'c', long = "compose-file", value_name = "FILE", value_delimiter = ',')]
@@ -66,25 +70,23 @@ impl Stack {
 /// Words of `docker stack deploy` that are accepted as there. Docker writes `--detach=false`.
 #[derive(Clone, Debug, Args)]
 pub(super) struct DeployWords {
-    /// Accepted as in `docker stack deploy`, but has no effect
+    /// As in `docker stack deploy`: send the registry login to the nodes
     #[arg(long, hide = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub with_registry_auth: Option<bool>,
     /// Accepted as in `docker stack deploy`, but has no effect
     #[arg(short, long, hide = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub detach: Option<bool>,
     /// As in `docker stack deploy`: when Docker reads the digest of an image from the registry
-    #[arg(long, value_name = "WHEN", default_value = "always", hide = true)]
-    pub resolve_image: ResolveImage,
+    #[arg(long, value_name = "WHEN", hide = true)]
+    pub resolve_image: Option<ResolveImage>,
 }
 
-/// When the client asks the registry which image a tag means.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(super) enum ResolveImage {
-    /// For each image.
-    Always,
-    /// Only for an image that is not the one that runs.
-    Changed,
-    Never,
+impl DeployWords {
+    /// The flags that the command line gives, with the command's own `--prune`.
+    pub(super) fn flags(&self, prune: Option<bool>) -> Flags {
+        let Self { resolve_image, with_registry_auth, .. } = *self;
+        Flags { prune, resolve_image, with_registry_auth }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

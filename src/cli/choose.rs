@@ -1,110 +1,219 @@
-//! Which stack, or which stacks, the user means.
+//! Finds the stacks that a command line names. Every command accepts a directory, a file, the name
+//! of a stack, `-s NAME` and `-c FILE`.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use crate::cli::args::Stack;
-use crate::cli::error::Error;
-use crate::cli::error::shown;
-use crate::cli::job::{self, Job};
+use crate::cli::error::{Error, shown};
 use crate::cli::project::{Projects, Reach};
+use crate::deploy::{self, Deploy};
 use crate::disk;
 use crate::output::shortened;
 use crate::project::{Deployment, name_of};
+use crate::value::shell;
 
-/// The one stack that the options name: that of the files, with what the repository says of it; without
-/// files the one of that name, or the only one below the current folder.
-pub(super) fn one(args: &Stack, projects: &mut Projects) -> Result<Job, Error> {
-    let mut job = if args.files.is_empty() {
-        let mut all = all(args, projects)?;
-        match (all.pop(), all.is_empty()) {
-            (Some(only), true) => only,
-            (None, _) => return Err(none(args)),
-            (Some(last), false) => {
-                all.push(last);
-                return Err(Error::usage(several(&all)));
+/// The most stacks that a message names.
+const MAX_NAMED: usize = 8;
+
+/// The one stack that the words and options name.
+pub(super) fn one(
+    words: &[PathBuf],
+    args: &Stack,
+    projects: &mut Projects,
+) -> Result<Deploy, Error> {
+    let mut deploys = one_swarm(words, args, projects)?;
+    if deploys.len() > 1 {
+        let names: Vec<_> = deploys.iter().map(Deploy::stack_name).collect();
+        return Err(Error::usage(format!(
+            "found {} stacks; choose one with `-s` ({}), or pass its files with `-c`",
+            deploys.len(),
+            shortened(&names, MAX_NAMED, "and")
+        )));
+    }
+    deploys.pop().ok_or_else(|| none(args))
+}
+
+/// The stacks that the words and options name, if they can run together: no two have one name.
+pub(super) fn one_swarm(
+    words: &[PathBuf],
+    args: &Stack,
+    projects: &mut Projects,
+) -> Result<Vec<Deploy>, Error> {
+    let deploys = all(words, args, projects)?;
+    let mut by_name: BTreeMap<String, Vec<&Deploy>> = BTreeMap::new();
+    for deploy in &deploys {
+        by_name.entry(deploy.stack_name()).or_default().push(deploy);
+    }
+    match by_name.iter().find(|it| it.1.len() > 1) {
+        Some((name, alternatives)) => Err(ambiguous(name, alternatives, by_name.len() > 1)),
+        None => Ok(deploys),
+    }
+}
+
+/// All stacks that the words and options name; without any, those below the current directory. A
+/// file also chooses between the stacks of one name that a directory has.
+pub(super) fn all(
+    words: &[PathBuf],
+    args: &Stack,
+    projects: &mut Projects,
+) -> Result<Vec<Deploy>, Error> {
+    let args = &with_stack_name(words, args)?;
+    let mut deploys = Vec::new();
+    if !args.files.is_empty() {
+        deploys.push(of_files(args, projects)?);
+    } else if words.is_empty() {
+        deploys = below_directory(&projects.here.clone(), args.name.as_deref(), projects)?;
+    } else {
+        let (files, others): (Vec<_>, Vec<_>) = words.iter().partition(|it| is_file(it));
+        for file in files {
+            push_new(&mut deploys, of_file(file, args, projects)?);
+        }
+        let chosen: Vec<String> = deploys.iter().map(Deploy::stack_name).collect();
+        for word in others {
+            let found = of_name_or_directory(word, args, projects)?;
+            for deploy in found.into_iter().filter(|it| !chosen.contains(&it.stack_name())) {
+                push_new(&mut deploys, deploy);
             }
         }
-    } else {
-        of_files(args, projects)?
-    };
-    with_options(&mut job, args);
-    Ok(job)
-}
-
-/// The options with the last word of the command: the stack's name after `-c`, as after `docker stack
-/// deploy`; else a file, if it is one or is called like one.
-pub(super) fn with_word(args: &Stack, word: Option<&str>) -> Result<Stack, Error> {
-    let mut args = args.clone();
-    let Some(word) = word else { return Ok(args) };
-    let path = Path::new(word);
-    let is_file = path.is_file() || path.extension().is_some_and(|it| it == "yml" || it == "yaml");
-    match (args.files.is_empty(), is_file) {
-        (true, true) => args.files.push(path.to_owned()),
-        (false, true) => {
-            return Err(Error::usage(format!(
-                "with `-c`, the last argument is the name of the stack; if {} is a stack file, \
-                 write `-c {}`",
-                shown(path),
-                shown(path)
-            )));
-        }
-        (_, false) => args.name = args.name.or_else(|| Some(word.to_owned())),
     }
-    Ok(args)
+    for deploy in &mut deploys {
+        with_options(deploy, args);
+    }
+    Ok(deploys)
 }
 
-/// The stacks below the current folder, those with the name that the options want.
-pub(super) fn all(args: &Stack, projects: &mut Projects) -> Result<Vec<Job>, Error> {
-    let here = projects.here.clone();
-    let project = projects.around(&here, Reach::Whole)?;
+fn push_new(deploys: &mut Vec<Deploy>, new: Deploy) {
+    let is_same =
+        |it: &Deploy| (&it.files, &it.name, &it.from) == (&new.files, &new.name, &new.from);
+    if !deploys.iter().any(is_same) {
+        deploys.push(new);
+    }
+}
+
+/// The options, with the word after `-c FILE` as the name of the stack, as in `docker stack deploy`.
+pub(super) fn with_stack_name(words: &[PathBuf], args: &Stack) -> Result<Stack, Error> {
+    match words {
+        _ if args.files.is_empty() => Ok(args.clone()),
+        [] => Ok(args.clone()),
+        [word] if is_file(word) => Err(Error::usage(format!(
+            "with `-c`, the last argument is the name of the stack; if {0} is a stack file, write \
+             `-c {0}`",
+            shown(word)
+        ))),
+        [word] => {
+            let name = args.name.clone().unwrap_or_else(|| word.to_string_lossy().into_owned());
+            Ok(Stack { name: Some(name), ..args.clone() })
+        }
+        [_, more, ..] => Err(Error::usage(format!(
+            "after `-c FILE`, pass only the name of the stack, not {}",
+            shown(more)
+        ))),
+    }
+}
+
+/// Whether a word names a stack file, which need not exist.
+pub(super) fn is_file(word: &Path) -> bool {
+    let is_yaml = word.extension().is_some_and(|it| it == "yml" || it == "yaml");
+    deploy::is_stdin(word) || !word.is_dir() && (is_yaml || word.exists())
+}
+
+/// The stacks below the current directory that have a name.
+pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<Deploy>, Error> {
+    match name.to_str().filter(|it| !it.contains(['/', '\\'])) {
+        Some(name) => below_directory(&projects.here.clone(), Some(name), projects),
+        None => Ok(Vec::new()),
+    }
+}
+
+fn of_name_or_directory(
+    word: &Path,
+    args: &Stack,
+    projects: &mut Projects,
+) -> Result<Vec<Deploy>, Error> {
+    let mut found = named(word, projects)?;
+    if found.is_empty() && word.is_dir() {
+        let directory = disk::clean(&disk::absolute(word)?);
+        found = below_directory(&directory, args.name.as_deref(), projects)?;
+    }
+    if found.is_empty() {
+        return Err(none(&Stack { name: Some(word.display().to_string()), ..Stack::default() }));
+    }
+    Ok(found)
+}
+
+/// The stacks below an absolute directory, or only those with a name.
+fn below_directory(
+    directory: &Path,
+    name: Option<&str>,
+    projects: &mut Projects,
+) -> Result<Vec<Deploy>, Error> {
+    let project = projects.around(directory, Reach::Whole)?;
     let root = project.root.clone();
-    let below = below(&root, &here, &project.stacks);
-    let wanted = below.filter(|it| args.name.is_none() || name_of(&root, it) == args.name);
+    let below = below(&root, directory, &project.stacks);
+    let wanted = below.filter(|it| name.is_none() || name_of(&root, it).as_deref() == name);
     let wanted: Vec<_> = wanted.cloned().collect();
-    wanted.iter().map(|it| projects.job(&root, it)).collect()
+    wanted.iter().map(|it| projects.deploy(&root, it)).collect()
 }
 
-/// The stacks that have a file below a folder.
+/// The stacks that have a file below a directory.
 pub(super) fn below<'s>(
     root: &'s Path,
-    folder: &'s Path,
+    directory: &'s Path,
     stacks: &'s [Deployment],
 ) -> impl Iterator<Item = &'s Deployment> {
     stacks.iter().filter(move |stack| {
-        folder == root || stack.files.iter().any(|it| root.join(it).starts_with(folder))
+        directory == root || stack.files.iter().any(|it| root.join(it).starts_with(directory))
     })
 }
 
-/// The stack of these files: what the repository says of it, if it deploys exactly these.
-pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<Job, Error> {
-    let folder = job::folder_of(args.files.first().map(PathBuf::as_path))?;
-    let project = projects.around(&folder, Reach::Near)?;
+/// The one stack that a file belongs to. If there are none or several, the file is the stack.
+fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Deploy, Error> {
+    if !deploy::is_stdin(path) {
+        let absolute = disk::absolute(path)?;
+        let project = projects.around(absolute.parent().unwrap_or(&absolute), Reach::Near)?;
+        let root = project.root.clone();
+        let mut stacks: Vec<_> = project.stacks_with(&absolute).cloned().collect();
+        if stacks.is_empty() {
+            stacks.push(project.alone(&absolute));
+        }
+        if let [stack] = stacks.as_slice()
+            && stack.files.len() > 1
+        {
+            return projects.deploy(&root, stack);
+        }
+    }
+    of_files(&Stack { files: vec![path.to_owned()], ..args.clone() }, projects)
+}
+
+/// The stack of the files after `-c`, with what the repository says of it if it deploys exactly these.
+pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<Deploy, Error> {
+    let directory = deploy::directory_of(args.files.first().map(PathBuf::as_path))?;
+    let project = projects.around(&directory, Reach::Near)?;
     let root = project.root.clone();
     let mut files = Vec::new();
-    for it in &args.files {
-        files.push(project.relative(&std::path::absolute(it)?));
+    for file in &args.files {
+        files.push(project.relative(&std::path::absolute(file)?));
     }
     let same: Vec<_> = project.stacks.iter().filter(|it| it.files == files).collect();
     let named = same.iter().find(|it| args.name.is_some() && it.name == args.name);
     let known = named.or(same.first()).copied().cloned();
     let stack = known.unwrap_or(Deployment { files, ..Deployment::default() });
-    let mut job = projects.job(&root, &stack)?;
-    job.files.clone_from(&args.files);
-    Ok(job)
+    Ok(Deploy { files: args.files.clone(), ..projects.deploy(&root, &stack)? })
 }
 
-/// What the options say of a stack besides its files.
-pub(super) fn with_options(job: &mut Job, args: &Stack) {
+/// Applies the options other than `-c`, which win over the repository and the settings.
+pub(super) fn with_options(deploy: &mut Deploy, args: &Stack) {
     if args.name.is_some() {
-        job.name.clone_from(&args.name);
+        deploy.name.clone_from(&args.name);
     }
-    job.env_files.extend(args.env_files.iter().cloned());
+    deploy.env_files.extend(args.env_files.iter().cloned());
     if args.nodes.is_some() {
-        job.nodes.clone_from(&args.nodes);
+        deploy.nodes.clone_from(&args.nodes);
     }
 }
 
-/// There is no stack that the options name.
+/// The error for options that name no stack.
 pub(super) fn none(args: &Stack) -> Error {
     Error::usage(match &args.name {
         Some(name) => format!("no stack `{name}` found; pass its files with `-c FILE`"),
@@ -112,18 +221,24 @@ pub(super) fn none(args: &Stack) -> Error {
     })
 }
 
-/// The most stacks that a message names.
-const NAMED: usize = 8;
-
-fn several(all: &[Job]) -> String {
-    let files =
-        |it: &Job| it.files.iter().map(|it| disk::shown(it)).collect::<Vec<_>>().join(" + ");
-    let name = |it: &Job| it.name.clone().unwrap_or_else(|| files(it));
-    let mut names: Vec<_> = all.iter().map(name).collect();
-    names.dedup();
-    format!(
-        "found {} stacks; choose one with `-s` ({}), or pass its files with `-c`",
-        all.len(),
-        shortened(&names, NAMED, "and")
-    )
+/// The error for stacks of one name, such as staging and production, of which only one runs.
+fn ambiguous(name: &str, alternatives: &[&Deploy], has_others: bool) -> Error {
+    let option = |flag: &str, path: &PathBuf| format!("{flag} {}", shell::word(&shown(path)));
+    let options = |deploy: &&Deploy| {
+        let files = deploy.files.iter().map(|it| option("-c", it));
+        let env_files = deploy.all_env_files();
+        let options: Vec<_> = files.chain(env_files.map(|it| option("--env-file", it))).collect();
+        format!("`{}`", options.join(" "))
+    };
+    let choices: Vec<_> = alternatives.iter().map(options).collect();
+    let own_file = alternatives[0].files.last().filter(|_| has_others);
+    let with_others = own_file.map(|file| {
+        format!("; to include the other stacks, pass `.` and its file, such as `. {}`", shown(file))
+    });
+    Error::usage(format!(
+        "found {} stacks called `{name}`; choose one with {}{}",
+        alternatives.len(),
+        shortened(&choices, MAX_NAMED, "or"),
+        with_others.unwrap_or_default()
+    ))
 }

@@ -1,18 +1,25 @@
 //! `swarm-plan config`: the merged, interpolated stack, as `docker stack config` prints it.
 
+use std::path::PathBuf;
+
+use clap::Args;
+
 use crate::cli::args::{Global, Stack};
 use crate::cli::choose;
 use crate::cli::error::Error;
-use crate::cli::job::{self, Job};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
+use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
+use crate::deploy::Deploy;
 use crate::stack;
 use crate::stack::environment::Given;
-use clap::Args;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
+    /// A stack file, a directory, or the name of a stack. After `-c`, the name of the stack
+    #[arg(value_name = "STACK")]
+    pub word: Option<PathBuf>,
     #[command(flatten)]
     pub stack: Stack,
     /// Do not replace variables with their values
@@ -25,12 +32,12 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let job = choose::one(&args.stack, &mut Projects::new(global)?)?;
+    let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
     // Docker answers with the variables that there are.
-    let mut ready = Job { given: Given::default(), ..job }.read()?;
-    let mut stack = ready.load(!args.skip_interpolation);
-    if let Some(refusal) = stack::config_verdict(&stack.problems) {
-        job::refuse(&mut ready, &mut stack, &refusal, &args.stack);
+    let mut inputs = Deploy { given: Given::default(), nodes: None, ..deploy }.read()?;
+    let stack = if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
+    if let Some(verdict) = stack::config_verdict(&stack.problems) {
+        refusal::report(&inputs, stack, verdict, &args.stack);
         return Ok(Outcome::Findings);
     }
     write!(terminal.out(), "{}", stack::show(&stack))?;

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cli::job::Ready;
 use crate::cluster::running::Running;
+use crate::deploy::side::{self, Side};
+use crate::deploy::{Contents, Inputs};
 use crate::plan::diff::{self, Field, Object, Outcome};
 use crate::source::Span;
-use crate::stack::{self, Stack, Step};
-use crate::swarm::convert::{self, Existing};
+use crate::stack::Stack;
 use crate::swarm::newer;
 use crate::swarm::spec::Specs;
 
@@ -23,22 +23,14 @@ pub(super) type Differences = BTreeMap<String, Vec<String>>;
 
 impl Declared {
     /// None where Docker refuses the files.
-    pub(super) fn read(mut ready: Ready, existing: &Existing, running: &Running) -> Option<Self> {
-        let disk = ready.disk.clone();
-        let mut stack = ready.load_to_deploy(&disk);
-        let (specs, problems) = convert::convert(&convert::Input {
-            stack: &stack,
-            namespace: &ready.name,
-            existing,
-            disk: &ready.disk,
-            read_data: false,
-        });
-        stack.problems.extend(problems);
-        if stack::verdict(&stack.problems).is_some_and(|it| it.step < Step::Networks) {
+    pub(super) fn read(mut inputs: Inputs, running: &Running) -> Option<Self> {
+        let Side { stack, mut specs } = inputs.prepare(Contents::Unread);
+        if side::refusal(&stack).is_some() {
             return None;
         }
+        inputs.resolve_images(&mut specs, running);
         let specs = newer::read(&specs, running.api);
-        Some(Self { name: ready.name, stack, specs })
+        Some(Self { name: inputs.name, stack, specs })
     }
 
     /// The services that are not what the files say. What only the deploy knows is no difference.

@@ -2,9 +2,9 @@
 
 use crate::cli::args::Global;
 use crate::cli::error::Error;
-use crate::cli::job::Job;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
+use crate::deploy::Deploy;
 use crate::disk::{self, Disk};
 use crate::project::{self, Tree};
 use crate::yaml;
@@ -32,15 +32,15 @@ pub(super) fn run(args: &Arguments, _: &Global, terminal: &mut Terminal) -> Resu
         writeln!(terminal.out(), "{:#?}", project::find(&Tree::new(root, files, &Disk)))?;
         return Ok(Outcome::Clean);
     }
-    let mut ready = Job { files: vec![args.file.clone()], ..Job::default() }.read()?;
+    let mut inputs = Deploy { files: vec![args.file.clone()], ..Deploy::default() }.read()?;
     let out = terminal.out();
     match args.stage {
         Stage::Tree => {
-            for id in &ready.files {
-                writeln!(out, "{:#?}", yaml::parse(*id, &ready.sources.get(*id).text))?;
+            for id in &inputs.files {
+                writeln!(out, "{:#?}", yaml::parse(*id, &inputs.sources.get(*id).text))?;
             }
         }
-        Stage::Stack => writeln!(out, "{:#?}", ready.load(true))?,
+        Stage::Stack => writeln!(out, "{:#?}", inputs.load())?,
         Stage::Project => {}
     }
     Ok(Outcome::Clean)

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use thiserror::Error;
 
+use crate::deploy;
 use crate::disk::decode::Undecodable;
 pub(super) use crate::disk::shown;
 use crate::engine;
@@ -32,6 +33,16 @@ pub enum Error {
     /// What it was stands on the terminal already.
     #[error("")]
     Told,
+}
+
+impl From<deploy::Error> for Error {
+    fn from(error: deploy::Error) -> Self {
+        match error {
+            deploy::Error::Read { path, source } => Self::Read { path, source },
+            deploy::Error::Decode { path, source } => Self::Decode { path, source },
+            deploy::Error::Invalid(message) => Self::Usage(message),
+        }
+    }
 }
 
 impl Error {

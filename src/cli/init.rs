@@ -15,10 +15,10 @@ use crate::cli::args::Global;
 use crate::cli::choose::below;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
-use crate::cli::job;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal::Terminal;
+use crate::deploy;
 use crate::output::escaped;
 use crate::project::name_of;
 use crate::project::{Origin, Project};
@@ -51,7 +51,7 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let out = terminal.out();
-    let folder = job::folder_of(Some(&args.folder.join("-")))?;
+    let folder = deploy::directory_of(Some(&args.folder.join("-")))?;
     let mut projects = Projects::new(global)?;
     let project = projects.around(&folder, Reach::Whole)?;
     let settings = SETTINGS.replace(EXAMPLE, &stacks(project, &folder));

@@ -1,74 +1,36 @@
-//! A running swarm in the place of an inventory: asked once, and shown to every stack as the inventory
-//! that `nodes export` would write.
+//! Reads the running swarm for the commands that are asked to.
+
+use std::sync::Arc;
 
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::swarm_args::{Engine, Live};
 use crate::cli::terminal;
-use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
-use crate::cluster::{Cluster, Kind, Problem, Service, export, inventory};
+use crate::cluster::{Cluster, Kind, Problem, inventory};
+use crate::deploy::Swarm;
 use crate::engine::{self, Surroundings, Target};
-use crate::source::{Named, SourceId, Sources};
+use crate::source::SourceId;
 
-/// What a running swarm was found to be.
-#[derive(Clone, Debug)]
-pub(super) struct Swarm {
-    /// Where it was asked.
-    name: String,
-    /// The inventory.
-    text: String,
-    /// In full, where the inventory tells them in short.
-    services: Vec<Named<Service>>,
-    /// What a deploy is compared with.
-    running: Option<Box<Running>>,
+/// The running swarm, if `--live` asks for it.
+pub(super) fn wanted(live: &Live, global: &Global) -> Result<Option<Arc<Swarm>>, Error> {
+    asked_for(live.live, &live.engine, global)
 }
 
-impl Swarm {
-    /// The swarm that the options want in the place of an inventory.
-    pub(super) fn wanted(live: &Live, global: &Global) -> Result<Option<Self>, Error> {
-        Self::asked_for(live.live, &live.engine, global)
-    }
-
-    /// The swarm, if it is asked for.
-    pub(super) fn asked_for(
-        live: bool,
-        engine: &Engine,
-        global: &Global,
-    ) -> Result<Option<Self>, Error> {
-        if live {
-            return Self::read(engine, global).map(Some);
-        }
-        if engine.host.is_some() || engine.context.is_some() {
-            return Err(Error::usage("`--host` and `--context` need `--live`"));
-        }
-        Ok(None)
-    }
-
-    fn read(engine: &Engine, global: &Global) -> Result<Self, Error> {
+/// The running swarm, if `live` is true.
+pub(super) fn asked_for(
+    live: bool,
+    engine: &Engine,
+    global: &Global,
+) -> Result<Option<Arc<Swarm>>, Error> {
+    if live {
         let snapshot = snapshot(engine, global)?;
-        let cluster = cluster(&snapshot)?;
-        Ok(Self {
-            text: export::inventory(&cluster, &snapshot.source),
-            services: cluster.services.unwrap_or_default(),
-            running: cluster.running,
-            name: snapshot.source,
-        })
+        return Ok(Some(Arc::new(Swarm::as_inventory(cluster(&snapshot)?, &snapshot.source))));
     }
-
-    /// The swarm as a cluster, and what cannot be used of it; its text is added to the sources.
-    pub(super) fn cluster(&self, sources: &mut Sources) -> (Cluster, Vec<Problem>) {
-        let source = sources.add(&self.name, self.text.as_str());
-        let (mut cluster, problems) = inventory::read(source, &self.text);
-        for service in cluster.services.iter_mut().flatten() {
-            let found = self.services.iter().find(|it| it.name.value == service.name.value);
-            if let Some(found) = found {
-                service.value = found.value.clone();
-            }
-        }
-        cluster.running.clone_from(&self.running);
-        (cluster, problems)
+    if engine.host.is_some() || engine.context.is_some() {
+        return Err(Error::usage("`--host` and `--context` need `--live`"));
     }
+    Ok(None)
 }
 
 /// Asks a swarm, and says what it does not show.

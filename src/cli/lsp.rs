@@ -3,16 +3,16 @@
 use std::io::{self, BufReader};
 
 use crate::cli::args::Global;
-use crate::cli::env_file;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
+use crate::deploy::variables;
 use crate::lsp::{self, Ending, Options};
 
 pub(super) fn run(global: &Global) -> Result<Outcome, Error> {
     let settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
     let options = Options {
         settings,
-        environment: env_file::process(),
+        environment: variables::of_process(),
         folder: std::env::current_dir().unwrap_or_default(),
     };
     let ending = lsp::serve(BufReader::new(io::stdin()), io::stdout(), options);

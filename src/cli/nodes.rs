@@ -2,12 +2,9 @@
 //! wrong with one.
 
 use crate::cli::args::{FindingsFormat, Global, Level, Preset};
-use crate::cli::check;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
-use crate::cli::job::{self, Job};
 use crate::cli::live;
-use crate::cli::live::Swarm;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::{Compared, Engine, Written};
@@ -15,6 +12,7 @@ use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::cluster::drift::drift;
 use crate::cluster::export;
+use crate::deploy::{self, Deploy};
 use crate::diagnostic::Severity;
 use crate::output::{self, About, CheckFormat, CheckView, Checked};
 use crate::rule::Group;
@@ -98,14 +96,14 @@ fn export(args: &NodesExport, global: &Global, terminal: &mut Terminal) -> Resul
 
 fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<Outcome, Error> {
     let mut projects = Projects::new(global)?;
-    let folder = job::folder_of(args.file.as_deref())?;
+    let folder = deploy::directory_of(args.file.as_deref())?;
     let found = projects.settings(&folder)?;
     let Some(file) =
         args.file.clone().map_or_else(|| projects.nodes(&folder), |it| Ok(Some(it)))?
     else {
         return Err(Error::usage("no inventory found; run `swarm-plan nodes check FILE`"));
     };
-    let swarm = Swarm::asked_for(args.live.live, &args.live.engine, global)?;
+    let swarm = live::asked_for(args.live.live, &args.live.engine, global)?;
     let absolute = std::path::absolute(&file)?;
     let mut levels = found.as_ref().map(|it| it.levels(&[absolute])).unwrap_or_default();
     if let Some(preset) = args.preset {
@@ -114,7 +112,7 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
     let fail_on = args.fail_on.map(Severity::from);
     let fail_on =
         fail_on.or(found.as_ref().and_then(|it| it.settings.fail_on)).unwrap_or(Severity::Error);
-    let mut ready = Job { nodes: Some(file), levels, ..Job::default() }.read()?;
+    let mut ready = Deploy { nodes: Some(file), levels, ..Deploy::default() }.read()?;
     let mut sources = std::mem::take(&mut ready.sources);
     // The only text is that of the inventory.
     let source = SourceId::default();
@@ -122,7 +120,7 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
         let (live, _) = swarm.cluster(&mut Sources::default());
         ready.inventory.extend(drift(cluster, source, &live));
     }
-    let mut found = check::analyze(&ready, &mut sources).diagnostics;
+    let mut found = ready.analyze(&mut sources).diagnostics;
     // There is no stack to say anything about.
     found.retain(|it| it.span.source == source && is_about_nodes(it.rule));
     if global.quiet {

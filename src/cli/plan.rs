@@ -1,37 +1,30 @@
 //! `swarm-plan plan`: what a deploy would do with the nodes of the inventory.
 
-use clap::{Args, ValueEnum};
-use std::sync::Arc;
+use std::path::PathBuf;
 
-use crate::cli::args::{self, DeployWords, Global, ResolveImage, Stack};
-use crate::cli::choose;
+use clap::{Args, ValueEnum};
+
+use crate::cli::args::{self, DeployWords, Global, Stack};
 use crate::cli::error::Error;
-use crate::cli::job::{self, Job, Ready};
-use crate::cli::live::Swarm;
 use crate::cli::outcome::Outcome;
 use crate::cli::progress::Bar;
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
-use crate::cluster::{Cluster, Kind};
-use crate::invisible::Invisible;
+use crate::cli::{choose, swarm};
+use crate::cluster::Cluster;
 use crate::output::{PlanFormat, PlanSection, PlanView};
-use crate::plan::{self, Assumptions, Policy, Request, Survive, WhatIf};
+use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
 use crate::rules;
 use crate::settings;
-use crate::side;
-use crate::stack;
-use crate::swarm::convert;
-use crate::swarm::manager;
-use crate::swarm::newer;
-use crate::swarm::spec::Specs;
 use crate::value::duration;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
-    /// A stack file, or the name of a stack in the repository. After `-c`, the name of the stack
-    #[arg(value_name = "STACK", conflicts_with = "name")]
-    pub word: Option<String>,
+    /// Stack files, directories or names of stacks; by default all stacks that the repository
+    /// deploys. After `-c`, the name of the stack
+    #[arg(value_name = "STACK")]
+    pub words: Vec<PathBuf>,
     #[command(flatten)]
     pub stack: Stack,
     #[command(flatten)]
@@ -97,14 +90,15 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let wanted = choose::with_word(&args.stack, args.word.as_deref())?;
     let mut projects = Projects::new(global)?;
-    let mut job = choose::one(&wanted, &mut projects)?;
-    projects.find_nodes(&mut job)?;
-    swarm_of(&mut job, &args.live, global)?;
-    let settings = job.settings.clone();
-    let mut ready = job.read()?;
-    let Some(mut cluster) = inventory(&mut ready) else { return Err(Error::Told) };
+    let mut deploys = choose::one_swarm(&args.words, &args.stack, &mut projects)?;
+    let Some(first) = deploys.first() else { return Err(choose::none(&args.stack)) };
+    let required = first.levels.policy().clone();
+    for deploy in &mut deploys {
+        deploy.flags = args.deploy.flags(args.prune).or(deploy.flags);
+    }
+    let mut cluster =
+        swarm::nodes(&deploys, &args.stack, &args.live, &mut projects, global)?.cluster;
     for text in &args.add {
         plan::add_nodes(&mut cluster, text).map_err(|it| Error::usage(format!("--add {it}")))?;
     }
@@ -113,25 +107,18 @@ pub(super) fn run(
     }
     let what_if =
         WhatIf { down: nodes(&cluster, &args.down)?, drain: nodes(&cluster, &args.drain)? };
-    let policy = policy(settings.as_ref().map(|it| &it.settings.plan), &cluster)?;
-    let Some(mut specs) = specs(&mut ready, &cluster, &args.stack) else {
+    let mut policy = policy(&required, &cluster)?;
+    let (together, is_accepted) = swarm::prepare(deploys, cluster, &args.stack)?;
+    if together.members.is_empty() {
         return Ok(Outcome::Findings);
-    };
-    let asks_registry = args.deploy.resolve_image == ResolveImage::Always;
-    if let Some(running) = cluster.running.as_deref().filter(|_| !asks_registry) {
-        side::keep_images(&mut specs, running);
     }
-    let request = Request {
-        stack: &ready.name,
-        specs: &specs,
-        cluster: &cluster,
-        policy: &policy,
-        what_if: &what_if,
-        assumptions: assumptions(&args.assume)?,
-    };
+    policy.min_available = together.min_available();
+    let title = swarm::title(&together);
+    let request = together.request(&title, &policy, &what_if, assumptions(&args.assume)?);
     let bar = Bar::new(global);
-    let plan = plan::watched(&request, &|it| bar.show(it));
+    let mut plan = plan::watched(&request, &|it| bar.show(it));
     bar.finish();
+    together.restore(&mut plan);
     let format = PlanFormat::from(args.format);
     if !(global.quiet && plan.succeeds() && format == PlanFormat::Human) {
         let all = if global.verbose { &[Section::All][..] } else { &[] };
@@ -140,19 +127,7 @@ pub(super) fn run(
         let out = if format == PlanFormat::Human { terminal.text() } else { terminal.out() };
         format.write_view(&plan, &view, out)?;
     }
-    Ok(if plan.succeeds() { Outcome::Clean } else { Outcome::Findings })
-}
-
-/// Takes the running swarm where the user wants it, else the inventory.
-pub(super) fn swarm_of(job: &mut Job, live: &Live, global: &Global) -> Result<(), Error> {
-    job.live = Swarm::wanted(live, global)?.map(Arc::new);
-    if job.live.is_none() && job.nodes.is_none() {
-        return Err(Error::usage(
-            "no `nodes.yml` contains your nodes: write it with `swarm-plan init` and replace its example \
-             nodes, or add `-n FILE` or `--live`",
-        ));
-    }
-    Ok(())
+    Ok(if is_accepted && plan.succeeds() { Outcome::Clean } else { Outcome::Findings })
 }
 
 /// The places of nodes that the user named.
@@ -196,11 +171,7 @@ pub(super) fn assumptions(texts: &[String]) -> Result<Assumptions, Error> {
 }
 
 /// What the settings want; a word that means nothing is an error.
-pub(super) fn policy(
-    wanted: Option<&settings::Policy>,
-    cluster: &Cluster,
-) -> Result<Policy, Error> {
-    let Some(wanted) = wanted else { return Ok(Policy::default()) };
+pub(super) fn policy(wanted: &settings::Policy, cluster: &Cluster) -> Result<Policy, Error> {
     let mut policy = Policy { min_available: wanted.min_available.clone(), ..Policy::default() };
     for word in &wanted.survive {
         let Some(survive) = Survive::read(word, cluster) else {
@@ -214,47 +185,4 @@ pub(super) fn policy(
         policy.survive.push(survive);
     }
     Ok(policy)
-}
-
-/// The inventory, after its mistakes were told; none where it cannot be used.
-pub(super) fn inventory(ready: &mut Ready) -> Option<Cluster> {
-    let mut usable = true;
-    for it in &ready.inventory {
-        terminal::complain(&format!("{}: {}", job::place(&ready.sources, it.span), it.message()));
-        usable &= !(it.kind.is_unreadable() || is_misspelt(&it.kind));
-        if let Some(cause) = Invisible::at(&ready.sources, it.span) {
-            let place = job::place(&ready.sources, cause.span);
-            terminal::complain(&format!("{place}: this is {cause}; {}", cause.help()));
-            usable &= !matches!(it.kind, Kind::UnknownKey { .. });
-        }
-    }
-    ready.cluster.take().filter(|_| usable)
-}
-
-/// Whether a key is most likely another one, whose value would be missing.
-fn is_misspelt(kind: &Kind) -> bool {
-    let Kind::UnknownKey { key, known } = kind else { return false };
-    rules::near(key, known.iter().copied()).is_some()
-}
-
-/// What the deploy sends; none where Docker refuses the stack, which is told.
-pub(super) fn specs(ready: &mut Ready, cluster: &Cluster, args: &args::Stack) -> Option<Specs> {
-    let disk = ready.disk.clone();
-    let mut stack = ready.load_to_deploy(&disk);
-    let (specs, problems) = convert::convert(&convert::Input {
-        stack: &stack,
-        namespace: &ready.name,
-        existing: &cluster.existing(),
-        disk: &ready.disk,
-        read_data: false,
-    });
-    let refused = manager::refusals(&stack, &specs);
-    stack.problems.extend(convert::check_name(&ready.name));
-    stack.problems.extend(problems);
-    stack.problems.extend(refused);
-    if let Some(refusal) = stack::verdict(&stack.problems) {
-        job::refuse(ready, &mut stack, &refusal, args);
-        return None;
-    }
-    Some(newer::read(&specs, cluster.running.as_ref().and_then(|it| it.api)))
 }

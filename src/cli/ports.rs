@@ -1,25 +1,27 @@
 //! `swarm-plan ports`: who must reach whom on which port, and firewall rules for it.
 
+use std::path::PathBuf;
+
+use clap::{Args, ValueEnum};
+
 use crate::cli::args::{Global, Stack};
-use crate::cli::choose;
-use crate::cli::error;
-use crate::cli::error::Error;
-use crate::cli::job::Job;
+use crate::cli::error::{self, Error};
 use crate::cli::outcome::Outcome;
-use crate::cli::plan;
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
-use crate::cli::terminal::Terminal;
-use crate::output;
-use crate::output::{Clients, Peers, PortsView};
+use crate::cli::terminal::{self, Terminal};
+use crate::cli::{choose, swarm};
+use crate::output::{self, Clients, Peers, PortsView};
 use crate::ports::{self, Matrix};
 use crate::scheduler::{self, Options};
-use crate::swarm::spec::Specs;
 use crate::value::shell;
-use clap::{Args, ValueEnum};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
+    /// Stack files, directories or names of stacks; by default all stacks that the repository
+    /// deploys. After `-c`, the name of the stack
+    #[arg(value_name = "STACK")]
+    pub words: Vec<PathBuf>,
     #[command(flatten)]
     pub stack: Stack,
     #[command(flatten)]
@@ -43,7 +45,7 @@ pub(super) struct Arguments {
 pub(super) enum Section {
     /// What else there is to know about these ports
     Notes,
-    /// The same
+    /// Everything; the same as `notes`
     All,
 }
 
@@ -101,32 +103,28 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let has_stack = !args.stack.files.is_empty() || args.stack.name.is_some();
     let mut projects = Projects::new(global)?;
-    let mut job = if has_stack {
-        choose::one(&args.stack, &mut projects)?
-    } else {
-        let settings = projects.settings(&projects.here.clone())?;
-        Job { nodes: args.stack.nodes.clone(), settings, ..Job::default() }
-    };
-    projects.find_nodes(&mut job)?;
-    plan::swarm_of(&mut job, &args.live, global)?;
-    let inventory = job.nodes.as_deref().map_or_else(|| "the swarm".to_owned(), error::shown);
-    let mut ready = job.read()?;
-    let Some(cluster) = plan::inventory(&mut ready) else { return Err(Error::Told) };
-    let specs = if has_stack {
-        let Some(specs) = plan::specs(&mut ready, &cluster, &args.stack) else {
-            return Ok(Outcome::Findings);
-        };
-        specs
-    } else {
-        Specs::default()
-    };
-    let options = Options::of(&specs, &cluster);
+    let deploys = choose::one_swarm(&args.words, &args.stack, &mut projects)?;
+    if deploys.is_empty() && args.stack.name.is_some() {
+        return Err(choose::none(&args.stack));
+    }
+    let nodes = swarm::nodes(&deploys, &args.stack, &args.live, &mut projects, global)?;
+    if deploys.is_empty() && nodes.cluster.services.is_none() && !global.quiet {
+        terminal::complain("no stack found, so no published port is included; add `-c FILE`");
+    }
+    let inventory = nodes.path.as_deref().map_or_else(|| "the swarm".to_owned(), error::shown);
+    let (together, is_accepted) = swarm::prepare(deploys, nodes.cluster, &args.stack)?;
+    if !is_accepted {
+        // A firewall without the ports of one stack would cut that stack off.
+        return Ok(Outcome::Findings);
+    }
+    let (specs, cluster) = (&together.specs, &together.cluster);
+    let options = Options::of(specs, cluster);
     let services: Vec<_> = specs.services.values().collect();
-    let schedule = scheduler::schedule(&services, &cluster, &options);
-    let stack = has_stack.then_some(ready.name.as_str());
-    let matrix = ports::matrix(stack, &specs, &cluster, &schedule);
+    let schedule = scheduler::schedule(&services, cluster, &options);
+    let names = together.names();
+    let stack = names.first().copied().filter(|_| names.len() == 1);
+    let matrix = ports::matrix(stack, specs, cluster, &schedule);
 
     let Some(firewall) = args.rules else {
         let format = output::PortsFormat::from(args.format);
@@ -149,7 +147,7 @@ pub(super) fn run(
             "`{address}` is not valid for --clients; use an address, or a subnet such as 10.0.0.0/8"
         ))
     })?;
-    let peers = match Peers::of(&cluster) {
+    let peers = match Peers::of(cluster) {
         Ok(it) => it,
         Err(_) if !firewall.needs_addresses() => Peers::default(),
         Err(without) => {
@@ -166,6 +164,7 @@ pub(super) fn run(
 /// The command that writes firewall rules for the same ports.
 fn next(args: &Arguments, matrix: &Matrix) -> String {
     let mut words = vec!["swarm-plan ports".to_owned()];
+    words.extend(args.words.iter().map(|it| shell::argument(&it.to_string_lossy())));
     let mut option = |option: &str, value: &str| {
         words.push(format!("{option} {}", shell::word(value)));
     };

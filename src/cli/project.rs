@@ -9,18 +9,18 @@ use rustc_hash::FxHashMap;
 
 use crate::cli::args::Global;
 use crate::cli::error::Error;
-use crate::cli::job::{self, Job};
-use crate::cli::parallel::in_parallel;
 use crate::cli::terminal;
+use crate::deploy::{self, Configuration, Deploy};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::{self, ReadAhead, Remembered};
 use crate::invisible;
 use crate::output::{CheckFormat, CheckView, Checked};
+use crate::parallel::in_parallel;
 use crate::project::{
     self, Deployment, Failure, Inventories, Origin, Project, SettingsCache, SettingsFile, Tree,
-    Unreadable, is_repository,
+    is_repository,
 };
-use crate::settings::{Levels, Mistake};
+use crate::settings::Mistake;
 use crate::source::{Sources, Spanned};
 
 /// How many named files one thread reads at a time. It lists a folder that they share only once.
@@ -51,6 +51,7 @@ pub(super) struct Projects<'a> {
     texts: Arc<ReadAhead>,
     /// Apart from the repositories: outside of them each folder would be looked through for its own.
     settings: SettingsCache,
+    configurations: FxHashMap<PathBuf, Configuration>,
     inventories: Inventories,
     /// What could not be looked at, in words.
     pub unreadable: Vec<String>,
@@ -58,7 +59,7 @@ pub(super) struct Projects<'a> {
 
 impl<'a> Projects<'a> {
     pub(super) fn new(global: &'a Global) -> Result<Self, Error> {
-        let here = job::folder_of(None)?;
+        let here = deploy::directory_of(None)?;
         let named_settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
         let settings = SettingsCache::new(named_settings.clone());
         Ok(Self {
@@ -69,6 +70,7 @@ impl<'a> Projects<'a> {
             texts: Arc::default(),
             disk: Remembered::default(),
             settings,
+            configurations: FxHashMap::default(),
             inventories: Inventories::default(),
             unreadable: Vec::new(),
         })
@@ -140,52 +142,49 @@ impl<'a> Projects<'a> {
         Ok(found.map(|it| self.shown(it)))
     }
 
-    /// Gives a stack the nearest inventory if it has none.
-    pub(super) fn find_nodes(&mut self, job: &mut Job) -> Result<(), Error> {
-        if job.nodes.is_none() {
-            job.nodes = self.nodes(&job::folder_of(job.files.first().map(PathBuf::as_path))?)?;
-        }
-        Ok(())
-    }
-
-    /// What is to be done for a stack of the repository at `root`.
-    pub(super) fn job(&mut self, root: &Path, stack: &Deployment) -> Result<Job, Error> {
-        let paths = |all: &[String]| all.iter().map(|it| self.shown(root.join(it))).collect();
-        // What a person names is to be right.
-        let is_listed = matches!(stack.from, Origin::Settings { .. });
-        let mut job = Job {
-            files: paths(&stack.files),
-            name: stack.name.clone(),
-            sourced: paths(if is_listed { &[] } else { &stack.env_files }),
-            env_files: paths(if is_listed { &stack.env_files } else { &[] }),
-            given: stack.given.clone(),
-            made: stack.made.iter().map(|it| root.join(it)).collect(),
-            from: Some(stack.from.clone()),
-            ..Job::default()
-        };
-        let folder = job::folder_of(job.files.first().map(PathBuf::as_path))?;
-        job.levels = self.levels(Levels::default());
-        let Some(settings) = self.settings(&folder)? else { return Ok(job) };
-        if let Origin::Settings { path, .. } = &stack.from
-            && settings.path == root.join(path)
+    /// The deploy of a stack of the repository at `root`, with its settings and its inventory.
+    pub(super) fn deploy(&mut self, root: &Path, stack: &Deployment) -> Result<Deploy, Error> {
+        let first = stack.files.first().map(|it| root.join(it));
+        let directory = deploy::directory_of(first.as_deref())?;
+        let configuration = self.configuration(&directory)?;
+        if let (Some(Configuration { file, .. }), Origin::Settings { path, .. }) =
+            (&configuration, &stack.from)
+            && file.path == root.join(path)
         {
-            self.look_for_files(&settings, stack)?;
+            self.look_for_files(file, stack)?;
         }
-        let files: Vec<_> =
-            job.files.iter().map(|it| disk::absolute(it)).collect::<Result<_, _>>()?;
-        job.given.names.extend(settings.settings.given.iter().map(|it| it.value.clone()));
-        job.levels = self.levels(settings.levels(&files));
-        job.nodes = settings.nodes().map(|it| self.shown(it));
-        job.settings = Some(settings);
-        Ok(job)
+        let project = self.by_root.entry(root.into()).or_default();
+        let deploy = Deploy::found(project, stack, configuration.as_ref());
+        let deploy = deploy.map_paths(|it| self.shown(it));
+        self.complete(deploy, &directory)
     }
 
-    /// The levels with the docker client that the user names.
-    fn levels(&self, levels: Levels) -> Levels {
-        match self.global.docker {
-            Some(docker) => levels.with_docker(docker),
-            None => levels,
+    /// The deploy of files that belong to no repository, such as standard input, or of no files.
+    /// It has the settings and the inventory of the current directory.
+    pub(super) fn loose_deploy(&mut self, files: Vec<PathBuf>) -> Result<Deploy, Error> {
+        let here = self.here.clone();
+        let mut deploy = Deploy::default();
+        if let Some(configuration) = self.configuration(&here)? {
+            deploy.configure(&configuration);
         }
+        self.complete(Deploy { files, ..deploy }, &here)
+    }
+
+    /// Adds the inventory of a directory and the global options.
+    fn complete(&mut self, mut deploy: Deploy, directory: &Path) -> Result<Deploy, Error> {
+        deploy.nodes = self.nodes(directory)?;
+        deploy.strict |= self.global.strict;
+        if let Some(docker) = self.global.docker {
+            deploy.levels = deploy.levels.with_docker(docker);
+        }
+        Ok(deploy)
+    }
+
+    fn configuration(&mut self, directory: &Path) -> Result<Option<Configuration>, Error> {
+        Ok(self.settings(directory)?.map(|file| {
+            let entry = self.configurations.entry(file.path.clone());
+            entry.or_insert_with(|| Configuration::new(file)).clone()
+        }))
     }
 
     /// Says in the settings which files of a stack are not there.
@@ -213,11 +212,8 @@ impl<'a> Projects<'a> {
     }
 }
 
-pub(super) fn unreadable_settings((path, reason): Failure) -> Error {
-    match reason {
-        Unreadable::Io(source) => Error::Read { path, source },
-        Unreadable::Text(source) => Error::Decode { path, source },
-    }
+fn unreadable_settings(failure: Failure) -> Error {
+    deploy::Error::from(failure).into()
 }
 
 fn tell(sources: &Sources, mistakes: &[Mistake], global: &Global) -> Result<(), Error> {

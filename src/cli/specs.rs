@@ -1,25 +1,29 @@
 //! `swarm-plan specs`: what a deploy sends, as JSON in the form of the Engine API.
 
-use clap::Args;
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 
+use clap::Args;
 use serde::Serialize;
 
 use crate::cli::args::{Global, Stack};
 use crate::cli::choose;
 use crate::cli::error::Error;
-use crate::cli::job::{self, Job};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
+use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::disk::Disk;
+use crate::deploy::side::Side;
+use crate::deploy::{Contents, Deploy};
 use crate::stack;
 use crate::stack::environment::Given;
-use crate::swarm::convert::{self, Existing};
 use crate::swarm::spec::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
+    /// A stack file, a directory, or the name of a stack. After `-c`, the name of the stack
+    #[arg(value_name = "STACK")]
+    pub word: Option<PathBuf>,
     #[command(flatten)]
     pub stack: Stack,
 }
@@ -40,21 +44,12 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let job = choose::one(&args.stack, &mut Projects::new(global)?)?;
+    let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
     // Docker answers with the variables that there are.
-    let mut ready = Job { given: Given::default(), ..job }.read()?;
-    let mut stack = ready.load(true);
-    let (specs, problems) = convert::convert(&convert::Input {
-        stack: &stack,
-        namespace: &ready.name,
-        existing: &Existing::default(),
-        disk: &Disk,
-        read_data: true,
-    });
-    stack.problems.extend(convert::check_name(&ready.name));
-    stack.problems.extend(problems);
-    if let Some(refusal) = stack::verdict(&stack.problems) {
-        job::refuse(&mut ready, &mut stack, &refusal, &args.stack);
+    let mut inputs = Deploy { given: Given::default(), nodes: None, ..deploy }.read()?;
+    let Side { stack, specs } = inputs.prepare(Contents::Read);
+    if let Some(verdict) = stack::verdict(&stack.problems) {
+        refusal::report(&inputs, stack, verdict, &args.stack);
         return Ok(Outcome::Findings);
     }
     let printed = Printed {

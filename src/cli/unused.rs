@@ -5,7 +5,6 @@ use serde_json::Value;
 
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::Error;
-use crate::cli::job::Job;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::swarm_args::Engine;
@@ -14,7 +13,6 @@ use crate::disk::Disk;
 use crate::engine::{List, Session, Surroundings, Target};
 use crate::output::UnusedReport;
 use crate::source::Files;
-use crate::stack::environment::Given;
 use crate::stack::{Step, verdict};
 use crate::unused::{Declared, Swarm, unused};
 
@@ -77,14 +75,12 @@ fn declared(global: &Global) -> Result<(Declared, usize), Error> {
     let texts = left_out.iter().filter_map(|it| Disk.read(it).ok());
     texts.for_each(|it| declared.add_text(String::from_utf8_lossy(&it).into_owned()));
     for it in &stacks {
-        let job = projects.job(&root, it)?;
-        let given = Given { others: true, ..job.given.clone() };
-        let mut ready = Job { nodes: None, given, ..job }.read()?;
-        let disk = ready.disk.clone();
-        let stack = ready.load_to_deploy(&disk);
-        declared.add(&ready.name, &stack, &ready.sources, &ready.environment);
+        let deploy = projects.deploy(&root, it)?;
+        let mut inputs = deploy.without_nodes().with_unknown_variables().read()?;
+        let stack = inputs.load();
+        declared.add(&inputs.name, &stack, &inputs.sources, &inputs.environment);
         if verdict(&stack.problems).is_some_and(|it| it.step <= Step::Read) {
-            for (_, it) in ready.sources.all() {
+            for (_, it) in inputs.sources.all() {
                 declared.add_text(it.text.clone());
             }
         }

@@ -2,69 +2,37 @@
 //! it. It is kept, and read again when it has changed.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::cluster::running::Running;
 use crate::cluster::{Cluster, inventory};
-use crate::disk::decode::decode;
-use crate::disk::revision::Revision;
+use crate::deploy::Workspace;
+use crate::deploy::compare::OldState;
+use crate::deploy::earlier::EarlierProject;
 use crate::disk::{Disk, Head};
 use crate::engine::{self, Surroundings, Target};
-use crate::lsp::check::{Snapshot, environment};
-use crate::lsp::project::{Key, Projects};
-use crate::plan;
-use crate::project::{Deployment, Project, Tree, WithMade, root_of};
-use crate::side::{self, Remembered, Side};
-use crate::source::{Files, SourceId, Sources};
-use crate::stack::environment::Environment;
-use crate::stack::{self, Input};
-use crate::swarm::convert::Existing;
-use crate::swarm::spec::Specs;
+use crate::found::digest;
+use crate::lsp::check::Snapshot;
+use crate::lsp::project::Key;
+use crate::project::root_of;
+use crate::source::SourceId;
 
 /// The old side of a stack.
 #[derive(Debug)]
 pub(super) enum Before {
-    /// A swarm that was asked.
-    Swarm(Box<Cluster>),
-    Commit(Box<Commit>),
-}
-
-/// What a deploy of the last commit leaves.
-#[derive(Debug)]
-pub(super) struct Commit {
-    pub running: Running,
-    specs: Specs,
-    /// The nodes with its tasks, and the inventory that they were read from.
-    nodes: Mutex<Option<(String, Arc<Cluster>)>>,
-}
-
-impl Commit {
-    fn of(specs: Specs) -> Self {
-        Self { running: side::running("HEAD", &specs), specs, nodes: Mutex::default() }
-    }
-
-    /// The nodes of the inventory with the tasks that run there; none where there is no inventory.
-    pub(super) fn nodes(&self, snapshot: &Snapshot) -> Option<Arc<Cluster>> {
-        let cluster = snapshot.cluster.as_ref().filter(|it| !it.nodes.is_empty())?;
-        let source = snapshot.source(snapshot.job.key.nodes.as_deref()?)?;
-        let text = &snapshot.sources.get(source).text;
-        let mut known = locked(&self.nodes);
-        if let Some((_, nodes)) = known.as_ref().filter(|it| it.0 == *text) {
-            return Some(Arc::clone(nodes));
-        }
-        let nodes = Arc::new(plan::deployed(&self.specs, cluster.clone()));
-        *known = Some((text.clone(), Arc::clone(&nodes)));
-        Some(nodes)
-    }
+    /// The running swarm: its nodes, and what runs on them.
+    Swarm(Box<Cluster>, OldState),
+    /// The last commit.
+    Commit(OldState),
 }
 
 /// What the worker needs to read an old side.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub(super) struct Around {
-    pub projects: Projects,
-    pub environment: Environment,
+    pub workspace: Workspace,
+    /// The settings file that replaces the nearest one.
+    pub settings: Option<PathBuf>,
     /// Whether the user wants the running swarm asked.
     pub is_live: bool,
 }
@@ -72,8 +40,11 @@ pub(super) struct Around {
 /// How long what a swarm said is taken for what runs.
 const FRESH: Duration = Duration::from_secs(10);
 
-/// What the last commit had, and which one that was.
-type Committed = (Head, Option<Arc<Before>>);
+/// The last commit and a hash of the inventory. An old side is read again if either changes.
+type Version = (Head, Option<u64>);
+
+/// The old side of a stack, and the version that it was read at.
+type Committed = (Version, Option<Arc<Before>>);
 
 /// What a swarm said.
 #[derive(Debug)]
@@ -109,7 +80,7 @@ impl Befores {
         }
         let key = &snapshot.job.key;
         let read = locked(&self.commits).get(key).map(|it| it.0.clone());
-        has_running(snapshot) || read.is_some_and(|it| it == head(snapshot))
+        has_running(snapshot) || read.is_some_and(|it| it == version(snapshot))
     }
 
     /// The old side of a stack; none where there is none, or where the inventory has it.
@@ -127,14 +98,14 @@ impl Befores {
         if has_running(snapshot) {
             return None;
         }
-        let (key, head) = (&snapshot.job.key, head(snapshot));
-        let known = locked(&self.commits).get(key).filter(|it| it.0 == head).cloned();
+        let (key, version) = (&snapshot.job.key, version(snapshot));
+        let known = locked(&self.commits).get(key).filter(|it| it.0 == version).cloned();
         if let Some((_, before)) = known {
             return before;
         }
         let before = committed(snapshot, around);
-        let before = before.map(|it| Arc::new(Before::Commit(Box::new(it))));
-        locked(&self.commits).insert(key.clone(), (head, before.clone()));
+        let before = before.map(|it| Arc::new(Before::Commit(it)));
+        locked(&self.commits).insert(key.clone(), (version, before.clone()));
         before
     }
 
@@ -145,8 +116,8 @@ impl Befores {
     }
 
     fn ask(&self) -> bool {
-        let (text, before) = match asked() {
-            Ok((text, cluster)) => (text, Ok(Arc::new(Before::Swarm(Box::new(cluster))))),
+        let (text, before) = match read_swarm() {
+            Ok((text, before)) => (text, Ok(Arc::new(before))),
             Err(failure) => (String::new(), Err(failure)),
         };
         let mut known = locked(&self.swarm);
@@ -176,78 +147,32 @@ fn has_running(snapshot: &Snapshot) -> bool {
     snapshot.cluster.as_ref().is_some_and(|it| it.running.is_some())
 }
 
-fn head(snapshot: &Snapshot) -> Head {
-    Head::of(&root_of(&snapshot.working_dir, &Disk))
+fn version(snapshot: &Snapshot) -> Version {
+    let inventory = snapshot.job.key.nodes.as_deref().and_then(|it| snapshot.source(it));
+    let inventory = inventory.map(|id| digest(&snapshot.sources.get(id).text));
+    (Head::of(&root_of(&snapshot.working_dir, &Disk)), inventory)
 }
 
-/// The swarm that Docker's own client would speak to, and what it said.
-fn asked() -> Result<(String, Cluster), String> {
-    let told = |it: engine::Error| it.to_string();
-    let target = Target::find(None, None, &Surroundings::of_the_process()).map_err(told)?;
-    let found = engine::read(&target).map_err(told)?.snapshot.without_secrets();
-    let text = serde_json::to_string(&found).map_err(|it| it.to_string())?;
+/// Reads the swarm that the Docker client would talk to. Returns its JSON too, to detect changes.
+fn read_swarm() -> Result<(String, Before), String> {
+    let message = |error: engine::Error| error.to_string();
+    let target = Target::find(None, None, &Surroundings::of_the_process()).map_err(message)?;
+    let snapshot = engine::read(&target).map_err(message)?.snapshot.without_secrets();
+    let text = serde_json::to_string(&snapshot).map_err(|it| it.to_string())?;
     let cluster = inventory::read(SourceId::default(), &text).0;
-    if cluster.running.is_none() {
+    let Some(running) = cluster.running.as_deref().cloned() else {
         return Err(format!("{target} does not show its services"));
-    }
-    Ok((text, cluster))
+    };
+    Ok((text, Before::Swarm(Box::new(cluster), OldState::swarm(running))))
 }
 
-/// What the last commit has of a stack; none where there is no commit, or Docker refuses what it has.
-fn committed(snapshot: &Snapshot, around: &Around) -> Option<Commit> {
+/// The stack as the last commit has it; `None` without a commit, or if Docker refuses that version.
+fn committed(snapshot: &Snapshot, around: &Around) -> Option<OldState> {
     let root = root_of(&snapshot.working_dir, &Disk);
-    let revision = Revision::open(&root, "HEAD").ok()??;
-    let tree = Tree::new(root.clone(), revision.files().ok()?, &revision);
-    let project = Project::open(&tree, around.projects.settings.clone()).ok()?;
-    let job = &snapshot.job;
-    let files: Vec<String> = job.key.files.iter().map(|it| project.relative(it)).collect();
-    let all: Vec<usize> = (0..project.stacks.len()).collect();
-    let stack = match project.earlier(&all, Some(&job.name), &files) {
-        Some(at) => project.stacks[at].clone(),
-        // Nothing deployed it, but it was there.
-        None if files.iter().all(|it| tree.has(it)) => {
-            Deployment { files, given: job.given.clone(), ..Deployment::default() }
-        }
-        // The stack is new.
-        None => {
-            return Some(Commit::of(Specs::default()));
-        }
+    let mut earlier = EarlierProject::open(&root, "HEAD", around.settings.clone()).ok()?;
+    let Some(deploy) = earlier.version_of(&snapshot.deploy, &snapshot.name, true).ok()? else {
+        return Some(OldState::absent("HEAD"));
     };
-    let folder = project.folder(&stack);
-    let paths = |all: &[String]| all.iter().map(|it| project.path(it)).collect::<Vec<PathBuf>>();
-    let texts = |path: &Path| {
-        // A revision has no file of secrets, which nobody commits: the values are those of today.
-        let bytes = revision.read(path).or_else(|_| Disk.read(path)).ok()?;
-        decode(bytes).ok().map(Arc::new)
-    };
-    let env_files = paths(&stack.env_files);
-    let environment = environment(&env_files, &stack.given, &around.environment, &texts);
-    let environment = environment.with_release(snapshot.environment.release());
-    let mut sources = Sources::default();
-    let mut ids = Vec::new();
-    for path in paths(&stack.files) {
-        let text = decode(revision.read(&path).ok()?).ok()?;
-        ids.push(sources.add(path.display().to_string(), text));
-    }
-    let disk = WithMade { files: &revision, made: paths(&stack.made) };
-    let mut read = stack::load(
-        &mut sources,
-        &Input {
-            files: &ids,
-            working_dir: &folder,
-            environment: &environment,
-            interpolate: true,
-            disk: &disk,
-        },
-    );
-    if let Some(pattern) = job.levels.object_names() {
-        side::object_names::give(&mut read, pattern, &job.name, &folder, &disk);
-    }
-    let contents = Remembered { disk: &disk, shared: &BTreeSet::new() };
-    let Side { mut stack, specs } = Side::of(read, &job.name, &Existing::default(), &contents);
-    stack.problems.retain(|it| !it.lacks_variable);
-    if side::refusal(&stack).is_some() {
-        return None;
-    }
-    Some(Commit::of(specs))
+    let inputs = deploy.read_from(&around.workspace.with_files(earlier.texts())).ok()?;
+    OldState::deployed(&inputs, "HEAD", &BTreeSet::new()).ok()
 }

@@ -41,16 +41,16 @@ impl Document {
 }
 
 /// The texts of one moment, and the disk below them. Remembers what was asked for.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Overlay {
     texts: BTreeMap<PathBuf, Arc<String>>,
-    asked: Mutex<BTreeSet<PathBuf>>,
+    asked: Arc<Mutex<BTreeSet<PathBuf>>>,
 }
 
 impl Overlay {
     pub(super) fn of<'a>(documents: impl Iterator<Item = &'a Document>) -> Self {
         let texts = documents.map(|it| (it.path.clone(), it.text.clone())).collect();
-        Self { texts, asked: Mutex::default() }
+        Self { texts, asked: Arc::default() }
     }
 
     /// The paths that were asked for since this was called last, whether they exist or not.

@@ -18,7 +18,6 @@ mod format;
 mod hints;
 mod hover;
 mod navigate;
-mod neighbors;
 mod outline;
 mod outlook;
 mod outlooks;

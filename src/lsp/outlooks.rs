@@ -166,10 +166,10 @@ impl Server {
         }
         if !self.outlooks.is_busy {
             self.outlooks.is_busy = true;
-            let (projects, environment) = (self.projects.clone(), self.environment.clone());
-            let around = Around { projects, environment, is_live };
-            let (befores, files) = (Arc::clone(&self.outlooks.befores), self.files());
-            self.worker.look(Look { snapshot, befores, files, around });
+            let workspace = self.projects.workspace(&self.files(), &self.environment);
+            let around = Around { workspace, settings: self.projects.settings.clone(), is_live };
+            let befores = Arc::clone(&self.outlooks.befores);
+            self.worker.look(Look { snapshot, befores, around });
         }
         false
     }

@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use crate::cluster::Cluster;
+use crate::deploy::compare::MAX_PLACED_IN_EDITOR;
 use crate::lsp::check::Snapshot;
 use crate::plan::{self, Assumptions, Plan, Policy, Request, Update, WhatIf};
 use crate::scheduler::Fate;
@@ -25,9 +26,6 @@ pub(super) struct Placement {
 /// So many nodes are named.
 const MOST: usize = 4;
 
-/// Larger swarms and stacks are not placed while somebody types: nodes times tasks.
-const LARGE: usize = 200_000;
-
 /// Where every service goes; nothing where there is no inventory, or where Docker refuses the
 /// stack.
 pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
@@ -42,7 +40,7 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
         return Vec::new();
     }
     let request = Request {
-        stack: &snapshot.job.name,
+        stack: &snapshot.name,
         specs,
         cluster,
         policy: &Policy::default(),
@@ -53,8 +51,8 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
 }
 
 /// Whether nobody can wait for a plan while typing.
-pub(super) fn is_large(cluster: &Cluster, specs: &Specs) -> bool {
-    cluster.nodes.len().saturating_mul(specs.services.len()) > LARGE
+fn is_large(cluster: &Cluster, specs: &Specs) -> bool {
+    cluster.nodes.len().saturating_mul(specs.services.len()) > MAX_PLACED_IN_EDITOR
 }
 
 /// Where every service of a plan's stack goes.

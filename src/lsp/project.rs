@@ -6,16 +6,16 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use crate::deploy::{Configuration, Deploy, Texts, Workspace};
 use crate::disk;
 use crate::disk::discover::{self, Kind};
 use crate::lsp::convert::clean;
 use crate::lsp::files::{Document, Overlay, is_folder};
 use crate::project::{
-    Deployment, Inventories, Origin, Project, SettingsFile, Tree, is_named_inventory, root_of,
+    Deployment, Inventories, Project, SettingsFile, Tree, is_named_inventory, root_of,
 };
-use crate::settings::Levels;
 use crate::source::{Files, Span};
-use crate::stack::environment::Given;
+use crate::stack::environment::Environment;
 
 pub(super) use crate::project::NAME as SETTINGS;
 
@@ -23,13 +23,7 @@ pub(super) use crate::project::NAME as SETTINGS;
 #[derive(Clone, Debug)]
 pub(super) struct Job {
     pub key: Key,
-    pub name: String,
-    pub env_files: Vec<PathBuf>,
-    /// Whether nothing says that the deploy reads the env files.
-    pub is_env_assumed: bool,
-    pub given: Given,
-    pub made: Vec<PathBuf>,
-    pub levels: Levels,
+    pub deploy: Deploy,
     /// The settings that brought it here.
     pub settings: Option<PathBuf>,
 }
@@ -218,8 +212,9 @@ impl Projects {
         match self.role(document, files) {
             Role::Stack => self.stacks_of(path, files),
             Role::Inventory => {
-                let mut job = self.alone(path, files);
-                job.key = Key { nodes: Some(path.clone()), ..Key::default() };
+                let Deploy { levels, settings, .. } = self.alone(path, files).deploy;
+                let nodes = Some(path.clone());
+                let job = Job::of(Deploy { settings, levels, nodes, ..Deploy::default() });
                 let stacks = self.all(path, files);
                 let served = stacks.into_iter().filter(|it| it.key.nodes.as_ref() == Some(path));
                 std::iter::once(job).chain(served).collect()
@@ -253,29 +248,33 @@ impl Projects {
     }
 
     fn job(&self, project: &Project, stack: &Deployment, files: &Overlay) -> Job {
-        let paths = |all: &[String]| all.iter().map(|it| clean(&project.path(it))).collect();
-        let stack_files: Vec<PathBuf> = paths(&stack.files);
-        let first = stack_files.first().cloned().unwrap_or_else(|| project.root.join("-"));
-        let settings = self.settings(&first, files);
-        let folder = self.folder_of(&first);
-        let mut given = stack.given.clone();
-        if let Some(it) = &settings {
-            given.names.extend(it.settings.given.iter().map(|it| it.value.clone()));
+        let first = clean(&project.path(stack.files.first().map_or("-", String::as_str)));
+        let configuration = self.settings(&first, files).map(Configuration::new);
+        let settings = configuration.as_ref().map(|it| &*it.file);
+        let deploy = Deploy {
+            nodes: self.nodes(&first, settings, files),
+            ..Deploy::found(project, stack, configuration.as_ref()).map_paths(|it| clean(&it))
+        };
+        Job::of(deploy)
+    }
+
+    /// The open documents over the disk, with the variables of the server.
+    pub(super) fn workspace(&self, files: &Overlay, variables: &Environment) -> Workspace {
+        let files: Texts = Arc::new(files.clone());
+        Workspace {
+            inventories: Arc::clone(&files),
+            files,
+            variables: variables.clone(),
+            editor: Some(self.folder.clone()),
         }
-        Job {
-            name: stack.name.clone().unwrap_or_else(|| disk::stack_name(&folder)),
-            env_files: paths(&stack.env_files),
-            is_env_assumed: stack.from == Origin::Look,
-            given,
-            made: paths(&stack.made),
-            levels: settings.as_ref().map(|it| it.levels(&stack_files)).unwrap_or_default(),
-            settings: settings.as_ref().map(|it| it.path.clone()),
-            key: Key {
-                name: stack.name.clone(),
-                nodes: self.nodes(&first, settings.as_deref(), files),
-                files: stack_files,
-            },
-        }
+    }
+}
+
+impl Job {
+    fn of(deploy: Deploy) -> Self {
+        let Deploy { files, name, nodes, .. } = &deploy;
+        let key = Key { files: files.clone(), name: name.clone(), nodes: nodes.clone() };
+        Self { key, settings: deploy.settings.as_ref().map(|it| it.path.clone()), deploy }
     }
 }
 

@@ -35,7 +35,6 @@ pub(super) struct Checked {
 pub(super) struct Look {
     pub snapshot: Shared,
     pub befores: Arc<Befores>,
-    pub files: Overlay,
     pub around: Around,
 }
 
@@ -99,10 +98,10 @@ impl Worker {
     pub(super) fn look(&self, work: Look) {
         let report = self.report.clone();
         let labour = move || {
-            let Look { snapshot, befores, files, around } = work;
+            let Look { snapshot, befores, around } = work;
             let look = || {
                 let before = befores.of(&snapshot, &around);
-                (outlook::of(&snapshot, before.as_deref(), &files), before)
+                (outlook::of(&snapshot, before.as_deref()), before)
             };
             // The hook has told what a failure was.
             let found = catch_unwind(AssertUnwindSafe(look)).ok();

@@ -35,6 +35,7 @@ pub use earlier::name_of;
 pub(crate) use facts::DeployFacts;
 pub use inventory::{Inventories, is_named_inventory};
 pub use made::WithMade;
+pub(crate) use neighbors::related_stacks;
 pub use neighbors::{Home, deployed_by, neighbors};
 pub use open::{Failure, Project, root_of};
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};

@@ -50,13 +50,22 @@ pub fn neighbors(
     homes: &[Home],
     load: impl Fn(&[usize]) -> Vec<NeighborStack>,
 ) -> Vec<Arc<Neighbors>> {
+    let related = related_stacks(homes, load).into_iter();
+    related.map(|all| Arc::new(Neighbors(all.into_iter().map(|it| it.1).collect()))).collect()
+}
+
+/// The same, each neighbor with its index in `homes`.
+pub(crate) fn related_stacks(
+    homes: &[Home],
+    mut load: impl FnMut(&[usize]) -> Vec<NeighborStack>,
+) -> Vec<Vec<(usize, Neighbor)>> {
     let mut swarms: BTreeMap<Swarm, Vec<usize>> = BTreeMap::new();
     for (at, home) in homes.iter().enumerate() {
         if let Some(swarm) = home.swarm() {
             swarms.entry(swarm).or_default().push(at);
         }
     }
-    let mut found = vec![Arc::default(); homes.len()];
+    let mut found = vec![Vec::new(); homes.len()];
     for places in swarms.into_values().filter(|it| (2..=MOST).contains(&it.len())) {
         let stacks: Vec<_> = load(&places).into_iter().map(Arc::new).collect();
         let common = common_folder(places.iter().flat_map(|at| &homes[*at].files));
@@ -66,12 +75,13 @@ pub fn neighbors(
             .map(|(at, stack)| Traits::of(&homes[*at], stack, &common))
             .collect();
         for (own, at) in traits.iter().zip(&places) {
-            let neighbors = traits.iter().zip(&stacks).filter_map(|(other, stack)| {
+            let others = traits.iter().zip(&stacks).zip(&places);
+            let neighbors = others.filter_map(|((other, stack), index)| {
                 let tie = own.home.tie(other.home);
                 let is_other = !std::ptr::eq(own, other) && !own.is_variant_of(other, tie);
-                is_other.then(|| Neighbor { stack: Arc::clone(stack), tie })
+                is_other.then(|| (*index, Neighbor { stack: Arc::clone(stack), tie }))
             });
-            found[*at] = Arc::new(Neighbors(neighbors.collect()));
+            found[*at] = neighbors.collect();
         }
     }
     found

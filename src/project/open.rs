@@ -163,7 +163,6 @@ impl Project {
     }
 
     /// Returns the facts about one of [`Self::stacks`], or the default for any other stack.
-    #[expect(dead_code, reason = "the commands do not read the facts yet")]
     pub(crate) fn facts(&self, stack: &Deployment) -> DeployFacts {
         let indexes = stack.files.first().and_then(|it| self.by_file.get(it));
         let index = indexes.into_iter().flatten().find(|it| self.stacks.get(**it) == Some(stack));

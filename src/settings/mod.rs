@@ -1,10 +1,12 @@
 //! The settings file, `swarm-plan.toml`: which rules run, how loudly, and which files are one stack.
 
+mod additions;
 mod declare;
 mod read;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use std::sync::Arc;
 
 use globset::GlobSet;
 
@@ -15,6 +17,7 @@ use crate::rules;
 use crate::source::{Span, Spanned};
 use crate::value::release::Release;
 
+pub(crate) use additions::Additions;
 pub use declare::declare_given;
 pub use read::parse;
 
@@ -108,6 +111,7 @@ pub struct Levels {
     policy: Policy,
     docker: Option<Release>,
     object_names: Option<String>,
+    additions: Option<Arc<Additions>>,
 }
 
 impl Settings {
@@ -198,6 +202,17 @@ impl Levels {
     /// The same levels for another docker client, whatever the settings say.
     pub fn with_docker(self, docker: Release) -> Self {
         Self { docker: Some(docker), ..self }
+    }
+
+    /// The same levels with the keys that [`Settings`] has no fields for.
+    pub(crate) fn with_additions(self, additions: Arc<Additions>) -> Self {
+        Self { additions: Some(additions), ..self }
+    }
+
+    /// Those keys; `None` without a settings file.
+    #[expect(dead_code, reason = "no rule reads them yet")]
+    pub(crate) fn additions(&self) -> Option<&Additions> {
+        self.additions.as_deref()
     }
 
     /// How the tool that deploys names configs and secrets; none where the file does.

@@ -9,15 +9,24 @@ use toml::de::{DeTable, DeValue};
 use crate::diagnostic::Severity;
 use crate::rule::Preset;
 use crate::rules;
-use crate::settings::{Level, Mistake, Override, Policy, RuleSetting, Settings, StackSetting};
+use crate::settings::{
+    Additions, Level, Mistake, Override, Policy, RuleSetting, Settings, StackSetting,
+};
 use crate::source::{Place, SourceId, Span, Spanned};
+use crate::tools::Tool;
 use crate::value::release::Release;
 
 type Value<'a> = Toml<DeValue<'a>>;
 
 /// Reads a settings file. Never fails: what cannot be used is left out and listed.
 pub fn parse(source: SourceId, text: &str) -> (Settings, Vec<Mistake>) {
-    let mut reader = Reader { source, mistakes: Vec::new() };
+    let (settings, _, mistakes) = parse_all(source, text);
+    (settings, mistakes)
+}
+
+/// The same, with the keys that [`Settings`] has no fields for.
+pub(super) fn parse_all(source: SourceId, text: &str) -> (Settings, Additions, Vec<Mistake>) {
+    let mut reader = Reader { source, additions: Additions::default(), mistakes: Vec::new() };
     let (table, errors) = DeTable::parse_recoverable(text);
     // After an error in the grammar the rest may be half-read: one mistake is enough.
     for error in errors.into_iter().take(1) {
@@ -30,11 +39,12 @@ pub fn parse(source: SourceId, text: &str) -> (Settings, Vec<Mistake>) {
     } else {
         Settings::default()
     };
-    (settings, reader.mistakes)
+    (settings, reader.additions, reader.mistakes)
 }
 
 struct Reader {
     source: SourceId,
+    additions: Additions,
     mistakes: Vec<Mistake>,
 }
 
@@ -45,7 +55,10 @@ impl Reader {
             "preset",
             "nodes",
             "docker",
+            "deployed-with",
             "object-names",
+            "strict",
+            "images",
             "include",
             "exclude",
             "given",
@@ -55,6 +68,9 @@ impl Reader {
             "overrides",
         ];
         self.known_keys(table, &known);
+        self.additions.tool = table.get("deployed-with").and_then(|it| self.tool(it));
+        self.additions.strict = table.get("strict").and_then(|it| self.boolean(it)) == Some(true);
+        self.additions.images = table.get("images").and_then(|it| self.boolean(it));
         Settings {
             fail_on: table.get("fail-on").and_then(|it| self.severity(it)),
             preset: table.get("preset").and_then(|it| self.preset(it)),
@@ -79,6 +95,23 @@ impl Reader {
             self.wrong(value, "`28` or `29`");
         }
         release
+    }
+
+    fn tool(&mut self, value: &Value) -> Option<Tool> {
+        let text = self.text(value)?;
+        let tool = Tool::ALL.into_iter().find(|it| it.word() == plain(&text));
+        if tool.is_none() {
+            self.no_word(value, &text, &Tool::ALL.map(Tool::word));
+        }
+        tool
+    }
+
+    fn boolean(&mut self, value: &Value) -> Option<bool> {
+        let boolean = value.get_ref().as_bool();
+        if boolean.is_none() {
+            self.wrong(value, "`true` or `false`");
+        }
+        boolean
     }
 
     fn object_names(&mut self, value: &Value) -> Option<String> {
@@ -129,7 +162,7 @@ impl Reader {
     }
 
     fn stack(&mut self, table: &DeTable, span: Range<usize>) -> StackSetting {
-        self.known_keys(table, &["name", "files", "env-files"]);
+        self.known_keys(table, &["name", "files", "env-files", "deployed-with"]);
         let name = table.get("name").and_then(|it| self.text(it));
         let files = table.get("files").map(|it| self.texts(it)).unwrap_or_default();
         if name.is_none() && table.get("name").is_none() {
@@ -139,6 +172,10 @@ impl Reader {
             self.mistake(span, "the stack has no `files`", None);
         }
         let env_files = table.get("env-files").map(|it| self.texts(it)).unwrap_or_default();
+        let tool = table.get("deployed-with").and_then(|it| self.tool(it));
+        if let (Some(name), Some(tool)) = (&name, tool) {
+            self.additions.stack_tools.insert(name.value.clone(), tool);
+        }
         StackSetting { name: name.unwrap_or_default(), files, env_files }
     }
 

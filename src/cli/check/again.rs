@@ -28,7 +28,8 @@ pub(super) fn again(args: &Arguments, global: &Global) -> Again {
             add(name, &rules.join(","));
         }
     }
-    let flags = [("--live", args.live.live), ("--changed", args.changed)];
+    let flags =
+        [("--live", args.live.live), ("--changed", args.changed), ("--strict", global.strict)];
     options.extend(flags.iter().filter(|it| it.1).map(|it| it.0.to_owned()));
     Again { options, paths: args.paths.iter().map(|it| path(it)).collect() }
 }

@@ -10,8 +10,8 @@ use crate::cli::swarm_args::Live;
 #[derive(Debug, Args)]
 #[command(group = clap::ArgGroup::new("fixing").multiple(true))]
 pub(in crate::cli) struct Arguments {
-    /// Stack files or directories, or `-` for standard input; by default all stacks that the
-    /// repository deploys. After `-c`, the name of the stack
+    /// Stack files, directories or names of stacks, or `-` for standard input; by default all stacks
+    /// that the repository deploys. After `-c`, the name of the stack
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     /// Treat the paths as changed files, and check only the stacks that use them

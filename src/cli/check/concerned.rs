@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use crate::cli::error::Error;
-use crate::cli::job::Job;
 use crate::cli::project::Projects;
+use crate::deploy::Deploy;
 use crate::disk::clean;
 use crate::project::{Deployment, Origin};
 
@@ -25,25 +25,21 @@ pub(super) fn is_concerned(
     if stack.files.iter().chain(&stack.env_files).chain(by).any(has) {
         return Ok(true);
     }
-    let mut job = projects.job(root, stack)?;
-    projects.find_nodes(&mut job)?;
-    let settings = job.settings.as_ref().map(|it| it.path.clone());
-    let nodes = job.nodes.as_ref().and_then(|it| std::path::absolute(it).ok());
+    let deploy = projects.deploy(root, stack)?;
+    let settings = deploy.settings.as_ref().map(|it| it.path.clone());
+    let nodes = deploy.nodes.as_ref().and_then(|it| std::path::absolute(it).ok());
     if settings.into_iter().chain(nodes).any(|it| changed.contains(&it)) {
         return Ok(true);
     }
     // What cannot be read is told when it is checked, and it is if it changed.
-    Ok(reads(job).is_ok_and(|it| !it.is_disjoint(changed)))
+    Ok(reads(&deploy).is_ok_and(|it| !it.is_disjoint(changed)))
 }
 
 /// The files beside a stack that it names: absolute.
-fn reads(job: Job) -> Result<BTreeSet<PathBuf>, Error> {
-    let mut ready = job.read()?;
-    let stack = ready.load(true);
-    let objects =
-        stack.configs.iter().chain(&stack.secrets).filter_map(|it| it.value.file.as_ref());
-    let objects = objects.map(|it| ready.working_dir.join(&it.value));
-    let env_files = stack.env_files.iter().map(|it| PathBuf::from(&ready.sources.get(*it).name));
-    let env_files = env_files.map(|it| ready.working_dir.join(it));
-    Ok(objects.chain(env_files).map(|it| clean(&it)).collect())
+fn reads(deploy: &Deploy) -> Result<BTreeSet<PathBuf>, Error> {
+    let mut inputs = deploy.without_nodes().read()?;
+    let stack = inputs.load();
+    let mut files = inputs.object_files(&stack);
+    files.extend(inputs.service_env_files(&stack));
+    Ok(files)
 }

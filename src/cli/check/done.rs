@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 
 use crate::analysis::{self, Analysis, Subject};
 use crate::cli::error::Error;
-use crate::cli::job::{Job, Ready, Texts};
+use crate::deploy::{Deploy, Workspace};
 use crate::diagnostic::Diagnostic;
 use crate::hidden::{Clues, Hidden};
 use crate::output::{About, Checked};
@@ -68,35 +68,35 @@ impl Done {
 /// Checks stacks, several of them together. Returns those that could be read, and why the others could not.
 /// `alone` says that the process has nothing else to do.
 pub(super) fn check(
-    jobs: Vec<Job>,
-    texts: &Texts,
+    deploys: Vec<Deploy>,
+    workspace: &Workspace,
     alone: bool,
     show_secrets: bool,
 ) -> (Vec<Done>, Vec<Error>) {
     let (mut read, mut errors) = (Vec::new(), Vec::new());
-    for job in jobs {
-        let about = job.about();
-        match job.read_from(texts) {
-            Ok(mut ready) => read.push((about, std::mem::take(&mut ready.sources), ready)),
-            Err(error) => errors.push(error),
+    for deploy in deploys {
+        let about = deploy.about();
+        match deploy.read_from(workspace) {
+            Ok(mut inputs) => read.push((about, std::mem::take(&mut inputs.sources), inputs)),
+            Err(error) => errors.push(error.into()),
         }
     }
     let size = |sources: &Sources| sources.all().map(|(_, it)| it.text.len()).sum::<usize>();
     let mut all = Vec::new();
     // Trees take many times the memory of their texts.
     for group in read.chunk_by_mut(|a, b| size(&a.1) + size(&b.1) < LARGE) {
-        let subjects = group.iter_mut().map(|(_, sources, ready)| Subject {
+        let subjects = group.iter_mut().map(|(_, sources, inputs)| Subject {
             sources,
-            request: ready.request(),
-            neighbors: &ready.neighbors,
+            request: inputs.request(),
+            neighbors: &inputs.deploy.neighbors,
         });
         let analyses = analysis::analyze_all(subjects);
-        for ((about, sources, ready), analysis) in group.iter_mut().zip(analyses) {
+        for ((about, sources, inputs), analysis) in group.iter_mut().zip(analyses) {
             let is_clean = analysis.diagnostics.is_empty() && analysis.silenced.is_empty();
             let clues = if show_secrets || is_clean {
                 Clues::default()
             } else {
-                Clues::of(&analysis.stack, &ready.environment)
+                Clues::of(&analysis.stack, &inputs.environment)
             };
             let (mut done, rest) = Done::of(std::mem::take(sources), analysis, clues);
             done.about = std::mem::take(about);
@@ -108,9 +108,4 @@ pub(super) fn check(
         }
     }
     (all, errors)
-}
-
-/// Analyzes a stack, with these texts of its files.
-pub(in crate::cli) fn analyze(ready: &Ready, sources: &mut Sources) -> Analysis {
-    analysis::analyze_among(sources, &ready.request(), &ready.neighbors)
 }

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::done::{Done, analyze};
+use crate::cli::check::done::Done;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
-use crate::cli::job::{self, Job, Ready};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
+use crate::deploy::{self, Deploy, Inputs};
 use crate::diagnostic::{Diagnostic, Safety};
 use crate::fix::{self, Applied, Fixed};
 use crate::hidden::{Clues, Hidden};
@@ -58,7 +58,7 @@ impl Fixes {
             show_secrets: args.stack.show_secrets,
             quiet: global.quiet,
             verbose: global.verbose,
-            reads_stdin: named.into_iter().any(|it| job::is_stdin(it)),
+            reads_stdin: named.into_iter().any(|it| deploy::is_stdin(it)),
             count: 0,
             files: BTreeSet::new(),
             offered: 0,
@@ -80,17 +80,17 @@ impl Fixes {
     }
 
     /// Fixes a stack.
-    pub(super) fn apply(&mut self, job: Job, terminal: &mut Terminal) -> Result<Done, Error> {
+    pub(super) fn apply(&mut self, job: Deploy, terminal: &mut Terminal) -> Result<Done, Error> {
         let (paths, about) = (job.files.clone(), job.about());
         let mut ready = job.read()?;
         let before = std::mem::take(&mut ready.sources);
         let files = ready.files.clone();
-        let mut analyze = |sources: &mut Sources| self::analyze(&ready, sources);
+        let mut analyze = |sources: &mut Sources| ready.analyze(sources);
         let fixed = fix::fix(&before, &files, self.most, &mut analyze);
         let clues = self.clues(&ready, &fixed.analysis.stack);
         if fixed.applied.iter().any(|it| it.safety == Safety::Unsafe) {
             ready.sources = before.clone();
-            let (was, is) = (external(&ready.load(true)), external(&fixed.analysis.stack));
+            let (was, is) = (external(&ready.load()), external(&fixed.analysis.stack));
             self.secrets.extend(is.difference(&was).cloned());
         }
         if self.diff {
@@ -127,7 +127,7 @@ impl Fixes {
     ) -> Result<(), Error> {
         for (path, file) in paths.iter().zip(files) {
             let (old, new) = (text(before, *file), text(&fixed.sources, *file));
-            if job::is_stdin(path) {
+            if deploy::is_stdin(path) {
                 write!(terminal.out(), "{new}")?;
             } else if old != new {
                 write::replace(path, old, new)
@@ -143,7 +143,7 @@ impl Fixes {
     /// Shows what would change; secrets are starred out on both sides.
     fn show(
         &mut self,
-        ready: &Ready,
+        ready: &Inputs,
         before: &Sources,
         fixed: &Fixed,
         hidden: &Hidden,
@@ -156,7 +156,7 @@ impl Fixes {
             return Ok(());
         }
         let mut sources = before.clone();
-        let stack = analyze(ready, &mut sources).stack;
+        let stack = ready.analyze(&mut sources).stack;
         let hidden_before = self.clues(ready, &stack).hidden(&sources);
         for file in changed {
             let name = shown(Path::new(&before.get(file).name));
@@ -169,7 +169,7 @@ impl Fixes {
     }
 
     /// Where to look for what is not to be shown.
-    fn clues(&self, ready: &Ready, stack: &Stack) -> Clues {
+    fn clues(&self, ready: &Inputs, stack: &Stack) -> Clues {
         if self.show_secrets { Clues::default() } else { Clues::of(stack, &ready.environment) }
     }
 

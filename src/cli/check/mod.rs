@@ -7,15 +7,12 @@ mod concerned;
 mod done;
 mod fix;
 mod left_out;
-mod neighbors;
 mod powerless;
 mod work;
 
 pub(super) use arguments::{Arguments, Section};
-pub(super) use done::analyze;
 
 use std::path::Path;
-use std::sync::Arc;
 
 use termcolor::WriteColor;
 
@@ -24,16 +21,16 @@ use crate::cli::baseline::{self, Baseline};
 use crate::cli::check::done::Done;
 use crate::cli::check::fix::{Fixes, Stdout};
 use crate::cli::error::Error;
-use crate::cli::job::{self, Job, Texts};
-use crate::cli::live::Swarm;
+use crate::cli::live;
 use crate::cli::meter::Meter;
 use crate::cli::outcome::Outcome;
-use crate::cli::parallel;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
+use crate::deploy::{self, Deploy, Workspace, neighbors};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::Disk;
 use crate::output::{CheckFormat, CheckView, Checked, Show};
+use crate::parallel;
 use crate::project::root_of;
 use crate::rules;
 
@@ -43,19 +40,19 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut work = work::work(args, global)?;
-    let live = Swarm::wanted(&args.live, global)?.map(Arc::new);
-    work.jobs.iter_mut().for_each(|it| it.live.clone_from(&live));
+    let live = live::wanted(&args.live, global)?;
+    work.deploys.iter_mut().for_each(|it| it.live.clone_from(&live));
     let fail_on = args.fail_on.map(Severity::from).or(work.fail_on).unwrap_or(Severity::Error);
-    let folder = job::folder_of(None)?;
+    let folder = deploy::directory_of(None)?;
     let baseline = args.baseline.as_deref().map(|it| baseline::read(it, &folder)).transpose()?;
 
     let are_named = !args.changed && !args.paths.is_empty() && !work.has_searched;
-    neighbors::introduce(&mut work.jobs, are_named);
-    let meter = Meter::new(work.jobs.len(), global.quiet);
+    let workspace = Workspace::disk().with_files(work.texts);
+    neighbors::introduce(&mut work.deploys, are_named, &workspace);
+    let meter = Meter::new(work.deploys.len(), global.quiet);
     let mut fixes = Fixes::wanted(args, global);
-    let texts: Texts = work.texts;
     let (mut checked, unread) =
-        check_all(work.jobs, &texts, args, fixes.as_mut(), &meter, terminal);
+        check_all(work.deploys, &workspace, args, fixes.as_mut(), &meter, terminal);
     meter.finish();
     let failed = unread || work.failed;
 
@@ -110,8 +107,8 @@ pub(super) fn run(
 
 /// Checks, or fixes, every stack; says whether one could not be read, which is told.
 fn check_all(
-    jobs: Vec<Job>,
-    texts: &Texts,
+    deploys: Vec<Deploy>,
+    workspace: &Workspace,
     args: &Arguments,
     fixes: Option<&mut Fixes>,
     meter: &Meter,
@@ -119,17 +116,17 @@ fn check_all(
 ) -> (Vec<Done>, bool) {
     let (mut checked, mut errors) = (Vec::new(), Vec::new());
     if let Some(fixes) = fixes {
-        for job in jobs {
-            match fixes.apply(job, terminal) {
+        for deploy in deploys {
+            match fixes.apply(deploy, terminal) {
                 Ok(it) => checked.push(it),
                 Err(error) => errors.push(error),
             }
         }
     } else {
-        let alone = jobs.len() == 1;
-        let done = parallel::in_parallel(parallel::groups(jobs), |jobs| {
-            let count = jobs.len();
-            let done = done::check(jobs, texts, alone, args.stack.show_secrets);
+        let alone = deploys.len() == 1;
+        let done = parallel::in_parallel(parallel::groups(deploys), |deploys| {
+            let count = deploys.len();
+            let done = done::check(deploys, workspace, alone, args.stack.show_secrets);
             meter.step(count);
             done
         });

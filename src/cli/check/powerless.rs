@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::cli::job::Job;
 use crate::cli::terminal;
+use crate::deploy::Deploy;
 
 /// Names the rules that the settings or `--ignore` turn off or make milder in vain.
-pub(super) fn tell(jobs: &[Job]) {
-    let rules: BTreeSet<_> = jobs.iter().flat_map(|it| it.levels.powerless()).collect();
+pub(super) fn tell(deploys: &[Deploy]) {
+    let rules: BTreeSet<_> = deploys.iter().flat_map(|it| it.levels.powerless()).collect();
     for it in rules {
         terminal::complain(&format!(
             "`{it}` is always an error, because Docker refuses the deploy; remove it from the settings \

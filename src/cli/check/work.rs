@@ -13,9 +13,9 @@ use crate::cli::check::{concerned, left_out, powerless};
 use crate::cli::choose::{self, below};
 use crate::cli::error::Error;
 use crate::cli::error::shown;
-use crate::cli::job::{self, Job};
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal;
+use crate::deploy::{self, Deploy};
 use crate::diagnostic::Severity;
 use crate::disk::{self, ReadAhead};
 use crate::project::{Deployment, LeftOut};
@@ -26,7 +26,7 @@ type Key = (PathBuf, Vec<String>, Vec<String>, Option<String>);
 /// The stacks to check, and what else there is to know.
 #[derive(Default)]
 pub(super) struct Work {
-    pub jobs: Vec<Job>,
+    pub deploys: Vec<Deploy>,
     /// Where their files are read, as long as none is changed.
     pub texts: Arc<ReadAhead>,
     /// What the settings say; the strictest of several.
@@ -45,20 +45,9 @@ pub(super) fn work(args: &Arguments, global: &Global) -> Result<Work, Error> {
     let choice = Choice::of(args)?;
     let mut projects = Projects::new(global)?;
     let mut work = Work::default();
-    let mut options = args.stack.clone();
+    let options = choose::with_stack_name(&args.paths, &args.stack)?;
     if !args.stack.files.is_empty() {
-        options = match args.paths.as_slice() {
-            [] => options,
-            [last] => choose::with_word(&options, last.to_str())?,
-            [_, more, ..] => {
-                let text = format!(
-                    "after `-c FILE`, pass only the name of the stack, not {}",
-                    shown(more)
-                );
-                return Err(Error::usage(text));
-            }
-        };
-        work.jobs.push(choose::of_files(&options, &mut projects)?);
+        work.deploys.push(choose::of_files(&options, &mut projects)?);
     } else if args.changed {
         work.concerned(&args.paths, &mut projects)?;
     } else if args.paths.is_empty() {
@@ -70,12 +59,12 @@ pub(super) fn work(args: &Arguments, global: &Global) -> Result<Work, Error> {
     let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
     let reach = if is_one_folder { Reach::Near } else { Reach::Several };
     work.texts = projects.read_ahead(paths);
-    work.jobs.reserve(paths.len());
+    work.deploys.reserve(paths.len());
     work.taken.reserve(paths.len());
     for path in paths {
         if work.texts.is_folder(path) {
-            work.search(&job::folder_of(Some(&path.join("-")))?, &mut projects)?;
-        } else {
+            work.search(&deploy::directory_of(Some(&path.join("-")))?, &mut projects)?;
+        } else if !work.named(path, &mut projects)? {
             work.file(path, reach, &mut projects)?;
         }
     }
@@ -83,32 +72,35 @@ pub(super) fn work(args: &Arguments, global: &Global) -> Result<Work, Error> {
         terminal::complain(&format!("cannot read {it}"));
         work.failed = true;
     }
-    if work.jobs.is_empty() && work.failed {
+    if work.deploys.is_empty() && work.failed {
         return Err(Error::Told);
     }
-    if work.jobs.is_empty() && !args.changed {
+    if work.deploys.is_empty() && !args.changed {
         return Err(Error::usage(left_out::nothing(&work.left_out)));
     }
     if !global.quiet {
         left_out::tell(&work.left_out, global.verbose);
     }
     let (mut told, mut inventories) = (BTreeSet::new(), BTreeSet::new());
-    for job in &mut work.jobs {
+    for deploy in &mut work.deploys {
         if let Some(preset) = args.preset {
-            job.levels.preset = preset.into();
+            deploy.levels.preset = preset.into();
         }
-        choice.apply(&mut job.levels);
-        choose::with_options(job, &options);
-        if !args.live.live {
-            projects.find_nodes(job)?;
+        choice.apply(&mut deploy.levels);
+        choose::with_options(deploy, &options);
+        deploy.flags = args.deploy.flags(args.prune).or(deploy.flags);
+        if args.live.live {
+            deploy.nodes = None;
         }
         if global.verbose {
-            terminal::complain(&left_out::checked(&job.about()));
-            if let Some(nodes) = job.nodes.as_ref().filter(|it| inventories.insert((*it).clone())) {
+            terminal::complain(&left_out::checked(&deploy.about()));
+            if let Some(nodes) =
+                deploy.nodes.as_ref().filter(|it| inventories.insert((*it).clone()))
+            {
                 terminal::complain(&format!("inventory: {}", shown(nodes)));
             }
         }
-        let Some(settings) = &job.settings else { continue };
+        let Some(settings) = &deploy.settings else { continue };
         work.fail_on = match (work.fail_on, settings.settings.fail_on) {
             (Some(one), Some(other)) => Some(one.min(other)),
             (one, other) => one.or(other),
@@ -118,7 +110,7 @@ pub(super) fn work(args: &Arguments, global: &Global) -> Result<Work, Error> {
         }
     }
     if !global.quiet {
-        powerless::tell(&work.jobs);
+        powerless::tell(&work.deploys);
     }
     Ok(work)
 }
@@ -139,14 +131,19 @@ impl Work {
         stacks.iter().try_for_each(|it| self.take(&root, it, projects))
     }
 
+    /// Takes the stacks of a name, if the word is not a path. Returns whether there are any.
+    fn named(&mut self, word: &Path, projects: &mut Projects) -> Result<bool, Error> {
+        let is_path = word.extension().is_some() || choose::is_file(word);
+        let named = if is_path { Vec::new() } else { choose::named(word, projects)? };
+        let has_any = !named.is_empty();
+        self.deploys.extend(named);
+        Ok(has_any)
+    }
+
     /// The stacks that a named file belongs to, or the file by itself.
     fn file(&mut self, path: &Path, reach: Reach, projects: &mut Projects) -> Result<(), Error> {
-        if job::is_stdin(path) {
-            let settings = projects.settings(&projects.here.clone())?;
-            let levels = settings.as_ref().map(|it| it.levels(&[])).unwrap_or_default();
-            let nodes = settings.as_ref().and_then(|it| it.nodes());
-            let files = vec![path.to_owned()];
-            self.jobs.push(Job { files, settings, nodes, levels, ..Job::default() });
+        if deploy::is_stdin(path) {
+            self.deploys.push(projects.loose_deploy(vec![path.to_owned()])?);
             return Ok(());
         }
         let absolute = disk::absolute(path)?;
@@ -156,10 +153,10 @@ impl Work {
         if stacks.is_empty() {
             stacks.push(project.alone(&absolute));
         }
-        let before = self.jobs.len();
+        let before = self.deploys.len();
         stacks.iter().try_for_each(|it| self.take(&root, it, projects))?;
         // A path is shown as it was typed.
-        for file in self.jobs[before..].iter_mut().flat_map(|it| &mut it.files) {
+        for file in self.deploys[before..].iter_mut().flat_map(|it| &mut it.files) {
             if file.as_os_str() != path && disk::absolute(file)? == absolute {
                 path.clone_into(file);
             }
@@ -193,7 +190,7 @@ impl Work {
     ) -> Result<(), Error> {
         let (files, env_files) = (stack.files.clone(), stack.env_files.clone());
         if self.taken.insert((root.to_owned(), files, env_files, stack.name.clone())) {
-            self.jobs.push(projects.job(root, stack)?);
+            self.deploys.push(projects.deploy(root, stack)?);
         }
         Ok(())
     }
@@ -202,9 +199,9 @@ impl Work {
     /// was found.
     fn keep_named(&mut self, args: &Arguments) {
         let Some(name) = &args.stack.name else { return };
-        let has_name = |it: &Job| it.name.as_ref() == Some(name);
-        if self.jobs.iter().any(has_name) {
-            self.jobs.retain(has_name);
+        let has_name = |it: &Deploy| it.name.as_ref() == Some(name);
+        if self.deploys.iter().any(has_name) {
+            self.deploys.retain(has_name);
         }
     }
 }

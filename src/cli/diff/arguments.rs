@@ -10,7 +10,8 @@ use crate::output::View;
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
-    /// The deployed stack file, and the new one. After `-c`, the name of the stack
+    /// The deployed stack file and the new one; or one stack file, directory or name of a stack.
+    /// After `-c`, the name of the stack
     #[arg(value_names = ["OLD", "NEW"], num_args = 1..=2)]
     pub sides: Vec<PathBuf>,
     #[command(flatten)]
@@ -79,9 +80,5 @@ impl Arguments {
     /// Whether people read the output.
     pub(super) fn is_for_people(&self) -> bool {
         matches!(self.format, args::PlanFormat::Human)
-    }
-
-    pub(super) fn prunes(&self) -> bool {
-        self.prune.unwrap_or_default()
     }
 }

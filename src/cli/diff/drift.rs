@@ -7,14 +7,13 @@ use std::sync::Arc;
 use crate::cli::declared::{Declared, Differences};
 use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
-use crate::cli::job::{self, Job, Texts};
 use crate::cluster::running::Running;
+use crate::deploy::{Deploy, Workspace};
 use crate::disk::Disk;
 use crate::disk::revision::{Revision, recent};
 use crate::output::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 use crate::project;
-use crate::stack::environment::Given;
-use crate::swarm::convert::{Existing, NAMESPACE_LABEL};
+use crate::swarm::convert::NAMESPACE_LABEL;
 
 /// The most revisions of a stack that are looked at.
 const REVISIONS: usize = 30;
@@ -25,11 +24,11 @@ pub(super) fn drift(pairs: &[Pair]) -> Result<Option<Drift>, Error> {
     let Some(running) = running(pairs) else { return Ok(None) };
     let mut stacks = stacks(&running);
     let mut found = Vec::new();
-    for job in pairs.iter().filter_map(|it| it.new.as_ref()) {
-        let about = job.about();
+    for deploy in pairs.iter().filter_map(|it| it.new.as_ref()) {
+        let about = deploy.about();
         let state = if stacks.remove(about.name.as_str()).is_some() || is_seen(&found, &about.name)
         {
-            compared(job, &running)?
+            compared(deploy, &running)?
         } else {
             Drifted::NotDeployed(about.files)
         };
@@ -47,8 +46,8 @@ pub(super) fn drift(pairs: &[Pair]) -> Result<Option<Drift>, Error> {
 pub(super) fn undeclared(pairs: &[Pair]) -> Vec<(String, Vec<String>)> {
     let Some(running) = running(pairs) else { return Vec::new() };
     let mut stacks = stacks(&running);
-    for job in pairs.iter().filter_map(|it| it.new.as_ref()) {
-        stacks.remove(job.about().name.as_str());
+    for deploy in pairs.iter().filter_map(|it| it.new.as_ref()) {
+        stacks.remove(deploy.about().name.as_str());
     }
     stacks.into_iter().map(|(name, services)| (name.to_owned(), services)).collect()
 }
@@ -79,15 +78,15 @@ fn is_seen(found: &[StackDrift], name: &str) -> bool {
     found.iter().any(|it| it.name == name && !matches!(it.state, Drifted::NotDeployed(_)))
 }
 
-fn compared(job: &Job, running: &Running) -> Result<Drifted, Error> {
-    let Some(declared) = declared(job, &(Arc::new(Disk) as Texts), running)? else {
+fn compared(deploy: &Deploy, running: &Running) -> Result<Drifted, Error> {
+    let Some(declared) = declared(deploy, &Workspace::disk(), running)? else {
         return Ok(Drifted::Refused);
     };
     let now = declared.differences(running);
     if now.is_empty() {
         return Ok(Drifted::No);
     }
-    let origins = origins(job, &now, running);
+    let origins = origins(deploy, &now, running);
     let service = |(name, keys): (String, Vec<String>)| {
         let origin = origins.get(&name).cloned().unwrap_or_default();
         ServiceDrift { name, keys, origin }
@@ -96,18 +95,21 @@ fn compared(job: &Job, running: &Running) -> Result<Drifted, Error> {
 }
 
 /// What the files say; none where Docker refuses them.
-fn declared(job: &Job, files: &Texts, running: &Running) -> Result<Option<Declared>, Error> {
-    let given = Given { others: true, ..job.given.clone() };
-    let ready = Job { given, nodes: None, ..job.clone() }.read_from(files)?;
-    Ok(Declared::read(ready, &Existing::default(), running))
+fn declared(
+    deploy: &Deploy,
+    workspace: &Workspace,
+    running: &Running,
+) -> Result<Option<Declared>, Error> {
+    let inputs = deploy.without_nodes().with_unknown_variables().read_from(workspace)?;
+    Ok(Declared::read(inputs, running))
 }
 
 /// The last revision at which the files had what runs, for each service that differs.
-fn origins(job: &Job, now: &Differences, running: &Running) -> BTreeMap<String, Origin> {
+fn origins(deploy: &Deploy, now: &Differences, running: &Running) -> BTreeMap<String, Origin> {
     let mut found = BTreeMap::new();
-    let files = job.files.iter().chain(&job.sourced).chain(&job.env_files);
+    let files = deploy.files.iter().chain(deploy.all_env_files());
     let files: Vec<PathBuf> = files.filter_map(|it| std::path::absolute(it).ok()).collect();
-    let Ok(folder) = job::folder_of(job.files.first().map(PathBuf::as_path)) else { return found };
+    let Ok(folder) = deploy.directory() else { return found };
     let root = project::root_of(&folder, &Disk);
     let revisions = recent(&root, &files, REVISIONS).unwrap_or_default();
     for (id, day) in &revisions {
@@ -116,7 +118,7 @@ fn origins(job: &Job, now: &Differences, running: &Running) -> BTreeMap<String, 
         }
         let Ok(Some(revision)) = Revision::open(&root, id) else { continue };
         // Where the files were not there or not right, nothing came from them.
-        let then = declared(job, &(Arc::new(revision) as Texts), running);
+        let then = declared(deploy, &Workspace::disk().with_files(Arc::new(revision)), running);
         let Ok(Some(then)) = then else { continue };
         let same = then.same(running);
         for name in now.keys().filter(|it| same.contains(*it)) {

@@ -9,11 +9,10 @@ use crate::cli::diff::compare::{compare, succeeds};
 use crate::cli::diff::drift::{drift, undeclared};
 use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
-use crate::cli::job::{Job, Texts};
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
+use crate::deploy::{Deploy, Texts, Workspace};
 use crate::output::{Comparison, Drift, Drifted, Overview, PlanFormat, StackChange};
-use crate::stack::environment::Given;
 
 pub(super) fn run(
     pairs: Vec<Pair>,
@@ -40,10 +39,10 @@ pub(super) fn run(
     let view = args.view(global, terminal.columns());
     let (mut stacks, mut clean) = (Vec::new(), true);
     for pair in pairs {
-        let about = pair.new.as_ref().or(old_job(&pair)).map(Job::about).unwrap_or_default();
-        let is_new = matches!(pair.old, Old::Revision { job: None, .. });
-        if let (Old::Revision { job: Some(job), files, .. }, None) = (&pair.old, &pair.new) {
-            let services = services(job, files)?;
+        let about = pair.new.as_ref().or(old_deploy(&pair)).map(Deploy::about).unwrap_or_default();
+        let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
+        if let (Old::Revision { deploy: Some(deploy), files, .. }, None) = (&pair.old, &pair.new) {
+            let services = services(deploy, files)?;
             stacks.push(StackChange::gone(about, services));
             continue;
         }
@@ -89,20 +88,17 @@ fn show_drift(
     Ok(if clean { Outcome::Clean } else { Outcome::Findings })
 }
 
-fn old_job(pair: &Pair) -> Option<&Job> {
+fn old_deploy(pair: &Pair) -> Option<&Deploy> {
     match &pair.old {
-        Old::Revision { job, .. } => job.as_deref(),
+        Old::Revision { deploy, .. } => deploy.as_deref(),
         _ => None,
     }
 }
 
 /// The services of a stack that is gone, by their names in the swarm.
-fn services(
-    job: &Job,
-    files: &std::sync::Arc<crate::disk::revision::Revision>,
-) -> Result<Vec<String>, Error> {
-    let job = Job { given: Given { others: true, ..job.given.clone() }, ..job.clone() };
-    let mut ready = job.read_from(&(files.clone() as Texts))?;
-    let stack = ready.load(true);
-    Ok(stack.services.iter().map(|it| format!("{}_{}", ready.name, it.name.value)).collect())
+fn services(deploy: &Deploy, files: &Texts) -> Result<Vec<String>, Error> {
+    let workspace = Workspace::disk().with_files(files.clone());
+    let mut inputs = deploy.without_nodes().with_unknown_variables().read_from(&workspace)?;
+    let stack = inputs.load();
+    Ok(stack.services.iter().map(|it| format!("{}_{}", inputs.name, it.name.value)).collect())
 }

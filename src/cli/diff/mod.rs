@@ -5,7 +5,6 @@ mod compare;
 mod drift;
 mod many;
 mod saved;
-mod side;
 mod sides;
 
 pub(super) use arguments::Arguments;

@@ -10,7 +10,7 @@ use termcolor::NoColor;
 
 use crate::cli::error::Error;
 use crate::cli::error::shown;
-use crate::cli::job;
+use crate::deploy;
 use crate::output::{Comparison, PlanFormat};
 use crate::source::read_json;
 
@@ -26,7 +26,7 @@ pub(super) fn save(path: &Path, comparison: &Comparison) -> Result<(), Error> {
 
 /// What is no more as it was saved, in words; empty where everything is.
 pub(super) fn moved(path: &Path, comparison: &Comparison) -> Result<Vec<String>, Error> {
-    let text = job::read_text(path)?;
+    let text = deploy::read_text(path)?;
     let no_changes = |why: &str| {
         let text = format!("{} was not written by `diff --output`{why}", shown(path));
         Error::usage(text)

@@ -1,241 +1,155 @@
-//! What is compared with what: for each stack its old side and its new one.
+//! Finds the old and the new side of each stack that the command line names.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::cli::args::{Global, Stack};
-use crate::cli::choose;
+use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::error::Error;
-use crate::cli::job::{self, Job};
-use crate::cli::live;
-use crate::cli::project::{Projects, Reach, unreadable_settings};
+use crate::cli::project::{Projects, Reach};
+use crate::cli::{choose, live};
 use crate::cluster::snapshot::Snapshot;
-use crate::disk::revision::Revision;
+use crate::deploy::earlier::EarlierProject;
+use crate::deploy::{self, Deploy, Swarm, Texts, Workspace, neighbors};
 use crate::disk::shown;
-use crate::project::{Project, Tree, name_of};
-use crate::source::Files;
 
 /// One stack, before and after.
 pub(super) struct Pair {
     pub old: Old,
-    /// None where the stack is gone.
-    pub new: Option<Job>,
+    /// `None` if the stack is gone.
+    pub new: Option<Deploy>,
 }
 
-/// Where the old side comes from.
+/// The source of the old side.
 #[derive(Clone)]
 pub(super) enum Old {
-    /// Files of the disk.
-    File(Box<Job>),
-    /// Files as they were; none where the stack was not there.
+    /// A stack file on the disk.
+    File(PathBuf),
+    /// The revision `name`; `deploy` is `None` if it does not have the stack.
     Revision {
-        job: Option<Box<Job>>,
-        files: Arc<Revision>,
+        deploy: Option<Box<Deploy>>,
+        files: Texts,
         name: String,
     },
-    /// A saved swarm, and where it was saved.
+    /// A saved swarm and its file.
     Snapshot(Arc<Snapshot>, PathBuf),
     Live(Arc<Snapshot>),
 }
 
-/// What the user wants compared. One stack where the words name one, else all of the repository.
+/// The stacks to compare.
 pub(super) struct Sides {
     pub pairs: Vec<Pair>,
-    /// Whether the words name the stack.
+    /// Whether the report is about one stack, and not an overview.
     pub one: bool,
 }
 
+/// Finds the sides. Without a stack on the command line, all stacks below the current directory
+/// are compared.
 pub(super) fn sides(
     args: &Arguments,
     projects: &mut Projects,
     global: &Global,
 ) -> Result<Sides, Error> {
-    let words = words(args)?;
-    if let (Some(old), wanted) = (&words.old, &words.new) {
-        let new = choose::one(wanted, projects)?;
-        let old = Job {
-            files: vec![old.clone()],
-            name: new.name.clone().or_else(|| folder_name(&new)),
-            env_files: new.env_files.clone(),
-            sourced: new.sourced.clone(),
-            given: new.given.clone(),
-            made: new.made.clone(),
-            ..Job::default()
-        };
-        let pair = Pair { old: Old::File(Box::new(old)), new: Some(new) };
+    let (old_file, words) = split_words(args)?;
+    let mut deploys = match old_file {
+        Some(_) => vec![choose::one(words, &args.stack, projects)?],
+        None => choose::all(words, &args.stack, projects)?,
+    };
+    for deploy in &mut deploys {
+        deploy.flags = args.deploy.flags(args.prune).or(deploy.flags);
+    }
+    if let Some(path) = old_file {
+        let pair = Pair { old: Old::File(path.to_owned()), new: deploys.pop() };
         return Ok(Sides { pairs: vec![pair], one: true });
     }
-    let stack = words.new;
-    let one = !stack.files.is_empty() || stack.name.is_some();
-    let mut jobs = if stack.files.is_empty() {
-        choose::all(&stack, projects)?
-    } else {
-        vec![choose::of_files(&stack, projects)?]
-    };
-    for it in &mut jobs {
-        choose::with_options(it, &stack);
-    }
+    let is_named = !(words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none());
     if let Some(revision) = &args.git {
-        let mut pairs = at_revision(revision, jobs, !one, projects)?;
-        pairs.retain(|it| it.new.is_some() || !one);
-        for it in &mut pairs {
-            if let Old::Revision { job: Some(job), .. } = &mut it.old {
-                job.env_files.extend(stack.env_files.iter().cloned());
-            }
+        neighbors::introduce(&mut deploys, false, &Workspace::disk());
+        let pairs = at_revision(revision, deploys, is_named, args, projects)?;
+        if pairs.is_empty() {
+            return Err(choose::none(&args.stack));
         }
-        return if pairs.is_empty() { Err(choose::none(&stack)) } else { Ok(Sides { pairs, one }) };
+        return Ok(Sides { one: is_named && pairs.len() == 1, pairs });
     }
-    if jobs.is_empty() {
-        return Err(choose::none(&stack));
+    if deploys.is_empty() {
+        return Err(choose::none(&args.stack));
     }
-    let old = if let Some(path) = &args.snapshot {
-        Old::Snapshot(Arc::new(saved(path)?), path.clone())
-    } else {
-        let mut snapshot = live::snapshot(&args.live.engine, global)?;
-        if !args.stack.show_secrets {
-            snapshot = snapshot.without_secrets();
-        }
-        snapshot.sort();
-        Old::Live(Arc::new(snapshot))
-    };
-    let pair = |new| Pair { old: old.clone(), new: Some(new) };
-    let pairs: Vec<_> = jobs.into_iter().map(pair).collect();
+    let old = swarm(&mut deploys, args, global)?;
+    neighbors::introduce(&mut deploys, false, &Workspace::disk());
     let is_overview = args.is_whole() && args.is_for_people();
-    Ok(Sides { one: one || (pairs.len() == 1 && !is_overview), pairs })
+    let one = deploys.len() == 1 && !is_overview;
+    let pair = |new| Pair { old: old.clone(), new: Some(new) };
+    Ok(Sides { pairs: deploys.into_iter().map(pair).collect(), one })
 }
 
-/// The words of the command, sorted out.
-struct Words {
-    /// A file that is the old side.
-    old: Option<PathBuf>,
-    /// Which stack is the new side.
-    new: Stack,
-}
-
-fn words(args: &Arguments) -> Result<Words, Error> {
-    let mut new = args.stack.clone();
-    let given = args.git.is_some() || args.snapshot.is_some();
-    if given && args.live.live {
+/// Splits the arguments into the old stack file, if there is one, and the words for the new side.
+fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
+    let has_old = args.git.is_some() || args.snapshot.is_some();
+    if has_old && args.live.live {
         return Err(Error::usage("`--live` cannot be used together with `--git` or `--snapshot`"));
     }
-    let given = given || args.live.live;
-    let name = |it: &Path| Some(it.to_string_lossy().into_owned());
-    let old = match (args.sides.as_slice(), new.files.is_empty()) {
-        ([], _) => None,
-        // As after `docker stack deploy -c FILE`, unless it is the older file.
-        ([word], false) if given || !word.is_file() => {
-            new.name = new.name.or_else(|| name(word));
-            None
-        }
-        ([old], false) => Some(old.clone()),
-        ([file], true) => {
-            new.files.push(file.clone());
-            None
-        }
-        ([old, file], true) if !given => {
-            new.files.push(file.clone());
-            Some(old.clone())
-        }
-        _ => {
-            return Err(Error::usage(
-                "pass 2 stack files, or 1 with `--git REVISION`, `--snapshot FILE` or `--live`",
-            ));
-        }
-    };
-    Ok(Words { old, new })
+    let has_old = has_old || args.live.live;
+    match (args.sides.as_slice(), args.stack.files.is_empty()) {
+        ([old], false) if !has_old && old.is_file() => Ok((Some(old), &[])),
+        (words @ ([] | [_]), _) => Ok((None, words)),
+        ([old, new @ ..], true) if !has_old => Ok((Some(old), new)),
+        _ => Err(Error::usage(
+            "pass 2 stack files, or 1 with `--git REVISION`, `--snapshot FILE` or `--live`",
+        )),
+    }
 }
 
-fn folder_name(job: &Job) -> Option<String> {
-    let folder = job::folder_of(job.files.first().map(PathBuf::as_path)).ok()?;
-    Some(crate::disk::stack_name(&folder))
+/// Reads the saved or the running swarm, whose nodes replace the inventory of each deploy.
+fn swarm(deploys: &mut [Deploy], args: &Arguments, global: &Global) -> Result<Old, Error> {
+    if let Some(path) = &args.snapshot {
+        let snapshot = Snapshot::read(&deploy::read_text(path)?).map_err(|reason| {
+            Error::usage(format!("{} is not a snapshot: {reason}", shown(path)))
+        })?;
+        for deploy in deploys {
+            deploy.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
+        }
+        return Ok(Old::Snapshot(Arc::new(snapshot), path.clone()));
+    }
+    let mut snapshot = live::snapshot(&args.live.engine, global)?;
+    if !args.stack.show_secrets {
+        snapshot = snapshot.without_secrets();
+    }
+    snapshot.sort();
+    let swarm = Arc::new(Swarm::as_snapshot(&snapshot));
+    for deploy in deploys {
+        deploy.live = Some(Arc::clone(&swarm));
+    }
+    Ok(Old::Live(Arc::new(snapshot)))
 }
 
-fn saved(path: &Path) -> Result<Snapshot, Error> {
-    let text = job::read_text(path)?;
-    Snapshot::read(&text)
-        .map_err(|reason| Error::usage(format!("{} is not a snapshot: {reason}", shown(path))))
-}
-
-/// Finds for each stack what it was at a revision, and, if `all`, what is gone since.
+/// Pairs each deploy with its version at a revision. Unless the user names the stacks, the stacks
+/// that were removed since are added.
 fn at_revision(
     name: &str,
-    jobs: Vec<Job>,
-    all: bool,
+    deploys: Vec<Deploy>,
+    is_named: bool,
+    args: &Arguments,
     projects: &mut Projects,
 ) -> Result<Vec<Pair>, Error> {
-    let first = jobs.first().and_then(|it| it.files.first()).map(PathBuf::as_path);
-    let folder = if all { projects.here.clone() } else { job::folder_of(first)? };
-    let root = projects.around(&folder, Reach::Near)?.root.clone();
-    let failed = |it| Error::usage(format!("cannot run git: {it}"));
-    let revision = Revision::open(&root, name).map_err(failed)?;
-    let revision =
-        revision.ok_or_else(|| Error::usage(format!("git does not know the revision `{name}`")))?;
-    let files = revision.files().map_err(failed)?;
-    let settings = projects.named_settings.clone();
-    let tree = Tree::new(root.clone(), files, &revision);
-    let mut before = Project::open(&tree, settings).map_err(unreadable_settings)?;
-    let mut left: Vec<usize> = (0..before.stacks.len()).collect();
-    let mut found = Vec::new();
-    for new in jobs {
-        let files: Vec<_> =
-            new.files.iter().map(|it| absolute(it, &before)).collect::<Result<_, _>>()?;
-        let new_name = new.name.clone().or_else(|| folder_name(&new));
-        let best = before.earlier(&left, new_name.as_deref(), &files);
-        let job = match best {
-            Some(at) => {
-                let stack = before.stacks[left.remove(at)].clone();
-                Some(before_of(&stack, &mut before, &revision, projects)?)
-            }
-            // Nothing deployed it, but it may have been there.
-            None if !all && files.iter().all(|it| tree.has(it)) => {
-                Some(Job { from: None, nodes: None, ..new.clone() })
-            }
-            None => None,
-        };
-        let job = job.map(|it| Job { name: new_name, ..it });
-        found.push((job, Some(new)));
-    }
-    if all {
-        for at in left {
-            let stack = before.stacks[at].clone();
-            if choose::below(&root, &folder, std::slice::from_ref(&stack)).next().is_some() {
-                let mut job = before_of(&stack, &mut before, &revision, projects)?;
-                job.name = name_of(&root, &stack);
-                found.push((Some(job), None));
-            }
-        }
-    }
-    let revision = Arc::new(revision);
-    let pair = |(job, new): (Option<Job>, Option<Job>)| {
-        let (job, files) = (job.map(Box::new), revision.clone());
-        Pair { old: Old::Revision { job, files, name: name.to_owned() }, new }
+    let directory = match deploys.first().filter(|_| is_named) {
+        Some(first) => first.directory()?,
+        None => projects.here.clone(),
     };
-    Ok(found.into_iter().map(pair).collect())
-}
-
-/// What is to be read of a stack at a revision.
-fn before_of(
-    stack: &crate::project::Deployment,
-    project: &mut Project,
-    files: &dyn Files,
-    projects: &Projects,
-) -> Result<Job, Error> {
-    let paths =
-        |all: &[String]| all.iter().map(|it| projects.shown(project.path(it))).collect::<Vec<_>>();
-    let job = Job {
-        files: paths(&stack.files),
-        name: stack.name.clone(),
-        sourced: paths(&stack.env_files),
-        given: stack.given.clone(),
-        made: stack.made.iter().map(|it| project.path(it)).collect(),
-        ..Job::default()
+    let root = projects.around(&directory, Reach::Near)?.root.clone();
+    let mut earlier = EarlierProject::open(&root, name, projects.named_settings.clone())?;
+    let mut versions = Vec::new();
+    for new in deploys {
+        versions.push((earlier.version_of(&new, &new.stack_name(), is_named)?, Some(new)));
+    }
+    if !is_named {
+        versions.extend(earlier.removed(&directory)?.into_iter().map(|old| (Some(old), None)));
+    }
+    let pair = |(old, new): (Option<Deploy>, Option<Deploy>)| {
+        let deploy = old.map(|mut old| {
+            old.env_files.extend(args.stack.env_files.iter().cloned());
+            Box::new(old.map_paths(|it| projects.shown(it)))
+        });
+        Pair { old: Old::Revision { deploy, files: earlier.texts(), name: name.to_owned() }, new }
     };
-    let folder = project.folder(stack);
-    let settings = project.settings(&folder, files).map_err(unreadable_settings)?;
-    Ok(Job { settings, ..job })
-}
-
-fn absolute(path: &Path, project: &Project) -> Result<String, Error> {
-    Ok(project.relative(&std::path::absolute(path)?))
+    Ok(versions.into_iter().map(pair).collect())
 }

@@ -2,18 +2,16 @@
 //! which they say.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use crate::cli::args::Global;
 use crate::cli::declared::{Declared, Differences};
 use crate::cli::error::Error;
-use crate::cli::job::Job;
-use crate::cli::live::Swarm;
-use crate::cli::plan as planning;
+use crate::cli::live;
+use crate::cli::refusal;
 use crate::cli::swarm_args::Engine;
 use crate::cluster::Cluster;
+use crate::deploy::Deploy;
 use crate::plan::{self, Assumptions, Policy, WhatIf};
-use crate::stack::environment::Given;
 
 /// A stack as its files say it, and the swarm as it is.
 pub(super) struct Files {
@@ -23,14 +21,18 @@ pub(super) struct Files {
 
 impl Files {
     /// Reads both. None where the files cannot be used.
-    pub(super) fn read(job: &Job, engine: &Engine, global: &Global) -> Result<Option<Self>, Error> {
-        let live = Swarm::asked_for(true, engine, global)?.map(Arc::new);
+    pub(super) fn read(
+        job: &Deploy,
+        engine: &Engine,
+        global: &Global,
+    ) -> Result<Option<Self>, Error> {
+        let live = live::asked_for(true, engine, global)?;
         // What only the deploy was given is no reason to differ.
-        let given = Given { others: true, ..job.given.clone() };
-        let mut ready = Job { live, nodes: None, given, ..job.clone() }.read()?;
-        let Some(cluster) = planning::inventory(&mut ready) else { return Ok(None) };
+        let inputs = Deploy { live, ..job.without_nodes().with_unknown_variables() }.read()?;
+        let cluster = inputs.cluster.clone().filter(|_| refusal::check_inventory(&inputs));
+        let Some(cluster) = cluster else { return Ok(None) };
         let running = cluster.running.clone().unwrap_or_default();
-        let declared = Declared::read(ready, &cluster.existing(), &running);
+        let declared = Declared::read(inputs, &running);
         Ok(declared.map(|declared| Self { declared, cluster }))
     }
 

@@ -16,7 +16,6 @@ use serde_json::Value;
 use crate::cli::args::{Global, ListFormat, Stack};
 use crate::cli::choose;
 use crate::cli::error::Error;
-use crate::cli::job::Job;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::Engine;
@@ -137,7 +136,7 @@ fn job(
     deploy: &Deploy,
     name: Option<&str>,
     global: &Global,
-) -> Result<Option<Job>, Error> {
+) -> Result<Option<crate::deploy::Deploy>, Error> {
     let files = if args.files.is_empty() { &deploy.files } else { &args.files };
     let is_readable = !files.iter().any(|it| it == Path::new("-"));
     let stack = Stack {
@@ -150,7 +149,7 @@ fn job(
     if !is_readable || (files.is_empty() && name.is_none()) {
         return Ok(None);
     }
-    match choose::one(&stack, &mut Projects::new(global)?) {
+    match choose::one(&[], &stack, &mut Projects::new(global)?) {
         Ok(job) => Ok(Some(job)),
         Err(Error::Usage(_)) if files.is_empty() => Ok(None),
         Err(error) => Err(error),

@@ -65,7 +65,7 @@ pub(super) fn all(context: &ActionContext) -> Option<Action> {
     for (_, it) in snapshot.sources.all().take(known) {
         texts.add(it.name.clone(), it.text.clone());
     }
-    let mut analyze = |sources: &mut Sources| snapshot.analyze(sources, context.files);
+    let mut analyze = |sources: &mut Sources| snapshot.analyze(sources);
     let fixed = fix::fix(&texts, &snapshot.files, Safety::Safe, &mut analyze);
     let mut edits = Vec::new();
     for &file in &snapshot.files {

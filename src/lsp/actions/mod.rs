@@ -162,7 +162,7 @@ impl ActionContext<'_> {
             let it = self.snapshot.sources.get(source);
             sources.add(it.name.clone(), it.text.clone());
         }
-        self.snapshot.analyze(&mut sources, self.files)
+        self.snapshot.analyze(&mut sources)
     }
 
     /// Whether edits leave what a deploy sends as it is, and every file as readable as it was.

@@ -141,7 +141,10 @@ impl Server {
     /// file's directory.
     pub(in crate::lsp) fn settings_variables(&self, path: &Path, files: &Overlay) -> Vec<String> {
         let jobs = self.projects.stacks_of(path, files);
-        let mut paths: Vec<PathBuf> = jobs.into_iter().flat_map(|it| it.env_files).collect();
+        let mut paths: Vec<PathBuf> = jobs
+            .into_iter()
+            .flat_map(|it| [it.deploy.sourced, it.deploy.env_files].concat())
+            .collect();
         paths.push(self.projects.folder_of(path).join(".env"));
         let texts = paths.iter().filter_map(|it| files.text(it));
         let mut names: Vec<String> = texts

@@ -44,7 +44,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
         .get(name)
         .map(|it| (it.clone(), "the environment of the editor".to_owned()));
     let from_files = || {
-        let env_files = jobs.iter().flat_map(|it| it.env_files.iter().rev());
+        let env_files = jobs.iter().flat_map(|it| it.deploy.all_env_files().rev());
         env_files.into_iter().find_map(|file| {
             let text = files.text(file)?;
             let lines = crate::disk::env_file::lines(&text);
@@ -65,7 +65,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
             // Writing to a string cannot fail.
             let _ = write!(description, " is {shown}, from {source}");
         }
-        None if jobs.iter().any(|it| it.given.holds(name)) => {
+        None if jobs.iter().any(|it| it.deploy.given.holds(name)) => {
             description.push_str(" gets its value during the deploy");
         }
         None => description.push_str(" is not set"),

@@ -1,7 +1,5 @@
 //! A stack as one side of a comparison: what its deploy sends, now or as it was at a revision.
 
-pub mod object_names;
-
 use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -25,13 +23,24 @@ pub struct Side {
 impl Side {
     /// What the deploy of a stack sends. The contents of secrets and configs may come from elsewhere than
     /// the stack.
-    pub fn of(mut stack: Stack, name: &str, existing: &Existing, contents: &dyn Files) -> Self {
+    pub fn of(stack: Stack, name: &str, existing: &Existing, contents: &dyn Files) -> Self {
+        Self::convert(stack, name, existing, contents, true)
+    }
+
+    /// The same. Without `read_data`, only the sizes of secrets and configs are checked.
+    pub(super) fn convert(
+        mut stack: Stack,
+        name: &str,
+        existing: &Existing,
+        contents: &dyn Files,
+        read_data: bool,
+    ) -> Self {
         let (specs, problems) = convert::convert(&convert::Input {
             stack: &stack,
             namespace: name,
             existing,
             disk: contents,
-            read_data: true,
+            read_data,
         });
         stack.problems.extend(convert::check_name(name));
         stack.problems.extend(problems);

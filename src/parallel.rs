@@ -13,7 +13,7 @@ const MOST: usize = 16;
 const TOGETHER: usize = 8;
 
 /// Work in groups of a few, so many that no processor waits long for the last one.
-pub(super) fn groups<T>(work: Vec<T>) -> Vec<Vec<T>> {
+pub(crate) fn groups<T>(work: Vec<T>) -> Vec<Vec<T>> {
     let size = (work.len() / (processors() * 8)).clamp(1, TOGETHER);
     let mut work = work.into_iter();
     std::iter::from_fn(|| {
@@ -27,7 +27,7 @@ fn processors() -> usize {
 }
 
 /// Does all of the work.
-pub(super) fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync) -> Vec<R> {
+pub(crate) fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync) -> Vec<R> {
     let count = work.len();
     let extra_threads = if count > 1 { processors().min(count).min(MOST) - 1 } else { 0 };
     let queue = Mutex::new(work.into_iter().enumerate());

@@ -1,0 +1,90 @@
+//! Messages for inputs that a command cannot work with: a stack that Docker refuses, and an
+//! inventory with mistakes.
+
+use std::path::PathBuf;
+
+use crate::cli::{args, terminal};
+use crate::cluster::Kind;
+use crate::deploy::Inputs;
+use crate::deploy::compare::Refused;
+use crate::invisible::Invisible;
+use crate::output::{self, Checked};
+use crate::rules;
+use crate::source::{Sources, Span};
+use crate::stack::{self, Stack, Verdict};
+use crate::value::shell;
+
+/// Reports why Docker refuses a stack, and the command that shows all of its problems.
+pub(super) fn report(inputs: &Inputs, stack: Stack, verdict: Verdict, args: &args::Stack) {
+    report_refused(inputs, Refused { sources: inputs.sources.clone(), stack, verdict }, args);
+}
+
+/// The same for a stack that has its own copy of the sources.
+pub(super) fn report_refused(inputs: &Inputs, refused: Refused, args: &args::Stack) {
+    terminal::complain(&describe(inputs, refused, args.show_secrets));
+    let files = inputs.files.iter().map(|id| PathBuf::from(&inputs.sources.get(*id).name));
+    let mut options = args::Stack { files: files.collect(), nodes: None, ..args.clone() }.options();
+    // Standard input cannot be read again.
+    options.retain(|it| it.1 != "<stdin>");
+    let options: Vec<_> =
+        options.iter().map(|(name, value)| format!(" {name} {}", shell::word(value))).collect();
+    terminal::tell(&format!(
+        "run `swarm-plan check{}` to see all problems and how to fix them",
+        options.concat()
+    ));
+}
+
+/// Docker's error with its location. The error may quote the stack, so secrets are masked.
+pub(super) fn describe(inputs: &Inputs, refused: Refused, show_secrets: bool) -> String {
+    let Refused { mut sources, mut stack, verdict } = refused;
+    let docker = verdict.sentence();
+    let location = verdict.at.map(|span| format!("{}: ", location(&sources, span)));
+    // If only this program rejects the text, Docker has no error for it.
+    let mut errors = stack.files.iter().flat_map(|it| &it.document.errors);
+    let own = errors.find(|it| it.docker().is_empty()).map(|it| it.message().clone());
+    let mut message = match own {
+        Some(own) if docker.is_empty() => own.to_string(),
+        _ => format!("Docker's error: {docker}"),
+    };
+    if !show_secrets {
+        for problem in &stack.problems {
+            // An unreadable line of an env file may hold a secret, whatever it looks like.
+            if let stack::Fact::EnvFileLine { reason, .. } = &problem.fact
+                && let Some(line) = reason.repeated()
+            {
+                message = message.replace(line, "***");
+            }
+        }
+        let hidden = &inputs.secrets(&mut sources, &mut stack);
+        message = output::masked(&Checked { hidden, ..Checked::new(&sources, &[]) }, &message);
+    }
+    format!("{}{}", location.unwrap_or_default(), message.trim_end())
+}
+
+/// Reports the mistakes of the inventory, and returns whether it can be used despite them.
+pub(super) fn check_inventory(inputs: &Inputs) -> bool {
+    let mut is_usable = true;
+    for problem in &inputs.inventory {
+        let at = location(&inputs.sources, problem.span);
+        terminal::complain(&format!("{at}: {}", problem.message()));
+        is_usable &= !(problem.kind.is_unreadable() || is_misspelled(&problem.kind));
+        if let Some(cause) = Invisible::at(&inputs.sources, problem.span) {
+            let at = location(&inputs.sources, cause.span);
+            terminal::complain(&format!("{at}: this is {cause}; {}", cause.help()));
+            is_usable &= !matches!(problem.kind, Kind::UnknownKey { .. });
+        }
+    }
+    is_usable
+}
+
+/// Whether a key is most likely a typo for another one, whose value is then missing.
+fn is_misspelled(kind: &Kind) -> bool {
+    let Kind::UnknownKey { key, known } = kind else { return false };
+    rules::near(key, known.iter().copied()).is_some()
+}
+
+/// `file:line:column`, counted from one.
+fn location(sources: &Sources, span: Span) -> String {
+    let (line, column) = output::place(sources, span, span.start());
+    format!("{}:{line}:{column}", sources.get(span.source).name)
+}

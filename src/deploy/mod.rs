@@ -1,0 +1,193 @@
+//! One deploy, the same for all commands and for the language server.
+//!
+//! ```text
+//! project ─ found ─▶ Deploy ─ read ─▶ Inputs ─ prepare, analyze ─▶ specs, findings
+//! ```
+//!
+//! A [`Deploy`] says where everything comes from, and reads nothing. No command has defaults of its
+//! own, so no two commands can disagree.
+
+pub(crate) mod compare;
+pub(crate) mod earlier;
+mod error;
+mod inputs;
+pub(crate) mod neighbors;
+mod read;
+pub(crate) mod side;
+mod swarm;
+pub(crate) mod together;
+pub(crate) mod variables;
+
+pub(crate) use error::Error;
+pub(crate) use inputs::{Contents, Inputs};
+pub(crate) use read::{Texts, Workspace, directory_of, is_stdin, read_text};
+pub(crate) use swarm::Swarm;
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use crate::deploy::neighbors::Created;
+use crate::disk;
+use crate::output::About;
+use crate::project::{Deployment, Origin, Project, SettingsFile, deployed_by};
+use crate::settings::{Additions, Levels};
+use crate::stack::environment::Given;
+use crate::stack::neighbors::Neighbors;
+use crate::stack::unknown::Unknown;
+use crate::tools::{Flags, Tool};
+
+/// The deploy of one stack. Paths are as the user sees them, and `-` is standard input.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Deploy {
+    /// The stack files, in the order in which they are merged.
+    pub files: Vec<PathBuf>,
+    /// The name of the stack; `None` if it has to be guessed from the directory.
+    pub name: Option<String>,
+    /// Env files that the user names. Each line must be `NAME=value`.
+    pub env_files: Vec<PathBuf>,
+    /// Env files that a deploy script sources. Lines that only a shell understands are skipped.
+    pub sourced: Vec<PathBuf>,
+    /// Variables whose values only the deploy knows.
+    pub given: Given,
+    /// Absolute paths of files that only exist during the deploy.
+    pub made: Vec<PathBuf>,
+    /// The inputs that cannot be seen from the repository.
+    pub unknown: Unknown,
+    /// The evidence that the stack is deployed; `None` if the user names it.
+    pub from: Option<Origin>,
+    /// The program that deploys.
+    pub tool: Tool,
+    /// The flags of the deploy.
+    pub flags: Flags,
+    /// Whether unknown inputs count as absent.
+    pub strict: bool,
+    /// Whether images are looked up; `None` leaves that to the command.
+    pub images: Option<bool>,
+    /// The settings that apply.
+    pub settings: Option<Arc<SettingsFile>>,
+    /// The rules that run, and their severities.
+    pub levels: Levels,
+    /// The inventory, or a snapshot.
+    pub nodes: Option<PathBuf>,
+    /// The running swarm, which replaces the inventory.
+    pub live: Option<Arc<Swarm>>,
+    /// The other stacks of the swarm, as far as they are known.
+    pub neighbors: Arc<Neighbors>,
+    /// What the deploys of those stacks create before this one runs.
+    pub created_earlier: Arc<Created>,
+}
+
+/// A settings file with the keys that the public [`SettingsFile`] has no fields for.
+#[derive(Clone, Debug)]
+pub(crate) struct Configuration {
+    pub file: Arc<SettingsFile>,
+    pub additions: Arc<Additions>,
+}
+
+impl Configuration {
+    /// Reads the additional keys from the text of the file.
+    pub(crate) fn new(file: Arc<SettingsFile>) -> Self {
+        let text = file.sources.all().next();
+        let additions = text.map(|(id, source)| Additions::parse(id, &source.text));
+        Self { additions: Arc::new(additions.unwrap_or_default()), file }
+    }
+}
+
+impl Deploy {
+    /// The deploy of a stack of a repository, with absolute paths.
+    pub(crate) fn found(
+        project: &Project,
+        stack: &Deployment,
+        configuration: Option<&Configuration>,
+    ) -> Self {
+        let paths = |all: &[String]| all.iter().map(|it| project.path(it)).collect();
+        let is_listed = matches!(stack.from, Origin::Settings { .. });
+        let mut deploy = Self {
+            files: paths(&stack.files),
+            name: stack.name.clone(),
+            sourced: paths(if is_listed { &[] } else { &stack.env_files }),
+            env_files: paths(if is_listed { &stack.env_files } else { &[] }),
+            given: stack.given.clone(),
+            made: paths(&stack.made),
+            unknown: project.facts(stack).unknown,
+            from: Some(stack.from.clone()),
+            ..Self::default()
+        };
+        if let Some(configuration) = configuration {
+            deploy.configure(configuration);
+        }
+        deploy
+    }
+
+    /// Applies the settings. The paths of the stack files must still be absolute.
+    pub(crate) fn configure(&mut self, configuration: &Configuration) {
+        let Configuration { file, additions } = configuration;
+        self.given.names.extend(file.settings.given.iter().map(|it| it.value.clone()));
+        self.levels = file.levels(&self.files).with_additions(Arc::clone(additions));
+        self.tool = additions.tool_of(self.name.as_deref()).unwrap_or(self.tool);
+        self.strict = additions.strict;
+        self.images = additions.images;
+        self.settings = Some(Arc::clone(file));
+    }
+
+    /// Replaces each path that reports show, for example by a relative one.
+    pub(crate) fn map_paths(mut self, shown: impl Fn(PathBuf) -> PathBuf) -> Self {
+        for path in self.files.iter_mut().chain(&mut self.sourced).chain(&mut self.env_files) {
+            *path = shown(std::mem::take(path));
+        }
+        self
+    }
+
+    /// The same deploy for a reader that cannot see the environment it ran in.
+    pub(crate) fn with_unknown_variables(mut self) -> Self {
+        self.given.others = true;
+        self
+    }
+
+    /// The same deploy without an inventory or a swarm, for readers that only need the stack.
+    pub(crate) fn without_nodes(&self) -> Self {
+        Self { nodes: None, live: None, ..self.clone() }
+    }
+
+    /// The absolute directory of the first stack file.
+    ///
+    /// # Errors
+    ///
+    /// If the current directory is needed and does not exist.
+    pub(crate) fn directory(&self) -> Result<PathBuf, Error> {
+        directory_of(self.files.first().map(PathBuf::as_path))
+    }
+
+    /// All env files. A later one wins over an earlier one.
+    pub(crate) fn all_env_files(&self) -> impl DoubleEndedIterator<Item = &PathBuf> {
+        self.sourced.iter().chain(&self.env_files)
+    }
+
+    /// The script or list that deploys the stack, as a path from the repository's root.
+    pub(crate) fn script(&self) -> Option<&str> {
+        self.from.as_ref().and_then(deployed_by)
+    }
+
+    /// The name of the stack, or the guess that replaces it.
+    pub(crate) fn stack_name(&self) -> String {
+        let guess = || disk::stack_name(self.directory().as_deref().unwrap_or(Path::new("")));
+        self.name.clone().unwrap_or_else(guess)
+    }
+
+    /// The description of the stack in reports.
+    pub(crate) fn about(&self) -> About {
+        let shown = |path: &PathBuf| path.display().to_string();
+        About {
+            name: self.stack_name(),
+            files: self.files.iter().map(shown).collect(),
+            env_files: self.all_env_files().map(shown).collect(),
+            given: self.given.names.iter().cloned().collect(),
+            from: match &self.from {
+                None => "named by the user".to_owned(),
+                Some(Origin::Look) => "looks like a stack".to_owned(),
+                Some(Origin::Deployed { path, line }) => format!("deployed by {path}:{line}"),
+                Some(Origin::Settings { path, line }) => format!("listed in {path}:{line}"),
+            },
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! Reads the files of a deploy: from the disk, from a revision, or from an editor.
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use crate::cluster::{self, Cluster};
+use crate::deploy::{Deploy, Error, Inputs, variables};
+use crate::disk::decode::decode;
+use crate::disk::{self, Disk};
+use crate::project::WithMade;
+use crate::source::{Files, Sources};
+use crate::stack::environment::Environment;
+use crate::swarm::convert::Existing;
+
+/// A source of files that threads can share.
+pub(crate) type Texts = Arc<dyn Files + Send + Sync>;
+
+/// The files and variables that a deploy is read from.
+#[derive(Clone)]
+pub(crate) struct Workspace {
+    /// The stack files and all files that they name.
+    pub files: Texts,
+    /// The inventory. It describes today's nodes, so it is never read from a revision.
+    pub inventories: Texts,
+    /// The variables of the shell.
+    pub variables: Environment,
+    /// In an editor, the directory of documents that have never been saved. An editor also skips
+    /// unreadable files instead of failing, and does not see the variables of the deploy.
+    pub editor: Option<PathBuf>,
+}
+
+impl Workspace {
+    /// The disk and the variables of this process.
+    pub(crate) fn disk() -> Self {
+        let files: Texts = Arc::new(Disk);
+        let inventories = Arc::clone(&files);
+        Self { files, inventories, variables: variables::of_process(), editor: None }
+    }
+
+    /// The same workspace with the stack's files from another source, such as a revision.
+    pub(crate) fn with_files(&self, files: Texts) -> Self {
+        Self { files, ..self.clone() }
+    }
+
+    /// Reads a text. In an editor, an unreadable file gives `None` instead of an error.
+    pub(super) fn text(&self, path: &Path, files: &dyn Files) -> Result<Option<String>, Error> {
+        match self.editor {
+            Some(_) => Ok(files.read(path).ok().and_then(|bytes| decode(bytes).ok())),
+            None => read_from(path, files).map(Some),
+        }
+    }
+
+    fn directory(&self, deploy: &Deploy) -> Result<PathBuf, Error> {
+        let Some(unsaved) = &self.editor else { return deploy.directory() };
+        let first = deploy.files.first().or(deploy.nodes.as_ref());
+        let parent = first.and_then(|it| it.parent()).filter(|it| it.is_absolute());
+        Ok(parent.unwrap_or(unsaved).to_owned())
+    }
+}
+
+impl Deploy {
+    /// Reads the inputs from the disk.
+    ///
+    /// # Errors
+    ///
+    /// If a stack file, an env file or the inventory cannot be read.
+    pub(crate) fn read(self) -> Result<Inputs, Error> {
+        self.read_from(&Workspace::disk())
+    }
+
+    /// Reads the inputs for a swarm that several deploys share. They get no copy of it.
+    ///
+    /// # Errors
+    ///
+    /// As [`Deploy::read`].
+    pub(crate) fn read_for(self, cluster: &Cluster) -> Result<Inputs, Error> {
+        let release = self.levels.docker(Some(cluster));
+        let levels = self.levels.with_docker(release);
+        let inputs = Self { nodes: None, live: None, levels, ..self }.read()?;
+        Ok(Inputs { existing: inputs.deploy.existing_in(Some(cluster)), ..inputs })
+    }
+
+    /// The objects that exist in a swarm when this deploy starts.
+    pub(super) fn existing_in(&self, cluster: Option<&Cluster>) -> Existing {
+        let mut existing = cluster.map(Cluster::existing).unwrap_or_default();
+        self.created_earlier.add_to(&mut existing);
+        existing
+    }
+
+    /// Reads the inputs from a workspace.
+    ///
+    /// # Errors
+    ///
+    /// As [`Deploy::read`], but never in an editor.
+    pub(crate) fn read_from(self, workspace: &Workspace) -> Result<Inputs, Error> {
+        let working_dir = workspace.directory(&self)?;
+        let environment = variables::of_deploy(&self, workspace)?;
+        let mut sources = Sources::default();
+        let mut files = Vec::new();
+        for path in &self.files {
+            let Some(text) = workspace.text(path, &*workspace.files)? else { continue };
+            let name =
+                if is_stdin(path) { "<stdin>".to_owned() } else { path.display().to_string() };
+            files.push(sources.add(name, text));
+        }
+        let (cluster, inventory) = self.read_nodes(workspace, &mut sources)?.unzip();
+        let existing = self.existing_in(cluster.as_ref());
+        let release = self.levels.docker(cluster.as_ref());
+        Ok(Inputs {
+            sources,
+            files,
+            name: self.name.clone().unwrap_or_else(|| disk::stack_name(&working_dir)),
+            environment: environment.with_release(release).with_today(disk::clock::today()),
+            working_dir,
+            disk: WithMade { files: Arc::clone(&workspace.files), made: self.made.clone() },
+            cluster,
+            inventory: inventory.unwrap_or_default(),
+            existing,
+            in_editor: workspace.editor.is_some(),
+            deploy: self,
+        })
+    }
+
+    /// Reads the running swarm or the inventory, and adds its text to the sources.
+    fn read_nodes(
+        &self,
+        workspace: &Workspace,
+        sources: &mut Sources,
+    ) -> Result<Option<(Cluster, Vec<cluster::Problem>)>, Error> {
+        if let Some(swarm) = &self.live {
+            return Ok(Some(swarm.cluster(sources)));
+        }
+        let Some(path) = &self.nodes else { return Ok(None) };
+        Ok(workspace.text(path, &*workspace.inventories)?.map(|text| {
+            let source = sources.add(path.display().to_string(), text);
+            cluster::inventory::read(source, &sources.get(source).text)
+        }))
+    }
+}
+
+/// Whether a path stands for standard input.
+pub(crate) fn is_stdin(path: &Path) -> bool {
+    path.as_os_str() == "-"
+}
+
+/// The absolute directory of a file; the current directory for standard input or no file.
+///
+/// # Errors
+///
+/// If the current directory is needed and does not exist.
+pub(crate) fn directory_of(file: Option<&Path>) -> Result<PathBuf, Error> {
+    let parent = file.filter(|it| !is_stdin(it)).and_then(Path::parent);
+    let parent = parent.filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    disk::absolute(parent).map_err(|source| Error::Read { path: PathBuf::from("."), source })
+}
+
+/// Reads a file that the user names, which may be standard input or a shell's `<(…)`.
+///
+/// # Errors
+///
+/// If the file cannot be read or is not text.
+pub(crate) fn read_text(path: &Path) -> Result<String, Error> {
+    read_from(path, &Disk)
+}
+
+fn read_from(path: &Path, files: &dyn Files) -> Result<String, Error> {
+    let bytes = if is_stdin(path) {
+        disk::read_all(io::stdin().lock(), 0)
+    } else if disk::is_handed_over(path) {
+        disk::read_pipe(path)
+    } else {
+        // A revision only knows absolute paths.
+        disk::absolute(path).and_then(|it| files.read(&it))
+    };
+    let bytes = bytes.map_err(|source| match source.kind() {
+        io::ErrorKind::Unsupported => {
+            let text = format!("{source} (use `-` to read standard input)");
+            Error::Read { path: path.to_owned(), source: io::Error::new(source.kind(), text) }
+        }
+        _ => Error::Read { path: path.to_owned(), source },
+    })?;
+    decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })
+}

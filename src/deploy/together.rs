@@ -1,0 +1,178 @@
+//! The deploys of all stacks of one swarm, as one deploy that can be planned.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use crate::cluster::Cluster;
+use crate::deploy::compare::pruned;
+use crate::deploy::side::Side;
+use crate::deploy::{Contents, Deploy, Error, Inputs};
+use crate::plan::{self, Plan, Policy};
+use crate::scheduler::{self, Options};
+use crate::stack::{self, Stack, Verdict};
+use crate::swarm::spec::Specs;
+use crate::swarm::{manager, newer};
+
+/// A stack that Docker accepts.
+#[derive(Debug)]
+pub(crate) struct Member {
+    pub inputs: Inputs,
+    pub stack: Stack,
+    /// The specs as the manager stores them.
+    pub specs: Specs,
+}
+
+/// A stack that Docker or the manager refuses.
+#[derive(Debug)]
+pub(crate) struct Rejected {
+    pub inputs: Inputs,
+    pub stack: Stack,
+    pub verdict: Verdict,
+}
+
+/// The stacks of one swarm, in the order of their deploys.
+#[derive(Debug)]
+pub(crate) struct Together {
+    pub members: Vec<Member>,
+    pub rejected: Vec<Rejected>,
+    /// The swarm without the services that `--prune` removes.
+    pub cluster: Cluster,
+    /// The specs of all members. With several members, the keys of the services only give the order.
+    pub specs: Specs,
+}
+
+impl Together {
+    /// Prepares deploys, which are sorted in the order in which they run.
+    ///
+    /// # Errors
+    ///
+    /// If a file cannot be read.
+    pub(crate) fn prepare(deploys: Vec<Deploy>, mut cluster: Cluster) -> Result<Self, Error> {
+        let (mut members, mut rejected) = (Vec::new(), Vec::new());
+        let running = cluster.running.clone();
+        for deploy in deploys {
+            let mut inputs = deploy.read_for(&cluster)?;
+            let Side { mut stack, mut specs } = inputs.prepare(Contents::Unread);
+            stack.problems.extend(manager::refusals(&stack, &specs));
+            if let Some(verdict) = stack::verdict(&stack.problems) {
+                rejected.push(Rejected { inputs, stack, verdict });
+                continue;
+            }
+            if let Some(running) = &running {
+                inputs.resolve_images(&mut specs, running);
+                if let Cow::Owned(remaining) = pruned(&cluster, running, &inputs, &specs) {
+                    cluster = remaining;
+                }
+            }
+            let specs = newer::read(&specs, running.as_ref().and_then(|it| it.api));
+            members.push(Member { inputs, stack, specs });
+        }
+        Ok(Self { specs: merge(&members), members, rejected, cluster })
+    }
+
+    /// The names of the stacks.
+    pub(crate) fn names(&self) -> Vec<&str> {
+        self.members.iter().map(|it| it.inputs.name.as_str()).collect()
+    }
+
+    /// The ports of the routing mesh that a stack cannot publish because an earlier one does. Each
+    /// comes with the service that holds it, and the one that Swarm refuses.
+    pub(crate) fn port_conflicts(&self) -> Vec<(u32, &str, &str)> {
+        let mut holders = BTreeMap::new();
+        let mut conflicts = Vec::new();
+        for spec in self.specs.services.values() {
+            let ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+            for port in ports.filter(|it| it.is_ingress() && it.published_port != 0) {
+                let key = (port.published_port, port.transport());
+                let holder = *holders.entry(key).or_insert(spec.name.as_str());
+                if holder != spec.name {
+                    conflicts.push((port.published_port, holder, spec.name.as_str()));
+                }
+            }
+        }
+        conflicts
+    }
+
+    /// Translates the `min-available` settings of all members to the names of services in the swarm.
+    pub(crate) fn min_available(&self) -> BTreeMap<String, u64> {
+        let mut all = BTreeMap::new();
+        for Member { inputs, specs, .. } in &self.members {
+            for (key, count) in &inputs.deploy.levels.policy().min_available {
+                let name = specs.services.get(key).map_or(key, |spec| &spec.name);
+                all.insert(name.clone(), *count);
+            }
+        }
+        all
+    }
+
+    /// The request that plans all members.
+    pub(crate) fn request<'a>(
+        &'a self,
+        title: &'a str,
+        policy: &'a Policy,
+        what_if: &'a plan::WhatIf,
+        assumptions: plan::Assumptions,
+    ) -> plan::Request<'a> {
+        let Self { specs, cluster, .. } = self;
+        plan::Request { stack: title, specs, cluster, policy, what_if, assumptions }
+    }
+
+    /// Corrects a plan of several stacks: services get back their names in the stack files, and
+    /// the order of the stacks is not left to chance.
+    pub(crate) fn restore<'a>(&'a self, plan: &mut Plan<'a>) {
+        if self.members.len() < 2 {
+            return;
+        }
+        let keys = self.members.iter().flat_map(|it| it.specs.services.keys());
+        for (service, key) in plan.services.iter_mut().zip(keys) {
+            service.key = Some(key);
+        }
+        if plan.order.is_some() && self.has_known_order() && !self.order_matters_in_a_stack() {
+            (plan.order, plan.order_waits) = (None, None);
+            plan.order_remedies.clear();
+        }
+    }
+
+    /// Whether one script deploys all members.
+    fn has_known_order(&self) -> bool {
+        let mut scripts = self.members.iter().map(|it| it.inputs.deploy.script());
+        let first = scripts.next().flatten();
+        first.is_some() && scripts.all(|it| it == first)
+    }
+
+    /// Whether the random order of the services within one stack decides which tasks run.
+    fn order_matters_in_a_stack(&self) -> bool {
+        let mut cluster = self.cluster.clone();
+        for Member { specs, .. } in &self.members {
+            let services: Vec<_> = specs.services.values().collect();
+            if scheduler::order_matters(&services, &cluster, &Options::of(specs, &cluster))
+                .is_some()
+            {
+                return true;
+            }
+            cluster = plan::deployed(specs, cluster);
+        }
+        false
+    }
+}
+
+fn merge(members: &[Member]) -> Specs {
+    if let [only] = members {
+        return only.specs.clone();
+    }
+    let mut all = Specs::default();
+    for (index, Member { specs, .. }) in members.iter().enumerate() {
+        // The planner deploys services in the order of their keys.
+        let services = specs.services.iter();
+        all.services
+            .extend(services.map(|(key, spec)| (format!("{index:06} {key}"), spec.clone())));
+        for (name, network) in &specs.networks {
+            all.networks.entry(name.clone()).or_insert_with(|| network.clone());
+        }
+        all.external_networks.extend(specs.external_networks.iter().cloned());
+    }
+    all.external_networks.retain(|name| !all.networks.contains_key(name));
+    all.external_networks.sort();
+    all.external_networks.dedup();
+    all
+}
