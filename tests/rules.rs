@@ -314,3 +314,71 @@ fn messages_say_what_they_are_about() {
         }
     }
 }
+
+/// The severities of the findings about secrets in plain text for one service.
+fn secret_severities(service: &str) -> Vec<Severity> {
+    let text = format!("services:\n  app:\n    image: example.com/shop:4.2\n    {service}\n");
+    let findings = Case::of(&text).check().analysis.diagnostics;
+    findings.iter().filter(|it| it.rule.starts_with("secret-in-")).map(|it| it.severity).collect()
+}
+
+#[test]
+fn a_weak_password_is_an_error() {
+    for service in [
+        "environment: {DB_PASSWORD: admin123}",
+        "environment: {DB_PASSWORD: changeme}",
+        "environment: {DB_PASSWORD: root}",
+        "environment: {DB_PASSWORD: 123456}",
+        "environment: {JWT_SECRET: supersecret}",
+        "environment: {DB_URL: 'postgres://app:postgres@db/app'}",
+        "environment: ['DB_PASSWORD=${PASSWORD:-Kx9-vTq27LmW}']",
+        "command: redis-server --requirepass secret",
+    ] {
+        assert_eq!(secret_severities(service), [Severity::Error], "{service}");
+    }
+}
+
+#[test]
+fn placeholders_samples_and_hashes_are_warnings() {
+    for service in [
+        "environment: {DB_PASSWORD: <password>}",
+        "environment: {DB_URL: 'postgres://app:PLACEHOLDER@db/app'}",
+        "environment: ['API_KEY=${KEY:-yourapikeyhere}']",
+        "environment: ['DB_PASSWORD=${PASSWORD:-myp@ssw0rd}']",
+        "environment: ['DB_PASSWORD=${PASSWORD:-postgres}']",
+        "labels: ['traefik.http.middlewares.a.basicauth.users=admin:$$apr1$$abc$$tobedone']",
+        "environment: {DB_PASSWORD: db_login_v2}\nsecrets: {db_login_v2: {external: true}}",
+    ] {
+        assert_eq!(secret_severities(service), [Severity::Warning], "{service}");
+    }
+}
+
+#[test]
+fn names_references_and_format_strings_are_not_secrets() {
+    for service in [
+        "environment: {Jwt__Secret: 'FILE:/run/secrets/jwt'}",
+        "environment: {SESSION_SECRET: '@/run/secrets/session'}",
+        "environment: {CREDENTIAL: root@example.org-main}",
+        "labels: {caddy.forward_auth: 'gatekeeper:9091'}",
+        r#"command: [sh, -c, "echo 'DB_PASSWORD=\"'$$DB_PASSWORD'\"' > a.py"]"#,
+        r#"command: [sh, -c, "printf 'password=%s\\n' $$WORD > a.ini"]"#,
+        "command: [sh, -c, 'serve --api-token=v1-$$TOKEN']",
+    ] {
+        assert_eq!(secret_severities(service), [], "{service}");
+    }
+}
+
+#[test]
+fn the_fix_gives_each_password_its_own_secret() {
+    let service =
+        "    image: postgres:17\n    environment:\n      POSTGRES_PASSWORD: Kx9-vTq27LmW\n";
+    let text = format!("services:\n  orders:\n{service}  users:\n{service}");
+    let mut paths = BTreeSet::new();
+    for stack in ["blog", "crm"] {
+        let case = Case { name: Some(stack.to_owned()), ..Case::of(&text) };
+        let fixes = case.check().analysis.diagnostics.into_iter().filter_map(|it| it.fix);
+        let edits = fixes.flat_map(|it| it.edits).map(|it| it.replacement);
+        paths.extend(edits.filter(|it| it.contains("/run/secrets/")));
+    }
+    assert_eq!(paths.len(), 4, "{paths:?}");
+}

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use crate::secret::command::{Hit, hit};
 use crate::secret::name::{Level, level};
+use crate::secret::reference::has_shell_variable;
 use crate::secret::shell::Word;
 use crate::secret::strength::looks_random;
 use crate::secret::value::{is_number, judge};
@@ -124,6 +125,7 @@ fn place_of_password(text: &str) -> Option<Range<usize>> {
 }
 
 fn report(name: &str, word: &Word, part: Range<usize>, level: Level, hits: &mut Vec<Hit>) {
-    let gravity = word.text.get(part.clone()).and_then(|it| judge(it, level));
+    let literal = word.text.get(part.clone()).filter(|it| !has_shell_variable(it));
+    let gravity = literal.and_then(|it| judge(it, level));
     hits.extend(gravity.map(|gravity| hit(name, word, &part, level, gravity)));
 }

@@ -1,6 +1,7 @@
 //! What has been found in one text so far: the first finding of a place keeps it.
 
 use crate::secret::leak::{Confidence, Gravity, Leak, LeakKind};
+use crate::secret::strength::is_sample;
 use crate::secret::written::Written;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -26,13 +27,17 @@ impl Findings {
     /// Adds a leak unless its place is taken.
     pub(super) fn add(&mut self, written: &Written, found: Found) {
         let range = written.range(&found.range);
+        let in_default = written.in_default(&found.range);
+        let value = written.text.get(found.range).unwrap_or_default();
+        let has_shape = matches!(found.kind, LeakKind::Token { .. } | LeakKind::PrivateKey);
+        let is_example = in_default && !has_shape && is_sample(value);
         let leak = Leak {
             kind: found.kind,
             name: found.name,
-            gravity: found.gravity,
+            gravity: if is_example { found.gravity.min(Gravity::Minor) } else { found.gravity },
             confidence: found.confidence,
-            in_default: written.in_default(&found.range),
-            length: written.text.get(found.range).map_or(0, |it| it.chars().count()),
+            in_default,
+            length: value.chars().count(),
             range: range.clone(),
         };
         self.take(range, Some(leak));

@@ -193,13 +193,25 @@ fn user_and_password(name: &str, range: &Range<usize>, written: &Written, found:
     }
 }
 
+/// How password hashes start, and their schemes. Caddy takes bcrypt in base64.
+const HASH_PREFIXES: &[(&str, &str)] = &[
+    ("JDJh", "bcrypt"),
+    ("JDJ5", "bcrypt"),
+    ("$2a$", "bcrypt"),
+    ("$2b$", "bcrypt"),
+    ("$2y$", "bcrypt"),
+    ("$apr1$", "apr1"),
+    ("{SHA}", "SHA-1"),
+];
+
 fn password(name: &str, range: Range<usize>, written: &Written, found: &mut Findings) {
     let value = &written.text[range.clone()];
     if let Some(gravity) = judge_password(value) {
-        // `$2a$` in base64, as Caddy takes it.
-        let is_hash = value.starts_with("JDJh") || value.starts_with("JDJ5");
-        let kind = if is_hash { LeakKind::Hash { scheme: "bcrypt" } } else { LeakKind::Named };
-        let gravity = if is_hash { Gravity::Minor } else { gravity };
+        let scheme = HASH_PREFIXES.iter().find(|(prefix, _)| value.starts_with(prefix));
+        let (kind, gravity) = match scheme {
+            Some((_, scheme)) => (LeakKind::Hash { scheme }, Gravity::Minor),
+            None => (LeakKind::Named, gravity),
+        };
         let confidence = Confidence::Medium;
         found.add(written, Found { range, kind, name: Some(name.to_owned()), gravity, confidence });
     }

@@ -47,7 +47,8 @@ fn is_filler(value: &str) -> bool {
 
 /// Words that tell somebody to put the value there.
 fn is_phrase(value: &str) -> bool {
-    const GLUED: &[&str] = &["replaceme", "redacted", "todo", "fixme", "tbd", "dummy", "notset"];
+    const GLUED: &[&str] =
+        &["replaceme", "redacted", "todo", "fixme", "tbd", "dummy", "notset", "placeholder"];
     const WHAT: &[&str] = &[
         "password", "passwd", "pass", "secret", "token", "key", "api", "here", "strong", "db",
         "value", "own", "the", "your", "a",
@@ -69,8 +70,14 @@ fn is_phrase(value: &str) -> bool {
         "not" => next(at) == "set",
         "here" => at > 0 && WHAT.contains(&words[at - 1]),
         word if VERBS.contains(&word) => at == 0 && WHAT.contains(&next(at)),
-        word => GLUED.contains(&word) && words.len() < 4,
+        word => (GLUED.contains(&word) || is_glued_phrase(word)) && words.len() < 4,
     })
+}
+
+/// Whether a word is a phrase without separators, such as `yourapikeyhere`.
+fn is_glued_phrase(word: &str) -> bool {
+    let names_secret = ["key", "pass", "secret", "token"].iter().any(|it| word.contains(it));
+    names_secret && (word.starts_with("your") || word.ends_with("here"))
 }
 
 #[cfg(test)]
@@ -99,6 +106,8 @@ mod tests {
             "change_me_please",
             "TODO",
             "redacted",
+            "PLACEHOLDER",
+            "yourapikeyhere",
             "prefix-<your-id>",
         ] {
             assert!(is_placeholder(value), "{value}");

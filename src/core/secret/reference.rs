@@ -15,7 +15,9 @@ enum Mark {
 
 const MARKS: &[Mark] = &[
     // Files and stores of secrets.
-    Begins("/run/secrets/"),
+    Holds("/run/secrets/"),
+    Begins("@/"),
+    Begins("@./"),
     Begins("akv:"),
     Begins("arn:aws:"),
     Begins("awssm:"),
@@ -50,8 +52,10 @@ const MARKS: &[Mark] = &[
 
 /// Whether the value is fetched from elsewhere.
 pub(super) fn is_reference(value: &str) -> bool {
+    // A script that writes a configuration file leaves quotes around the value.
+    let value = value.strip_suffix("\\n").unwrap_or(value).trim_matches(['"', '\'']);
     let has = |mark: &Mark| match mark {
-        Begins(start) => value.starts_with(start),
+        Begins(start) => value.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start)),
         Holds(part) => value.contains(part),
         Within(start, end) => value.starts_with(start) && value.ends_with(end),
     };
@@ -60,6 +64,29 @@ pub(super) fn is_reference(value: &str) -> bool {
         || is_command(value)
         || is_variable(value)
         || is_tagged(value)
+        || is_format(value)
+}
+
+/// Whether the value is a conversion of `printf`, such as `%s` or `%s:%s`.
+fn is_format(value: &str) -> bool {
+    let mut conversions = value.split('%');
+    let is_filler = |text: &str| !text.replace("\\n", "").contains(char::is_alphanumeric);
+    value.contains('%')
+        && conversions.next().is_some_and(is_filler)
+        && conversions.all(|it| it.strip_prefix(['s', 'd', 'q', 'b', 'v']).is_some_and(is_filler))
+}
+
+/// Whether a word of a script contains a shell variable, such as `$TOKEN` or `${token}`.
+pub(super) fn has_shell_variable(word: &str) -> bool {
+    word.split('$').skip(1).any(|rest| {
+        let name = rest.split(|it: char| !it.is_ascii_alphanumeric() && it != '_').next();
+        let is_constant = name.is_some_and(|name| {
+            name.len() > 2
+                && name.starts_with(|it: char| it.is_ascii_uppercase())
+                && !name.contains(|it: char| it.is_ascii_lowercase())
+        });
+        is_constant || rest.starts_with('{') && rest.contains('}')
+    })
 }
 
 /// What a shell runs to get the value: `$(cat /run/secrets/x)`.

@@ -12,6 +12,23 @@ pub(super) fn is_weak(value: &str) -> bool {
         || segments(value).iter().all(is_common)
 }
 
+/// Whether a value is built around a word that samples use, also with digits and signs for letters,
+/// as in `myp@ssw0rd`.
+pub(super) fn is_sample(value: &str) -> bool {
+    const WORDS: &[&str] =
+        &["admin", "change", "default", "demo", "example", "pass", "sample", "secret", "test"];
+    let letter = |sign| match sign {
+        '@' | '4' => 'a',
+        '3' => 'e',
+        '1' | '!' => 'i',
+        '0' => 'o',
+        '$' | '5' => 's',
+        other => char::to_ascii_lowercase(&other),
+    };
+    let letters: String = value.chars().map(letter).collect();
+    WORDS.iter().any(|it| letters.contains(it))
+}
+
 /// Whether a word in lower case is made of common words: `mypassword`.
 fn is_common(word: &str) -> bool {
     let is_listed = |it: &str| words().common.contains(it) || words().weak.contains(it);
@@ -39,11 +56,12 @@ pub(super) fn looks_random(value: &str) -> bool {
         && !is_placeholder(value)
 }
 
-/// `db.example.com:5432`, `10.0.0.1`, `registry/image:1.2`.
+/// Whether a value starts with a host: `db.example.com`, `10.0.0.1`, `login:9091`.
 fn is_host(value: &str) -> bool {
-    let host = value.split([':', '/']).next().unwrap_or_default();
+    let address = value.split('/').next().unwrap_or_default();
+    let (host, port) = address.split_once(':').unwrap_or((address, ""));
     let parts: Vec<&str> = host.split('.').collect();
-    parts.len() > 1
+    (parts.len() > 1 || port.parse::<u16>().is_ok())
         && parts.iter().all(|it| !it.is_empty() && it.len() < 20)
         && host.bytes().all(|it| it.is_ascii_alphanumeric() || b".-_".contains(&it))
 }

@@ -136,7 +136,8 @@ fn is_duration(value: &str) -> bool {
     true
 }
 
-/// What a token never looks like: a description, the name of a host, or short names in a list.
+/// Whether a value is a description, a host name, an account such as `root@example.org-main`, or a
+/// list of short names. Tokens never look like these.
 fn is_description(value: &str) -> bool {
     const ENDINGS: &[&str] = &[
         "cloud", "co", "com", "de", "dev", "eu", "fr", "internal", "io", "lan", "local", "net",
@@ -151,7 +152,14 @@ fn is_description(value: &str) -> bool {
         && labels.clone().count() > 1
         && labels.all(is_label);
     let is_short = |it: &str| it.len() < 6 && it.bytes().all(|it| it.is_ascii_alphabetic());
-    is_sentence(value) || is_host || value.contains(',') && value.split(',').all(is_short)
+    let is_account = value.split_once('@').is_some_and(|(user, domain)| {
+        let has_ending = domain.split(['.', '-']).skip(1).any(|it| ENDINGS.contains(&it));
+        has_ending && domain.contains('.') && user.split('.').chain(domain.split('.')).all(is_label)
+    });
+    is_sentence(value)
+        || is_host
+        || is_account
+        || value.contains(',') && value.split(',').all(is_short)
 }
 
 /// The bytes of a key, as Zigbee's networks have it: `[1, 3, 5, …]`.

@@ -29,7 +29,7 @@
 //!
 //! ## Source
 //!
-//! docker/go-units, `ulimit.go`: `invalid ulimit type`. Reported in DocNow/docnow#85.
+//! moby/moby, `daemon/oci_linux.go`, and runc: `wrong rlimit value`. Reported in DocNow/docnow#85.
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
@@ -50,6 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 const KNOWN: &[&str] = &[
+    "as",
     "core",
     "cpu",
     "data",
@@ -68,7 +69,9 @@ const KNOWN: &[&str] = &[
 ];
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for limit in service.ulimits.iter().filter(|it| !KNOWN.contains(&it.name.value.as_str())) {
+    // The Engine converts the name to upper case, and passes it to the runtime unchecked.
+    let is_known = |name: &str| KNOWN.iter().any(|it| it.eq_ignore_ascii_case(name));
+    for limit in service.ulimits.iter().filter(|it| !is_known(&it.name.value)) {
         let near = nearest(&limit.name.value, KNOWN.iter().copied());
         let patch = near.and_then(|near| found.site(limit.name.span())?.rename(near));
         found

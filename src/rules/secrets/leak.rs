@@ -23,12 +23,29 @@ pub(super) fn report<'f>(
     }
     let finding = found.report(exposure.span, message(exposure));
     finding.note(readers(exposure));
-    if leak.gravity == Gravity::Placeholder {
-        finding.at_most(Severity::Info);
-    } else if leak.gravity == Gravity::Minor || leak.confidence == Confidence::Low {
+    if !is_certain(exposure) {
         finding.at_most(Severity::Warning);
     }
     Some(finding)
+}
+
+/// Values with fewer characters are often settings, unless the name says that they are passwords.
+const SHORTEST_SECRET: usize = 6;
+
+/// Whether the value is certainly a credential that the deploy uses, however easy it is to guess.
+fn is_certain(exposure: &Exposure) -> bool {
+    let leak = &exposure.leak;
+    match (leak.gravity, leak.confidence) {
+        (Gravity::Placeholder, _) | (_, Confidence::Low) => false,
+        (Gravity::Major, _) => true,
+        // A hash, the public half of a key pair, or a sample that the deploy can replace.
+        _ if matches!(leak.kind, LeakKind::Hash { .. } | LeakKind::Token { .. }) => false,
+        _ if leak.in_default => false,
+        (_, Confidence::High) => true,
+        (_, Confidence::Medium) => {
+            leak.length >= SHORTEST_SECRET && exposure.section != Section::Config
+        }
+    }
 }
 
 fn message(exposure: &Exposure) -> String {
@@ -37,6 +54,9 @@ fn message(exposure: &Exposure) -> String {
     let place = place(exposure);
     if let LeakKind::Hash { .. } = leak.kind {
         return format!("{default}{place} contains a password hash");
+    }
+    if leak.gravity == Gravity::Placeholder {
+        return format!("{default}{place} contains a placeholder for a secret");
     }
     let what = match leak.kind {
         LeakKind::PrivateKey => "private key",

@@ -6,6 +6,9 @@
 //! process in the container can read it too. A Docker secret is a file that only the containers of
 //! the service get.
 //!
+//! A password is an error, also if it is easy to guess. A placeholder such as `<password>`, or a
+//! sample as the default of a variable, is a warning.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -63,18 +66,27 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     let patch = as_secret(exposure, stack, found);
     if let Some(finding) = report(exposure, found) {
         finding.help(variable_help(exposure, stack));
-        finding.fix(Patch::risky(patch, "read it from a Docker secret"));
+        finding.fix(Patch::risky(patch, "move the value into a Docker secret"));
     }
 }
 
-/// The variable of a file instead of this one, and the secret behind it: to be created before the
-/// deploy.
+/// The longest name of a secret that Swarm accepts.
+const LONGEST_NAME: usize = 64;
+
+/// Replaces the variable with its `_FILE` variable and an external secret, which the user creates
+/// before the deploy.
 fn as_secret(exposure: &Exposure, stack: &Stack, found: &Findings) -> Option<Patch> {
     let name = exposure.leak.name.as_ref()?;
     let service = stack.service(exposure.service.as_ref()?)?;
     let row = file_variable(&image(service)?.value, name).filter(|it| it.verified)?;
     let file = row.name.filter(|_| row.modes.is_empty() && row.uid.is_none())?;
-    let secret = name.to_ascii_lowercase();
+    // The name of an external secret is global in the swarm, so it includes the stack and service.
+    let secret = [stack.surroundings.stack_name.as_str(), &service.name.value, name].join("_");
+    let secret = secret.trim_start_matches('_').to_ascii_lowercase();
+    let is_valid = |it: char| it.is_ascii_alphanumeric() || "_-.".contains(it);
+    if secret.len() > LONGEST_NAME || !secret.chars().all(is_valid) {
+        return None;
+    }
     let variables = &service.environment;
     let is_taken = variables.iter().any(|it| it.name.value == file)
         || stack.secrets.iter().any(|it| it.name.value == secret);

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use indexmap::IndexSet;
 
-use crate::secret::{self, Context, Leak, LeakKind, Text, find_in_words};
+use crate::secret::{self, Confidence, Context, Leak, LeakKind, Text, find_in_words};
 use crate::source::{Files, Place, SourceId, Sources, Span, Written};
 use crate::stack::Stack;
 use crate::stack::model::is_true;
@@ -91,6 +91,13 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
                 it.span.source = source;
             }
             found.append(&mut leaks);
+        }
+    }
+    // The name of a Docker secret is more likely a reference to it than a password.
+    for exposure in &mut found {
+        let value = sources.get(exposure.span.source).text.get(exposure.span.range());
+        if stack.secrets.iter().any(|it| Some(it.name.value.as_str()) == value) {
+            exposure.leak.confidence = Confidence::Low;
         }
     }
     found
