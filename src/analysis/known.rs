@@ -72,6 +72,7 @@ impl<'a> Known<'a> {
     pub(super) fn look_beside(&mut self) {
         let Self { request, stack, .. } = self;
         stack.beside = beside::read(stack, request.disk);
+        stack.surroundings = beside::Surroundings::read(stack, request.stack_name, request.disk);
         stack.neighbors = self.neighbors.clone();
         stack.beside.data_path_port =
             request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);

@@ -155,7 +155,7 @@ fn a_fix_that_needs_a_secret_says_how_to_create_it() {
                  POSTGRES_PASSWORD: Xk29vLqp71Zt\nsecrets: {other: {external: true}}\n";
     fs::write(&file, stack).unwrap();
     let output = run(folder.path(), &["--fix", "--unsafe-fixes", "db.yml"], "");
-    let to_do = "before the deploy, run `docker secret create postgres_password -`";
+    let to_do = "before the deploy, run `docker secret create db_db_postgres_password -`";
     assert!(err(&output).contains(to_do), "{}", err(&output));
     assert!(!err(&output).contains("Xk29vLqp71Zt") && !text(&file).contains("Xk29vLqp71Zt"));
 }

@@ -70,6 +70,9 @@ pub struct Stack {
     pub exposures: Vec<exposure::Exposure>,
     /// What files beside the stack say, once they have been read: see [`beside::read`].
     pub beside: beside::Beside,
+    /// The name of the stack, and facts about the files of its configs and secrets.
+    #[doc(hidden)]
+    pub surroundings: beside::Surroundings,
     /// What is known of the other stacks in the swarm.
     pub neighbors: Arc<neighbors::Neighbors>,
     /// Every use of a variable.
