@@ -12,6 +12,7 @@ use crate::project::path;
 use crate::project::script::{self, Script};
 use crate::project::stack_file::StackFile;
 use crate::project::tree::Tree;
+use crate::tools::{DOKPLOY_NETWORK, Tool};
 
 /// Larger files hold no deploy commands and are no stacks.
 const SIZE: u64 = 1 << 20;
@@ -27,6 +28,8 @@ pub(super) struct Texts {
     pub(super) silent: Vec<Script>,
     /// What is called like a stack and has no services.
     pub(super) nameless: Vec<LeftOut>,
+    /// The stack files whose content shows which tool deploys them.
+    pub(super) signs: BTreeMap<String, Tool>,
 }
 
 pub(super) fn read(tree: &Tree) -> Texts {
@@ -48,7 +51,8 @@ pub(super) fn read(tree: &Tree) -> Texts {
     let mut texts = Texts::default();
     for (path, found) in parts.into_iter().flatten().flatten() {
         match found {
-            Found::StackFile(it) => {
+            Found::StackFile(it, sign) => {
+                texts.signs.extend(sign.map(|tool| (path.clone(), tool)));
                 texts.stack_files.insert(path, it);
             }
             Found::Script(it) => texts.scripts.push(it),
@@ -60,7 +64,7 @@ pub(super) fn read(tree: &Tree) -> Texts {
 }
 
 enum Found {
-    StackFile(StackFile),
+    StackFile(StackFile, Option<Tool>),
     Script(Script),
     Silent(Script),
     Nothing,
@@ -77,7 +81,7 @@ fn one(tree: &Tree, path: &str, kind: Kind) -> Option<(String, Found)> {
             .flatten()
             .or_else(|| StackFile::read(&text))
     {
-        return Some((path.to_owned(), Found::StackFile(stack_file)));
+        return Some((path.to_owned(), Found::StackFile(stack_file, sign(&text))));
     }
     let mentions_deploy = script::mentions_deploy(&text)
         || kind == Kind::Yaml && script::lists(path, &text)
@@ -96,11 +100,18 @@ fn one(tree: &Tree, path: &str, kind: Kind) -> Option<(String, Found)> {
     let is_called_stack =
         discover::kind_of(path::name(path).as_ref()) == Some(discover::Kind::Stack);
     if is_called_stack && StackFile::is_meant(&text) {
-        return Some((path.to_owned(), Found::StackFile(StackFile::broken())));
+        return Some((path.to_owned(), Found::StackFile(StackFile::broken(), None)));
     }
     if !mentions_deploy {
         return is_called_stack.then(|| (path.to_owned(), Found::Nothing));
     }
     let script = Script { path: path.to_owned(), kind, text };
     Some((path.to_owned(), Found::Script(script)))
+}
+
+/// Returns the tool that the content of a stack file points to.
+fn sign(text: &str) -> Option<Tool> {
+    let is_comment = |at: usize| text[..at].rsplit('\n').next().is_some_and(|it| it.contains('#'));
+    let mut mentions = memmem::find_iter(text.as_bytes(), DOKPLOY_NETWORK).take(100);
+    mentions.any(|at| !is_comment(at)).then_some(Tool::Dokploy)
 }

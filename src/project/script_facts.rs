@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::project::placeholder;
-use crate::project::shell::{Output, Source, State};
+use crate::project::shell::{FileEdit, Output, Source, State};
+use crate::tools::Method;
 
 /// In the order of the texts.
 #[derive(Debug, Default)]
@@ -17,6 +18,10 @@ pub(super) struct ScriptFacts {
     pub(super) handed_on: Vec<(String, String)>,
     /// Files that Compose starts.
     pub(super) started: Vec<(String, Source)>,
+    /// Commands that can edit a YAML file in place.
+    pub(super) edits: Vec<FileEdit>,
+    /// The paths of the scripts that exceeded the budget. They can deploy more than was found.
+    pub(super) over_budget: Vec<String>,
 }
 
 /// A text that deploys, and where its lines stand.
@@ -41,6 +46,9 @@ pub(super) struct Deploy {
     pub(super) env_files: Vec<String>,
     pub(super) given: BTreeSet<String>,
     pub(super) others: bool,
+    pub(super) method: Method,
+    /// Why only a part of the stack is known, as a clause such as "`a.yml` is a template".
+    pub(super) partial: Option<String>,
 }
 
 /// One of the files that are deployed together.
@@ -49,6 +57,8 @@ pub(super) enum Wanted {
     File(Source),
     /// What a program prints.
     Printed(Output),
+    /// A path of the tree that need not look like a stack file, such as a playbook or a template.
+    Exact(String),
 }
 
 #[derive(Clone, Debug)]
@@ -106,6 +116,8 @@ impl ScriptFacts {
             env_files: state.env_files.clone(),
             given: state.given.clone(),
             others: state.others,
+            method: Method::default(),
+            partial: None,
         });
     }
 }

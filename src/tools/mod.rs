@@ -1,86 +1,214 @@
-//! The tools that deploy stacks, and the flags of a deploy.
+//! The tools that deploy stacks, and how each differs from a plain `docker stack deploy`.
+//!
+//! [`table`] has one row for each tool. `project/script/` recognizes the tools and records a [`Method`]
+//! for each stack. No tool is ever run.
 
-/// The program that deploys a stack.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Tool {
-    /// `docker stack deploy`.
-    #[default]
-    Docker,
-    /// `docker compose config | docker stack deploy -c -`.
-    ComposeConfig,
-    Portainer,
-    Dokploy,
-    Komodo,
-    SwarmCd,
-    DocoCd,
-    Ansible,
-}
+mod additions;
+mod ansible;
+pub(crate) mod compose;
+mod dokploy;
+mod env_files;
+mod findings;
+mod names;
+mod table;
+pub(crate) mod template;
+mod tree;
 
-impl Tool {
-    /// Every tool.
-    pub(crate) const ALL: [Self; 8] = [
-        Self::Docker,
-        Self::ComposeConfig,
-        Self::Portainer,
-        Self::Dokploy,
-        Self::Komodo,
-        Self::SwarmCd,
-        Self::DocoCd,
-        Self::Ansible,
-    ];
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
-    /// The name of the tool in the settings and in JSON.
-    pub(crate) fn word(self) -> &'static str {
-        match self {
-            Self::Docker => "docker",
-            Self::ComposeConfig => "compose-config",
-            Self::Portainer => "portainer",
-            Self::Dokploy => "dokploy",
-            Self::Komodo => "komodo",
-            Self::SwarmCd => "swarm-cd",
-            Self::DocoCd => "doco-cd",
-            Self::Ansible => "ansible",
-        }
-    }
-}
+pub(crate) use ansible::{InlineMapping, InlineMappings};
+pub(crate) use dokploy::NETWORK as DOKPLOY_NETWORK;
+pub(crate) use findings::adjust_findings;
+pub(crate) use table::Tool;
 
-/// The flags of `docker stack deploy` that change its result. `None` means that a flag is not given.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+use crate::source::{SourceId, Sources};
+use crate::stack::environment::{Environment, Given};
+use crate::stack::loader::Loader;
+use crate::stack::{self, Input, Stack};
+use crate::tools::env_files::GeneratedEnvFile;
+use crate::yaml::{self, Document};
+
+/// The flags of `docker stack deploy` that change its result. A flag is `None` if it is not known.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Flags {
-    pub prune: Option<bool>,
-    pub resolve_image: Option<ResolveImage>,
-    pub with_registry_auth: Option<bool>,
+    /// Whether services that left the stack are removed.
+    pub(crate) prune: Option<bool>,
+    /// When the registry is asked for the digest of an image.
+    pub(crate) resolve_image: Option<ResolveImage>,
+    /// Whether registry credentials are sent to the nodes.
+    pub(crate) with_registry_auth: Option<bool>,
 }
 
 impl Flags {
-    /// Takes the flags that are not given from a weaker source.
-    pub(crate) fn or(self, weaker: Self) -> Self {
+    /// Returns these flags, with the unknown ones taken from `other`.
+    pub(crate) fn or(self, other: Self) -> Self {
         Self {
-            prune: self.prune.or(weaker.prune),
-            resolve_image: self.resolve_image.or(weaker.resolve_image),
-            with_registry_auth: self.with_registry_auth.or(weaker.with_registry_auth),
+            prune: self.prune.or(other.prune),
+            resolve_image: self.resolve_image.or(other.resolve_image),
+            with_registry_auth: self.with_registry_auth.or(other.with_registry_auth),
         }
-    }
-
-    /// Whether the deploy removes the services that are no longer in the stack file.
-    pub(crate) fn prunes(self) -> bool {
-        self.prune.unwrap_or_default()
-    }
-
-    /// Whether the client looks up the digest of every image, which is its default.
-    pub(crate) fn resolves_all_images(self) -> bool {
-        self.resolve_image.unwrap_or_default() == ResolveImage::Always
     }
 }
 
-/// When the client asks the registry for the digest of a tag.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, clap::ValueEnum)]
+/// The values of `--resolve-image`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ResolveImage {
-    /// For each image
-    #[default]
     Always,
-    /// Only for an image other than the one that runs
     Changed,
-    /// For no image
     Never,
+}
+
+impl ResolveImage {
+    /// Parses a value as the Docker CLI spells it.
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
+        match name {
+            "always" => Some(Self::Always),
+            "changed" => Some(Self::Changed),
+            "never" => Some(Self::Never),
+            _ => None,
+        }
+    }
+}
+
+/// A `docker login` that precedes a deploy.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Login {
+    /// The registry as written, `docker.io` if the command names none, or `None` if it is not known.
+    pub(crate) registry: Option<String>,
+    /// The user name, if it is known.
+    pub(crate) user: Option<String>,
+}
+
+/// How one stack is deployed. Paths are relative to the root of the repository.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Method {
+    /// `None` if nothing identifies the tool.
+    pub(crate) tool: Option<Tool>,
+    /// The flags that the deploy command or the configuration of the tool sets.
+    pub(crate) flags: Flags,
+    /// The variables that the deploy exports with a value from the repository. They take precedence over
+    /// its env files.
+    pub(crate) variables: BTreeMap<String, String>,
+    /// The logins that precede the deploy in the same file.
+    pub(crate) logins: Vec<Login>,
+    /// The Compose command that prints the stack.
+    pub(crate) pipeline: Option<compose::Pipeline>,
+    /// The values with which the stack file is rendered as a Go template.
+    pub(crate) values_file: Option<String>,
+    /// The parts of the stack that are written in a playbook.
+    pub(crate) inline: Option<InlineMappings>,
+    /// The path and the content of an env file that the tool writes before it deploys.
+    pub(crate) generated_env_file: Option<(String, String)>,
+    /// Whether the tool is configured not to put hashes in the names of configs and secrets.
+    pub(crate) keeps_names: bool,
+}
+
+impl Method {
+    /// Returns the method of a tool in its default configuration.
+    pub(crate) fn with_tool(tool: Tool) -> Self {
+        Self { tool: Some(tool), ..Self::default() }
+    }
+
+    /// Returns the tool, which is Docker unless there is evidence of another.
+    pub(crate) fn tool(&self) -> Tool {
+        self.tool.unwrap_or(Tool::Docker)
+    }
+
+    /// Returns the flags of the deploy, including the defaults of the tool.
+    pub(crate) fn flags(&self) -> Flags {
+        self.flags.or(self.tool().behavior().flags)
+    }
+
+    /// Combines two ways in which a repository deploys the same stack.
+    ///
+    /// The stack is pruned if either prunes it, and a variable has a known value only if both agree on it.
+    pub(crate) fn merge(&mut self, mut other: Self) {
+        // A tool that is set up for a stack deploys it routinely. A script next to it is for bootstrapping.
+        let rank = |tool| match tool {
+            None => 0,
+            Some(Tool::Docker | Tool::ComposeConfig) => 1,
+            Some(_) => 2,
+        };
+        if rank(other.tool) > rank(self.tool) {
+            std::mem::swap(self, &mut other);
+        }
+        if rank(other.tool) < rank(self.tool) {
+            return;
+        }
+        let either = |a: Option<bool>, b: Option<bool>| match (a, b) {
+            (Some(true), _) | (_, Some(true)) => Some(true),
+            _ => a.and(b),
+        };
+        let (own, others) = (self.flags(), other.flags());
+        self.flags = Flags {
+            prune: either(own.prune, others.prune),
+            with_registry_auth: either(own.with_registry_auth, others.with_registry_auth),
+            resolve_image: own.resolve_image.or(others.resolve_image),
+        };
+        self.variables.retain(|name, value| other.variables.get(name) == Some(value));
+    }
+
+    /// Returns the environment in which [`stack::load`] loads the stack as the tool passes it to Docker.
+    ///
+    /// Variables that `environment` already has keep their values. `root` is the absolute path of the
+    /// repository.
+    pub(crate) fn environment(
+        &self,
+        mut environment: Environment,
+        root: &Path,
+        stack_name: &str,
+    ) -> Environment {
+        if !self.variables.is_empty() {
+            environment = environment.with_defaults(&self.variables);
+        }
+        if self.tool() == Tool::Docker {
+            return environment;
+        }
+        if self.tool().behavior().has_own_variables {
+            environment = environment.with(Given { others: true, ..environment.given().clone() });
+        }
+        environment.with_loader(Arc::new(ToolLoader {
+            method: self.clone(),
+            root: root.to_owned(),
+            stack_name: stack_name.to_owned(),
+        }))
+    }
+}
+
+/// Loads a stack as the tool of its method passes it to Docker.
+#[derive(Debug)]
+struct ToolLoader {
+    method: Method,
+    /// The absolute path of the repository.
+    root: PathBuf,
+    stack_name: String,
+}
+
+impl Loader for ToolLoader {
+    fn load(&self, sources: &mut Sources, input: &Input) -> Stack {
+        let behavior = self.method.tool().behavior();
+        let generated = match (&self.method.generated_env_file, behavior.generated_env_file) {
+            (Some((path, content)), _) => Some((self.root.join(path), content.as_str())),
+            (None, Some(name)) => Some((input.working_dir.join(name), "")),
+            (None, None) => None,
+        };
+        let disk = GeneratedEnvFile { disk: input.disk, generated };
+        let mut stack = (behavior.load)(self, sources, &Input { disk: &disk, ..*input });
+        if let Some(naming) = behavior.object_name.filter(|_| !self.method.keeps_names) {
+            names::rename(&mut stack, &self.stack_name, naming, input.disk);
+        }
+        stack
+    }
+}
+
+/// Loads the files without changing them.
+fn load_unchanged(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
+    let documents = parse_files(sources, input.files);
+    stack::load_documents(sources, input, documents, None)
+}
+
+fn parse_files(sources: &Sources, files: &[SourceId]) -> Vec<(SourceId, Document)> {
+    files.iter().map(|&file| (file, yaml::parse(file, &sources.get(file).text))).collect()
 }

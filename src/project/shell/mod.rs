@@ -10,6 +10,7 @@ mod expand;
 mod filter;
 mod find;
 mod parse;
+mod processing;
 mod program;
 mod quote;
 mod relevant;
@@ -18,6 +19,7 @@ mod state;
 mod turns;
 
 pub(super) use environment::is_name;
+pub(super) use processing::{FileEdit, Processing};
 pub(super) use relevant::used;
 pub(super) use run::Runner;
 pub(super) use state::{Output, Source, State};

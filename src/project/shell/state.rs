@@ -5,6 +5,7 @@ use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
 use crate::project::placeholder;
+use crate::project::shell::Processing;
 
 /// One way through a script: where nobody can say which branch is taken, there are several.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -69,6 +70,8 @@ pub(in crate::project) struct Output {
     pub(in crate::project) env_files: Vec<String>,
     /// Whether values may come from an env file that the repository does not keep.
     pub(in crate::project) others: bool,
+    /// The programs that produced it from its sources.
+    pub(in crate::project) processing: Processing,
 }
 
 /// A file as a script names it.
@@ -132,6 +135,7 @@ impl Output {
         self.sources.extend(more.sources);
         self.env_files.extend(more.env_files);
         self.others |= more.others;
+        self.processing.then(&more.processing);
         self.is_changed |= more.is_changed;
     }
 }

@@ -1,0 +1,74 @@
+//! The extension point for deploy tools that change a stack before Docker reads it.
+
+use std::fmt::Debug;
+use std::panic::{RefUnwindSafe, UnwindSafe};
+
+use crate::source::{Sources, Span};
+use crate::stack::{Input, Stack};
+
+/// Loads a stack as a deploy tool passes it to Docker.
+///
+/// [`load`](crate::stack::load) delegates to the loader of its environment, which in turn calls
+/// [`load_documents`](crate::stack::load_documents).
+pub trait Loader: Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
+    /// Returns the stack with the changes of the tool applied.
+    fn load(&self, sources: &mut Sources, input: &Input) -> Stack;
+}
+
+/// The effects of a deploy tool on a loaded stack.
+#[derive(Clone, Debug, Default)]
+pub struct ToolEffects {
+    /// Whether the documents differ from the files, so that edits to the files cannot be derived from them.
+    pub is_rewritten: bool,
+    /// Whether Compose merged the files instead of Docker.
+    pub is_merged: bool,
+    /// The values that Compose prints in a form that Docker refuses, and that no filter is known to repair.
+    pub compose_output: Vec<ComposeOutput>,
+}
+
+/// A value that `docker compose config` prints in a form that `docker stack deploy` refuses.
+#[derive(Clone, Debug)]
+pub struct ComposeOutput {
+    /// The form that Compose prints.
+    pub form: ComposeForm,
+    /// The location of the value in the input of Compose.
+    pub span: Span,
+    /// Whether the form reaches Docker.
+    pub likelihood: Likelihood,
+}
+
+/// The forms in the output of Compose that Docker refuses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ComposeForm {
+    /// The top-level `name`.
+    Name,
+    /// `published` as a string.
+    Published,
+    /// The address of a port as `host_ip`.
+    HostIp,
+    /// `depends_on` as a mapping. Compose also derives it from `links`.
+    DependsOn,
+    /// `cpus` as a number.
+    Cpus,
+    /// The `mode` of a secret or config as a string.
+    Mode,
+    /// The `size` of a tmpfs mount as a string.
+    TmpfsSize,
+    /// The `profiles` of a service that is active.
+    Profiles,
+    /// The entries of `devices` as mappings.
+    Devices,
+    /// The option `z` or `Z` of a bind mount as `selinux`.
+    Selinux,
+}
+
+/// How sure it is that a form reaches Docker unchanged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Likelihood {
+    /// Every program between Compose and Docker is understood.
+    Certain,
+    /// The output is saved in a file first, which a command that we did not see could edit.
+    Likely,
+    /// The version of Compose or the effect of a filter is unknown.
+    Unknown,
+}

@@ -1,0 +1,49 @@
+//! The programs that a stack passes through on its way to Docker.
+
+use crate::project::shell::filter::filtered;
+use crate::tools::compose::Pipeline;
+use crate::tools::{Method, Tool};
+
+/// How an output was produced from its sources.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(in crate::project) struct Processing {
+    /// The Compose command that printed it.
+    pub(super) compose: Option<Box<Pipeline>>,
+    /// The programs that it was piped through, each followed by its arguments.
+    pub(in crate::project) filters: Vec<Vec<String>>,
+    /// The names, without directories, of the files in which it was saved.
+    pub(in crate::project) saved_as: Vec<String>,
+}
+
+/// A command that can edit a file in place.
+#[derive(Clone, Debug)]
+pub(in crate::project) struct FileEdit {
+    /// The name of the file, without its directory.
+    pub(in crate::project) file_name: String,
+    /// The program and its arguments, as if it were a filter.
+    pub(in crate::project) words: Vec<String>,
+}
+
+impl Processing {
+    /// Appends the steps that follow.
+    pub(in crate::project) fn then(&mut self, later: &Self) {
+        self.compose = later.compose.clone().or(self.compose.take());
+        self.filters.extend_from_slice(&later.filters);
+        self.saved_as.extend_from_slice(&later.saved_as);
+    }
+
+    /// Returns `method` with the Compose pipeline, if the output comes from Compose.
+    pub(in crate::project) fn apply(&self, method: &Method, edits: &[FileEdit]) -> Method {
+        let Some(mut pipeline) = self.compose.as_deref().cloned() else { return method.clone() };
+        pipeline.is_saved = !self.saved_as.is_empty();
+        let edits = edits.iter().filter(|it| self.saved_as.contains(&it.file_name));
+        for words in self.filters.iter().chain(edits.map(|it| &it.words)) {
+            pipeline.add_filter(words, |sample| match words.split_first()? {
+                (program, _) if program == "envsubst" => Some(sample.to_owned()),
+                (program, arguments) => filtered(program, arguments, sample),
+            });
+        }
+        let tool = method.tool.filter(|it| *it != Tool::Docker).or(Some(Tool::ComposeConfig));
+        Method { tool, pipeline: Some(pipeline), ..method.clone() }
+    }
+}

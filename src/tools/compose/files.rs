@@ -1,0 +1,195 @@
+//! The files of a Compose project: those of the command, and those that `include` and `extends` add.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use crate::source::{self, SourceId, Sources, clean};
+use crate::stack::unknown::Partial;
+use crate::stack::{File, Input, Stack};
+use crate::tools::compose::merge::Merger;
+use crate::tools::{parse_files, tree};
+use crate::value::interpolation::substitute;
+use crate::yaml::{self, Document, Entry, Map, Node, Value};
+
+/// The maximum number of files in a project, and the maximum length of a chain of `extends`.
+const MAX_FILES: usize = 200;
+const MAX_EXTENDS: usize = 16;
+
+/// The files of a project, in the same order as its documents.
+pub(super) struct Project {
+    files: Vec<ProjectFile>,
+    /// The first file that is named but could not be read.
+    unread: Option<String>,
+}
+
+struct ProjectFile {
+    /// The path from the project directory. It is empty for the files of the command.
+    path: PathBuf,
+    /// Whether all of the file is merged, and not only the services that others extend.
+    is_merged: bool,
+}
+
+impl ProjectFile {
+    /// Returns the directory at which the relative paths of the file start.
+    fn directory(&self) -> &Path {
+        self.path.parent().unwrap_or(&self.path)
+    }
+}
+
+impl Project {
+    /// Parses the files of the command and all files that they name. Files outside `root` are not read.
+    pub(super) fn read(
+        sources: &mut Sources,
+        input: &Input,
+        root: &Path,
+    ) -> (Self, Vec<(SourceId, Document)>) {
+        let mut documents = parse_files(sources, input.files);
+        let own = |_| ProjectFile { path: PathBuf::new(), is_merged: true };
+        let mut project = Self { files: documents.iter().map(own).collect(), unread: None };
+        let first = input.files.first().map(|it| PathBuf::from(&sources.get(*it).name));
+        let shown_directory = first.as_deref().and_then(Path::parent).unwrap_or(Path::new(""));
+        let mut next = 0;
+        while let Some((_, document)) = documents.get(next) {
+            for (written, is_merged) in named_files(&document.root) {
+                let lookup = |name: &str| input.environment.get(name).cloned();
+                let path = substitute(&written, &lookup).result.unwrap_or_default();
+                let path = clean(&project.files[next].directory().join(path));
+                if let Some(known) = project.files.iter_mut().find(|it| it.path == path) {
+                    known.is_merged |= is_merged;
+                    continue;
+                }
+                let absolute = clean(&input.working_dir.join(&path));
+                let is_allowed = absolute.starts_with(root) && documents.len() < MAX_FILES;
+                let bytes = is_allowed.then(|| input.disk.read(&absolute).ok()).flatten();
+                let Some(text) = bytes.and_then(|it| source::decode(it).ok()) else {
+                    project.unread.get_or_insert(written);
+                    continue;
+                };
+                let name = clean(&shown_directory.join(&path)).to_string_lossy().into_owned();
+                let known = sources.all().find(|(_, source)| source.name == name).map(|it| it.0);
+                let id = known.unwrap_or_else(|| sources.add(name, text));
+                documents.push((id, yaml::parse(id, &sources.get(id).text)));
+                project.files.push(ProjectFile { path, is_merged });
+            }
+            next += 1;
+        }
+        (project, documents)
+    }
+
+    /// Makes the stack partial if a file of the project could not be read.
+    pub(super) fn report_unread(&self, stack: &mut Stack) {
+        if let Some(path) = &self.unread {
+            let partial = &mut Arc::make_mut(&mut stack.unknown).partial;
+            partial.get_or_insert_with(|| Partial::MissingFile(path.clone()));
+        }
+    }
+
+    /// Merges the interpolated files as Compose does.
+    pub(super) fn merge(&self, files: &[File], sources: &Sources) -> Node {
+        let rules = Merger { sources };
+        let place = files.first().map(|it| it.tree().place).unwrap_or_default();
+        let mut merged = Node::new(Value::Map(Map::default()), place);
+        // The files of the command can override included ones.
+        let (own, included): (Vec<_>, Vec<_>) = (0..files.len())
+            .filter(|it| self.files[*it].is_merged)
+            .partition(|it| self.files[*it].path.as_os_str().is_empty());
+        for index in included.into_iter().rev().chain(own) {
+            let mut root = files[index].tree().clone();
+            let directory = self.files[index].directory();
+            if root.as_map().is_none() {
+                continue;
+            }
+            tree::remove(&mut root, "include");
+            if !self.files[index].path.as_os_str().is_empty() {
+                tree::remove(&mut root, "name");
+            }
+            for section in ["secrets", "configs"] {
+                for object in
+                    tree::get_mut(&mut root, &[section]).into_iter().flat_map(tree::entries_mut)
+                {
+                    if let Some(file) = tree::get_mut(&mut object.node, &["file"]) {
+                        rebase(file, directory);
+                    }
+                }
+            }
+            if let Some(services) = tree::get_mut(&mut root, &["services"]) {
+                let mut inherited = Vec::new();
+                for service in tree::entries_mut(services) {
+                    let bases = self.bases(files, index, &service.node).into_iter();
+                    inherited.extend(bases.map(|node| Entry { key: service.key.clone(), node }));
+                    tree::remove(&mut service.node, "extends");
+                    rebase_service(&mut service.node, directory);
+                }
+                // Entries with the same key are merged in order, so each service overrides its bases.
+                if let Value::Map(map) = &mut services.value {
+                    map.entries.splice(0..0, inherited);
+                }
+            }
+            rules.merge("", &mut merged, root);
+        }
+        merged
+    }
+
+    /// Returns the services that a service of the file at `index` extends, the most distant first.
+    fn bases<'f>(&self, files: &'f [File], mut index: usize, mut service: &'f Node) -> Vec<Node> {
+        let mut bases = Vec::new();
+        while let Some(extends) = service.get("extends").filter(|_| bases.len() < MAX_EXTENDS) {
+            if let Some(file) = extends.get("file").and_then(Node::as_text) {
+                let path = clean(&self.files[index].directory().join(file));
+                let Some(found) = self.files.iter().position(|it| it.path == path) else { break };
+                index = found;
+            }
+            let name = extends.get("service").unwrap_or(extends).as_text().unwrap_or_default();
+            let Some(base) = files[index].tree().get("services").and_then(|it| it.get(name)) else {
+                break;
+            };
+            service = base;
+            let mut base = base.clone();
+            tree::remove(&mut base, "extends");
+            rebase_service(&mut base, self.files[index].directory());
+            bases.push(base);
+        }
+        bases.reverse();
+        bases
+    }
+}
+
+/// Returns the paths under `include`, marked with true, and under `extends`, marked with false.
+fn named_files(root: &Node) -> Vec<(String, bool)> {
+    let included = root.get("include").and_then(Node::as_list).unwrap_or_default().iter();
+    let included = included.map(|it| it.get("path").unwrap_or(it));
+    let included = included.flat_map(|it| it.as_list().unwrap_or(std::slice::from_ref(it)));
+    let services = root.get("services").into_iter().flat_map(tree::entries);
+    let extended = services.filter_map(|it| it.node.get("extends")?.get("file"));
+    let all = included.map(|it| (it, true)).chain(extended.map(|it| (it, false)));
+    all.filter_map(|(node, is_merged)| Some((node.as_text()?.to_owned(), is_merged))).collect()
+}
+
+/// Makes the relative paths of a service start at the project directory instead of `directory`.
+fn rebase_service(service: &mut Node, directory: &Path) {
+    if let Some(single) = tree::get_mut(service, &["env_file"]) {
+        rebase(single, directory);
+    }
+    for (key, long_form) in [("env_file", "path"), ("volumes", "source")] {
+        for item in tree::items_mut(service, key) {
+            let path = if item.as_map().is_some() {
+                tree::get_mut(item, &[long_form])
+            } else {
+                Some(item)
+            };
+            let is_path = |text: &str| key == "env_file" || text.starts_with('.');
+            if let Some(path) = path.filter(|it| it.as_text().is_some_and(is_path)) {
+                rebase(path, directory);
+            }
+        }
+    }
+}
+
+fn rebase(node: &mut Node, directory: &Path) {
+    let Some(path) = node.as_text().filter(|it| !it.starts_with(['/', '~'])) else { return };
+    if !directory.as_os_str().is_empty() {
+        let directory = directory.to_string_lossy().replace('\\', "/");
+        let path = format!("./{directory}/{}", path.trim_start_matches("./"));
+        tree::set_text(node, path);
+    }
+}

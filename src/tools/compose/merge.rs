@@ -1,0 +1,123 @@
+//! The merge rules of the Compose Specification, which differ from those of Docker.
+
+use indexmap::IndexMap;
+
+use crate::source::Sources;
+use crate::tools::tree;
+use crate::yaml::{Entry, Key, Map, Node, Value};
+
+/// Keys whose lists are replaced instead of extended.
+const REPLACED: [&str; 3] = ["command", "entrypoint", "test"];
+
+/// Keys that take a mapping, or a list of names or of `NAME=value`.
+const MAPPINGS: [&str; 7] =
+    ["environment", "labels", "sysctls", "args", "annotations", "networks", "depends_on"];
+
+/// Keys that take a list, or a single string.
+const LISTS: [&str; 4] = ["dns", "dns_search", "env_file", "tmpfs"];
+
+pub(super) struct Merger<'a> {
+    pub(super) sources: &'a Sources,
+}
+
+impl Merger<'_> {
+    /// Merges the value of `key` in a later file into the earlier value.
+    pub(super) fn merge(&self, key: &str, base: &mut Node, mut later: Node) {
+        for node in [&mut *base, &mut later] {
+            if LISTS.contains(&key) && node.as_text().is_some() {
+                node.value = Value::List(vec![node.clone()]);
+            }
+        }
+        if MAPPINGS.contains(&key) && base.as_map().is_some() != later.as_map().is_some() {
+            list_to_mapping(base);
+            list_to_mapping(&mut later);
+        }
+        match (&mut base.value, later.value) {
+            (Value::Map(base), Value::Map(later)) => self.merge_entries(base, later),
+            (Value::List(base), Value::List(later)) if !REPLACED.contains(&key) => {
+                let items = std::mem::take(base).into_iter().chain(later).enumerate();
+                let unique: IndexMap<_, _> =
+                    items.map(|(index, item)| (identity(key, &item).ok_or(index), item)).collect();
+                *base = unique.into_values().collect();
+            }
+            (Value::Map(_) | Value::List(_), Value::Null) if !REPLACED.contains(&key) => {}
+            (_, value) => *base = self.alone(Node::new(value, later.place)),
+        }
+    }
+
+    fn merge_entries(&self, base: &mut Map, later: Map) {
+        let entries = std::mem::take(&mut base.entries).into_iter();
+        let mut entries: IndexMap<_, _> = entries.map(|it| (it.key.text.clone(), it)).collect();
+        for Entry { key, node } in later.entries {
+            let tag = self.tag(&key);
+            match entries.get_mut(&key.text) {
+                _ if tag.starts_with("!reset") => drop(entries.shift_remove(&key.text)),
+                Some(earlier) if !tag.starts_with("!override") => {
+                    self.merge(&key.text, &mut earlier.node, node);
+                }
+                _ => drop(entries.insert(key.text.clone(), Entry { key, node: self.alone(node) })),
+            }
+        }
+        base.entries = entries.into_values().collect();
+    }
+
+    /// Applies the tags within a value that has no earlier value.
+    fn alone(&self, node: Node) -> Node {
+        let Value::Map(later) = node.value else { return node };
+        let mut map = Map::default();
+        self.merge_entries(&mut map, later);
+        Node::new(Value::Map(map), node.place)
+    }
+
+    /// Returns the text that starts at the tag of an entry. Trees do not keep tags, because Docker ignores
+    /// those that it does not know.
+    fn tag(&self, key: &Key) -> &str {
+        let after =
+            self.sources.get(key.span.source).text.get(key.span.end()..).unwrap_or_default();
+        let value =
+            after.trim_start_matches(' ').strip_prefix(':').unwrap_or_default().trim_start();
+        match value.strip_prefix('&') {
+            Some(anchor) => anchor.trim_start_matches(|it: char| !it.is_whitespace()).trim_start(),
+            None => value,
+        }
+    }
+}
+
+/// Returns the part of a list item by which a later item replaces it.
+fn identity(key: &str, item: &Node) -> Option<String> {
+    let field = |name: &str| item.get(name).and_then(tree::scalar_text);
+    let Some(text) = tree::scalar_text(item) else {
+        return match key {
+            "volumes" => field("target"),
+            "secrets" | "configs" => field("target").or_else(|| field("source")),
+            "env_file" => field("path"),
+            "ports" => Some(format!("{}:{}", field("published")?, field("target")?))
+                .filter(|_| field("protocol").is_none_or(|it| it == "tcp")),
+            _ => None,
+        };
+    };
+    let part = match key {
+        "volumes" => text.split(':').take(2).last(),
+        "ports" => Some(text.trim_end_matches("/tcp")),
+        _ if MAPPINGS.contains(&key) => text.split('=').next(),
+        _ => Some(text.as_str()),
+    };
+    part.map(str::to_owned)
+}
+
+/// Turns a list of names or of `NAME=value` into a mapping.
+fn list_to_mapping(node: &mut Node) {
+    let Some(items) = node.as_list() else { return };
+    let entries = items.iter().filter_map(|item| {
+        let text = item.as_text()?;
+        let (name, node) = match text.split_once('=') {
+            Some((name, value)) => {
+                let place = item.place.inner(&(name.len() + 1..text.len()));
+                (name, Node::new(Value::Text(value.to_owned()), place))
+            }
+            None => (text, Node::new(Value::Null, item.place)),
+        };
+        Some(Entry { key: tree::key(name, item.place), node })
+    });
+    node.value = Value::Map(Map { entries: entries.collect() });
+}

@@ -1,0 +1,287 @@
+//! Turns the merged files into the tree that Docker reads.
+//!
+//! A form that Docker refuses is recorded and then replaced with one that Docker accepts, so that the rest
+//! of the stack is still checked.
+
+use std::collections::BTreeSet;
+
+use crate::source::{Place, Span};
+use crate::stack::check::{Violation, ViolationKind};
+use crate::stack::keys::{SERVICE, Type};
+use crate::stack::loader::{ComposeForm, ComposeOutput, Likelihood};
+use crate::stack::problem::FileStep;
+use crate::stack::{Fact, Input, Problem, Stack, Step};
+use crate::tools::compose::Pipeline;
+use crate::tools::tree;
+use crate::yaml::{Node, Value};
+
+/// The paths within a service at which Compose accepts a string for an integer.
+const INTEGERS: [&[&str]; 7] = [
+    &["deploy", "replicas"],
+    &["deploy", "update_config", "parallelism"],
+    &["deploy", "rollback_config", "parallelism"],
+    &["deploy", "restart_policy", "max_attempts"],
+    &["deploy", "placement", "max_replicas_per_node"],
+    &["deploy", "resources", "limits", "pids"],
+    &["healthcheck", "retries"],
+];
+
+/// The mappings within a service whose values Compose prints as strings.
+const STRINGS: [&[&str]; 6] = [
+    &["environment"],
+    &["labels"],
+    &["sysctls"],
+    &["deploy", "labels"],
+    &["build", "args"],
+    &["logging", "options"],
+];
+
+pub(super) struct Printer<'a> {
+    pipeline: &'a Pipeline,
+    input: &'a Input<'a>,
+    /// The forms that Docker refuses, each with its path as Docker prints it.
+    refused: Vec<(ComposeForm, Span, String)>,
+}
+
+impl<'a> Printer<'a> {
+    pub(super) fn new(pipeline: &'a Pipeline, input: &'a Input<'a>) -> Self {
+        Self { pipeline, input, refused: Vec::new() }
+    }
+
+    /// Rewrites the root of the merged files.
+    pub(super) fn print(&mut self, root: &mut Node) {
+        tree::remove(root, "version");
+        let name = tree::remove(root, "name").map(|it| it.key.span);
+        let services = root.as_map().and_then(|it| it.entry("services")).map(|it| it.key.span);
+        let span = name.or(services).unwrap_or(root.span());
+        self.refused.push((ComposeForm::Name, span, "(root)".to_owned()));
+        let Some(services) = tree::get_mut(root, &["services"]) else { return };
+        tree::retain(services, |service| self.is_active(&service.node));
+        let mut used = BTreeSet::new();
+        for service in tree::entries_mut(services) {
+            let path = format!("services.{}", service.key.text);
+            self.service(&mut service.node, &path);
+            self.ports(&mut service.node, &path);
+            self.mounts(&mut service.node, &path);
+            self.env_files(&mut service.node);
+            for section in ["secrets", "configs"] {
+                for (index, item) in
+                    tree::items_mut(&mut service.node, section).iter_mut().enumerate()
+                {
+                    let source = item.get("source").unwrap_or(item).as_text().unwrap_or_default();
+                    used.insert((section, source.to_owned()));
+                    if let Some(mode) = tree::get_mut(item, &["mode"]) {
+                        self.refuse(
+                            ComposeForm::Mode,
+                            mode.span(),
+                            format!("{path}.{section}.{index}.mode"),
+                        );
+                        parse_integer(mode, 8);
+                    }
+                }
+            }
+        }
+        // Compose leaves out unused objects, which Docker would create.
+        for section in ["secrets", "configs"] {
+            if let Some(objects) = tree::get_mut(root, &[section]) {
+                tree::retain(objects, |it| used.contains(&(section, it.key.text.clone())));
+            }
+        }
+    }
+
+    fn refuse(&mut self, form: ComposeForm, span: Span, path: String) {
+        self.refused.push((form, span, path));
+    }
+
+    /// Returns whether a service has no profiles, or one that is enabled.
+    fn is_active(&self, service: &Node) -> bool {
+        let profiles = service.get("profiles").and_then(Node::as_list).unwrap_or_default();
+        let from_variable = self.input.environment.get("COMPOSE_PROFILES");
+        let from_variable = from_variable.filter(|_| self.pipeline.profiles.is_empty());
+        let enabled = self.pipeline.profiles.iter().map(String::as_str);
+        let mut enabled = enabled.chain(from_variable.into_iter().flat_map(|it| it.split(',')));
+        profiles.is_empty()
+            || enabled.any(|name| {
+                name == "*" || profiles.iter().any(|it| it.as_text() == Some(name.trim()))
+            })
+    }
+
+    fn service(&mut self, service: &mut Node, path: &str) {
+        let is_empty = |node: &Node| node.as_list().is_some_and(<[Node]>::is_empty);
+        if let Some(profiles) = tree::remove(service, "profiles").filter(|it| !is_empty(&it.node)) {
+            self.refuse(ComposeForm::Profiles, profiles.key.span, path.to_owned());
+        }
+        if let Some(devices) = tree::remove(service, "devices").filter(|it| !is_empty(&it.node)) {
+            self.refuse(ComposeForm::Devices, devices.key.span, format!("{path}.devices.0"));
+        }
+        let depends_on = tree::remove(service, "depends_on").filter(|it| !is_empty(&it.node));
+        let links = service.as_map().and_then(|it| it.entry("links"));
+        let links = links.filter(|it| self.pipeline.normalizes && !is_empty(&it.node));
+        if let Some(span) = depends_on.as_ref().or(links).map(|it| it.key.span) {
+            self.refuse(ComposeForm::DependsOn, span, format!("{path}.depends_on"));
+        }
+        for kind in ["limits", "reservations"] {
+            if let Some(cpus) = tree::get_mut(service, &["deploy", "resources", kind, "cpus"]) {
+                let path = format!("{path}.deploy.resources.{kind}.cpus");
+                self.refuse(ComposeForm::Cpus, cpus.span(), path);
+                to_string(cpus);
+            }
+            if let Some(memory) = tree::get_mut(service, &["deploy", "resources", kind, "memory"]) {
+                to_string(memory);
+            }
+        }
+        for path in INTEGERS {
+            if let Some(number) = tree::get_mut(service, path) {
+                parse_integer(number, 10);
+            }
+        }
+        for path in STRINGS {
+            for entry in tree::get_mut(service, path).into_iter().flat_map(tree::entries_mut) {
+                to_string(&mut entry.node);
+            }
+        }
+    }
+
+    fn ports(&mut self, service: &mut Node, path: &str) {
+        for (index, port) in tree::items_mut(service, "ports").iter_mut().enumerate() {
+            let path = format!("{path}.ports.{index}");
+            let (mut address, mut published) = (None, None);
+            if let Some(text) = port.as_text() {
+                let parts: Vec<&str> = text.rsplitn(3, ':').collect();
+                published = parts
+                    .get(1)
+                    .filter(|it| !it.is_empty() || port.place.is_unset())
+                    .map(|_| port.span());
+                if let [target, outer, _] = parts[..] {
+                    address = Some(port.span());
+                    let text = if outer.is_empty() {
+                        target.to_owned()
+                    } else {
+                        format!("{outer}:{target}")
+                    };
+                    tree::set_text(port, text);
+                }
+            }
+            if let Some(entry) = tree::remove(port, "host_ip") {
+                address = Some(entry.key.span);
+            }
+            if let Some(number) = tree::get_mut(port, &["published"]) {
+                published = Some(number.span());
+                parse_integer(number, 10);
+            }
+            if let Some(number) = tree::get_mut(port, &["target"]) {
+                parse_integer(number, 10);
+            }
+            if let Some(span) = published {
+                self.refuse(ComposeForm::Published, span, format!("{path}.published"));
+            }
+            if let Some(span) = address {
+                self.refuse(ComposeForm::HostIp, span, path);
+            }
+        }
+    }
+
+    fn mounts(&mut self, service: &mut Node, path: &str) {
+        for (index, mount) in tree::items_mut(service, "volumes").iter_mut().enumerate() {
+            let path = format!("{path}.volumes.{index}");
+            if let Some(size) = tree::get_mut(mount, &["tmpfs", "size"]) {
+                self.refuse(ComposeForm::TmpfsSize, size.span(), format!("{path}.tmpfs.size"));
+                if let Some(bytes) = size.as_text().and_then(|it| crate::value::size::read(it).ok())
+                {
+                    size.value = Value::Int(bytes);
+                }
+            }
+            let text = mount.as_text().filter(|it| it.starts_with(['/', '.', '~']));
+            let options = text.and_then(|it| it.splitn(3, ':').nth(2)).unwrap_or_default();
+            let mut label =
+                options.split(',').any(|it| matches!(it, "z" | "Z")).then(|| mount.span());
+            if let Some(bind) = tree::get_mut(mount, &["bind"]) {
+                label = tree::remove(bind, "selinux").map(|it| it.key.span);
+                tree::retain(bind, |it| {
+                    it.key.text != "create_host_path" || it.node.as_bool() != Some(true)
+                });
+            }
+            if let Some(span) = label {
+                self.refuse(ComposeForm::Selinux, span, format!("{path}.bind"));
+            }
+        }
+    }
+
+    /// Reduces the long form of `env_file` to a path, and drops optional files that do not exist.
+    fn env_files(&self, service: &mut Node) {
+        let Some(Value::List(items)) =
+            tree::get_mut(service, &["env_file"]).map(|it| &mut it.value)
+        else {
+            return;
+        };
+        items.retain_mut(|item| {
+            let Some(path) = item.get("path").cloned() else { return true };
+            let required = item.get("required").and_then(tree::scalar_text);
+            *item = path;
+            let absolute = self.input.working_dir.join(item.as_text().unwrap_or_default());
+            required.as_deref() != Some("false") || self.input.disk.size(&absolute).is_ok()
+        });
+    }
+
+    /// Records the forms that no filter repairs. Those that certainly reach Docker make it refuse the stack.
+    pub(super) fn report(self, stack: &mut Stack) {
+        for (form, span, path) in self.refused {
+            let Some(likelihood) = self.pipeline.likelihood(form) else { continue };
+            stack.tool.compose_output.push(ComposeOutput { form, span, likelihood });
+            if likelihood == Likelihood::Certain {
+                let violation = violation(form, span, &path);
+                let weight = violation.depth;
+                let problem = Problem::at(Fact::Shape(Box::new(violation)), span);
+                let problem = problem.refused(stack.release, Step::File(0, FileStep::Schema));
+                stack.problems.push(problem.weighing(weight));
+            }
+        }
+    }
+}
+
+/// Returns how the schema of Docker objects to a form at a path.
+fn violation(form: ComposeForm, span: Span, path: &str) -> Violation {
+    let unknown = |key: &str| {
+        let kind = ViolationKind::UnknownKey { key: key.to_owned(), record: &SERVICE, needs: None };
+        (kind, format!("Additional property {key} is not allowed"))
+    };
+    let mistyped = |expected, found, word: &str| {
+        (ViolationKind::WrongType { expected: vec![expected], found }, format!("must be a {word}"))
+    };
+    let (kind, reason) = match form {
+        ComposeForm::Name => unknown("name"),
+        ComposeForm::HostIp => unknown("host_ip"),
+        ComposeForm::Profiles => unknown("profiles"),
+        ComposeForm::Selinux => unknown("selinux"),
+        ComposeForm::Published | ComposeForm::TmpfsSize => {
+            mistyped(Type::Integer, Type::Text, "integer")
+        }
+        ComposeForm::Mode => mistyped(Type::Number, Type::Text, "number"),
+        ComposeForm::Cpus => mistyped(Type::Text, Type::Number, "string"),
+        ComposeForm::DependsOn => mistyped(Type::List, Type::Mapping, "list"),
+        ComposeForm::Devices => mistyped(Type::Text, Type::Mapping, "string"),
+    };
+    Violation {
+        span,
+        place: Place::at(span),
+        path: Vec::new(),
+        is_type: matches!(kind, ViolationKind::WrongType { .. }),
+        kind,
+        docker: format!("{path} {reason}"),
+        depth: path.split('.').count(),
+    }
+}
+
+fn parse_integer(node: &mut Node, radix: u32) {
+    if let Some(number) = node.as_text().and_then(|it| i64::from_str_radix(it, radix).ok()) {
+        node.value = Value::Int(number);
+    }
+}
+
+fn to_string(node: &mut Node) {
+    if node.as_text().is_none()
+        && let Some(text) = tree::scalar_text(node)
+    {
+        tree::set_text(node, text);
+    }
+}

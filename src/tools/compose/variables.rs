@@ -1,0 +1,72 @@
+//! The expressions that Compose interpolates and Docker does not.
+
+use crate::stack::environment::Environment;
+use crate::tools::tree;
+use crate::yaml::Node;
+
+/// The maximum depth of nested expressions.
+const MAX_DEPTH: usize = 16;
+
+/// Rewrites `${A:+b}`, nested expressions and lone dollar signs, so that the interpolation of Docker gives
+/// the result of Compose. Returns whether anything changed.
+pub(super) fn simplify(root: &mut Node, environment: &Environment) -> bool {
+    let mut is_changed = false;
+    tree::for_each_scalar(root, &mut |node| {
+        let Some(text) = node.as_text().filter(|it| it.contains('$')) else { return };
+        let simple = simplify_text(text, environment, 0);
+        if simple != text {
+            tree::set_text(node, simple);
+            is_changed = true;
+        }
+    });
+    is_changed
+}
+
+fn simplify_text(text: &str, environment: &Environment, depth: usize) -> String {
+    let (mut simple, mut rest) = (String::new(), text);
+    while let Some((before, after)) = rest.split_once('$') {
+        simple.push_str(before);
+        rest = after;
+        if let Some(after) = rest.strip_prefix('$') {
+            simple.push_str("$$");
+            rest = after;
+        } else if rest.starts_with('{') {
+            let Some(end) = closing_brace(rest) else { return simple + "$" + rest };
+            simple.push_str(&simplify_expression(&rest[1..end], environment, depth));
+            rest = &rest[end + 1..];
+        } else if rest.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
+            simple.push('$');
+        } else {
+            simple.push_str("$$");
+        }
+    }
+    simple + rest
+}
+
+/// Simplifies the text between `${` and `}`.
+fn simplify_expression(inner: &str, environment: &Environment, depth: usize) -> String {
+    let end = inner.find(|it: char| !it.is_ascii_alphanumeric() && it != '_');
+    let (name, rest) = inner.split_at(end.unwrap_or(inner.len()));
+    let operator = rest.strip_prefix(':').unwrap_or(rest);
+    let has_value = match environment.get(name) {
+        Some(value) => !value.is_empty() || !rest.starts_with(':'),
+        None => environment.given().names.contains(name),
+    };
+    let argument = || simplify_text(&operator[1..], environment, depth + 1);
+    match operator.chars().next().filter(|_| depth < MAX_DEPTH) {
+        Some('+') if has_value => argument(),
+        Some('+') => String::new(),
+        Some('-') if operator.contains('$') && has_value => format!("${{{name}}}"),
+        Some('-') if operator.contains('$') => argument(),
+        _ => format!("${{{inner}}}"),
+    }
+}
+
+/// Returns the offset of the brace that closes the one at the start of `text`.
+fn closing_brace(text: &str) -> Option<usize> {
+    let mut depth = 0_usize;
+    text.bytes().position(|byte| {
+        depth = depth + usize::from(byte == b'{') - usize::from(byte == b'}');
+        depth == 0
+    })
+}
