@@ -36,6 +36,9 @@ pub mod found;
 /// Comments in a stack file that silence rules.
 pub mod suppression;
 
+/// The tools that deploy stacks, and how each differs from `docker stack deploy`.
+mod tools;
+
 /// What a rule is.
 pub mod rule;
 

@@ -18,6 +18,7 @@ use crate::suppression;
 use crate::swarm::convert;
 use crate::swarm::manager;
 use crate::swarm::spec::Specs;
+use crate::tools;
 
 /// What is known of a stack so far.
 pub(super) struct Known<'a> {
@@ -121,6 +122,7 @@ impl<'a> Known<'a> {
             found.listed_mut().retain(|it| !may_come(it.rule));
             found.unlisted_mut().retain(|it| !may_come(it.rule));
         }
+        tools::adjust_findings(&mut found, &stack);
         explain_invisible(&mut found, sources);
         found.listed_mut().retain_mut(|it| adjust(it.rule, &mut it.severity, levels));
         found.unlisted_mut().retain_mut(|it| adjust(it.rule, &mut it.severity, levels));

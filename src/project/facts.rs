@@ -2,12 +2,15 @@
 
 use crate::project::deployment::Deployment;
 use crate::stack::unknown::Unknown;
+use crate::tools::Method;
 
 /// How a stack is deployed, and which inputs of that deploy are unknown.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DeployFacts {
     /// Empty for a stack that the settings list.
     pub(crate) unknown: Unknown,
+    /// The tool, its flags and the variables that it sets.
+    pub(crate) method: Method,
 }
 
 /// A stack together with its facts, while the repository is searched.

@@ -56,6 +56,7 @@ fn merge(kept: &mut Discovered, Discovered { stack: new, facts }: Discovered) {
     if old.env_files.len() < new.env_files.len() {
         old.env_files = new.env_files;
     }
+    kept.facts.method.merge(facts.method);
     kept.facts.unknown.partial = kept.facts.unknown.partial.take().or(facts.unknown.partial);
 }
 

@@ -107,6 +107,8 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
     let with_examples = gather::with_examples(tree);
     for it in &mut deployments {
         gather::complete(&world, &facts, &with_examples, &mut it.stack);
+        let from_signs = || it.stack.files.iter().find_map(|file| texts.signs.get(file).copied());
+        it.facts.method.tool = it.facts.method.tool.or_else(from_signs);
         it.facts.unknown.variables = true;
         it.facts.unknown.name = it.stack.name.is_none();
     }

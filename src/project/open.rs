@@ -98,12 +98,15 @@ impl Project {
             .flat_map(|it| it.settings.stacks.iter().map(|stack| project.listed(stack, it)));
         let mut named: Vec<_> = named.map(Discovered::from).collect();
         project.left_out = left_out;
-        for Discovered { stack, .. } in &mut named {
+        for Discovered { stack, facts } in &mut named {
             // Listing a stack does not discard the facts from its deploy command.
             for found in found.iter().filter(|it| it.stack.files == stack.files) {
                 stack.given.names.extend(found.stack.given.names.iter().cloned());
                 stack.given.others |= found.stack.given.others;
                 stack.made.extend(found.stack.made.iter().cloned());
+                if facts.method.tool.is_none() || found.stack.name == stack.name {
+                    facts.method = found.facts.method.clone();
+                }
             }
         }
         project.take(found, &named, &listed, tree);

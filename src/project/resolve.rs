@@ -8,7 +8,7 @@ use crate::project::facts::{DeployFacts, Discovered};
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script_facts::{Deploy, ScriptFacts, Wanted};
-use crate::project::shell::{Output, Source};
+use crate::project::shell::{Output, Processing, Source};
 use crate::project::stack_file::StackFile;
 use crate::project::world::{Among, World};
 use crate::stack::environment::Given;
@@ -32,6 +32,7 @@ struct Reading {
     values: Vec<(String, String)>,
     env_files: Vec<String>,
     others: bool,
+    processing: Processing,
     /// The first file that is not there.
     missing: Option<String>,
 }
@@ -65,6 +66,10 @@ impl Resolver<'_, '_> {
         let all = readings.into_iter().flat_map(|it| match wanted {
             Wanted::File(source) => self.file(it, source, depth),
             Wanted::Printed(output) => self.printed(it, output, depth),
+            Wanted::Exact(path) => {
+                let files = it.files.iter().chain([path]).cloned().collect();
+                vec![Reading { files, ..it }]
+            }
         });
         all.collect()
     }
@@ -150,6 +155,7 @@ impl Resolver<'_, '_> {
         for it in &mut readings {
             it.env_files.extend(output.env_files.iter().cloned());
             it.others |= output.others;
+            it.processing.then(&output.processing);
         }
         readings
     }
@@ -177,7 +183,8 @@ impl Resolver<'_, '_> {
             made: Vec::new(),
             from: Origin::Deployed { path: deploy.path.clone(), line: deploy.line },
         };
-        Discovered { stack, facts: DeployFacts::default() }
+        let method = reading.processing.apply(&deploy.method, &self.facts.edits);
+        Discovered { stack, facts: DeployFacts { method, ..DeployFacts::default() } }
     }
 }
 

@@ -5,6 +5,7 @@ use std::ops::Deref;
 use std::sync::{Arc, OnceLock};
 
 use crate::secret;
+use crate::stack::loader::Loader;
 use crate::stack::unknown::Unknown;
 use crate::value::day::Day;
 use crate::value::release::Release;
@@ -17,6 +18,7 @@ pub struct Environment {
     given: Arc<Given>,
     assumed: Arc<BTreeSet<String>>,
     unknown: Arc<Unknown>,
+    loader: Option<Arc<dyn Loader>>,
     release: Release,
     today: Option<Day>,
 }
@@ -72,6 +74,29 @@ impl Environment {
     #[doc(hidden)]
     pub fn unknown(&self) -> &Arc<Unknown> {
         &self.unknown
+    }
+
+    /// Returns the same environment with `defaults` for the variables that are unset or only assumed.
+    #[doc(hidden)]
+    pub fn with_defaults(self, defaults: &BTreeMap<String, String>) -> Self {
+        let (mut values, mut assumed) = (BTreeMap::clone(&self), BTreeSet::clone(&self.assumed));
+        for (name, value) in defaults {
+            if assumed.remove(name) || !values.contains_key(name) {
+                values.insert(name.clone(), value.clone());
+            }
+        }
+        Self { variables: Self::from(values).variables, assumed: Arc::new(assumed), ..self }
+    }
+
+    /// Returns the same environment for a deploy tool that changes the stack before Docker reads it.
+    #[doc(hidden)]
+    pub fn with_loader(self, loader: Arc<dyn Loader>) -> Self {
+        Self { loader: Some(loader), ..self }
+    }
+
+    /// Returns the loader of the deploy tool.
+    pub(crate) fn loader(&self) -> Option<&dyn Loader> {
+        self.loader.as_deref()
     }
 
     /// The same variables, of which those that `sure` lacks are only assumed: a `.env` next to the stack sets

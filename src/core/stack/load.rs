@@ -30,6 +30,27 @@ pub struct Input<'a> {
 /// Loads a stack. Never fails: what is wrong is in the result. Texts of env files are added to
 /// the sources.
 pub fn load(sources: &mut Sources, input: &Input) -> Stack {
+    if let Some(loader) = input.environment.loader() {
+        return loader.load(sources, input);
+    }
+    let parse = |&source: &SourceId| (source, yaml::parse(source, &sources.get(source).text));
+    let documents = input.files.iter().map(parse).collect();
+    load_documents(sources, input, documents, None)
+}
+
+/// Combines interpolated files into the one tree that Docker reads.
+#[doc(hidden)]
+pub type Combine<'a> = &'a mut dyn FnMut(&[File], &Sources) -> Node;
+
+/// Like [`load`], with `documents` instead of the files of `input`. With `combine`, they are merged by
+/// it instead of by the rules of Docker.
+#[doc(hidden)]
+pub fn load_documents(
+    sources: &mut Sources,
+    input: &Input,
+    documents: Vec<(SourceId, Document)>,
+    combine: Option<Combine>,
+) -> Stack {
     let mut stack =
         Stack { working_dir: input.working_dir.to_string_lossy().into_owned(), ..Stack::default() };
     let release = input.environment.release();
@@ -37,14 +58,22 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
     stack.today = input.environment.today();
     stack.assumed = input.environment.assumed().clone();
     stack.unknown = input.environment.unknown().clone();
-    for &source in input.files {
-        let document = yaml::parse(source, &sources.get(source).text);
+    for (source, document) in documents {
         read_problems(&document, release, &mut stack.problems);
         stack.files.push(File { source, document: Arc::new(document), interpolated: None });
     }
 
     let mut sections = Vec::new();
     let mut files = std::mem::take(&mut stack.files);
+    let written = combine.map(|combine| {
+        for (at, file) in files.iter_mut().enumerate().filter(|_| input.interpolate) {
+            file.interpolated = Some(interpolate(file, at, sources, input, &mut stack));
+        }
+        let root = combine(&files, sources);
+        let source = root.span().source;
+        let document = Arc::new(Document { root, ..Document::default() });
+        std::mem::replace(&mut files, vec![File { source, document, interpolated: None }])
+    });
     let versions: Vec<_> = files.iter().map(|it| version::of(&it.document.root)).collect();
     for (at, file) in files.iter_mut().enumerate() {
         let version = &versions[at];
@@ -52,7 +81,10 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
             stack.problems.push(version.mismatch(&versions[0], at, release));
         }
         support::forbidden(&file.document.root, at, release, &mut stack.problems);
-        if input.interpolate && sources.get(file.source).text.contains('$') {
+        // A loader can add variables to a document.
+        let has_variables =
+            input.environment.loader().is_some() || sources.get(file.source).text.contains('$');
+        if input.interpolate && has_variables && written.is_none() {
             file.interpolated = Some(interpolate(file, at, sources, input, &mut stack));
         }
         sections.push(decode(file, at, version, sources, input, &mut stack));
@@ -60,7 +92,7 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
     for file in &files {
         support::unsupported(&file.document.root, &mut stack.problems);
     }
-    stack.files = files;
+    stack.files = written.unwrap_or(files);
     stack.version = versions.first().map(|it| it.text.clone()).unwrap_or_default();
 
     let merged = merge::merge(sections);

@@ -12,6 +12,8 @@ mod image;
 mod interpolate;
 pub mod keys;
 mod load;
+#[doc(hidden)]
+pub mod loader;
 mod merge;
 pub mod model;
 pub mod neighbors;
@@ -27,6 +29,8 @@ mod version;
 
 pub use fact::Fact;
 pub use interpolate::VariableUse;
+#[doc(hidden)]
+pub use load::{Combine, load_documents};
 pub use load::{Input, load};
 pub use model::{FileObject, Network, Service, Volume};
 #[expect(deprecated, reason = "programs know it by this name")]
@@ -95,6 +99,9 @@ pub struct Stack {
     /// Absolute paths of the files that the stack names and that only the deploy has.
     #[doc(hidden)]
     pub files_elsewhere: BTreeSet<String>,
+    /// The effects of the deploy tool.
+    #[doc(hidden)]
+    pub tool: loader::ToolEffects,
     /// The folder that relative paths start from.
     pub working_dir: String,
     /// Where in `services` each name is: filled when the first is looked up, from when on the
