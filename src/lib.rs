@@ -48,9 +48,6 @@ pub mod rules;
 /// What Docker's error texts mean, and what to do about them.
 pub mod explain;
 
-/// The tools that deploy stacks, and the flags of a deploy.
-mod tools;
-
 /// The settings file: which rules run, and how loudly.
 pub mod settings;
 
@@ -59,6 +56,9 @@ pub mod analysis;
 
 /// Applies fixes, and sees to it that nothing else changes.
 pub mod fix;
+
+/// The checks that a report could not make.
+mod not_checked;
 
 /// Findings for people and machines.
 pub mod output;

@@ -180,7 +180,7 @@ fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Deploy,
         if let [stack] = stacks.as_slice()
             && stack.files.len() > 1
         {
-            return projects.deploy(&root, stack);
+            return Ok(projects.deploy(&root, stack)?.with_known_inputs());
         }
     }
     of_files(&Stack { files: vec![path.to_owned()], ..args.clone() }, projects)
@@ -199,13 +199,14 @@ pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<Deploy, 
     let named = same.iter().find(|it| args.name.is_some() && it.name == args.name);
     let known = named.or(same.first()).copied().cloned();
     let stack = known.unwrap_or(Deployment { files, ..Deployment::default() });
-    Ok(Deploy { files: args.files.clone(), ..projects.deploy(&root, &stack)? })
+    Ok(Deploy { files: args.files.clone(), ..projects.deploy(&root, &stack)?.with_known_inputs() })
 }
 
 /// Applies the options other than `-c`, which win over the repository and the settings.
 pub(super) fn with_options(deploy: &mut Deploy, args: &Stack) {
     if args.name.is_some() {
         deploy.name.clone_from(&args.name);
+        deploy.unknown.name = false;
     }
     deploy.env_files.extend(args.env_files.iter().cloned());
     if args.nodes.is_some() {

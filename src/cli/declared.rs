@@ -28,7 +28,7 @@ impl Declared {
         if side::refusal(&stack).is_some() {
             return None;
         }
-        inputs.resolve_images(&mut specs, running);
+        inputs.adapt_to(running, &stack, &mut specs);
         let specs = newer::read(&specs, running.api);
         Some(Self { name: inputs.name, stack, specs })
     }

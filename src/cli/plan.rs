@@ -13,7 +13,8 @@ use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, swarm};
 use crate::cluster::Cluster;
-use crate::output::{PlanFormat, PlanSection, PlanView};
+use crate::not_checked::NotChecked;
+use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView};
 use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
 use crate::rules;
 use crate::settings;
@@ -95,7 +96,7 @@ pub(super) fn run(
     let Some(first) = deploys.first() else { return Err(choose::none(&args.stack)) };
     let required = first.levels.policy().clone();
     for deploy in &mut deploys {
-        deploy.flags = args.deploy.flags(args.prune).or(deploy.flags);
+        deploy.requested_flags = args.deploy.flags(args.prune);
     }
     let mut cluster =
         swarm::nodes(&deploys, &args.stack, &args.live, &mut projects, global)?.cluster;
@@ -125,7 +126,14 @@ pub(super) fn run(
         let sections = args.show.iter().chain(all).flat_map(|it| it.shown()).copied().collect();
         let view = PlanView { sections, width: terminal.room() };
         let out = if format == PlanFormat::Human { terminal.text() } else { terminal.out() };
-        format.write_view(&plan, &view, out)?;
+        let mut stacks = together.names();
+        if stacks.len() == 1 {
+            stacks.clear();
+        }
+        let is_brief = global.quiet && format == PlanFormat::Human;
+        let not_checked = if is_brief { NotChecked::default() } else { together.not_checked() };
+        let extras = PlanExtras { stacks: &stacks, not_checked: &not_checked };
+        format.write_with(&plan, &view, Some(extras), out)?;
     }
     Ok(if is_accepted && plan.succeeds() { Outcome::Clean } else { Outcome::Findings })
 }

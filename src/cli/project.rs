@@ -139,7 +139,7 @@ impl<'a> Projects<'a> {
     pub(super) fn nodes(&mut self, folder: &Path) -> Result<Option<PathBuf>, Error> {
         let settings = self.settings(folder)?;
         let found = self.inventories.of(folder, settings.as_deref(), &self.disk);
-        Ok(found.map(|it| self.shown(it)))
+        Ok(found.map(deploy::relative))
     }
 
     /// The deploy of a stack of the repository at `root`, with its settings and its inventory.
@@ -155,7 +155,7 @@ impl<'a> Projects<'a> {
         }
         let project = self.by_root.entry(root.into()).or_default();
         let deploy = Deploy::found(project, stack, configuration.as_ref());
-        let deploy = deploy.map_paths(|it| self.shown(it));
+        let deploy = deploy.map_paths(deploy::relative);
         self.complete(deploy, &directory)
     }
 
@@ -204,11 +204,6 @@ impl<'a> Projects<'a> {
         }
         tell(&settings.sources, &mistakes, self.global)?;
         Err(Error::Told)
-    }
-
-    /// A path as seen from the current folder, where it lies below.
-    pub(super) fn shown(&self, path: PathBuf) -> PathBuf {
-        disk::below(&path, &self.here).map(Path::to_owned).unwrap_or(path)
     }
 }
 

@@ -46,7 +46,8 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
     // Docker answers with the variables that there are.
-    let mut inputs = Deploy { given: Given::default(), nodes: None, ..deploy }.read()?;
+    let mut inputs =
+        Deploy { given: Given::default(), nodes: None, ..deploy.with_known_inputs() }.read()?;
     let Side { stack, specs } = inputs.prepare(Contents::Read);
     if let Some(verdict) = stack::verdict(&stack.problems) {
         refusal::report(&inputs, stack, verdict, &args.stack);

@@ -1,21 +1,25 @@
 //! Compares a deploy with an earlier state, for `diff` and for the lenses of the editor.
 
 use std::borrow::Cow;
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use rustc_hash::FxHashSet;
 
+use crate::analysis;
 use crate::cluster::Cluster;
 use crate::cluster::running::Running;
+use crate::deploy::review::{self, Identity};
 use crate::deploy::side::{self, Side};
-use crate::deploy::{Contents, Inputs};
-use crate::hidden::Hidden;
-use crate::output::{Checked, Comparison};
-use crate::plan::diff::{self, Diff, Object, Outcome, Remark};
+use crate::deploy::{Contents, Inputs, make_names_relative, unknown};
+use crate::hidden::{self, Hidden};
+use crate::not_checked::{Kind, NotChecked};
+use crate::output::{Checked, Comparison, Introduced, Review, Reviewed, without_secrets};
+use crate::plan::diff::{self, Object, Outcome};
 use crate::plan::{self, Assumptions, Policy, WhatIf};
-use crate::source::{Sources, Span};
+use crate::source::Sources;
 use crate::stack::{Stack, Verdict};
 use crate::swarm::newer;
 use crate::swarm::spec::Specs;
@@ -40,6 +44,27 @@ struct OldStack {
     hidden: Hidden,
     /// The nodes with the tasks of `specs`, placed on first use.
     placed: OnceLock<Cluster>,
+    /// `None` if the stack did not exist.
+    inputs: Option<Inputs>,
+    /// The findings of `inputs`, analyzed on first use.
+    findings: OnceLock<Vec<Identity>>,
+    /// Whether Docker refuses the files, so that they were never deployed.
+    is_refused: bool,
+}
+
+impl OldStack {
+    fn findings(&self) -> &[Identity] {
+        self.findings.get_or_init(|| {
+            let Some(inputs) = &self.inputs else { return Vec::new() };
+            // The new side always has a cluster, so the same rules must run here.
+            let cluster = inputs.cluster.clone().unwrap_or_default();
+            let request = analysis::Request { cluster: Some(&cluster), ..inputs.request() };
+            let mut sources = inputs.sources.clone();
+            let analysis =
+                analysis::analyze_among(&mut sources, &request, &inputs.deploy.neighbors);
+            analysis.diagnostics.iter().map(Identity::of).collect()
+        })
+    }
 }
 
 impl OldState {
@@ -66,8 +91,17 @@ impl OldState {
     ) -> Result<Self, Box<Refused>> {
         let Prepared { sources, side, hidden } = prepare(inputs, Contents::Earlier(shared))?;
         let running = side::running(name, &side.specs);
-        let stack = OldStack { sources, specs: side.specs, hidden, placed: OnceLock::new() };
+        let inputs = Some(inputs.clone());
+        let stack = OldStack { sources, specs: side.specs, hidden, inputs, ..OldStack::default() };
         Ok(Self { running, stack: Some(stack) })
+    }
+
+    /// The stack files of the revision `name`. If Docker refuses them, they were never deployed.
+    pub(crate) fn revision(inputs: Inputs, name: &str) -> Self {
+        Self::deployed(&inputs, name, &BTreeSet::new()).unwrap_or_else(|_| {
+            let stack = OldStack { inputs: Some(inputs), is_refused: true, ..OldStack::default() };
+            Self { stack: Some(stack), ..Self::absent(name) }
+        })
     }
 
     /// The nodes with the tasks that run on them before the deploy.
@@ -128,12 +162,12 @@ pub(crate) fn compare<T>(
     inputs: &Inputs,
     old: &OldState,
     options: Options,
-    show: impl FnOnce(&Comparison) -> T,
+    show: impl FnOnce(&Reviewed) -> T,
 ) -> Result<T, Box<Refused>> {
     let Prepared { sources, side: Side { stack, mut specs }, hidden } =
         prepare(inputs, Contents::Read)?;
-    let (name, flags, running) = (inputs.name.as_str(), inputs.deploy.flags, &old.running);
-    inputs.resolve_images(&mut specs, running);
+    let (name, flags, running) = (inputs.name.as_str(), inputs.deploy.flags(), &old.running);
+    inputs.adapt_to(running, &stack, &mut specs);
     let before = inputs.cluster.as_ref().map(|cluster| old.place(cluster));
     let mut diff = diff::diff(&diff::Request {
         name,
@@ -146,7 +180,7 @@ pub(crate) fn compare<T>(
     if !flags.resolves_all_images() {
         diff.tags = 0;
     }
-    mark_unknown(&mut diff, &stack, inputs);
+    let unknown = unknown::mark(&mut diff, &stack, inputs);
 
     let sent = newer::read(&specs, running.api);
     let remaining = before.map(|cluster| pruned(cluster, running, inputs, &specs));
@@ -168,7 +202,73 @@ pub(crate) fn compare<T>(
         secrets.push(Checked { hidden: &old.hidden, ..Checked::new(&old.sources, &[]) });
     }
     let hidden = (!options.show_secrets).then_some(secrets.as_slice());
-    Ok(show(&Comparison { diff: &diff, plan: plan.as_ref(), sources: &sources, hidden }))
+    let comparison = Comparison { diff: &diff, plan: plan.as_ref(), sources: &sources, hidden };
+    let review = Review {
+        findings: introduced(inputs, old, before, &comparison),
+        unknown,
+        is_old_refused: old.stack.as_ref().is_some_and(|it| it.is_refused),
+        not_checked: not_checked(inputs, old, &stack, &comparison),
+    };
+    Ok(show(&Reviewed { comparison, review: &review }))
+}
+
+/// The errors and warnings that the new stack has and the old state does not. `nodes` has the tasks
+/// of the old state.
+fn introduced(
+    inputs: &Inputs,
+    old: &OldState,
+    nodes: Option<&Cluster>,
+    comparison: &Comparison,
+) -> Vec<Introduced> {
+    let running = Some(Box::new(old.running.clone()));
+    let cluster = Cluster { running, ..nodes.cloned().unwrap_or_default() };
+    let mut sources = inputs.sources.clone();
+    let request = analysis::Request { cluster: Some(&cluster), ..inputs.request() };
+    let mut analysis = analysis::analyze_among(&mut sources, &request, &inputs.deploy.neighbors);
+    let findings = &mut analysis.diagnostics;
+    findings.retain(review::is_reviewed);
+    match &old.stack {
+        _ if findings.is_empty() => return Vec::new(),
+        Some(stack) => review::remove_known(findings, stack.findings()),
+        None => review::keep_changed(findings, comparison.diff, &sources),
+    }
+    if comparison.hidden.is_some() {
+        let hidden = &hidden::hidden(&sources, &analysis.stack, &inputs.environment);
+        *findings = without_secrets(&Checked { hidden, ..Checked::new(&sources, findings) });
+    }
+    if !inputs.in_editor {
+        make_names_relative(&mut sources);
+    }
+    findings.sort_by_key(|it| Reverse(it.severity));
+    findings.iter().map(|it| review::describe(it, &sources, comparison)).collect()
+}
+
+/// What could not be checked of the services that change.
+fn not_checked(
+    inputs: &Inputs,
+    old: &OldState,
+    stack: &Stack,
+    comparison: &Comparison,
+) -> NotChecked {
+    let services = comparison.diff.changes().filter(|it| it.object == Object::Service);
+    let starts_tasks = services.filter(|it| it.outcome >= Outcome::Scale);
+    let changed: FxHashSet<&str> = starts_tasks.filter_map(|it| it.key.as_deref()).collect();
+    let mut part = stack.clone();
+    part.services.retain(|it| changed.contains(it.name.value.as_str()));
+    let mut gaps = inputs.not_checked(&part, comparison.sources, comparison.plan.is_some());
+    // Both sides have the same name, whatever it is.
+    if old.stack.is_some() {
+        gaps.remove(Kind::StackName);
+    }
+    if changed.is_empty() {
+        for kind in [Kind::ExternalNetworks, Kind::ExternalSecrets, Kind::ExternalConfigs] {
+            gaps.remove(kind);
+        }
+    }
+    if old.stack.as_ref().is_some_and(|it| it.is_refused) {
+        gaps.add(Kind::RunningState, [&inputs.name]);
+    }
+    gaps
 }
 
 /// The cluster without the services that `--prune` removes before the deploy.
@@ -179,7 +279,7 @@ pub(crate) fn pruned<'a>(
     specs: &Specs,
 ) -> Cow<'a, Cluster> {
     let mut cluster = Cow::Borrowed(cluster);
-    if inputs.deploy.flags.prunes() {
+    if inputs.deploy.flags().prunes() {
         let kept: FxHashSet<&str> = specs.services.values().map(|it| it.name.as_str()).collect();
         let own: FxHashSet<&str> = running.services_of(&inputs.name).map(|it| it.0).collect();
         let stays = |name: &str| !own.contains(name) || kept.contains(name);
@@ -192,36 +292,4 @@ pub(crate) fn pruned<'a>(
         }
     }
     cluster
-}
-
-/// Withdraws the predictions that depend on a variable whose value only the deploy knows: the
-/// value may be the one that runs.
-fn mark_unknown(diff: &mut Diff, stack: &Stack, inputs: &Inputs) {
-    let environment = &inputs.environment;
-    let unknown = stack.variables.iter().filter(|variable| {
-        let is_unset_in_editor = inputs.in_editor && !variable.has_default;
-        !environment.contains_key(&variable.name)
-            && (environment.given().holds(&variable.name) || is_unset_in_editor)
-    });
-    let unknown: Vec<Span> = unknown.map(|it| it.place.span).collect();
-    let is_unknown = |span: &Span| {
-        unknown.iter().any(|text| {
-            text.source == span.source && span.start() <= text.end() && text.start() <= span.end()
-        })
-    };
-    let changes = diff.steps.iter_mut().flat_map(|it| &mut it.changes);
-    for change in changes.filter(|it| it.object == Object::Service) {
-        let mut has_unknown = false;
-        for field in change.fields.iter_mut().filter(|it| it.outcome == Outcome::Restart) {
-            if field.span.as_ref().is_some_and(is_unknown) {
-                field.outcome = Outcome::Unknown;
-                has_unknown = true;
-            }
-        }
-        let runs_again = change.remarks.contains(&Remark::RunsAgain);
-        if has_unknown && !runs_again && change.outcome == Outcome::Restart {
-            change.outcome =
-                change.fields.iter().map(|it| it.outcome).max().unwrap_or(Outcome::None);
-        }
-    }
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::deploy::{Configuration, Deploy, Error, Texts};
 use crate::disk::revision::Revision;
 use crate::project::{Project, Tree, name_of};
+use crate::stack::unknown::Unknown;
 
 /// A repository at a revision. Each of its stacks is matched with at most one of today's.
 pub(crate) struct EarlierProject {
@@ -101,6 +102,8 @@ impl Deploy {
         Self {
             name: Some(name.to_owned()),
             strict: new.strict,
+            // The same variables must be unknown on both sides, or every use would be a change.
+            unknown: Unknown { variables: new.unknown.variables, ..self.unknown.clone() },
             levels: new.levels.clone(),
             nodes: new.nodes.clone(),
             neighbors: Arc::clone(&new.neighbors),

@@ -112,9 +112,11 @@ impl Inputs {
         }
     }
 
-    /// Gives the services the images that the client sends to a swarm in this state.
-    pub(crate) fn resolve_images(&self, specs: &mut Specs, running: &Running) {
-        if !self.deploy.flags.resolves_all_images() {
+    /// Turns the specs into those that a swarm in this state receives: with the images that the
+    /// client resolves, and with what the deploy tool adds.
+    pub(crate) fn adapt_to(&self, running: &Running, stack: &Stack, specs: &mut Specs) {
+        self.deploy.method.keep_additions(specs, stack, running, &self.name);
+        if !self.deploy.flags().resolves_all_images() {
             side::keep_images(specs, running);
         }
     }

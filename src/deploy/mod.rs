@@ -12,14 +12,19 @@ pub(crate) mod earlier;
 mod error;
 mod inputs;
 pub(crate) mod neighbors;
+mod not_checked;
+mod paths;
 mod read;
+mod review;
 pub(crate) mod side;
 mod swarm;
 pub(crate) mod together;
+mod unknown;
 pub(crate) mod variables;
 
 pub(crate) use error::Error;
 pub(crate) use inputs::{Contents, Inputs};
+pub(crate) use paths::{make_names_relative, relative};
 pub(crate) use read::{Texts, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use swarm::Swarm;
 
@@ -34,7 +39,7 @@ use crate::settings::{Additions, Levels};
 use crate::stack::environment::Given;
 use crate::stack::neighbors::Neighbors;
 use crate::stack::unknown::Unknown;
-use crate::tools::{Flags, Tool};
+use crate::tools::{Flags, Method};
 
 /// The deploy of one stack. Paths are as the user sees them, and `-` is standard input.
 #[derive(Clone, Debug, Default)]
@@ -55,10 +60,12 @@ pub(crate) struct Deploy {
     pub unknown: Unknown,
     /// The evidence that the stack is deployed; `None` if the user names it.
     pub from: Option<Origin>,
-    /// The program that deploys.
-    pub tool: Tool,
-    /// The flags of the deploy.
-    pub flags: Flags,
+    /// The absolute path of the repository, where the paths in `method` start.
+    pub root: PathBuf,
+    /// The tool that deploys, and what the repository tells it.
+    pub method: Method,
+    /// The flags on our command line, which win over those of `method`.
+    pub requested_flags: Flags,
     /// Whether unknown inputs count as absent.
     pub strict: bool,
     /// Whether images are looked up; `None` leaves that to the command.
@@ -102,6 +109,7 @@ impl Deploy {
     ) -> Self {
         let paths = |all: &[String]| all.iter().map(|it| project.path(it)).collect();
         let is_listed = matches!(stack.from, Origin::Settings { .. });
+        let facts = project.facts(stack);
         let mut deploy = Self {
             files: paths(&stack.files),
             name: stack.name.clone(),
@@ -109,7 +117,9 @@ impl Deploy {
             env_files: paths(if is_listed { &stack.env_files } else { &[] }),
             given: stack.given.clone(),
             made: paths(&stack.made),
-            unknown: project.facts(stack).unknown,
+            unknown: facts.unknown,
+            root: project.root.clone(),
+            method: facts.method,
             from: Some(stack.from.clone()),
             ..Self::default()
         };
@@ -124,10 +134,21 @@ impl Deploy {
         let Configuration { file, additions } = configuration;
         self.given.names.extend(file.settings.given.iter().map(|it| it.value.clone()));
         self.levels = file.levels(&self.files).with_additions(Arc::clone(additions));
-        self.tool = additions.tool_of(self.name.as_deref()).unwrap_or(self.tool);
+        self.method.tool = additions.tool_of(self.name.as_deref()).or(self.method.tool);
         self.strict = additions.strict;
         self.images = additions.images;
         self.settings = Some(Arc::clone(file));
+    }
+
+    /// The flags that the deploy runs with.
+    pub(crate) fn flags(&self) -> Flags {
+        self.requested_flags.or(self.method.flags())
+    }
+
+    /// The same deploy if the user names its files. The environment of this process is then that
+    /// of the deploy, and a file that is absent is missing.
+    pub(crate) fn with_known_inputs(self) -> Self {
+        Self { unknown: Unknown::default(), ..self }
     }
 
     /// Replaces each path that reports show, for example by a relative one.

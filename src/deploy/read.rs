@@ -95,7 +95,8 @@ impl Deploy {
     /// As [`Deploy::read`], but never in an editor.
     pub(crate) fn read_from(self, workspace: &Workspace) -> Result<Inputs, Error> {
         let working_dir = workspace.directory(&self)?;
-        let environment = variables::of_deploy(&self, workspace)?;
+        let name = self.name.clone().unwrap_or_else(|| disk::stack_name(&working_dir));
+        let environment = variables::of_deploy(&self, &name, workspace)?;
         let mut sources = Sources::default();
         let mut files = Vec::new();
         for path in &self.files {
@@ -110,7 +111,7 @@ impl Deploy {
         Ok(Inputs {
             sources,
             files,
-            name: self.name.clone().unwrap_or_else(|| disk::stack_name(&working_dir)),
+            name,
             environment: environment.with_release(release).with_today(disk::clock::today()),
             working_dir,
             disk: WithMade { files: Arc::clone(&workspace.files), made: self.made.clone() },

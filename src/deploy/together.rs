@@ -7,6 +7,7 @@ use crate::cluster::Cluster;
 use crate::deploy::compare::pruned;
 use crate::deploy::side::Side;
 use crate::deploy::{Contents, Deploy, Error, Inputs};
+use crate::not_checked::NotChecked;
 use crate::plan::{self, Plan, Policy};
 use crate::scheduler::{self, Options};
 use crate::stack::{self, Stack, Verdict};
@@ -59,7 +60,7 @@ impl Together {
                 continue;
             }
             if let Some(running) = &running {
-                inputs.resolve_images(&mut specs, running);
+                inputs.adapt_to(running, &stack, &mut specs);
                 if let Cow::Owned(remaining) = pruned(&cluster, running, &inputs, &specs) {
                     cluster = remaining;
                 }
@@ -73,6 +74,15 @@ impl Together {
     /// The names of the stacks.
     pub(crate) fn names(&self) -> Vec<&str> {
         self.members.iter().map(|it| it.inputs.name.as_str()).collect()
+    }
+
+    /// What could not be checked of the members.
+    pub(crate) fn not_checked(&self) -> NotChecked {
+        let mut all = NotChecked::default();
+        for Member { inputs, stack, .. } in &self.members {
+            all.extend(&inputs.not_checked(stack, &inputs.sources, true));
+        }
+        all
     }
 
     /// The ports of the routing mesh that a stack cannot publish because an earlier one does. Each

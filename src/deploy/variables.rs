@@ -14,18 +14,22 @@ use crate::project::Origin;
 use crate::source::Files;
 use crate::stack::environment::Environment;
 
-/// The variables that Docker would see. The shell wins over env files, and a later file wins over
-/// an earlier one.
-pub(super) fn of_deploy(deploy: &Deploy, workspace: &Workspace) -> Result<Environment, Error> {
-    let mut environment = merged(&deploy.sourced, &deploy.env_files, workspace)?;
+/// The variables that Docker would see. The shell wins over the env files that the user names,
+/// these over the values that a script exports, and those over the env files that it sources.
+pub(super) fn of_deploy(
+    deploy: &Deploy,
+    name: &str,
+    workspace: &Workspace,
+) -> Result<Environment, Error> {
+    let mut environment = merged(&deploy.sourced, deploy, workspace)?;
     // No deploy command was found, so nothing says that the `.env` next to the stack is read.
     if deploy.from == Some(Origin::Look) && !deploy.sourced.is_empty() {
-        environment = environment.assuming_more_than(&merged(&[], &deploy.env_files, workspace)?);
+        environment = environment.assuming_more_than(&merged(&[], deploy, workspace)?);
     }
     if !deploy.strict {
         environment = environment.with_unknown(deploy.unknown.clone());
     }
-    Ok(environment.with(deploy.given.clone()))
+    Ok(deploy.method.environment(environment.with(deploy.given.clone()), &deploy.root, name))
 }
 
 /// The variables of this process.
@@ -38,32 +42,44 @@ pub(crate) fn of_process() -> Environment {
 
 fn merged(
     sourced: &[PathBuf],
-    named: &[PathBuf],
+    deploy: &Deploy,
     workspace: &Workspace,
 ) -> Result<Environment, Error> {
-    if sourced.is_empty() && named.is_empty() {
+    if sourced.is_empty() && deploy.env_files.is_empty() {
         return Ok(workspace.variables.clone());
     }
-    let in_editor = workspace.editor.is_some();
-    let sourced = sourced.iter().map(|path| (path, true));
     let mut variables = BTreeMap::new();
-    for (path, skips_bad_lines) in sourced.chain(named.iter().map(|path| (path, in_editor))) {
-        let text = match text(path, &*workspace.files) {
-            Err(_) if in_editor => continue,
-            other => other?,
-        };
-        for (index, line) in env_file::lines(&text).enumerate() {
-            match env_file::parse(line) {
-                Ok(variable) => variables.extend(variable),
-                Err(_) if skips_bad_lines => {}
-                Err(reason) => {
-                    return Err(Error::Invalid(format!("{}:{}: {reason}", shown(path), index + 1)));
-                }
-            }
-        }
+    for path in sourced {
+        variables.extend(read(path, true, workspace)?);
+    }
+    variables.extend(deploy.method.variables.clone());
+    for path in &deploy.env_files {
+        variables.extend(read(path, workspace.editor.is_some(), workspace)?);
     }
     variables.extend(workspace.variables.iter().map(|(name, value)| (name.clone(), value.clone())));
     Ok(variables.into())
+}
+
+fn read(
+    path: &Path,
+    skips_bad_lines: bool,
+    workspace: &Workspace,
+) -> Result<Vec<(String, String)>, Error> {
+    let text = match text(path, &*workspace.files) {
+        Err(_) if workspace.editor.is_some() => return Ok(Vec::new()),
+        other => other?,
+    };
+    let mut variables = Vec::new();
+    for (index, line) in env_file::lines(&text).enumerate() {
+        match env_file::parse(line) {
+            Ok(variable) => variables.extend(variable),
+            Err(_) if skips_bad_lines => {}
+            Err(reason) => {
+                return Err(Error::Invalid(format!("{}:{}: {reason}", shown(path), index + 1)));
+            }
+        }
+    }
+    Ok(variables)
 }
 
 fn text(path: &Path, files: &dyn Files) -> Result<String, Error> {

@@ -1,7 +1,7 @@
 //! What a lens compares with: the swarm that runs, a saved one, or the last commit. Only the worker reads
 //! it. It is kept, and read again when it has changed.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
@@ -166,7 +166,7 @@ fn read_swarm() -> Result<(String, Before), String> {
     Ok((text, Before::Swarm(Box::new(cluster), OldState::swarm(running))))
 }
 
-/// The stack as the last commit has it; `None` without a commit, or if Docker refuses that version.
+/// The stack as the last commit has it; `None` without a commit.
 fn committed(snapshot: &Snapshot, around: &Around) -> Option<OldState> {
     let root = root_of(&snapshot.working_dir, &Disk);
     let mut earlier = EarlierProject::open(&root, "HEAD", around.settings.clone()).ok()?;
@@ -174,5 +174,5 @@ fn committed(snapshot: &Snapshot, around: &Around) -> Option<OldState> {
         return Some(OldState::absent("HEAD"));
     };
     let inputs = deploy.read_from(&around.workspace.with_files(earlier.texts())).ok()?;
-    OldState::deployed(&inputs, "HEAD", &BTreeSet::new()).ok()
+    Some(OldState::revision(inputs, "HEAD"))
 }

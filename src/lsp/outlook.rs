@@ -8,7 +8,7 @@ use crate::deploy::side;
 use crate::lsp::before::Before;
 use crate::lsp::check::Snapshot;
 use crate::lsp::placement::{self, Placement};
-use crate::output::{Checked, masked, service_lines};
+use crate::output::{Checked, masked};
 use crate::plan::diff::{Reach, Stage};
 use crate::plan::{Assumptions, Policy};
 use crate::stack::{Problem, Verdict};
@@ -67,7 +67,7 @@ fn compared(snapshot: &Snapshot, before: Option<&Before>) -> Option<Outlook> {
         show_secrets: false,
     };
     let outlook = compare(inputs, old, options, |comparison| Outlook {
-        lines: service_lines(comparison),
+        lines: comparison.service_lines(),
         placements: comparison.plan.map(placement::of_plan).unwrap_or_default(),
         is_refused: comparison.diff.reach(Stage::Services) == Reach::Not,
         old: source,

@@ -8,11 +8,13 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::diagnostic::Severity;
+use crate::not_checked::NotChecked;
 use crate::output::{
-    Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask,
+    Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask, not_checked,
     pull_request, sarif, short,
 };
 use crate::source::{SourceId, Span, clean};
+use crate::tools::Tool;
 
 /// What a run of `swarm-plan check` gives a format to show.
 #[derive(Clone, Copy, Debug)]
@@ -36,6 +38,14 @@ pub struct CheckView<'a> {
     /// The command that is running, for the commands that people are offered; none where it has no
     /// options to see more.
     pub again: Option<&'a Again>,
+}
+
+/// What the command knows beyond a [`CheckView`], which programs build and which cannot grow.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct CheckExtras<'a> {
+    /// The tool that deploys each stack.
+    pub tools: &'a [Tool],
+    pub not_checked: &'a NotChecked,
 }
 
 /// What people are told of the findings beyond the default.
@@ -146,6 +156,18 @@ impl CheckFormat {
 
     /// Writes a report.
     pub fn write(self, report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
+        self.write_with(report, None, out)
+    }
+
+    /// Writes a report with what only the command knows.
+    pub(crate) fn write_with(
+        self,
+        report: CheckView,
+        extras: Option<CheckExtras>,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let nothing = NotChecked::default();
+        let gaps = extras.map_or(&nothing, |it| it.not_checked);
         let masked: Vec<_> = report.stacks.iter().map(mask::findings).collect();
         let stacks: Vec<_> = report
             .stacks
@@ -155,15 +177,18 @@ impl CheckFormat {
             .collect();
         let report = CheckView { stacks: &stacks, ..report };
         match self {
-            Self::Human => human::write(report, out),
+            Self::Human => {
+                human::write(report, out)?;
+                not_checked::human(gaps, report.width, out)
+            }
             Self::Short => short::write(report, out),
-            Self::Json => json::write(report, out),
+            Self::Json => json::write(report, extras, out),
             Self::Sarif => sarif::write(report, out),
             Self::Github => github::write(report, out),
             Self::Gitlab => gitlab::write(report, out),
             Self::Junit => junit::write(report, out),
             Self::Checkstyle => checkstyle::write(report, out),
-            Self::Markdown => pull_request::write(report, out),
+            Self::Markdown => pull_request::write(report, gaps, out),
         }
     }
 }

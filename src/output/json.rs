@@ -7,6 +7,8 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::diagnostic::{Diagnostic, Safety, Severity};
+use crate::not_checked::NotChecked;
+use crate::output::CheckExtras;
 use crate::output::escape::write_json;
 use crate::output::fingerprint::fingerprints;
 use crate::output::{About, CheckView, place};
@@ -18,9 +20,19 @@ struct Check<'a> {
     schema: &'static str,
     version: &'static str,
     /// What was checked, also where nothing was found.
-    stacks: Vec<&'a About>,
+    stacks: Vec<Stack<'a>>,
     findings: Vec<Finding<'a>>,
     summary: Summary,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    not_checked: Option<&'a NotChecked>,
+}
+
+#[derive(Serialize)]
+struct Stack<'a> {
+    #[serde(flatten)]
+    about: &'a About,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    deployed_with: Option<&'static str>,
 }
 
 #[derive(Serialize)]
@@ -86,7 +98,11 @@ struct Summary {
     silenced: usize,
 }
 
-pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(
+    report: CheckView,
+    extras: Option<CheckExtras>,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let mut findings = Vec::new();
     let mut summary = Summary { stacks: report.stacks.len(), ..Summary::default() };
     for (stack, prints) in report.stacks.iter().zip(fingerprints(report)) {
@@ -103,8 +119,14 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
         }
     }
     let version = env!("CARGO_PKG_VERSION");
-    let stacks = report.about.to_vec();
-    let check = Check { schema: "swarm-plan/check/1", version, stacks, findings, summary };
+    let stack = |(index, about): (usize, _)| Stack {
+        about,
+        deployed_with: extras.and_then(|it| it.tools.get(index)).map(|it| it.name()),
+    };
+    let stacks = report.about.iter().copied().enumerate().map(stack).collect();
+    let not_checked = extras.map(|it| it.not_checked);
+    let check =
+        Check { schema: "swarm-plan/check/1", version, stacks, findings, summary, not_checked };
     write_json(out, &check)?;
     writeln!(out)
 }

@@ -17,6 +17,7 @@ mod markdown;
 mod mask;
 #[cfg(feature = "miette")]
 pub mod miette;
+mod not_checked;
 mod outline;
 mod plan;
 mod ports;
@@ -40,12 +41,15 @@ use crate::source::{Columns, Sources, Span};
 use crate::suppression::Silenced;
 
 pub use changes::{Comparison, Overview, StackChange, View, service_lines};
+pub(crate) use changes::{Introduced, Review, Reviewed};
+pub(crate) use check::CheckExtras;
 pub use check::{About, Again, CheckFormat, CheckView, Show};
 pub use diff::{starred, write_diff};
 pub use drift::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 pub use escape::escaped;
 pub use fingerprint::Prints;
 pub use mask::masked;
+pub(crate) use plan::PlanExtras;
 pub use plan::{PlanFormat, PlanSection, PlanView, write_nodes};
 pub use ports::{Clients, Firewall, Peers, PortsFormat, PortsView};
 #[expect(deprecated, reason = "programs know them by these names")]

@@ -6,8 +6,10 @@ use std::io;
 use termcolor::{NoColor, WriteColor};
 
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::not_checked::NotChecked;
 use crate::output::human::{causes, findings, names, sentence};
 use crate::output::markdown::{Comment, block, code, folded, plain};
+use crate::output::not_checked;
 use crate::output::text::few;
 use crate::output::{CheckView, Checked, Show, WIDTH, place};
 use crate::rules;
@@ -18,7 +20,11 @@ const MOST: usize = 20;
 /// A finding and its stack.
 type Found<'a> = (&'a Checked<'a>, &'a Diagnostic);
 
-pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(
+    report: CheckView,
+    gaps: &NotChecked,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let all = report.stacks.iter().flat_map(|stack| {
         // Each finding comes with the texts that it is about.
         stack.diagnostics.iter().map(move |it| (stack, it))
@@ -48,6 +54,7 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
         }
     }
     fold("Worth knowing", &rows(report, mild), &mut comment);
+    comment.close(&not_checked::markdown(gaps));
     write!(out, "{}", comment.into_text())
 }
 

@@ -67,6 +67,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(security::curl_pipe_shell),
     entry!(security::dangerous_capability),
     entry!(security::dangerous_sysctl),
+    entry!(storage::data_left_behind),
     entry!(storage::data_outside_volume),
     entry!(storage::database_in_memory),
     entry!(storage::database_never_starts),

@@ -99,9 +99,9 @@ impl Reader {
 
     fn tool(&mut self, value: &Value) -> Option<Tool> {
         let text = self.text(value)?;
-        let tool = Tool::ALL.into_iter().find(|it| it.word() == plain(&text));
+        let tool = Tool::from_name(&plain(&text));
         if tool.is_none() {
-            self.no_word(value, &text, &Tool::ALL.map(Tool::word));
+            self.no_word(value, &text, &Tool::ALL.iter().map(|it| it.name()).collect::<Vec<_>>());
         }
         tool
     }

@@ -50,10 +50,20 @@ impl Flags {
             with_registry_auth: self.with_registry_auth.or(other.with_registry_auth),
         }
     }
+
+    /// Returns whether the deploy removes the services that left the stack.
+    pub(crate) fn prunes(self) -> bool {
+        self.prune.unwrap_or_default()
+    }
+
+    /// Returns whether the client looks up the digest of every image, which is its default.
+    pub(crate) fn resolves_all_images(self) -> bool {
+        self.resolve_image.is_none_or(|it| it == ResolveImage::Always)
+    }
 }
 
 /// The values of `--resolve-image`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub(crate) enum ResolveImage {
     Always,
     Changed,

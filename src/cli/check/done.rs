@@ -4,12 +4,14 @@ use std::sync::OnceLock;
 
 use crate::analysis::{self, Analysis, Subject};
 use crate::cli::error::Error;
-use crate::deploy::{Deploy, Workspace};
+use crate::deploy::{Deploy, Inputs, Workspace, make_names_relative};
 use crate::diagnostic::Diagnostic;
 use crate::hidden::{Clues, Hidden};
+use crate::not_checked::NotChecked;
 use crate::output::{About, Checked};
 use crate::source::Sources;
 use crate::suppression::Silenced;
+use crate::tools::Tool;
 
 /// The size of a large stack, in bytes.
 const LARGE: usize = 1 << 20;
@@ -18,6 +20,9 @@ const LARGE: usize = 1 << 20;
 pub(super) struct Done {
     /// What the report says of the stack itself.
     pub(super) about: About,
+    /// The program that deploys it.
+    pub(super) tool: Tool,
+    pub(super) not_checked: NotChecked,
     sources: Sources,
     pub(super) diagnostics: Vec<Diagnostic>,
     /// What comments silence.
@@ -34,10 +39,20 @@ pub(super) struct Done {
 
 impl Done {
     /// What there is to tell of an analysis, and the rest of it.
-    pub(super) fn of(sources: Sources, it: Analysis, clues: Clues) -> (Self, impl Sized) {
+    pub(super) fn of(
+        inputs: &Inputs,
+        mut sources: Sources,
+        it: Analysis,
+        clues: Clues,
+    ) -> (Self, impl Sized + use<>) {
+        let knows_nodes = inputs.cluster.as_ref().is_some_and(|it| !it.nodes.is_empty());
+        let not_checked = inputs.not_checked(&it.stack, &sources, knows_nodes);
+        make_names_relative(&mut sources);
         let (diagnostics, silenced) = (it.diagnostics, it.silenced);
         let done = Self {
-            about: About::default(),
+            about: inputs.deploy.about(),
+            tool: inputs.deploy.method.tool(),
+            not_checked,
             sources,
             diagnostics,
             silenced,
@@ -75,31 +90,29 @@ pub(super) fn check(
 ) -> (Vec<Done>, Vec<Error>) {
     let (mut read, mut errors) = (Vec::new(), Vec::new());
     for deploy in deploys {
-        let about = deploy.about();
         match deploy.read_from(workspace) {
-            Ok(mut inputs) => read.push((about, std::mem::take(&mut inputs.sources), inputs)),
+            Ok(mut inputs) => read.push((std::mem::take(&mut inputs.sources), inputs)),
             Err(error) => errors.push(error.into()),
         }
     }
     let size = |sources: &Sources| sources.all().map(|(_, it)| it.text.len()).sum::<usize>();
     let mut all = Vec::new();
     // Trees take many times the memory of their texts.
-    for group in read.chunk_by_mut(|a, b| size(&a.1) + size(&b.1) < LARGE) {
-        let subjects = group.iter_mut().map(|(_, sources, inputs)| Subject {
+    for group in read.chunk_by_mut(|a, b| size(&a.0) + size(&b.0) < LARGE) {
+        let subjects = group.iter_mut().map(|(sources, inputs)| Subject {
             sources,
             request: inputs.request(),
             neighbors: &inputs.deploy.neighbors,
         });
         let analyses = analysis::analyze_all(subjects);
-        for ((about, sources, inputs), analysis) in group.iter_mut().zip(analyses) {
+        for ((sources, inputs), analysis) in group.iter_mut().zip(analyses) {
             let is_clean = analysis.diagnostics.is_empty() && analysis.silenced.is_empty();
             let clues = if show_secrets || is_clean {
                 Clues::default()
             } else {
                 Clues::of(&analysis.stack, &inputs.environment)
             };
-            let (mut done, rest) = Done::of(std::mem::take(sources), analysis, clues);
-            done.about = std::mem::take(about);
+            let (done, rest) = Done::of(inputs, std::mem::take(sources), analysis, clues);
             if alone && size(&done.sources) > LARGE {
                 // The process ends soon; taking a large tree apart piece by piece would take longer.
                 std::mem::forget(rest);

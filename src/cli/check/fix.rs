@@ -81,7 +81,7 @@ impl Fixes {
 
     /// Fixes a stack.
     pub(super) fn apply(&mut self, job: Deploy, terminal: &mut Terminal) -> Result<Done, Error> {
-        let (paths, about) = (job.files.clone(), job.about());
+        let paths = job.files.clone();
         let mut ready = job.read()?;
         let before = std::mem::take(&mut ready.sources);
         let files = ready.files.clone();
@@ -111,9 +111,7 @@ impl Fixes {
                 terminal::tell(&format!("{name}: {} [{}]", it.title(), it.rule));
             }
         }
-        let (mut done, _) = Done::of(fixed.sources, fixed.analysis, clues);
-        done.about = about;
-        Ok(done)
+        Ok(Done::of(&ready, fixed.sources, fixed.analysis, clues).0)
     }
 
     /// Puts the texts where they came from.

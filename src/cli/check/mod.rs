@@ -29,7 +29,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::deploy::{self, Deploy, Workspace, neighbors};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::Disk;
-use crate::output::{CheckFormat, CheckView, Checked, Show};
+use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
 use crate::parallel;
 use crate::project::root_of;
 use crate::rules;
@@ -152,12 +152,16 @@ fn write(
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
     let format = CheckFormat::from(args.format);
+    let tools: Vec<_> = checked.iter().map(|it| it.tool).collect();
+    let is_brief = format == CheckFormat::Human && global.quiet;
+    let gaps = checked.iter().map(|it| &it.not_checked).filter(|_| !is_brief);
+    let extras = CheckExtras { tools: &tools, not_checked: &gaps.collect() };
     let write = |out: &mut dyn WriteColor| {
         if format.sums_up(report) {
-            return format.write(report, out);
+            return format.write_with(report, Some(extras), out);
         }
         let stacks = with_texts(checked);
-        format.write(CheckView { stacks: &stacks, ..report }, out)
+        format.write_with(CheckView { stacks: &stacks, ..report }, Some(extras), out)
     };
     match fixes.map_or(Stdout::Findings, Fixes::stdout) {
         Stdout::Findings if format == CheckFormat::Human => {

@@ -88,7 +88,7 @@ pub(super) fn work(args: &Arguments, global: &Global) -> Result<Work, Error> {
         }
         choice.apply(&mut deploy.levels);
         choose::with_options(deploy, &options);
-        deploy.flags = args.deploy.flags(args.prune).or(deploy.flags);
+        deploy.requested_flags = args.deploy.flags(args.prune);
         if args.live.live {
             deploy.nodes = None;
         }
@@ -125,7 +125,7 @@ impl Work {
         let left = project.left_out.iter().filter(|it| root.join(&it.path).starts_with(folder));
         let left: Vec<_> = left.cloned().collect();
         for it in left {
-            let path = projects.shown(root.join(&it.path)).display().to_string();
+            let path = deploy::relative(root.join(&it.path)).display().to_string();
             self.left_out.push(LeftOut { path, reason: it.reason });
         }
         stacks.iter().try_for_each(|it| self.take(&root, it, projects))
@@ -155,6 +155,9 @@ impl Work {
         }
         let before = self.deploys.len();
         stacks.iter().try_for_each(|it| self.take(&root, it, projects))?;
+        for deploy in &mut self.deploys[before..] {
+            *deploy = std::mem::take(deploy).with_known_inputs();
+        }
         // A path is shown as it was typed.
         for file in self.deploys[before..].iter_mut().flat_map(|it| &mut it.files) {
             if file.as_os_str() != path && disk::absolute(file)? == absolute {

@@ -13,8 +13,8 @@ use crate::cluster::snapshot::Snapshot;
 use crate::deploy::compare::{self, OldState, Options};
 use crate::deploy::{Deploy, Inputs, Workspace};
 use crate::disk::shown;
-use crate::output::Comparison;
-use crate::plan::Plan;
+use crate::not_checked::NotChecked;
+use crate::output::{Review, Reviewed};
 
 /// Compares a stack and passes the result to `show`. Returns `None` after reporting that Docker
 /// refuses the new side.
@@ -22,7 +22,7 @@ pub(super) fn compare<T>(
     pair: Pair,
     args: &Arguments,
     global: &Global,
-    show: &mut dyn FnMut(&Comparison) -> Result<T, Error>,
+    show: &mut dyn FnMut(&Reviewed) -> Result<T, Error>,
 ) -> Result<Option<T>, Error> {
     let Pair { old, new: Some(new) } = pair else { return Ok(None) };
     let inputs = new.read()?;
@@ -37,6 +37,13 @@ pub(super) fn compare<T>(
         assumptions: planning::assumptions(&args.assume)?,
         show_secrets: args.stack.show_secrets,
     };
+    let show = |reviewed: &Reviewed| {
+        if !(global.quiet && args.is_for_people()) {
+            return show(reviewed);
+        }
+        let review = Review { not_checked: NotChecked::default(), ..reviewed.review.clone() };
+        show(&Reviewed { review: &review, ..*reviewed })
+    };
     match compare::compare(&inputs, &old, options, show) {
         Ok(shown) => shown.map(Some),
         Err(refused) => {
@@ -47,27 +54,32 @@ pub(super) fn compare<T>(
 }
 
 fn old_state(old: Old, new: &Inputs, args: &Arguments, global: &Global) -> Result<OldState, Error> {
-    let (inputs, name, shared) = match old {
-        Old::Live(snapshot) => return of_swarm(&snapshot, &snapshot.source),
-        Old::Snapshot(snapshot, path) => return of_swarm(&snapshot, &path.display().to_string()),
-        Old::Revision { deploy: None, name, .. } => return Ok(OldState::absent(&name)),
+    match old {
+        Old::Live(snapshot) => of_swarm(&snapshot, &snapshot.source),
+        Old::Snapshot(snapshot, path) => of_swarm(&snapshot, &path.display().to_string()),
+        Old::Revision { deploy: None, name, .. } => Ok(OldState::absent(&name)),
         Old::Revision { deploy: Some(deploy), files, name } => {
-            (deploy.read_from(&Workspace::disk().with_files(files))?, name, BTreeSet::new())
+            Ok(OldState::revision(deploy.read_from(&Workspace::disk().with_files(files))?, &name))
         }
-        Old::File(path) => {
-            let name = path.display().to_string();
-            let old = Deploy { files: vec![path], ..new.deploy.clone() };
-            let old = old.before(&new.deploy, &new.name).read()?;
-            let mut new = new.clone();
-            let stack = new.load();
-            if !global.quiet {
-                report_shared_env_files(old.clone(), &new.service_env_files(&stack));
-            }
-            (old, name, new.object_files(&stack))
-        }
-    };
-    OldState::deployed(&inputs, &name, &shared).map_err(|refused| {
-        terminal::complain(&refusal::describe(&inputs, *refused, args.stack.show_secrets));
+        Old::File(path) => of_file(path, new.clone(), args, global),
+    }
+}
+
+fn of_file(
+    path: PathBuf,
+    mut new: Inputs,
+    args: &Arguments,
+    global: &Global,
+) -> Result<OldState, Error> {
+    let name = path.display().to_string();
+    let old = Deploy { files: vec![path], ..new.deploy.clone() };
+    let old = old.before(&new.deploy, &new.name).read()?;
+    let stack = new.load();
+    if !global.quiet {
+        report_shared_env_files(old.clone(), &new.service_env_files(&stack));
+    }
+    OldState::deployed(&old, &name, &new.object_files(&stack)).map_err(|refused| {
+        terminal::complain(&refusal::describe(&old, *refused, args.stack.show_secrets));
         Error::Told
     })
 }
@@ -88,11 +100,4 @@ fn of_swarm(snapshot: &Snapshot, name: &str) -> Result<OldState, Error> {
         return Err(Error::usage(format!("{name} does not contain the services of the swarm")));
     }
     Ok(OldState::swarm(Running { name: name.to_owned(), ..Running::of_snapshot(snapshot) }))
-}
-
-/// Whether the deploy finishes, and all of its tasks then run.
-pub(super) fn succeeds(comparison: &Comparison) -> bool {
-    comparison.diff.succeeds()
-        && comparison.diff.may_stop().next().is_none()
-        && comparison.plan.is_none_or(Plan::succeeds)
 }

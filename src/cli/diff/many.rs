@@ -5,14 +5,14 @@ use termcolor::Buffer;
 
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::compare::{compare, succeeds};
+use crate::cli::diff::compare::compare;
 use crate::cli::diff::drift::{drift, undeclared};
 use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::deploy::{Deploy, Texts, Workspace};
-use crate::output::{Comparison, Drift, Drifted, Overview, PlanFormat, StackChange};
+use crate::output::{Drift, Drifted, Overview, PlanFormat, Reviewed, StackChange};
 
 pub(super) fn run(
     pairs: Vec<Pair>,
@@ -46,11 +46,11 @@ pub(super) fn run(
             stacks.push(StackChange::gone(about, services));
             continue;
         }
-        let mut show = |it: &Comparison| {
+        let mut show = |it: &Reviewed| {
             let out = if colors { Buffer::ansi() } else { Buffer::no_color() };
-            clean &= succeeds(it) && (!args.exit_code || it.diff.is_empty());
+            clean &= it.succeeds() && (!args.exit_code || it.diff.is_empty());
             let about = about.clone();
-            Ok(StackChange::compared(about, is_new, it, (format, view), out)?)
+            Ok(StackChange::reviewed(about, is_new, it, (format, view), out)?)
         };
         let compared = compare(pair, args, global, &mut show)?;
         clean &= compared.is_some();

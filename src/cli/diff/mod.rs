@@ -10,13 +10,13 @@ mod sides;
 pub(super) use arguments::Arguments;
 
 use crate::cli::args::Global;
-use crate::cli::diff::compare::{compare, succeeds};
+use crate::cli::diff::compare::compare;
 use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::{Comparison, PlanFormat};
+use crate::output::{PlanFormat, Reviewed};
 
 pub(super) fn run(
     args: &Arguments,
@@ -34,7 +34,7 @@ pub(super) fn run(
     let is_swarm = args.is_whole() && format == PlanFormat::Json;
     let undeclared =
         if is_swarm { drift::undeclared(std::slice::from_ref(&pair)) } else { Vec::new() };
-    let mut show = |comparison: &Comparison| {
+    let mut show = |comparison: &Reviewed| {
         if let Some(path) = &args.check {
             let moved = saved::moved(path, comparison)?;
             if !moved.is_empty() {
@@ -47,7 +47,7 @@ pub(super) fn run(
         if let Some(path) = &args.output {
             saved::save(path, comparison)?;
         }
-        let succeeds = succeeds(comparison) && (!args.exit_code || comparison.diff.is_empty());
+        let succeeds = comparison.succeeds() && (!args.exit_code || comparison.diff.is_empty());
         if !(global.quiet && succeeds && format == PlanFormat::Human) {
             let is_human = format == PlanFormat::Human;
             let out = if is_human { terminal.text() } else { terminal.out() };

@@ -11,11 +11,11 @@ use termcolor::NoColor;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::deploy;
-use crate::output::{Comparison, PlanFormat};
+use crate::output::{PlanFormat, Reviewed, View};
 use crate::source::read_json;
 
 /// Writes the document, whole at every moment.
-pub(super) fn save(path: &Path, comparison: &Comparison) -> Result<(), Error> {
+pub(super) fn save(path: &Path, comparison: &Reviewed) -> Result<(), Error> {
     let failed = |source| Error::Create { path: path.to_owned(), source };
     let folder = path.parent().filter(|it| !it.as_os_str().is_empty());
     let mut beside = NamedTempFile::new_in(folder.unwrap_or(Path::new("."))).map_err(failed)?;
@@ -25,7 +25,7 @@ pub(super) fn save(path: &Path, comparison: &Comparison) -> Result<(), Error> {
 }
 
 /// What is no more as it was saved, in words; empty where everything is.
-pub(super) fn moved(path: &Path, comparison: &Comparison) -> Result<Vec<String>, Error> {
+pub(super) fn moved(path: &Path, comparison: &Reviewed) -> Result<Vec<String>, Error> {
     let text = deploy::read_text(path)?;
     let no_changes = |why: &str| {
         let text = format!("{} was not written by `diff --output`{why}", shown(path));
@@ -75,8 +75,8 @@ fn facts_of(steps: &Value) -> Value {
     }
 }
 
-fn document(comparison: &Comparison) -> Result<String, Error> {
+fn document(comparison: &Reviewed) -> Result<String, Error> {
     let mut text = NoColor::new(Vec::new());
-    comparison.write(PlanFormat::Json, &mut text)?;
+    comparison.show(PlanFormat::Json, View::default(), &mut text)?;
     Ok(String::from_utf8_lossy(text.get_ref()).into_owned())
 }

@@ -56,7 +56,7 @@ pub(super) fn sides(
         None => choose::all(words, &args.stack, projects)?,
     };
     for deploy in &mut deploys {
-        deploy.flags = args.deploy.flags(args.prune).or(deploy.flags);
+        deploy.requested_flags = args.deploy.flags(args.prune);
     }
     if let Some(path) = old_file {
         let pair = Pair { old: Old::File(path.to_owned()), new: deploys.pop() };
@@ -147,7 +147,7 @@ fn at_revision(
     let pair = |(old, new): (Option<Deploy>, Option<Deploy>)| {
         let deploy = old.map(|mut old| {
             old.env_files.extend(args.stack.env_files.iter().cloned());
-            Box::new(old.map_paths(|it| projects.shown(it)))
+            Box::new(old.map_paths(deploy::relative))
         });
         Pair { old: Old::Revision { deploy, files: earlier.texts(), name: name.to_owned() }, new }
     };

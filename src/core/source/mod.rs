@@ -272,6 +272,14 @@ impl Sources {
         SourceId::new(self.0.len() - 1)
     }
 
+    /// Changes the name that reports show for a text.
+    #[doc(hidden)]
+    pub fn rename(&mut self, id: SourceId, name: String) {
+        if let Some(source) = self.0.get_mut(id.index()) {
+            source.name = name;
+        }
+    }
+
     /// Gives a text another content.
     pub fn replace(&mut self, id: SourceId, text: impl Into<String>) {
         if let Some(source) = self.0.get_mut(id.index()) {

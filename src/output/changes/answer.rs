@@ -1,9 +1,10 @@
 //! A comparison in the order in which people read it, whatever the format: the verdict, what changes,
 //! where the deploy stops, what it does not reach and what it leaves.
 
+use crate::not_checked::NotChecked;
 use crate::output::changes::document::{self, Document};
 use crate::output::changes::value::{SAVED_AS_HASH, duration, pair, written};
-use crate::output::changes::{Comparison, left, words};
+use crate::output::changes::{Introduced, Reviewed, left, words};
 use crate::output::plan::count;
 use crate::output::signs::Sign;
 use crate::plan::diff::{self, Object, Outcome, Reach};
@@ -29,6 +30,9 @@ pub(super) struct Answer {
     pub(super) possible: Vec<Row>,
     /// What the deploy does not reach.
     pub(super) ahead: Vec<Row>,
+    /// The errors and warnings that the change introduces, beyond those in the rows.
+    pub(super) findings: Vec<Introduced>,
+    pub(super) not_checked: NotChecked,
     /// What the deploy does not remove.
     pub(super) left: Vec<left::Group>,
     /// The names of what does not change, by kind.
@@ -55,7 +59,7 @@ pub(super) struct Entry {
 }
 
 impl Answer {
-    pub(super) fn of(it: &Comparison, document: &Document) -> Self {
+    pub(super) fn of(it: &Reviewed, document: &Document) -> Self {
         let diff = it.diff;
         let work = Work { comparison: it, has_files: has_files(document) };
         let mut answer = Self {
@@ -66,9 +70,9 @@ impl Answer {
             },
             stack: diff.name.to_owned(),
             verdict: document.summary.text.clone(),
-            remark: (diff.is_empty() && diff.succeeds() && diff.tags > 0).then_some(
-                "Services still restart if the registry has a new image for the same tag.",
-            ),
+            remark: remark(it),
+            findings: document.findings.iter().filter(|it| !it.is_repeated).cloned().collect(),
+            not_checked: it.review.not_checked.clone(),
             changes: Vec::new(),
             halt: document
                 .steps
@@ -126,8 +130,21 @@ impl Answer {
     }
 }
 
+fn remark(it: &Reviewed) -> Option<&'static str> {
+    if it.review.is_old_refused {
+        return Some(
+            "Docker refuses the old version, so it never ran and all services count as new.",
+        );
+    }
+    (it.diff.is_empty() && it.diff.succeeds() && it.diff.tags > 0)
+        .then_some("Services still restart if the registry has a new image for the same tag.")
+}
+
+/// The title of the findings that a change introduces.
+pub(super) const INTRODUCED: &str = "The change adds:";
+
 /// The title of what may be done before a deploy stops.
-pub(super) const POSSIBLE: &str = "Possible before the stop:";
+pub(super) const POSSIBLE: &str = "These may be done before the deploy stops:";
 
 /// The title of what comes after the stop.
 pub(super) const AHEAD: &str = "Not reached:";
@@ -142,7 +159,7 @@ fn has_files(document: &Document) -> bool {
 }
 
 struct Work<'w, 'a> {
-    comparison: &'w Comparison<'a>,
+    comparison: &'w Reviewed<'a>,
     has_files: bool,
 }
 
@@ -187,6 +204,11 @@ impl Work<'_, '_> {
 
     /// What becomes of an object.
     fn text(&self, change: &diff::Change) -> String {
+        if change.outcome == Outcome::Unknown
+            && let Some(dependency) = self.comparison.review.dependency(&change.name)
+        {
+            return format!("whether it changes {dependency}");
+        }
         let text = words::outcome(self.comparison.diff, change);
         if change.outcome != Outcome::Restart || change.remarks.contains(&diff::Remark::RunsAgain) {
             return text;

@@ -1,15 +1,16 @@
 //! The document that every format shows: `swarm-plan/diff/1`, as in `schemas/diff.schema.json`.
 //! Fields are only ever added.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
 use serde::Serialize;
 use serde_json::{Value, json};
 use termcolor::WriteColor;
 
+use crate::not_checked::NotChecked;
 use crate::output::changes::value::SecretFilter;
-use crate::output::changes::{Comparison, advice, left, words};
+use crate::output::changes::{Introduced, Reviewed, advice, left, words};
 use crate::output::escape::write_json;
 use crate::output::place;
 use crate::output::plan::PlanJson;
@@ -28,6 +29,9 @@ pub(super) struct Document<'a> {
     pub(super) steps: Vec<Step<'a>>,
     left: Vec<Left<'a>>,
     volumes: Vec<Volume<'a>>,
+    /// The errors and warnings that the change introduces.
+    pub(super) findings: Vec<Introduced>,
+    not_checked: &'a NotChecked,
     /// The version of each running service, where it is known.
     versions: BTreeMap<&'a str, u64>,
     /// As the schema `plan` has it.
@@ -85,6 +89,9 @@ pub(super) struct Change<'a> {
     /// How many of them the deploy replaces.
     replaced: Option<u64>,
     pub(super) fields: Vec<Field<'a>>,
+    /// The unknown variables that decide whether the service changes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    depends_on: Option<&'a BTreeSet<String>>,
     /// Docker's own words.
     pub(super) message: Option<String>,
     pub(super) notes: Vec<String>,
@@ -142,7 +149,7 @@ struct Volume<'a> {
 }
 
 impl<'a> Document<'a> {
-    pub(super) fn of(it: &Comparison<'a>, veil: &SecretFilter) -> Self {
+    pub(super) fn of(it: &Reviewed<'a>, veil: &SecretFilter) -> Self {
         let diff = it.diff;
         let work = Work { comparison: it, veil };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| work.step(at, step));
@@ -154,8 +161,13 @@ impl<'a> Document<'a> {
                 it.outcome == diff::Outcome::Unknown && !it.is_unread()
                     || it.remarks.iter().any(is_down)
             });
-        let succeeds = diff.succeeds() && it.plan.is_none_or(crate::plan::Plan::succeeds);
-        let may_stop = diff.may_stop().next().is_some();
+        let is_doubtful = is_unknown || it.review.shown().next().is_some();
+        // A rule about changes may quote the old side, whose secrets its analysis does not know.
+        let masked = |finding: &Introduced| Introduced {
+            message: veil.text(&finding.message),
+            help: finding.help.as_ref().map(|it| veil.text(it)),
+            ..finding.clone()
+        };
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
         Self {
             schema: "swarm-plan/diff/1",
@@ -163,13 +175,13 @@ impl<'a> Document<'a> {
             stack: diff.name,
             old: &diff.running.name,
             summary: Summary {
-                verdict: match (succeeds, is_unknown) {
+                verdict: match (!it.fails(), is_doubtful) {
                     (false, _) => "bad",
                     (true, true) => "doubtful",
                     (true, false) => "good",
                 },
-                text: words::verdict(diff, it.plan),
-                succeeds: succeeds && !may_stop,
+                text: words::verdict(diff, it.plan) + &it.review.clause(),
+                succeeds: it.succeeds(),
                 changes: !diff.is_empty(),
                 counts: counts.collect(),
             },
@@ -185,6 +197,8 @@ impl<'a> Document<'a> {
             volumes: (diff.volumes.iter())
                 .map(|it| Volume { name: &it.name, service: &it.service, note: left::volume(it) })
                 .collect(),
+            findings: it.review.findings.iter().map(masked).collect(),
+            not_checked: &it.review.not_checked,
             versions: diff.running.versions(),
             plan: it.plan.map(PlanJson),
             undeclared: Vec::new(),
@@ -199,7 +213,7 @@ impl<'a> Document<'a> {
 
 /// What a document is made with.
 struct Work<'w, 'a> {
-    comparison: &'w Comparison<'a>,
+    comparison: &'w Reviewed<'a>,
     veil: &'w SecretFilter<'w>,
 }
 
@@ -230,6 +244,12 @@ impl<'a> Work<'_, 'a> {
             tasks: it.tasks,
             replaced: it.replaced(),
             fields: it.fields.iter().map(|field| self.field(it, field)).collect(),
+            depends_on: self
+                .comparison
+                .review
+                .unknown
+                .get(&it.name)
+                .filter(|_| it.object == Object::Service),
             message: it.message().as_ref().map(|it| self.veil.text(it)),
             notes,
             told,

@@ -6,11 +6,12 @@ use std::io;
 
 use termcolor::{NoColor, WriteColor};
 
-use crate::output::changes::answer::{AHEAD, Answer, POSSIBLE, Row};
-use crate::output::changes::{Comparison, left};
+use crate::diagnostic::Severity;
+use crate::output::changes::answer::{AHEAD, Answer, INTRODUCED, POSSIBLE, Row};
+use crate::output::changes::{Comparison, Introduced, left};
 use crate::output::plan::{STYLE, causes, escaped_html as text};
 use crate::output::signs::Sign;
-use crate::output::{PlanFormat, escaped};
+use crate::output::{PlanFormat, escaped, not_checked};
 
 /// What the plan's style does not have.
 const OWN: &str = include_str!("changes.css");
@@ -24,17 +25,19 @@ const HEAD: &str = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\
 
 pub(super) fn write(it: &Comparison, answer: &Answer, out: &mut dyn WriteColor) -> io::Result<()> {
     let body = body(it, answer);
+    let gaps = not_checked::html(&answer.not_checked);
     let Some(plan) = it.plan else {
         let name = shown(it.diff.name);
         writeln!(out, "{HEAD}<title>Changes: {name}</title>\n<style>{STYLE}{OWN}</style>")?;
-        return writeln!(out, "</head>\n<body>\n{body}</body>\n</html>");
+        return writeln!(out, "</head>\n<body>\n{body}{gaps}</body>\n</html>");
     };
     let mut page = NoColor::new(Vec::new());
     PlanFormat::Html.write(plan, &mut page)?;
     let page = String::from_utf8_lossy(page.get_ref()).into_owned();
     let (head, rest) = page.split_once("</style>").unwrap_or(("", &page));
     let (between, rest) = rest.split_once("<body>").unwrap_or(("", rest));
-    write!(out, "{head}{OWN}</style>{between}<body>\n{body}{rest}")
+    let (plan, rest) = rest.split_once("<svg hidden>").unwrap_or(("", rest));
+    write!(out, "{head}{OWN}</style>{between}<body>\n{body}{plan}{gaps}<svg hidden>{rest}")
 }
 
 fn shown(it: &str) -> String {
@@ -70,6 +73,10 @@ fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result
         }
         rows.iter().try_for_each(|it| row(it, page))?;
     }
+    if !answer.findings.is_empty() {
+        writeln!(page, "<h2>{}</h2>", INTRODUCED.trim_end_matches(':'))?;
+    }
+    answer.findings.iter().try_for_each(|it| finding(it, page))?;
     if !answer.left.is_empty() {
         writeln!(page, "<h2>Not removed</h2>\n<ul>")?;
         for it in &answer.left {
@@ -85,6 +92,21 @@ fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result
         writeln!(page, "</ul></details>")?;
     }
     writeln!(page, "</main>")
+}
+
+fn finding(finding: &Introduced, page: &mut String) -> std::fmt::Result {
+    let Introduced { severity, message, path, line, rule, .. } = finding;
+    let class = class(if *severity == Severity::Error { Sign::Fails } else { Sign::Risk });
+    write!(
+        page,
+        "<p class=\"card change\"><b class=\"{class}\">{severity}</b> {}",
+        shown(message)
+    )?;
+    write!(page, " <span class=\"soft\">{}:{line} {}</span>", shown(path), shown(rule))?;
+    if let Some(help) = &finding.help {
+        write!(page, "<br>help: {}", shown(help))?;
+    }
+    writeln!(page, "</p>")
 }
 
 fn row(it: &Row, page: &mut String) -> std::fmt::Result {

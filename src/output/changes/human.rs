@@ -4,11 +4,13 @@ use std::io;
 
 use termcolor::{ColorSpec, WriteColor};
 
-use crate::output::changes::answer::{AHEAD, Answer, Entry, POSSIBLE, Row};
-use crate::output::changes::{View, left};
-use crate::output::escaped;
+use crate::diagnostic::Severity;
+use crate::output::changes::answer::{AHEAD, Answer, Entry, INTRODUCED, POSSIBLE, Row};
+use crate::output::changes::{Introduced, View, left};
 use crate::output::plan::{causes, left_out, placement, problems};
+use crate::output::signs::Sign;
 use crate::output::text::wrap_to;
+use crate::output::{escaped, not_checked};
 use crate::plan::Plan;
 
 /// Narrower terminals get blocks instead of a table.
@@ -26,7 +28,19 @@ pub(super) fn write(
     let width = view.width.map(|it| it.min(WIDEST));
     verdict(answer, plan, width, out)?;
     body(answer, view, out)?;
-    let Some(plan) = plan else { return Ok(()) };
+    if let Some(plan) = plan {
+        placement_problems(answer, plan, view, out)?;
+    }
+    not_checked::human(&answer.not_checked, view.width.unwrap_or(usize::MAX), out)
+}
+
+fn placement_problems(
+    answer: &Answer,
+    plan: &Plan,
+    view: View,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let width = view.width.map(|it| it.min(WIDEST));
     let has_problems =
         !plan.pending.is_empty() || plan.order.is_some() || !plan.breaches.is_empty();
     if !answer.halt.is_empty() && (has_problems || view.placement) {
@@ -82,6 +96,7 @@ pub(super) fn body(answer: &Answer, view: View, out: &mut dyn WriteColor) -> io:
             rows.iter().try_for_each(|it| table.row(it, out))?;
         }
     }
+    findings(&answer.findings, view, out)?;
     if !answer.left.is_empty() {
         writeln!(out, "\nNot removed:")?;
     }
@@ -99,6 +114,34 @@ pub(super) fn body(answer: &Answer, view: View, out: &mut dyn WriteColor) -> io:
         }
     } else if !counted.is_empty() && answer.rows().next().is_some() {
         writeln!(out, "\nUnchanged: {counted} (--show unchanged)")?;
+    }
+    Ok(())
+}
+
+/// The most findings that are listed by default. Errors come first, and are always listed.
+const MAX_FINDINGS: usize = 10;
+
+fn findings(all: &[Introduced], view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+    if all.is_empty() {
+        return Ok(());
+    }
+    let width = view.width.map(|it| it.min(WIDEST));
+    let errors = all.iter().filter(|it| it.severity == Severity::Error).count();
+    let most = if view.unchanged && view.placement { all.len() } else { MAX_FINDINGS.max(errors) };
+    writeln!(out, "\n{INTRODUCED}")?;
+    for finding in all.iter().take(most) {
+        let Introduced { severity, message, path, line, rule, .. } = finding;
+        let sign = if *severity == Severity::Error { Sign::Fails } else { Sign::Risk };
+        write!(out, "  ")?;
+        sign.color_text(severity.word(), out)?;
+        writeln!(out, ": {}", wrap(&escaped(message), severity.word().len() + 4, 4, width))?;
+        writeln!(out, "    {}:{line}  {rule}", escaped(path))?;
+        if let Some(help) = &finding.help {
+            writeln!(out, "    help: {}", wrap(&escaped(help), 10, 6, width))?;
+        }
+    }
+    if all.len() > most {
+        writeln!(out, "  and {} more (--show all)", all.len() - most)?;
     }
     Ok(())
 }

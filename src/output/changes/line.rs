@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use crate::output::changes::value::SecretFilter;
-use crate::output::changes::{Comparison, words};
+use crate::output::changes::{Comparison, Review, Reviewed, words};
 use crate::output::plan::{count, nowhere, time};
 use crate::output::text::few;
 use crate::plan::Plan;
@@ -12,19 +12,36 @@ use crate::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, Remark, Sta
 
 /// The line of each service of the stack, by its name in the file.
 pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {
-    // The secrets of a stack are looked for only where a text may repeat one.
-    let veil = OnceCell::new();
-    let shown = |text: &str| veil.get_or_init(|| SecretFilter::of(it.hidden)).text(text);
-    let docker =
-        |message: &str| format!("Docker refuses: {}", first_line(&shown(&words::docker(message))));
-    let stop = stop(it.diff).map(&docker);
-    let services = it.diff.changes().filter(|it| it.object == Object::Service);
-    let line = |change: &Change| {
-        let refused = change.message().filter(|_| change.outcome == Outcome::Fails);
-        let told = stop.clone().or_else(|| refused.map(|it| docker(it)));
-        Some((change.key.clone()?, told.unwrap_or_else(|| line(change, it.plan, &shown))))
-    };
-    services.filter_map(line).collect()
+    Reviewed { comparison: *it, review: &Review::default() }.service_lines()
+}
+
+impl Reviewed<'_> {
+    /// The line of each service with the worst finding that the change introduces for it.
+    pub(crate) fn service_lines(&self) -> BTreeMap<String, String> {
+        // Finding the secrets is slow, so it waits until a text could repeat one.
+        let filter = OnceCell::new();
+        let shown = |text: &str| filter.get_or_init(|| SecretFilter::of(self.hidden)).text(text);
+        let docker = |message: &str| {
+            format!("Docker refuses: {}", first_line(&shown(&words::docker(message))))
+        };
+        let stop = stop(self.diff).map(&docker);
+        let accepted = |change: &Change| {
+            let mut text = match self.review.dependency(&change.name) {
+                Some(on) if change.outcome == Outcome::Unknown => format!("{}: {on}", what(change)),
+                _ => line(change, self.plan, &shown),
+            };
+            if let Some(finding) = self.review.shown().find(|it| it.service == change.key) {
+                text = format!("{text}; {}: {}", finding.severity, shown(&finding.message));
+            }
+            text
+        };
+        let entry = |change: &Change| {
+            let refused = change.message().filter(|_| change.outcome == Outcome::Fails);
+            let refused = stop.clone().or_else(|| refused.map(|it| docker(it)));
+            Some((change.key.clone()?, refused.unwrap_or_else(|| accepted(change))))
+        };
+        self.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
+    }
 }
 
 /// Why the deploy ends before it comes to the services, in Docker's words.

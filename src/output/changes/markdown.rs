@@ -5,11 +5,12 @@ use std::io;
 
 use termcolor::{NoColor, WriteColor};
 
-use crate::output::PlanFormat;
-use crate::output::changes::answer::{AHEAD, Answer, POSSIBLE, Row};
-use crate::output::changes::{View, human, left};
+use crate::diagnostic::Severity;
+use crate::output::changes::answer::{AHEAD, Answer, INTRODUCED, POSSIBLE, Row};
+use crate::output::changes::{Introduced, View, human, left};
 use crate::output::markdown::{Comment, block, code, folded, plain};
 use crate::output::signs::Sign;
+use crate::output::{PlanFormat, not_checked};
 use crate::plan::Plan;
 
 pub(super) fn write(
@@ -23,6 +24,7 @@ pub(super) fn write(
     if let Some(remark) = answer.remark {
         comment.close(&format!("\n{remark}\n"));
     }
+    findings(&answer.findings, &mut comment);
     table(None, &answer.changes, &mut comment);
     if !answer.halt.is_empty() {
         comment.add(&format!("\n{}\n", plain(&answer.halt)));
@@ -50,7 +52,23 @@ pub(super) fn write(
         PlanFormat::Markdown.write(plan, &mut page)?;
         fold(&mut comment, "After the deploy", &String::from_utf8_lossy(page.get_ref()));
     }
+    comment.close(&not_checked::markdown(&answer.not_checked));
     write!(out, "{}", comment.into_text())
+}
+
+fn findings(all: &[Introduced], comment: &mut Comment) {
+    if all.is_empty() {
+        return;
+    }
+    let item = |finding: &Introduced| {
+        let sign = sign(if finding.severity == Severity::Error { Sign::Fails } else { Sign::Risk });
+        let location = code(&format!("{}:{}", finding.path, finding.line));
+        let help = finding.help.as_ref().map(|it| format!("<br>{}", plain(it))).unwrap_or_default();
+        format!("- {sign} {} ({location}, {}){help}\n", plain(&finding.message), code(finding.rule))
+    };
+    comment.add(&format!("\n{INTRODUCED}\n\n"));
+    let items: Vec<String> = all.iter().map(item).collect();
+    comment.add_all(&items, |count| format!("- and {count} more\n"));
 }
 
 /// Adds a folded part, or says that there is no room for it.

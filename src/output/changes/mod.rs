@@ -10,12 +10,14 @@ mod left;
 mod line;
 mod markdown;
 mod overview;
+mod review;
 mod value;
 mod view;
 mod words;
 
 pub use line::service_lines;
 pub use overview::{Overview, StackChange};
+pub(crate) use review::{Introduced, Review, Reviewed};
 pub use view::View;
 
 use std::io;
@@ -50,6 +52,27 @@ impl Comparison<'_> {
 
     /// Writes what a deploy would change, with as much as the view has.
     pub fn show(&self, format: PlanFormat, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+        Reviewed { comparison: *self, review: &Review::default() }.show(format, view, out)
+    }
+
+    /// Writes the JSON with the stacks that run and that no file has, each with its services.
+    pub fn json_of_swarm(
+        &self,
+        undeclared: &[(String, Vec<String>)],
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        Reviewed { comparison: *self, review: &Review::default() }.json_of_swarm(undeclared, out)
+    }
+}
+
+impl Reviewed<'_> {
+    /// Writes the changes, the findings that they introduce, and what was not checked.
+    pub(crate) fn show(
+        &self,
+        format: PlanFormat,
+        view: View,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
         let veil = SecretFilter::of(self.hidden);
         let document = Document::of(self, &veil);
         let answer = Answer::of(self, &document);
@@ -62,7 +85,7 @@ impl Comparison<'_> {
     }
 
     /// Writes the JSON with the stacks that run and that no file has, each with its services.
-    pub fn json_of_swarm(
+    pub(crate) fn json_of_swarm(
         &self,
         undeclared: &[(String, Vec<String>)],
         out: &mut dyn WriteColor,

@@ -7,18 +7,19 @@ use serde::Serialize;
 use serde_json::Value;
 use termcolor::{Buffer, ColorSpec, WriteColor};
 
+use crate::not_checked::NotChecked;
 use crate::output::changes::answer::Answer;
 use crate::output::changes::document::{Document as One, Undeclared};
 use crate::output::changes::human::{self, wrap};
 use crate::output::changes::markdown::{self, fold};
 use crate::output::changes::value::SecretFilter;
-use crate::output::changes::{Comparison, View};
+use crate::output::changes::{Comparison, Review, Reviewed, View};
 use crate::output::escape::write_json;
 use crate::output::markdown::{Comment, code, plain};
 use crate::output::plan::count;
 use crate::output::signs::Sign;
 use crate::output::text::padded;
-use crate::output::{About, PlanFormat, escaped};
+use crate::output::{About, PlanFormat, escaped, not_checked};
 
 /// The stacks of one comparison.
 pub struct Overview<'a> {
@@ -38,6 +39,7 @@ pub struct StackChange {
     body: Vec<u8>,
     /// The services that run on, of a stack that is gone.
     left: Vec<String>,
+    not_checked: NotChecked,
 }
 
 /// What becomes of a stack.
@@ -75,6 +77,23 @@ impl StackChange {
         about: About,
         is_new: bool,
         it: &Comparison,
+        how: (PlanFormat, View),
+        out: Buffer,
+    ) -> io::Result<Self> {
+        Self::reviewed(
+            about,
+            is_new,
+            &Reviewed { comparison: *it, review: &Review::default() },
+            how,
+            out,
+        )
+    }
+
+    /// The same with the findings that the change introduces.
+    pub(crate) fn reviewed(
+        about: About,
+        is_new: bool,
+        it: &Reviewed,
         (format, view): (PlanFormat, View),
         mut out: Buffer,
     ) -> io::Result<Self> {
@@ -89,6 +108,7 @@ impl StackChange {
         };
         let sign = match state {
             State::Fails => Sign::Fails,
+            _ if answer.sign == Sign::Risk => Sign::Risk,
             State::New => Sign::Create,
             _ if answer.changes.iter().any(|it| it.sign == Sign::Restart) => Sign::Restart,
             _ => Sign::Update,
@@ -99,8 +119,8 @@ impl StackChange {
         if format == PlanFormat::Human {
             human::body(&answer, view, &mut out)?;
         }
-        let (verdict, body) = (answer.verdict, out.into_inner());
-        Ok(Self { about, state, sign, verdict, whole, body, left: Vec::new() })
+        let (verdict, body, not_checked) = (answer.verdict, out.into_inner(), answer.not_checked);
+        Ok(Self { about, state, sign, verdict, whole, body, left: Vec::new(), not_checked })
     }
 
     /// A stack that Docker refuses before anything is done.
@@ -118,11 +138,16 @@ impl StackChange {
     fn without_details(about: About, state: State, verdict: String, left: Vec<String>) -> Self {
         let sign = if state == State::Gone { Sign::Risk } else { Sign::Fails };
         let (whole, body) = (Vec::new(), Vec::new());
-        Self { about, state, sign, verdict, whole, body, left }
+        Self { about, state, sign, verdict, whole, body, left, not_checked: NotChecked::default() }
     }
 
     pub fn is_gone(&self) -> bool {
         self.state == State::Gone
+    }
+
+    /// Whether nothing changes, and nothing needs attention.
+    fn is_unremarkable(&self) -> bool {
+        self.state == State::Unchanged && self.sign != Sign::Risk
     }
 
     /// Its name and its files.
@@ -136,6 +161,7 @@ struct Document<'a> {
     schema: &'static str,
     version: &'static str,
     stacks: Vec<Entry<'a>>,
+    not_checked: NotChecked,
     /// Where the whole swarm is compared: the stacks that run and that no file has.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     undeclared: Vec<Undeclared<'a>>,
@@ -193,14 +219,19 @@ impl Overview<'_> {
         let version = env!("CARGO_PKG_VERSION");
         let stacks = entries.collect();
         let undeclared = Undeclared::all(undeclared);
-        write_json(out, &Document { schema: "swarm-plan/diffs/1", version, stacks, undeclared })?;
+        let not_checked = self.not_checked();
+        let schema = "swarm-plan/diffs/1";
+        write_json(out, &Document { schema, version, stacks, not_checked, undeclared })?;
         writeln!(out)
+    }
+
+    fn not_checked(&self) -> NotChecked {
+        self.stacks.iter().map(|it| &it.not_checked).collect()
     }
 
     /// The stacks that change, the worst first.
     fn changed(&self) -> Vec<&StackChange> {
-        let mut changed: Vec<_> =
-            self.stacks.iter().filter(|it| it.state != State::Unchanged).collect();
+        let mut changed: Vec<_> = self.stacks.iter().filter(|it| !it.is_unremarkable()).collect();
         changed.sort_by_key(|it| it.state);
         changed
     }
@@ -210,10 +241,13 @@ impl Overview<'_> {
         let all = count(self.stacks.len(), "stack");
         let changed = self.changed();
         let fails = changed.iter().filter(|it| it.state <= State::Fails).count();
-        match (fails, changed.len() - fails) {
-            (0, 0) => (Sign::Works, format!("no changes in {all}")),
-            (0, 1) => (Sign::Works, format!("1 of {all} changes")),
-            (0, more) => (Sign::Works, format!("{more} of {all} change")),
+        let total = changed.iter().filter(|it| it.state != State::Unchanged).count();
+        let is_doubtful = changed.iter().any(|it| it.sign == Sign::Risk && !it.is_gone());
+        let sign = if is_doubtful { Sign::Risk } else { Sign::Works };
+        match (fails, total - fails) {
+            (0, 0) => (sign, format!("no changes in {all}")),
+            (0, 1) => (sign, format!("1 of {all} changes")),
+            (0, more) => (sign, format!("{more} of {all} change")),
             (fails, 0) => (Sign::Fails, format!("{fails} of {all} cannot be deployed")),
             (fails, 1) => (Sign::Fails, format!("{fails} of {all} cannot be deployed, 1 changes")),
             (fails, more) => {
@@ -245,6 +279,7 @@ impl Overview<'_> {
         for it in changed.iter().filter(|it| !it.whole.is_empty()) {
             fold(&mut comment, &it.title(), &String::from_utf8_lossy(&it.whole));
         }
+        comment.close(&not_checked::markdown(&self.not_checked()));
         write!(out, "{}", comment.into_text())
     }
 
@@ -288,8 +323,13 @@ impl Overview<'_> {
                 out.write_all(it.body.strip_prefix(b"\n").unwrap_or(&it.body))?;
             }
         }
+        self.unchanged(view, !changed.is_empty(), out)?;
+        not_checked::human(&self.not_checked(), view.width.unwrap_or(usize::MAX), out)
+    }
+
+    fn unchanged(&self, view: View, has_changes: bool, out: &mut dyn WriteColor) -> io::Result<()> {
         let same: Vec<&str> = (self.stacks.iter())
-            .filter(|it| it.state == State::Unchanged)
+            .filter(|it| it.is_unremarkable())
             .map(|it| it.about.name.as_str())
             .collect();
         match same.len() {
@@ -298,7 +338,7 @@ impl Overview<'_> {
                 let names = same.join(", ");
                 writeln!(out, "\nUnchanged: {}", wrap(&escaped(&names), 11, 2, view.width))
             }
-            _ if changed.is_empty() => Ok(()),
+            _ if !has_changes => Ok(()),
             more => writeln!(out, "\nUnchanged: {} (--show unchanged)", count(more, "stack")),
         }
     }

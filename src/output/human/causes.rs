@@ -95,18 +95,34 @@ fn causes(
     };
     bold(heading, out)?;
     let width = causes[0].1.len().to_string().len().max(4);
-    for (rule, found) in causes.iter().take(MOST) {
+    // No error is hidden: each may stop a deploy.
+    let most = if severity == Severity::Error { causes.len() } else { MOST };
+    for (rule, found) in causes.iter().take(most) {
         let title = rules::find(rule).map_or(*rule, |it| it.rule.summary);
         let lead = format!("{:>width$}  ", found.len());
         writeln!(out, "{}", words::wrapped(&lead, title, report.text_width()))?;
-        let places = format!("{rule}: {}", places(report, names, found));
+        let places = match severity {
+            Severity::Error => format!("{rule}: {}", locations(report, found)),
+            _ => format!("{rule}: {}", places(report, names, found)),
+        };
         let lead = " ".repeat(width + 2);
         writeln!(out, "{}", words::wrapped(&lead, &places, report.text_width()))?;
     }
-    if causes.len() > MOST {
-        writeln!(out, "{:width$}  and {} more", "", causes.len() - MOST)?;
+    if causes.len() > most {
+        writeln!(out, "{:width$}  and {} more", "", causes.len() - most)?;
     }
     writeln!(out)
+}
+
+/// The file and line of every finding, which a terminal or an editor can open.
+fn locations(report: CheckView, found: &[(usize, &Diagnostic)]) -> String {
+    let location = |(index, finding): &(usize, &Diagnostic)| {
+        let (sources, span) = (report.stacks[*index].sources, finding.span);
+        format!("{}:{}", sources.get(span.source).name, place(sources, span, span.start()).0)
+    };
+    let mut locations: Vec<_> = found.iter().map(location).collect();
+    locations.dedup();
+    locations.join(", ")
 }
 
 /// Where a rule found something: the names of stacks, or the lines of the only one.

@@ -22,8 +22,11 @@ pub(in crate::output) use words::{left_out, nowhere, resumes};
 
 use std::io;
 
+use serde::Serialize;
 use termcolor::{Color, WriteColor};
 
+use crate::not_checked::NotChecked;
+use crate::output::not_checked;
 use crate::output::signs::Sign;
 use crate::plan::{Cause, Plan};
 
@@ -62,11 +65,39 @@ impl PlanFormat {
         view: &PlanView,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
+        self.write_with(plan, view, None, out)
+    }
+
+    /// Writes a plan with what only the command knows.
+    pub(crate) fn write_with(
+        self,
+        plan: &Plan,
+        view: &PlanView,
+        extras: Option<PlanExtras>,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let nothing = NotChecked::default();
+        let gaps = extras.map_or(&nothing, |it| it.not_checked);
         match self {
-            Self::Human => human::write(plan, view, out),
-            Self::Json => json::write(plan, out),
-            Self::Markdown => markdown::write(plan, out),
-            Self::Html => html::write(plan, out),
+            Self::Human => {
+                human::write(plan, view, out)?;
+                not_checked::human(gaps, view.width, out)
+            }
+            Self::Json => json::write(plan, extras, out),
+            Self::Markdown => {
+                markdown::write(plan, out)?;
+                write!(out, "{}", not_checked::markdown(gaps))
+            }
+            Self::Html => html::write(plan, gaps, out),
         }
     }
+}
+
+/// What the command knows beyond a [`Plan`].
+#[derive(Clone, Copy, Debug, Serialize)]
+pub(crate) struct PlanExtras<'a> {
+    /// The names of the stacks in the order of their deploys; empty for one stack.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    pub stacks: &'a [&'a str],
+    pub not_checked: &'a NotChecked,
 }

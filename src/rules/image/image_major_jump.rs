@@ -6,6 +6,8 @@
 //! format, MongoDB and Elasticsearch also the previous one. The new task does not start, and Swarm
 //! has already stopped the old one.
 //!
+//! This rule compares two states, so it needs `diff`, or `check` with `--live` or a snapshot.
+//!
 //! ## Example
 //!
 //! ```yaml old.yml

@@ -4,6 +4,7 @@ pub(super) mod anonymous_volume;
 pub(super) mod bind_mount_unpinned;
 pub(super) mod cluster_volume_not_created;
 pub(super) mod config_as_bind;
+pub(super) mod data_left_behind;
 pub(super) mod data_outside_volume;
 pub(super) mod database_in_memory;
 pub(super) mod database_never_starts;

@@ -5,6 +5,8 @@ use std::io;
 use serde_json::{Value, json};
 use termcolor::{NoColor, WriteColor};
 
+use crate::not_checked::NotChecked;
+use crate::output::not_checked;
 use crate::output::plan::words::{self, Advice, Told};
 use crate::output::plan::{Cell, PlanView, human, json};
 use crate::output::signs::Sign;
@@ -14,9 +16,9 @@ const PAGE: &str = include_str!("page.html");
 pub(in crate::output) const STYLE: &str = include_str!("page.css");
 const SCRIPT: &str = include_str!("page.js");
 
-pub(super) fn write(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(plan: &Plan, gaps: &NotChecked, out: &mut dyn WriteColor) -> io::Result<()> {
     let (mut data, mut text) = (NoColor::new(Vec::new()), NoColor::new(Vec::new()));
-    json::write(plan, &mut data)?;
+    json::write(plan, None, &mut data)?;
     human::write(plan, &PlanView::whole(), &mut text)?;
     let data = String::from_utf8_lossy(data.get_ref());
     let text = String::from_utf8_lossy(text.get_ref());
@@ -33,6 +35,7 @@ pub(super) fn write(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
             "script" => write!(out, "{SCRIPT}")?,
             "data" => write!(out, "{data}")?,
             "answer" => write!(out, "{answer}")?,
+            "not-checked" => write!(out, "{}", not_checked::html(gaps))?,
             "text" => write!(out, "{}", escaped(&text))?,
             _ => {}
         }

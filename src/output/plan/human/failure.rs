@@ -39,7 +39,9 @@ pub(super) fn write_asked(plan: &Plan, page: &mut Page) -> io::Result<()> {
 fn rebalance(plan: &Plan, failures: &[&Failure], page: &mut Page) -> io::Result<()> {
     let steps = failures.iter().flat_map(|it| &it.moves);
     let elsewhere = steps.filter(|it| matches!(it.outcome, Outcome::To(_)));
-    let services: BTreeSet<usize> = elsewhere.map(|it| it.service).collect();
+    // A forced update could move a service away from its data once more.
+    let stateless = elsewhere.filter(|it| it.left_behind.is_empty());
+    let services: BTreeSet<usize> = stateless.map(|it| it.service).collect();
     let Some(first) = services.first() else { return Ok(()) };
     page.line(0, "Swarm does not move tasks back when a node returns. To spread them again:")?;
     let name = shell::argument(plan.services[*first].name);

@@ -30,8 +30,7 @@ pub(super) fn write(plan: &Plan, whole: bool, page: &mut Page) -> io::Result<()>
     page.blank()?;
     if !rows.is_empty() {
         let update = column(plan);
-        // Where names are long, the nodes are left to `--show nodes`.
-        let tables = (0..=NODES).rev().map(|nodes| table(&rows, update, nodes));
+        let tables = (1..=NODES).rev().map(|nodes| table(&rows, update, nodes));
         let fits = |it: &Table| page.width >= WIDTH && it.width() <= page.width;
         if let Some(table) = tables.into_iter().find(fits) {
             page.table(&table)?;
@@ -59,15 +58,14 @@ fn column(plan: &Plan) -> &'static str {
     if words::replaces(plan) { "THIS UPDATE" } else { "NEXT UPDATE" }
 }
 
-/// With so many nodes in a row; without their column for none.
+/// The table with at most `nodes` names of nodes in a row.
 fn table(rows: &[Row], update: &str, nodes: usize) -> Table {
-    let mut heads = vec!["SERVICE", "TASKS", "NODES", update, "IF ONE NODE FAILS"];
-    heads.retain(|it| nodes > 0 || *it != "NODES");
+    let heads = vec!["SERVICE", "TASKS", "NODES", update, "IF ONE NODE FAILS"];
     let mut table = Table::new(&heads, &[]);
     for it in rows {
         let failure = it.failure.as_ref().map(|(node, what)| format!("{node}: {what}"));
         let mut row = vec![Cell::from(it.name.as_str()), it.tasks.clone()];
-        row.extend((nodes > 0).then(|| Cell::from(names(&it.nodes, nodes))));
+        row.push(Cell::from(names(&it.nodes, nodes)));
         row.extend([it.update.clone(), Cell::from(failure.unwrap_or_else(|| "-".to_owned()))]);
         table.rows.push(row);
     }

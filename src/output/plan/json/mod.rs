@@ -20,7 +20,7 @@ use crate::output::plan::json::node::Node;
 use crate::output::plan::json::pending::Pending;
 use crate::output::plan::json::placement::{Leaving, Service, Task};
 use crate::output::plan::json::update::Update;
-use crate::output::plan::words;
+use crate::output::plan::{PlanExtras, words};
 use crate::plan::{self, Plan};
 
 #[derive(Serialize)]
@@ -122,8 +122,20 @@ struct Order<'a> {
     remedies: Vec<String>,
 }
 
-pub(super) fn write(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
-    write_json(out, &PlanJson(plan))?;
+pub(super) fn write(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    #[derive(Serialize)]
+    struct Document<'a> {
+        #[serde(flatten)]
+        plan: PlanJson<'a>,
+        #[serde(flatten)]
+        extras: Option<PlanExtras<'a>>,
+    }
+
+    write_json(out, &Document { plan: PlanJson(plan), extras })?;
     writeln!(out)
 }
 

@@ -1,0 +1,98 @@
+//! Finds the checks that would matter for a deploy, but need an input that is unknown.
+
+use crate::deploy::{Inputs, relative};
+use crate::not_checked::{Kind, NotChecked};
+use crate::source::{Named, Sources};
+use crate::stack::model::{FileObject, is_true, text};
+use crate::stack::{Service, Stack};
+
+/// The networks that every node has.
+const PREDEFINED_NETWORKS: [&str; 3] = ["host", "bridge", "none"];
+
+impl Inputs {
+    /// What cannot be checked of a stack that was loaded from `sources`. `knows_nodes` says whether
+    /// the caller has nodes to place tasks on.
+    pub(crate) fn not_checked(
+        &self,
+        stack: &Stack,
+        sources: &Sources,
+        knows_nodes: bool,
+    ) -> NotChecked {
+        let mut gaps = NotChecked::default();
+        self.add_external_objects(stack, &mut gaps);
+        if !knows_nodes {
+            let services = stack.services.iter().filter(|it| has_placement_needs(it));
+            gaps.add(
+                Kind::Placement,
+                services.map(|it| format!("{}_{}", self.name, it.name.value)),
+            );
+        }
+        if self.deploy.images.is_none() {
+            let images = stack.services.iter().filter_map(|it| it.image.as_ref());
+            let written = images.filter_map(|image| {
+                sources.get(image.span().source).text.get(image.span().range())
+            });
+            gaps.add(Kind::Images, written.map(|it| it.trim().trim_matches(['"', '\''])));
+        }
+        if stack.unknown.partial.is_some() {
+            gaps.add(Kind::PartialStack, self.files.first().map(|id| &sources.get(*id).name));
+        }
+        let elsewhere = stack.files_elsewhere.iter().map(|it| relative(it.into()));
+        // A path may come from a variable, so it could repeat a secret.
+        let elsewhere = elsewhere.map(|path| {
+            self.environment
+                .credentials()
+                .iter()
+                .fold(path.display().to_string(), |text, it| text.replace(it, "***"))
+        });
+        gaps.add(Kind::Files, elsewhere);
+        if stack.unknown.name {
+            gaps.add(Kind::StackName, [&self.name]);
+        }
+        // Listing a variable under `given` says that its value is not meant to be checked.
+        let listed = self.deploy.settings.iter().flat_map(|it| &it.settings.given);
+        let names = stack.unknown_uses().map(|it| &it.name);
+        gaps.add(
+            Kind::Variables,
+            names.filter(|name| !listed.clone().any(|it| it.value == **name)),
+        );
+        gaps
+    }
+
+    fn add_external_objects(&self, stack: &Stack, gaps: &mut NotChecked) {
+        let is_open = |key: &str, name: &str| {
+            let name = if name.is_empty() { key } else { name };
+            !self.deploy.created_earlier.contains(name)
+        };
+        if self.existing.networks.is_none() {
+            let external = stack.networks.iter().filter(|network| {
+                let (key, name) = (network.name.value.as_str(), text(network.value.name.as_ref()));
+                let is_predefined = PREDEFINED_NETWORKS.iter().any(|it| [key, name].contains(it));
+                is_true(&network.external) && !is_predefined && is_open(key, name)
+            });
+            gaps.add(Kind::ExternalNetworks, external.map(|it| &it.name.value));
+        }
+        let is_external = |object: &&Named<FileObject>| {
+            is_true(&object.external)
+                && is_open(&object.name.value, text(object.value.name.as_ref()))
+        };
+        for (kind, known, objects) in [
+            (Kind::ExternalSecrets, &self.existing.secrets, &stack.secrets),
+            (Kind::ExternalConfigs, &self.existing.configs, &stack.configs),
+        ] {
+            if known.is_none() {
+                gaps.add(kind, objects.iter().filter(is_external).map(|it| &it.name.value));
+            }
+        }
+    }
+}
+
+/// Whether a task of the service may find no node although the swarm has one.
+fn has_placement_needs(service: &Service) -> bool {
+    let restricts_nodes = service.deploy.as_ref().is_some_and(|deploy| {
+        !deploy.placement.constraints.is_empty()
+            || deploy.placement.max_replicas_per_node.is_some()
+            || deploy.resources.reservations.is_some()
+    });
+    restricts_nodes || service.ports.iter().any(|port| text(port.mode.as_ref()) == "host")
+}

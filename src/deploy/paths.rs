@@ -1,0 +1,36 @@
+//! Relative paths for reports, so that annotations and baselines work on another machine.
+
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+
+use crate::disk::{self, Disk};
+use crate::project::root_of;
+use crate::source::Sources;
+
+/// An absolute path as seen from the current directory, if it is below that directory or in the
+/// same repository.
+pub(crate) fn relative(path: PathBuf) -> PathBuf {
+    static DIRECTORIES: OnceLock<(PathBuf, PathBuf)> = OnceLock::new();
+    let (here, root) = DIRECTORIES.get_or_init(|| {
+        let here = std::env::current_dir().unwrap_or_default();
+        let root = root_of(&here, &Disk);
+        (here, root)
+    });
+    let ancestors = here.ancestors().take_while(|it| it.starts_with(root));
+    for (levels, directory) in ancestors.enumerate() {
+        if let Some(rest) = disk::below(&path, directory) {
+            return std::iter::repeat_n(Path::new(".."), levels).chain([rest]).collect();
+        }
+    }
+    path
+}
+
+/// Makes the names of env files and configs relative. The loader names them by absolute paths.
+pub(crate) fn make_names_relative(sources: &mut Sources) {
+    let absolute = sources.all().skip(1).filter(|(_, it)| Path::new(&it.name).is_absolute());
+    let names: Vec<_> =
+        absolute.map(|(id, it)| (id, relative(disk::clean(Path::new(&it.name))))).collect();
+    for (id, name) in names {
+        sources.rename(id, name.display().to_string());
+    }
+}

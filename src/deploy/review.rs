@@ -1,0 +1,140 @@
+//! Finds the errors and warnings that a change introduces.
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::output::{self, Comparison, Introduced};
+use crate::plan::diff::{Diff, Outcome};
+use crate::rule::{Check, Group, Rule};
+use crate::rules;
+use crate::source::{Sources, Span};
+
+/// The rules about changes whose findings are also rows of the table of `diff`.
+const IN_TABLE: [&str; 9] = [
+    "config-content-changed",
+    "job-runs-again",
+    "network-change-ignored",
+    "orphaned-service",
+    "port-held-by-another-service",
+    "scale-overwritten",
+    "secret-content-changed",
+    "service-mode-changed",
+    "volume-options-frozen",
+];
+
+/// What identifies a finding across a change. Lines move, and numbers such as that of the replicas
+/// change, without making it another finding.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Identity {
+    rule: &'static str,
+    severity: Severity,
+    service: Option<String>,
+    words: String,
+}
+
+impl Identity {
+    pub(super) fn of(finding: &Diagnostic) -> Self {
+        Self {
+            rule: finding.rule,
+            severity: finding.severity,
+            service: finding.service.clone(),
+            words: finding.message().replace(|it: char| it.is_ascii_digit(), ""),
+        }
+    }
+}
+
+/// Whether a finding is about a stack, and serious enough for a review.
+pub(super) fn is_reviewed(finding: &Diagnostic) -> bool {
+    finding.severity >= Severity::Warning
+        && rule_of(finding).is_none_or(|rule| rule.group != Group::Inventory)
+}
+
+/// Removes the findings that the old stack files have too.
+pub(super) fn remove_known(findings: &mut Vec<Diagnostic>, old: &[Identity]) {
+    let mut counts: FxHashMap<&Identity, usize> = FxHashMap::default();
+    for identity in old {
+        *counts.entry(identity).or_default() += 1;
+    }
+    findings.retain(|finding| match counts.get_mut(&Identity::of(finding)) {
+        Some(count) if *count > 0 => {
+            *count -= 1;
+            false
+        }
+        _ => true,
+    });
+}
+
+/// Keeps the findings that are about the change itself, a new service, or a changed line. A running
+/// swarm has no stack files whose findings could be subtracted.
+pub(super) fn keep_changed(findings: &mut Vec<Diagnostic>, diff: &Diff, sources: &Sources) {
+    let line = |span: Span| (span.source, sources.get(span.source).line_of(span.start()));
+    let created = diff.changes().filter(|it| it.outcome == Outcome::Create);
+    let created: FxHashSet<&str> = created.filter_map(|it| it.key.as_deref()).collect();
+    let fields = diff.changes().flat_map(|it| &it.fields);
+    let changed: Vec<Span> = fields.filter_map(|it| it.span).collect();
+    let lines: FxHashSet<_> = changed.iter().copied().map(line).collect();
+    findings.retain(|finding| {
+        rule_of(finding).is_some_and(|rule| has_check(rule, |it| matches!(it, Check::Change(_))))
+            || finding.service.as_deref().is_some_and(|it| created.contains(it))
+            || lines.contains(&line(finding.span))
+            || changed.iter().any(|span| contains(*span, finding.span))
+    });
+}
+
+fn contains(outer: Span, inner: Span) -> bool {
+    outer.source == inner.source && outer.start() <= inner.start() && inner.end() <= outer.end()
+}
+
+/// Describes a finding, whose texts are already masked, for the report of a comparison.
+pub(super) fn describe(
+    finding: &Diagnostic,
+    sources: &Sources,
+    comparison: &Comparison,
+) -> Introduced {
+    let span = finding.span;
+    let (line, column) = output::place(sources, span, span.start());
+    Introduced {
+        rule: finding.rule,
+        severity: finding.severity,
+        message: finding.message().to_string(),
+        service: finding.service.clone(),
+        help: finding.advice().map(ToString::to_string),
+        path: sources.get(span.source).name.clone(),
+        line,
+        column,
+        breaks: breaks(finding),
+        is_repeated: is_repeated(finding, comparison),
+    }
+}
+
+/// Whether the deploy is refused or its tasks do not run. That does not follow from a leaked secret,
+/// a security risk, a team's policy, or a rule that only the settings make an error.
+fn breaks(finding: &Diagnostic) -> bool {
+    finding.severity == Severity::Error
+        && rule_of(finding).is_some_and(|rule| {
+            rule.severity == Severity::Error
+                && !matches!(rule.group, Group::Security | Group::Style | Group::Suppressions)
+                && rule.id != "secret-file-tracked"
+                && !has_check(rule, |it| matches!(it, Check::Exposure(_)))
+        })
+}
+
+/// Whether the table or the plan of the comparison already says the same.
+fn is_repeated(finding: &Diagnostic, comparison: &Comparison) -> bool {
+    let Comparison { diff, plan, .. } = comparison;
+    let stops = !diff.succeeds() || diff.may_stop().next().is_some();
+    if IN_TABLE.contains(&finding.rule) || rules::is_refusal(finding.rule, finding.severity) {
+        return stops || finding.severity < Severity::Error;
+    }
+    let is_placement = |check: &Check| matches!(check, Check::Cluster(_) | Check::Placement(_));
+    plan.is_some_and(|plan| !plan.problems().is_empty())
+        && rule_of(finding).is_some_and(|rule| has_check(rule, is_placement))
+}
+
+fn rule_of(finding: &Diagnostic) -> Option<&'static Rule> {
+    rules::find(finding.rule).map(|entry| entry.rule)
+}
+
+fn has_check(rule: &Rule, matches: impl Fn(&Check) -> bool) -> bool {
+    rule.checks().iter().any(matches)
+}

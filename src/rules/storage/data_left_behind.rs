@@ -1,0 +1,200 @@
+//! Service starts without its data after this change.
+//!
+//! ## Why
+//!
+//! A volume is known by its name, and a local volume exists on one node. After a rename, Docker
+//! creates a new, empty volume. After a move to another node, it does the same there. The deploy
+//! succeeds, and a database starts as if it were new.
+//!
+//! This rule compares two states, so it needs `diff`, or `check` with `--live` or a snapshot.
+//!
+//! ## Example
+//!
+//! ```yaml old.yml
+//! services:
+//!   db:
+//!     image: postgres:17.2
+//!     volumes: [data:/var/lib/postgresql/data]
+//!     deploy: {placement: {constraints: [node.hostname == db-1]}}
+//! volumes: {data: {}}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   db:
+//!     image: postgres:17.2
+//!     volumes: [pgdata:/var/lib/postgresql/data]
+//!     deploy: {placement: {constraints: [node.hostname == db-1]}}
+//! volumes: {pgdata: {}}
+//! ```
+//!
+//! ## Fix
+//!
+//! Copy the data before the deploy, or keep the old volume:
+//!
+//! ```yaml good
+//! services:
+//!   db:
+//!     image: postgres:17.2
+//!     volumes: [data:/var/lib/postgresql/data]
+//!     deploy: {placement: {constraints: [node.hostname == db-1]}}
+//! volumes: {data: {}}
+//! ```
+//!
+//! ## Source
+//!
+//! [Volumes with a service](https://docs.docker.com/engine/storage/volumes/#start-a-service-with-volumes).
+
+use crate::diagnostic::Severity;
+use crate::plan::diff::{Change, Diff, FieldNote, Object, Outcome, Remark};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::mounts::{data_mount, local_volume};
+use crate::rules::services;
+use crate::rules::words::code;
+use crate::source::{Named, Spanned};
+use crate::stack::model::text;
+use crate::stack::{Service, Stack};
+use crate::swarm::spec::{Mode, Mount, ServiceSpec};
+use crate::value::constraint::{self, Constraint, Operator};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "data-left-behind",
+    summary: "service starts without its data after this change",
+    group: Group::Storage,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    for change in diff.changes().filter(|it| it.object == Object::Service) {
+        let Some(key) = &change.key else { continue };
+        let (Some(old), Some(new), Some(service)) = (
+            predecessor(change, diff),
+            diff.specs.services.get(key),
+            deployment.stack.service(key),
+        ) else {
+            continue;
+        };
+        if change.outcome != Outcome::Fails {
+            replaced_mounts(old, new, service, found);
+            moved(change, (old, new), service, deployment.stack, found);
+        }
+    }
+}
+
+/// The service that runs now, also under an earlier name.
+fn predecessor<'a>(change: &Change, diff: &Diff<'a>) -> Option<&'a ServiceSpec> {
+    let renamed = change.remarks.iter().find_map(|remark| match remark {
+        Remark::RenamedFrom { old, .. } => Some(old),
+        _ => None,
+    });
+    diff.running.services.get(renamed.unwrap_or(&change.name)).map(|it| &it.spec)
+}
+
+fn mounts(spec: &ServiceSpec) -> &[Mount] {
+    &spec.task_template.container_spec.mounts
+}
+
+/// Reports each path whose volume is replaced by another one, or by none.
+fn replaced_mounts(
+    old: &ServiceSpec,
+    new: &ServiceSpec,
+    service: &Named<Service>,
+    found: &mut Findings,
+) {
+    let data = services::known(service).and_then(|known| data_mount(service, &known));
+    for before in mounts(old).iter().filter(|it| !it.read_only && !it.source.is_empty()) {
+        let written = service.volumes.iter().find(|it| text(it.target.as_ref()) == before.target);
+        let is_data = data.is_some_and(|it| text(it.target.as_ref()) == before.target);
+        let is_unknown =
+            written.and_then(|it| it.source.as_ref()).is_some_and(|it| it.place.is_unset());
+        // Most bind mounts hold configuration or sockets, and no data.
+        let holds_data = before.kind == "volume" || before.kind == "bind" && is_data;
+        let is_kept = mounts(new).iter().any(|it| it.source == before.source);
+        if !holds_data || is_kept || is_unknown || before.source.contains('$') {
+            continue;
+        }
+        let (name, source) = (code(&service.name.value), code(&before.source));
+        let message = match mounts(new).iter().find(|it| it.target == before.target) {
+            Some(after) if !after.source.is_empty() => format!(
+                "{name} starts without its data, unless you have copied it from {source} to {}",
+                code(&after.source)
+            ),
+            _ => format!("{name} starts without its data: it no longer mounts {source}"),
+        };
+        let finding =
+            found.report(written.map_or(service.name.span(), |it| it.place.span), message);
+        finding.service = Some(service.name.value.clone());
+        finding.note("Docker creates a volume that does not exist yet, and it is empty.");
+        finding.help(format!("copy the data before the deploy, or keep {source}"));
+    }
+}
+
+/// Reports a local volume that stays on a node which the new constraints exclude.
+fn moved(
+    change: &Change,
+    (old, new): (&ServiceSpec, &ServiceSpec),
+    service: &Named<Service>,
+    stack: &Stack,
+    found: &mut Findings,
+) {
+    let (before, after) = (constraints(old), constraints(new));
+    let Some(added) = after.iter().position(|it| !before.iter().any(|old| is_same(old, it))) else {
+        return;
+    };
+    let mut kept = service.volumes.iter().filter(|mount| {
+        let is_old = |it: &Mount| it.target == text(mount.target.as_ref()) && !it.read_only;
+        mounts(old).iter().any(is_old)
+    });
+    let Some(volume) = kept.find_map(|it| local_volume(it, stack)) else { return };
+    if matches!(new.mode, Mode::Global(_)) {
+        return;
+    }
+    let excludes = after.iter().any(|new| before.iter().any(|old| contradicts(old, new)));
+    let moves = change.fields.iter().find_map(|field| match field.note {
+        Some(FieldNote::Moves(count)) => Some(count > 0),
+        _ => None,
+    });
+    let verb = match (excludes, moves) {
+        (true, _) => "starts",
+        (false, _) if change.outcome < Outcome::Unknown => return,
+        (false, Some(false)) => return,
+        (false, _) => "may start",
+    };
+    let message = format!(
+        "{} {verb} on another node without its data: the volume {} stays where it is",
+        code(&service.name.value),
+        code(&volume.value)
+    );
+    let written = service.deploy.as_ref().and_then(|it| it.placement.constraints.get(added));
+    let finding = found.report(written.map_or(service.name.span(), Spanned::span), message);
+    finding.service = Some(service.name.value.clone());
+    finding.note("Each node has its own local volume of this name, and a new one is empty.");
+    finding.help("copy the volume to the new node before the deploy");
+}
+
+fn constraints(spec: &ServiceSpec) -> Vec<Constraint> {
+    let texts = spec.task_template.placement.iter().flat_map(|it| &it.constraints);
+    texts.filter_map(|it| constraint::read(it).ok()).collect()
+}
+
+fn has_same_value(one: &Constraint, other: &Constraint) -> bool {
+    one.value.text.eq_ignore_ascii_case(&other.value.text)
+}
+
+fn is_same(one: &Constraint, other: &Constraint) -> bool {
+    one.key == other.key && one.operator == other.operator && has_same_value(one, other)
+}
+
+/// Whether no node can meet both constraints.
+fn contradicts(old: &Constraint, new: &Constraint) -> bool {
+    old.key == new.key
+        && match (old.operator, new.operator) {
+            (Operator::Equal, Operator::Equal) => !has_same_value(old, new),
+            (old_operator, new_operator) => {
+                old_operator != new_operator && has_same_value(old, new)
+            }
+        }
+}
