@@ -1,4 +1,4 @@
-//! `swarm-plan completions SHELL` and `swarm-plan man`: made from the arguments themselves.
+//! `swarm-plan completions SHELL` and `swarm-plan man`, generated from the argument definitions.
 
 use std::fs;
 use std::io;
@@ -10,6 +10,7 @@ use clap_complete::Shell;
 use clap_mangen::Man;
 
 use crate::cli::error::Error;
+use crate::cli::help;
 use crate::cli::outcome::Outcome;
 use crate::cli::schema;
 use crate::cli::terminal::Terminal;
@@ -22,21 +23,21 @@ pub(super) struct Arguments {
 
 const NAME: &str = "swarm-plan";
 
-/// Stands for the name where a hyphen would go wrong.
+/// The name without a hyphen, for the identifiers in the Bash script.
 const PLAIN: &str = "swarm_plan";
 
-/// `all` are the arguments of the program.
+/// Prints the completion script. `all` is the definition of the whole command line.
 pub(super) fn run(
     args: &Arguments,
     all: &Command,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let text = match args.shell {
-        // The labels of the script are made of the name, and a hyphen is written in two ways there.
+        // clap_complete escapes a hyphen in the name inconsistently in the labels of its `case`.
         Shell::Bash => {
             script(Shell::Bash, PLAIN, all).replace(&format!(" {PLAIN}\n"), &format!(" {NAME}\n"))
         }
-        // The script has the names that options take, and not those of arguments.
+        // clap_complete completes the values of options for fish, but not positional arguments.
         Shell::Fish => {
             script(Shell::Fish, NAME, all)
                 + &words("rules", rule_names())
@@ -49,13 +50,13 @@ pub(super) fn run(
 }
 
 fn script(shell: Shell, name: &str, all: &Command) -> String {
-    // The generator takes no writing error; a list in memory has none.
+    // The generator panics on a write error, which cannot happen with a buffer.
     let mut text = Vec::new();
     clap_complete::generate(shell, &mut offered(all), name, &mut text);
     String::from_utf8_lossy(&text).into_owned()
 }
 
-/// A line for fish: what may follow a command.
+/// Returns a line for fish that completes these names after a command.
 fn words(command: &str, names: impl Iterator<Item = &'static str>) -> String {
     let names = names.collect::<Vec<_>>().join(" ");
     format!("complete -c {NAME} -n \"__fish_seen_subcommand_from {command}\" -f -a \"{names}\"\n")
@@ -65,7 +66,7 @@ fn rule_names() -> impl Iterator<Item = &'static str> {
     rules::ALL.iter().map(|it| it.rule.id)
 }
 
-/// The arguments without what is hidden, and with the names that some of them take.
+/// Returns the command line without hidden commands, and with the names of rules and schemas.
 fn offered(all: &Command) -> Command {
     let commands = all.get_subcommands().filter(|it| !it.is_hide_set()).cloned();
     let names = |argument, names: Vec<&'static str>| {
@@ -94,7 +95,7 @@ pub(super) fn manual(
     all: Command,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let mut command = in_full(all.disable_help_subcommand(true));
+    let mut command = in_full(help::complete(all).disable_help_subcommand(true));
     command.build();
     if let Some(folder) = &args.output {
         pages(&command, folder)?;
@@ -107,12 +108,12 @@ pub(super) fn manual(
     Ok(Outcome::Clean)
 }
 
-/// The arguments with what `-h` leaves out.
+/// Shows the options that `-h` hides.
 fn in_full(command: Command) -> Command {
     command.mut_args(|it| it.hide_short_help(false)).mut_subcommands(in_full)
 }
 
-/// Writes a page for each command, under the name that the page above it gives.
+/// Writes a page for each command, under the name by which its parent page refers to it.
 fn pages(command: &Command, folder: &Path) -> Result<(), Error> {
     let man = Man::new(command.clone());
     let path = folder.join(man.get_filename());
@@ -128,7 +129,7 @@ fn pages(command: &Command, folder: &Path) -> Result<(), Error> {
     shown.try_for_each(|it| pages(it, folder))
 }
 
-/// What the program answers with.
+/// The exit codes and their meanings.
 const CODES: [(&str, &str); 4] = [
     ("0", "No finding at or above \\-\\-fail\\-on."),
     ("1", "Findings, or a plan or a comparison with problems."),
@@ -145,7 +146,7 @@ fn exit_codes(out: &mut dyn io::Write) -> io::Result<()> {
     CODES.iter().try_for_each(|(code, meaning)| writeln!(out, ".TP\n{code}\n{meaning}"))
 }
 
-/// The part of a command and of those below it.
+/// Writes the section of a command, and those of its subcommands.
 fn part(command: &Command, above: &str, out: &mut dyn io::Write) -> io::Result<()> {
     if command.is_hide_set() {
         return Ok(());

@@ -1,4 +1,4 @@
-//! Reads what a user typed, and says what is wrong with it.
+//! Parses the command line, and adds tips to usage errors.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -7,19 +7,29 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{ColorChoice, CommandFactory, FromArgMatches};
 
 use crate::cli::command::Arguments;
-use crate::cli::terminal;
+use crate::cli::{help, terminal};
 
 /// The commands that take stack files with `-c` only.
 const LOADING: [&str; 4] = ["config", "plan", "ports", "specs"];
 
-/// The arguments; the program ends where they make no sense.
+/// Commands of other tools, and the command that does their job here.
+const SYNONYMS: [(&str, &str); 6] = [
+    ("lint", "check"),
+    ("validate", "check"),
+    ("verify", "check"),
+    ("fix", "check"),
+    ("deploy", "diff"),
+    ("dry-run", "diff"),
+];
+
+/// Parses the arguments of the process. Exits after a usage error, or after printing the help.
 pub(super) fn read() -> Arguments {
-    let command = Arguments::command().color(color(std::env::args_os()));
-    let matches = command.try_get_matches().unwrap_or_else(|error| exit(&hinted(error)));
+    let command = help::complete(Arguments::command()).color(color(std::env::args_os()));
+    let matches = command.try_get_matches().unwrap_or_else(|error| exit(&with_tips(error)));
     Arguments::from_arg_matches(&matches).unwrap_or_else(|error| exit(&error))
 }
 
-/// Ends the program with an error that begins as all others do, or with the help that was asked for.
+/// Prints the requested help, or the error with the same prefix as our other errors, and exits.
 fn exit(error: &clap::Error) -> ! {
     if let Some(text) = error.render().to_string().strip_prefix("error: ") {
         terminal::complain(text.trim_end());
@@ -28,25 +38,32 @@ fn exit(error: &clap::Error) -> ! {
     error.exit()
 }
 
-/// What `--color` says, for texts that are written before the arguments are understood.
+/// Returns the value of `--color`, for messages that are printed before parsing has finished.
 fn color(arguments: impl Iterator<Item = OsString>) -> ColorChoice {
-    let mut before = OsString::new();
+    let mut previous = OsString::new();
     let mut choice = ColorChoice::Auto;
-    for it in arguments {
-        let text = it.to_string_lossy();
-        let value = if before == "--color" { Some(&*text) } else { text.strip_prefix("--color=") };
+    for argument in arguments {
+        let text = argument.to_string_lossy();
+        let value =
+            if previous == "--color" { Some(&*text) } else { text.strip_prefix("--color=") };
         choice = match value {
             Some("always") => ColorChoice::Always,
             Some("never") => ColorChoice::Never,
             _ => choice,
         };
-        before = it;
+        previous = argument;
     }
     choice
 }
 
-/// The same error; where a stack file stands alone, with the letter that it lacks.
-fn hinted(mut error: clap::Error) -> clap::Error {
+/// Suggests our command for that of another tool, and `-c` for a stack file that lacks it.
+fn with_tips(mut error: clap::Error) -> clap::Error {
+    if let Some(ContextValue::String(typed)) = error.get(ContextKind::InvalidSubcommand)
+        && let Some((_, command)) = SYNONYMS.iter().find(|(synonym, _)| synonym == typed)
+    {
+        let suggestion = ContextValue::Strings(vec![(*command).to_owned()]);
+        error.insert(ContextKind::SuggestedSubcommand, suggestion);
+    }
     let Some(ContextValue::String(stray)) = error.get(ContextKind::InvalidArg) else {
         return error;
     };
@@ -67,7 +84,7 @@ mod tests {
     use super::color;
 
     #[test]
-    fn colours_are_known_before_the_rest() {
+    fn color_is_read_before_the_other_arguments() {
         let of = |text: &str| color(text.split(' ').map(Into::into));
         assert_eq!(of("x --color never --help"), ColorChoice::Never);
         assert_eq!(of("x --nope --color=always"), ColorChoice::Always);

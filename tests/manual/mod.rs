@@ -1,14 +1,18 @@
 //! The commands in the README and in `docs/` work, and print what the pages show.
 
 mod examples;
+mod help;
+mod hook;
+mod links;
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
-use std::process::Command;
 
+use serde_json::Value;
 use tempfile::TempDir;
 
-use self::examples::{run, run_page};
+use self::examples::{blocks, run, run_page};
 use crate::engine::{Server, engine, swarm};
 use crate::support::{files, read, root};
 use crate::unused::deployed_often;
@@ -35,69 +39,92 @@ fn examples_print_what_the_pages_show() {
     assert!(failures.is_empty(), "run `UPDATE=1 cargo test manual::`\n{}", failures.join("\n"));
 }
 
-/// The repository of the README: committed, and edited since.
+/// Returns a repository that deploys a shop, with a change since its last commit.
 fn shop() -> TempDir {
-    let folder = tempfile::tempdir().unwrap();
-    copy("shop/1", &folder);
-    let git = "git init -q -b main . && git add . \
-               && git -c user.name=a -c user.email=a@example.com commit -q -m first";
-    let done = Command::new("sh").args(["-c", git]).current_dir(folder.path()).output().unwrap();
+    let directory = tempfile::tempdir().unwrap();
+    let script = "cp \"$0\"/1/* . && git init -q -b main . && git add . && git commit -q -m first \
+                  && cp \"$0\"/2/* . && echo TAG=1.5 > prod.env";
+    let source = root().join("fixtures/readme/shop");
+    let done = run(&script.replace("$0", source.to_str().unwrap()), directory.path(), "");
     assert!(done.status.success(), "{done:?}");
-    copy("shop/2", &folder);
-    folder
+    directory
 }
 
-fn copy(from: &str, to: &TempDir) {
-    for file in fs::read_dir(root().join("fixtures/readme").join(from)).unwrap() {
-        let file = file.unwrap();
-        fs::copy(file.path(), to.path().join(file.file_name())).unwrap();
+/// Runs a command in the shop, with a mock swarm and a `docker` that does nothing. Returns its error
+/// message if it cannot run.
+fn failure_in_the_shop(command: &str) -> Option<String> {
+    let (shop, server) = (shop(), Server::start(engine(swarm())));
+    if let Some((_, output)) = command.split_once(" -o ") {
+        let _ = fs::remove_file(shop.path().join(output));
     }
+    if command.contains("old.yml") {
+        fs::copy(shop.path().join("stack.yml"), shop.path().join("old.yml")).unwrap();
+    }
+    // Firewall rules need the addresses of the nodes.
+    if command.contains("ports --as") {
+        let nodes = "nodes: {m1: {role: manager, address: 10.0.0.1}}";
+        fs::write(shop.path().join("nodes.yml"), nodes).unwrap();
+    }
+    let docker = "mkdir bin && printf '#!/bin/sh\\n' > bin/docker && chmod 755 bin/docker";
+    let done =
+        run(&format!("{docker} && PATH=$PWD/bin:$PATH {command}"), shop.path(), &server.socket());
+    let has_run = matches!(done.status.code(), Some(0 | 1));
+    (!has_run).then(|| format!("{command}: {}", String::from_utf8_lossy(&done.stderr)))
 }
 
 #[test]
-fn the_readme_checks_an_example_in_a_clone() {
-    let text = read(&root().join("README.md"));
-    let command = text.lines().find_map(|it| it.strip_prefix("$ cargo run -- ")).unwrap();
-    let done = run(&format!("swarm-plan {command}"), &root(), "");
+fn commands_in_the_readme_work() {
+    let readme = read(&root().join("README.md"));
+    let prose = readme.split("```").step_by(2);
+    let spans = prose.flat_map(|it| it.split('`').skip(1).step_by(2));
+    let commands: Vec<_> = spans.filter(|it| it.starts_with("swarm-plan ")).collect();
+    assert!(commands.len() > 5, "{commands:?}");
+    let failures: Vec<_> = commands.into_iter().filter_map(failure_in_the_shop).collect();
+    assert!(failures.is_empty(), "{failures:#?}");
+
+    let example = readme.lines().find(|it| it.starts_with("swarm-plan check fixtures/")).unwrap();
+    let done = run(example, &root(), "");
     assert_eq!(done.status.code(), Some(1), "{done:?}");
-    assert!(String::from_utf8_lossy(&done.stdout).contains("  undefined-network\n"), "{done:?}");
-}
-
-/// What stands in the running text is typed as it stands there, in a repository with a swarm at hand.
-#[test]
-fn the_readme_names_commands_that_work() {
-    let text = read(&root().join("README.md"));
-    let server = Server::start(engine(swarm()));
-    let mut outside = text.split("```").step_by(2).flat_map(|it| it.split('`').skip(1).step_by(2));
-    let mut tried = 0;
-    for command in outside.by_ref().filter(|it| it.starts_with("swarm-plan ")) {
-        if command == "swarm-plan lsp" {
-            continue;
-        }
-        let shop = shop();
-        if let Some((_, new)) = command.split_once(" -o ") {
-            let _ = fs::remove_file(shop.path().join(new));
-        }
-        // A deploy that goes well and changes nothing.
-        let docker = "mkdir bin && printf '#!/bin/sh\\n' > bin/docker && chmod 755 bin/docker";
-        let command = format!("{docker} && PATH=$PWD/bin:$PATH {}", command.replace('\n', " "));
-        let done = run(&command, shop.path(), &server.socket());
-        assert!(matches!(done.status.code(), Some(0 | 1)), "{command}: {done:?}");
-        tried += 1;
-    }
-    assert!(tried > 7, "{tried}");
+    assert!(String::from_utf8_lossy(&done.stdout).contains("undefined-network"), "{done:?}");
 }
 
 #[test]
-fn the_settings_of_the_readme_are_taken() {
-    let text = read(&root().join("README.md"));
-    let settings = text.split_once("```toml\n").unwrap().1.split_once("```").unwrap().0;
+fn the_example_settings_are_accepted() {
+    let page = read(&root().join("docs/settings.md"));
     let shop = shop();
-    fs::write(shop.path().join("swarm-plan.toml"), settings).unwrap();
+    fs::write(shop.path().join("swarm-plan.toml"), blocks(&page)[0].text).unwrap();
     fs::write(shop.path().join("stack.prod.yml"), "services: {web: {init: true}}\n").unwrap();
-    fs::write(shop.path().join("prod.env"), "A=b\n").unwrap();
     let done = run("swarm-plan check -v", shop.path(), "");
     let errors = String::from_utf8_lossy(&done.stderr);
     assert!(matches!(done.status.code(), Some(0 | 1)), "{errors}");
     assert!(errors.contains("checks shop: stack.yml + stack.prod.yml"), "{errors}");
+}
+
+/// Collects the names under every `properties` of a JSON schema.
+fn property_names<'a>(schema: &'a Value, names: &mut BTreeSet<&'a str>) {
+    match schema {
+        Value::Array(items) => items.iter().for_each(|it| property_names(it, names)),
+        Value::Object(keywords) => {
+            let properties = keywords.get("properties").and_then(Value::as_object);
+            names.extend(properties.into_iter().flat_map(|it| it.keys()).map(String::as_str));
+            keywords.values().for_each(|it| property_names(it, names));
+        }
+        _ => {}
+    }
+}
+
+#[test]
+fn every_setting_is_documented() {
+    let schema = serde_json::from_str(&read(&root().join("schemas/settings.schema.json"))).unwrap();
+    let mut keys = BTreeSet::new();
+    property_names(&schema, &mut keys);
+    assert!(keys.contains("min-available"), "{keys:?}");
+    let page = read(&root().join("docs/settings.md"));
+    let is_documented = |key: &str| {
+        [format!("| `{key}` |"), format!("## `[{key}]`"), format!("## `[[{key}]]`")]
+            .iter()
+            .any(|it| page.contains(it))
+    };
+    keys.retain(|key| !is_documented(key));
+    assert!(keys.is_empty(), "docs/settings.md lacks {keys:?}");
 }

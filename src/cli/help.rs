@@ -1,0 +1,155 @@
+//! The examples and the option groups in each command's `--help`.
+
+use std::fmt::Write;
+
+use clap::{Arg, Command};
+
+/// A description, and the arguments after `swarm-plan`.
+type Example = (&'static str, &'static str);
+
+/// The examples of each command, by its path. A line has at most 80 columns.
+const EXAMPLES: &[(&str, &[Example])] = &[
+    (
+        "swarm-plan",
+        &[
+            ("Check all stacks of this repository", "check"),
+            ("Show what a deploy changes, compared with a Git revision", "diff --git main"),
+            ("Show where the tasks will run", "plan -n nodes.yml"),
+        ],
+    ),
+    (
+        "check",
+        &[
+            ("Check all stacks of this repository", "check"),
+            ("Check one stack as it is deployed", "check -c stack.yml --env-file prod.env shop"),
+            ("Print one line for each finding", "check --format short"),
+            ("Preview the fixes; `--fix` applies them", "check --diff"),
+        ],
+    ),
+    (
+        "plan",
+        &[
+            ("Place the stacks on the nodes of the nearest `nodes.yml`", "plan"),
+            ("Show what happens if a node fails", "plan --down w1"),
+            ("Show the timeline of each update", "plan shop --show updates"),
+            ("Write a page for a browser", "plan --format html > plan.html"),
+        ],
+    ),
+    (
+        "diff",
+        &[
+            ("Compare with a Git revision", "diff --git main"),
+            ("Compare a deploy with the running swarm", "diff -c stack.yml --prune shop"),
+            ("Compare two files", "diff old.yml stack.yml"),
+        ],
+    ),
+    (
+        "watch",
+        &[
+            ("Deploy, and wait for the result", "watch -- docker stack deploy -c stack.yml shop"),
+            ("Follow a deploy that has already started", "watch shop --timeout 10m"),
+        ],
+    ),
+    ("unused", &[("List unused objects, and the commands that remove them", "unused")]),
+    (
+        "ports",
+        &[
+            ("List the ports that nodes and clients need", "ports"),
+            ("Write firewall rules", "ports --as nftables"),
+        ],
+    ),
+    (
+        "nodes",
+        &[
+            ("Write the inventory of the running swarm", "nodes export -o nodes.yml"),
+            ("Check an inventory", "nodes check nodes.yml"),
+        ],
+    ),
+    (
+        "nodes export",
+        &[
+            ("Write the inventory of the running swarm", "nodes export -o nodes.yml"),
+            ("Replace an existing inventory", "nodes export --force -o nodes.yml"),
+        ],
+    ),
+    (
+        "nodes check",
+        &[
+            ("Check an inventory", "nodes check nodes.yml"),
+            ("Compare it with the running swarm", "nodes check --live nodes.yml"),
+        ],
+    ),
+    (
+        "export",
+        &[
+            ("Print a stack file for a running stack", "export shop"),
+            ("Write a file for each running stack", "export -o stacks"),
+        ],
+    ),
+    ("snapshot", &[("Save the swarm for `diff --snapshot`", "snapshot -o swarm.json")]),
+    (
+        "config",
+        &[("Print the stack with its variables", "config -c stack.yml --env-file prod.env")],
+    ),
+    ("specs", &[("Print what Docker sends to the manager", "specs -c stack.yml -s shop")]),
+    (
+        "rules",
+        &[
+            ("List all rules", "rules"),
+            ("Search the rules", "rules secret"),
+            ("Explain one rule", "rules undefined-network"),
+        ],
+    ),
+    ("explain", &[("Explain a message", "explain 'services.web.depends_on must be a list'")]),
+    ("lsp", &[("The command to configure in an editor", "lsp")]),
+    ("init", &[("Create the files in the current directory", "init")]),
+    ("schema", &[("Save the schema of `check --format json`", "schema check > check.json")]),
+    ("completions", &[("Save the completions for Bash", "completions bash > swarm-plan.bash")]),
+    ("man", &[("Write one page for each command", "man -o man/man1")]),
+];
+
+/// The heading of each group, and the long names of its options.
+const GROUPS: &[(&str, &[&str])] = &[
+    ("Stack", &["changed", "compose-file", "stack", "env-file", "prune", "skip-interpolation"]),
+    ("Compare with", &["git", "snapshot", "check"]),
+    ("Swarm", &["nodes", "live", "host", "context", "images"]),
+    ("Simulation", &["down", "drain", "add", "assume"]),
+    ("Rules", &["select", "ignore", "preset", "fail-on", "baseline"]),
+    ("Fixes", &["fix", "unsafe-fixes", "diff"]),
+    ("Firewall", &["as", "clients"]),
+    ("Output", &["format", "show", "show-secrets", "output", "force", "exit-code", "statistics"]),
+];
+
+/// Adds the examples and groups to the program's command and to all its subcommands.
+pub(super) fn complete(program: Command) -> Command {
+    complete_command(program, "swarm-plan")
+}
+
+fn complete_command(command: Command, path: &str) -> Command {
+    let command = command.mut_args(grouped).mut_subcommands(|subcommand| {
+        let name = subcommand.get_name();
+        let path = if path == "swarm-plan" { name.to_owned() } else { format!("{path} {name}") };
+        complete_command(subcommand, &path)
+    });
+    let Some((_, examples)) = EXAMPLES.iter().find(|(name, _)| *name == path) else {
+        return command;
+    };
+    let style = command.get_styles().get_header();
+    let mut text = format!("{style}Examples:{style:#}");
+    for (description, arguments) in *examples {
+        let _ = write!(text, "\n  # {description}\n  swarm-plan {arguments}");
+    }
+    command.after_help(text)
+}
+
+/// Moves an option under the heading of its group. Options without a group stay under "Options".
+fn grouped(option: Arg) -> Arg {
+    if option.is_global_set() {
+        return option.help_heading("Global options");
+    }
+    let name = option.get_long().unwrap_or_default();
+    match GROUPS.iter().find(|(_, names)| names.contains(&name)) {
+        Some((heading, _)) => option.help_heading(*heading),
+        None => option,
+    }
+}
