@@ -12,6 +12,7 @@ mod diff;
 mod dump;
 mod error;
 mod explain;
+mod help;
 mod init;
 mod live;
 mod lsp;

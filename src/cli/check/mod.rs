@@ -4,6 +4,7 @@ mod again;
 mod arguments;
 mod choice;
 mod concerned;
+mod deleted;
 mod done;
 mod fix;
 mod left_out;

@@ -9,6 +9,7 @@ use rustc_hash::FxHashSet;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::choice::Choice;
+use crate::cli::check::deleted::staged_deletions;
 use crate::cli::check::{concerned, left_out, powerless};
 use crate::cli::choose::{self, below};
 use crate::cli::error::Error;
@@ -173,7 +174,7 @@ impl Work {
         let project = projects.around(&here, Reach::Whole)?;
         let root = project.root.clone();
         let stacks = project.stacks.clone();
-        let mut changed = BTreeSet::new();
+        let mut changed = BTreeSet::from_iter(staged_deletions(&root));
         for path in paths {
             changed.insert(project.path(&project.relative(&disk::absolute(path)?)));
         }
