@@ -131,3 +131,38 @@ fn the_name_of_a_rule_is_answered_with_its_page() {
     assert_eq!(code(&output), 0, "{}", err(&output));
     assert_eq!(out(&output), out(&run(it.path(), &["rules", "image-without-tag"])));
 }
+
+#[test]
+fn promises_a_finding_only_if_check_has_one() {
+    let folder = folder(&[]);
+    let printed = |message: &str| {
+        let output = out(&run(folder.path(), &["explain", message])).to_owned();
+        output.split_whitespace().collect::<Vec<_>>().join(" ")
+    };
+    assert!(printed("invalid signal: SIGQIUT").contains("finds this before a deploy"));
+    assert!(!printed("exec /app: exec format error").contains("swarm-plan check"));
+    let pending = printed("no suitable node (insufficient resources on 3 nodes)");
+    assert!(pending.contains("reports this only with an inventory"), "{pending}");
+    assert!(pending.starts_with("insufficient resources on 3 nodes "), "{pending}");
+}
+
+#[test]
+fn rules_are_searched_by_word() {
+    let folder = folder(&[]);
+    let found = out(&run(folder.path(), &["rules", "Secret"])).to_owned();
+    assert!(found.contains("secret-in-environment") && !found.contains("unknown-key"), "{found}");
+    let in_pages = out(&run(folder.path(), &["rules", "dgraph"])).to_owned();
+    assert!(in_pages.contains("host-with-underscore"), "{in_pages}");
+    assert_eq!(code(&run(folder.path(), &["rules", "no-such-word"])), 2);
+}
+
+#[test]
+fn the_list_and_the_pages_of_rules_fit_in_80_columns() {
+    let folder = folder(&[]);
+    for args in [&["rules"][..], &["rules", "secret-in-environment"], &["rules", "traefik-too-old"]]
+    {
+        let text = out(&run(folder.path(), args)).to_owned();
+        assert!(text.lines().all(|it| it.chars().count() <= 80), "{text}");
+        assert!(!text.contains("```") && !text.contains("## ") && !text.contains("]("), "{text}");
+    }
+}

@@ -13,7 +13,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::rules as listing;
 use crate::cli::terminal::{self, Terminal};
 use crate::disk;
-use crate::explain::{Explanation, explain};
+use crate::explain::{Explanation, explain_with_conditions};
 use crate::output::{escaped, wrap_to};
 use crate::rules;
 use crate::source;
@@ -47,7 +47,7 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
         );
     }
     let text = if args.text == ["-"] { standard_input()? } else { args.text.join(" ") };
-    let found = explain(&text);
+    let found = explain_with_conditions(&text);
     if found.is_empty() {
         return Err(Error::usage(
             "no explanation found; paste the whole message, such as one from `docker service ps \
@@ -59,11 +59,11 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
     match args.format {
         ListFormat::Json => json(&found, out)?,
         ListFormat::Human => {
-            for (at, it) in found.iter().enumerate() {
+            for (at, (explanation, condition)) in found.iter().enumerate() {
                 if at > 0 {
                     writeln!(out)?;
                 }
-                tell(it, width, out)?;
+                print(explanation, *condition, width, out)?;
             }
         }
     }
@@ -77,19 +77,30 @@ fn standard_input() -> Result<String, Error> {
     Ok(source::decode(bytes).unwrap_or_default())
 }
 
-fn tell(it: &Explanation, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-    terminal::bold(out, &escaped(&it.text))?;
+/// `condition` restricts when the rule of the explanation finds the fault.
+fn print(
+    explanation: &Explanation,
+    condition: Option<&str>,
+    width: usize,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let Explanation { text, means, why, todo, rule } = explanation;
+    terminal::bold(out, &escaped(text))?;
     writeln!(out, "\n")?;
-    for (lead, text) in [("What", &it.means), ("Why", &it.why), ("Do", &it.todo)] {
+    for (lead, text) in [("What", means), ("Why", why), ("Do", todo)] {
         paragraph(lead, &escaped(text), width, out)?;
     }
-    if let Some(rule) = it.rule {
-        let text = format!(
-            "`swarm-plan check` finds this before a deploy. See `swarm-plan rules {rule}`."
-        );
-        paragraph("Rule", &text, width, out)?;
-    }
-    Ok(())
+    let Some(rule) = rule else { return Ok(()) };
+    let finds = match condition {
+        Some(condition) => format!("reports this only {condition}"),
+        None => "finds this before a deploy".to_owned(),
+    };
+    paragraph(
+        "Rule",
+        &format!("`swarm-plan check` {finds}. See `swarm-plan rules {rule}`."),
+        width,
+        out,
+    )
 }
 
 /// The text in lines of a width, below each other.
@@ -97,17 +108,15 @@ fn paragraph(lead: &str, text: &str, width: usize, out: &mut dyn WriteColor) -> 
     writeln!(out, "  {lead:<6}{}", wrap_to(text, 8, 8, width))
 }
 
-fn json(found: &[Explanation], out: &mut dyn WriteColor) -> io::Result<()> {
-    let row = |explanation: &'_ Explanation| {
-        serde_json::to_value(Row {
-            text: &explanation.text,
-            means: &explanation.means,
-            why: &explanation.why,
-            r#do: &explanation.todo,
-            rule: explanation.rule,
-        })
-    };
-    let rows: Vec<_> = found.iter().map(row).collect::<Result<_, _>>()?;
+fn json(found: &[(Explanation, Option<&str>)], out: &mut dyn WriteColor) -> io::Result<()> {
+    let rows = found.iter().map(|(explanation, _)| Row {
+        text: &explanation.text,
+        means: &explanation.means,
+        why: &explanation.why,
+        r#do: &explanation.todo,
+        rule: explanation.rule,
+    });
+    let rows: Vec<_> = rows.collect();
     let list = serde_json::json!({ "schema": "swarm-plan/explain/1", "errors": rows });
     serde_json::to_writer_pretty(&mut *out, &list)?;
     writeln!(out)

@@ -1,8 +1,10 @@
-//! `swarm-plan rules [ID]`: the list, or one rule's page.
+//! `swarm-plan rules [ID|WORD]`: the list of rules, the page of one rule, or a search.
 
 use clap::Args;
 use std::io;
+use std::sync::LazyLock;
 
+use regex::Regex;
 use serde::Serialize;
 use termcolor::WriteColor;
 
@@ -10,12 +12,14 @@ use crate::cli::args::ListFormat;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
+use crate::output::{escaped, wrap_to};
 use crate::rule::Preset;
 use crate::rules::{self, Entry};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
-    /// The rule to explain
+    /// The rule to explain, or a word to search for
+    #[arg(value_name = "ID|WORD")]
     pub id: Option<String>,
     /// The format of the list
     #[arg(long, value_name = "FORMAT", default_value = "human")]
@@ -33,21 +37,44 @@ struct Row<'a> {
 }
 
 pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
-    let chosen: Vec<&Entry> = match &args.id {
-        None => rules::ALL.iter().collect(),
-        Some(id) if rules::is_gone(id) => Vec::new(),
-        Some(id) => vec![rules::find(id).ok_or_else(|| unknown(id))?],
+    let query = args.id.as_deref();
+    let exact = query.and_then(rules::find);
+    let is_gone = query.is_some_and(rules::is_gone);
+    let chosen: Vec<&Entry> = match (query, exact) {
+        (_, Some(entry)) => vec![entry],
+        (None, _) => rules::ALL.iter().collect(),
+        _ if is_gone => Vec::new(),
+        (Some(query), _) => {
+            Some(search(query)).filter(|it| !it.is_empty()).ok_or_else(|| unknown(query))?
+        }
     };
+    let width = terminal.width().clamp(40, 100);
     let out = terminal.out();
-    match (args.format, &args.id) {
+    match (args.format, exact) {
         (ListFormat::Json, _) => json(&chosen, out)?,
-        (ListFormat::Human, None) => list(&chosen, out)?,
-        (ListFormat::Human, Some(id)) if chosen.is_empty() => {
+        (ListFormat::Human, Some(entry)) => page(entry, width, out)?,
+        (ListFormat::Human, None) if is_gone => {
+            let id = escaped(query.unwrap_or_default());
             writeln!(out, "`{id}` was a rule in an earlier release, and has no effect any more")?;
         }
-        (ListFormat::Human, Some(_)) => chosen.iter().try_for_each(|it| page(it, out))?,
+        (ListFormat::Human, None) => list(&chosen, width, out)?,
     }
     Ok(Outcome::Clean)
+}
+
+/// Returns the rules whose id, group or summary contains every word of the query. If there are none,
+/// searches their pages.
+fn search(query: &str) -> Vec<&'static Entry> {
+    let query = query.to_lowercase();
+    let matching = |text_of: &dyn Fn(&Entry) -> String| -> Vec<_> {
+        let matches = |entry: &&Entry| {
+            let text = text_of(entry).to_lowercase();
+            query.split_whitespace().all(|word| text.contains(word))
+        };
+        rules::ALL.iter().filter(matches).collect()
+    };
+    let by_title = matching(&|it| [it.rule.id, it.rule.group.word(), it.rule.summary].join(" "));
+    if by_title.is_empty() { matching(&Entry::documentation) } else { by_title }
 }
 
 /// The mistake of naming a rule that does not exist.
@@ -59,40 +86,102 @@ pub(super) fn unknown(id: &str) -> Error {
     Error::usage(format!("unknown rule `{id}`; {help}"))
 }
 
-fn list(entries: &[&Entry], out: &mut dyn WriteColor) -> io::Result<()> {
-    let width = entries.iter().map(|it| it.rule.id.len()).max().unwrap_or_default();
-    let mut entries = entries.to_vec();
-    entries.sort_by_key(|it| (it.rule.group, it.rule.id));
-    let mut group = None;
-    for it in entries.iter().map(|it| it.rule) {
-        if group != Some(it.group) {
-            if group.is_some() {
-                writeln!(out)?;
-            }
-            terminal::bold(out, it.group.word())?;
-            writeln!(out)?;
-            group = Some(it.group);
-        }
-        let mark = match it.preset {
-            Preset::Default => ' ',
-            Preset::Pedantic => 'p',
-            Preset::All => 'a',
-        };
-        writeln!(out, "  {:width$}  {:7} {mark} {}", it.id, it.severity, it.summary)?;
+/// The width of the column with the ids. Longer ids push the rest of their line to the right.
+const ID_WIDTH: usize = 30;
+
+/// The column in which the summaries start.
+const SUMMARY_COLUMN: usize = ID_WIDTH + 14;
+
+fn list(entries: &[&Entry], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+    let mut rules: Vec<_> = entries.iter().map(|it| it.rule).collect();
+    rules.sort_by_key(|it| (it.group, it.id));
+    if rules.iter().any(|it| it.preset != Preset::Default) {
+        let legend =
+            "Rules marked `p` need `--preset pedantic`, and those marked `a` need `--preset all`.";
+        writeln!(out, "{}\n", wrap_to(legend, 0, 0, width))?;
     }
-    writeln!(out, "\np runs in the preset pedantic, a in the preset all, the others always")?;
-    Ok(())
+    for group in rules.chunk_by(|one, other| one.group == other.group) {
+        terminal::bold(out, group[0].group.word())?;
+        writeln!(out)?;
+        for rule in group {
+            let mark = match rule.preset {
+                Preset::Default => ' ',
+                Preset::Pedantic => 'p',
+                Preset::All => 'a',
+            };
+            let start = format!("  {:ID_WIDTH$}  {:7} {mark} ", rule.id, rule.severity);
+            if width < SUMMARY_COLUMN + ID_WIDTH {
+                writeln!(
+                    out,
+                    "  {}  {}\n      {}",
+                    rule.id,
+                    format!("{} {mark}", rule.severity).trim_end(),
+                    wrap_to(rule.summary, 6, 6, width)
+                )?;
+            } else {
+                writeln!(
+                    out,
+                    "{start}{}",
+                    wrap_to(rule.summary, start.len(), SUMMARY_COLUMN, width)
+                )?;
+            }
+        }
+        writeln!(out)?;
+    }
+    writeln!(out, "{}", wrap_to("Run `swarm-plan rules ID` to read about a rule.", 0, 0, width))
 }
 
-fn page(entry: &Entry, out: &mut dyn WriteColor) -> io::Result<()> {
+fn page(entry: &Entry, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     let rule = entry.rule;
-    terminal::bold(out, &format!("# {}", rule.id))?;
-    write!(out, "\n\n{} · {}", rule.severity, rule.group.word())?;
+    terminal::bold(out, rule.id)?;
+    write!(out, "\n{} · {}", rule.severity, rule.group.word())?;
     if rule.preset != Preset::Default {
         write!(out, " · with the preset {}", rule.preset.word())?;
     }
-    writeln!(out, "\n")?;
-    write!(out, "{}", entry.documentation())
+    writeln!(out)?;
+    // The parts between fences are alternately prose and examples.
+    for (index, part) in entry.documentation().split("\n```").enumerate() {
+        if index % 2 == 1 {
+            example(part, out)?;
+            continue;
+        }
+        for paragraph in part.split("\n\n").map(str::trim).filter(|it| !it.is_empty()) {
+            writeln!(out)?;
+            prose(paragraph, width, out)?;
+        }
+    }
+    Ok(())
+}
+
+/// Prints a fenced block indented, after the name of its file if the fence has one.
+fn example(block: &str, out: &mut dyn WriteColor) -> io::Result<()> {
+    let (fence, text) = block.split_once('\n').unwrap_or((block, ""));
+    writeln!(out)?;
+    if let Some(file) = fence.split_whitespace().nth(1).filter(|it| it.contains('.')) {
+        writeln!(out, "  {file}:")?;
+    }
+    text.lines().try_for_each(|line| writeln!(out, "{}", format!("    {line}").trim_end()))
+}
+
+/// Prints a heading, a paragraph, a list or a table of Markdown as plain text.
+fn prose(markdown: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+    static LINK: LazyLock<Option<Regex>> =
+        LazyLock::new(|| Regex::new(r"\[([^\]]+)\]\((http[^)]+)\)").ok());
+    if let Some(heading) = markdown.strip_prefix("## ") {
+        terminal::bold(out, heading)?;
+        return writeln!(out);
+    }
+    if markdown.starts_with('|') {
+        return writeln!(out, "{markdown}");
+    }
+    let text = LINK.as_ref().map_or(markdown.into(), |it| it.replace_all(markdown, "$1 <$2>"));
+    for (index, item) in text.split("\n- ").enumerate() {
+        let item = item.split_whitespace().collect::<Vec<_>>().join(" ");
+        let item = if index > 0 { format!("- {item}") } else { item };
+        let indent = if item.starts_with("- ") { 2 } else { 0 };
+        writeln!(out, "{}", wrap_to(&item, 0, indent, width))?;
+    }
+    Ok(())
 }
 
 fn json(entries: &[&Entry], out: &mut dyn WriteColor) -> io::Result<()> {

@@ -31,6 +31,9 @@ pub struct Entry {
     todo: String,
     /// The rule that finds it in the stack file beforehand.
     pub rule: Option<String>,
+    /// The condition under which the rule finds the fault, such as "with an inventory of the nodes".
+    /// `None` if it always does.
+    only: Option<String>,
     /// Whether it is told only where nothing else is known.
     #[serde(default)]
     alone: bool,
@@ -70,10 +73,15 @@ pub static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
     entries
 });
 
-/// Explains every error in a text, in the order in which they stand there.
+/// Explains every error in a text, in the order of the text.
 pub fn explain(text: &str) -> Vec<Explanation> {
+    explain_with_conditions(text).into_iter().map(|(explanation, _)| explanation).collect()
+}
+
+/// Like [`explain`], but also returns the condition under which each rule finds its fault.
+pub(crate) fn explain_with_conditions(text: &str) -> Vec<(Explanation, Option<&'static str>)> {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let mut found: Vec<(Range<usize>, Explanation)> = Vec::new();
+    let mut found: Vec<(Range<usize>, _)> = Vec::new();
     for entry in ENTRIES.iter() {
         if entry.alone && !found.is_empty() {
             continue;
@@ -84,18 +92,24 @@ pub fn explain(text: &str) -> Vec<Explanation> {
                 continue;
             }
             let fill = |text: &str| pattern::fill(text, &words);
+            // A pattern with `node` also matches `nodes`.
+            let end = range.end
+                + usize::from(
+                    text[range.clone()].ends_with(char::is_alphabetic)
+                        && text[range.end..].starts_with('s'),
+                );
             let explanation = Explanation {
-                text: pattern::unquoted(&text[range.clone()]).to_owned(),
+                text: pattern::unquoted(&text[range.start..end]).to_owned(),
                 means: fill(&entry.means),
                 why: fill(&entry.why),
                 todo: fill(&entry.todo),
                 rule: entry.rule.as_deref(),
             };
-            found.push((range, explanation));
+            found.push((range, (explanation, entry.only.as_deref())));
         }
     }
     found.sort_by_key(|(range, _)| range.start);
-    let mut all: Vec<Explanation> = Vec::new();
+    let mut all = Vec::new();
     for (_, it) in found {
         if !all.contains(&it) {
             all.push(it);
