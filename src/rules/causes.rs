@@ -17,6 +17,7 @@ pub const GUESSING: &[&str] = &[
     "invalid-enum",
     "invalid-inventory",
     "invalid-restart-policy",
+    "log-option-refused",
     "logging-driver-unknown",
     "missing-external-config",
     "missing-external-network",

@@ -95,3 +95,32 @@ pub(super) fn ending(path: &str) -> Option<&str> {
     let name = path.rsplit('/').next()?;
     name.rsplit_once('.').map(|it| it.1)
 }
+
+/// The value of a driver option of the `local` volume behind a mount.
+pub(super) fn volume_option<'a>(mount: &Mount, stack: &'a Stack, name: &str) -> Option<&'a Text> {
+    let volume = volume(stack, &volume_source(mount)?.value)?;
+    let is_local = matches!(text(volume.driver.as_ref()), "" | "local");
+    let options = volume.driver_opts.as_ref().filter(|_| is_local)?;
+    options.iter().find(|it| it.name.value == name).map(|it| &it.value)
+}
+
+/// Whether the option `o` of the volume behind a mount contains a flag.
+fn has_volume_flag(mount: &Mount, stack: &Stack, flag: &str) -> bool {
+    text(volume_option(mount, stack, "o")).split(',').any(|it| it.trim() == flag)
+}
+
+/// The directory of the node that a volume with `o: bind` mounts.
+pub(super) fn bound_directory<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Text> {
+    let is_bind = has_volume_flag(mount, stack, "bind") || has_volume_flag(mount, stack, "rbind");
+    volume_option(mount, stack, "device").filter(|_| is_bind)
+}
+
+/// The path of the node that a mount shows, directly or through a volume with `o: bind`.
+pub(super) fn host_path<'a>(mount: &'a Mount, stack: &'a Stack) -> Option<&'a Text> {
+    bind_source(mount).or_else(|| bound_directory(mount, stack).filter(|it| !it.place.is_unset()))
+}
+
+/// Whether the mount, or the volume behind it, is read-only.
+pub(super) fn is_read_only(mount: &Mount, stack: &Stack) -> bool {
+    is_true(&mount.read_only) || has_volume_flag(mount, stack, "ro")
+}

@@ -153,3 +153,19 @@ pub(super) fn is_on_windows(service: &Service) -> bool {
     let constraints = service.deploy.iter().flat_map(|it| &it.placement.constraints);
     constraints.into_iter().any(|it| it.value.to_ascii_lowercase().contains("windows"))
 }
+
+/// The value of an environment variable. `None` if it is missing or depends on an unset variable.
+pub(super) fn variable<'a>(service: &'a Service, name: &str) -> Option<&'a Text> {
+    let variable = service.environment.iter().find(|it| it.name.value == name)?;
+    variable.value.as_ref().filter(|it| !it.place.is_unset())
+}
+
+/// The words of the entrypoint, followed by those of the command.
+pub(super) fn command_line(service: &Service) -> impl Iterator<Item = &Text> + Clone {
+    service.entrypoint.iter().chain(&service.command).flatten()
+}
+
+/// The last part of the image's repository, such as `sonarr` of `lscr.io/linuxserver/sonarr:4`.
+pub(super) fn program(service: &Service) -> Option<&str> {
+    image::repository(&image(service)?.value).rsplit('/').next()
+}

@@ -1,6 +1,7 @@
 //! What several rules read in the labels and options of Traefik.
 
 use crate::image;
+use crate::rules::reach::Peer;
 use crate::rules::services::image;
 use crate::source::Named;
 use crate::stack::model::{Labels, Text};
@@ -102,12 +103,6 @@ pub(super) fn only_reader_around(
     all.next().filter(|_| all.next().is_none())
 }
 
-/// The only Traefik that reads what is asked for. Of several nobody knows whose labels these are.
-pub(super) fn only_reader(stack: &Stack, is_meant: impl Fn(&Reads) -> bool) -> Option<&Service> {
-    let mut all = readers(stack).filter(|it| is_meant(&it.1)).map(|it| it.0);
-    all.next().filter(|_| all.next().is_none())
-}
-
 fn reads(service: &Service) -> Reads<'_> {
     let mut found = Reads::default();
     // With a file of settings Traefik does not look at its command.
@@ -198,4 +193,79 @@ pub(super) fn variables(service: &Service) -> impl Iterator<Item = (String, &Tex
         let value = it.value.as_ref().filter(|_| SECTIONS.contains(&section))?;
         Some((option, value))
     })
+}
+
+/// The numbers of the version in the tag of a service's image. Empty if the tag has none.
+pub(super) fn tag_version(service: &Service) -> Vec<u32> {
+    image(service).and_then(|it| image::tag(&it.value)).map(image::version).unwrap_or_default()
+}
+
+/// Returns the value of an option of the provider that reads services, in its original case, and the
+/// text that contains it.
+pub(super) fn provider_option<'a>(proxy: &'a Service, name: &str) -> Option<(&'a str, &'a Text)> {
+    let provider = if version(proxy) == Some(2) { "docker" } else { "swarm" };
+    let start = format!("providers.{provider}.{name}=");
+    let (_, text) = options(proxy).filter(|(option, _)| option.starts_with(&start)).last()?;
+    let is_argument = text.value.starts_with("--");
+    let value = if is_argument { text.value.split_once('=')?.1 } else { &text.value };
+    Some((value, text))
+}
+
+/// Returns the Traefik services that read the labels of services: those of this stack or, if it has
+/// none, those of the other stacks.
+pub(super) fn swarm_proxies(stack: &Stack) -> Vec<Peer<'_>> {
+    let mut proxies = Peer::find(stack, &is_traefik);
+    // The settings of a Traefik with a configuration file are not known.
+    if proxies.iter().any(|it| has_settings_elsewhere(it.service())) {
+        proxies.clear();
+    }
+    proxies.retain(|it| reads(it.service()).services);
+    proxies
+}
+
+/// The first label of a service that defines a router.
+pub(super) fn first_router(service: &Service) -> Option<&Named<Text>> {
+    of_service(service).into_iter().find(|it| router(&it.name.value).is_some())
+}
+
+/// Why a Traefik does not read the labels of a service.
+pub(super) enum Skipped<'a> {
+    /// Traefik has `exposedByDefault=false`, and the service lacks `traefik.enable`.
+    NotEnabled,
+    /// The labels of the service do not satisfy this expression.
+    Constraints(&'a str),
+}
+
+/// Returns why `proxy` does not read a service. `None` if it does, or if that is not known.
+pub(super) fn skipped<'a>(proxy: &'a Service, service: &Service) -> Option<Skipped<'a>> {
+    let all = &service.deploy.as_ref()?.labels;
+    if all.iter().any(|it| it.name.place.is_unset() && it.name.value.is_empty()) {
+        return None;
+    }
+    let option = |name| provider_option(proxy, name).filter(|(_, text)| !text.place.is_unset());
+    let has_switch = all.iter().any(|it| it.name.value.eq_ignore_ascii_case("traefik.enable"));
+    if !has_switch
+        && option("exposedbydefault").is_some_and(|(it, _)| it.eq_ignore_ascii_case("false"))
+    {
+        return Some(Skipped::NotEnabled);
+    }
+    let (expression, _) = option("constraints")?;
+    (!satisfies(all, expression)?).then_some(Skipped::Constraints(expression))
+}
+
+/// Evaluates constraints that consist of `Label`, `!`, `&&` and `||`. `None` for other expressions,
+/// and if a label depends on an unset variable.
+fn satisfies(labels: &Labels, expression: &str) -> Option<bool> {
+    let holds = |term: &str| {
+        let term = term.trim();
+        let (is_negated, term) = term.strip_prefix('!').map_or((false, term), |it| (true, it));
+        let (name, value) = term.strip_prefix("Label(")?.strip_suffix(')')?.split_once(',')?;
+        let [name, value] = [name, value].map(|it| it.trim().trim_matches(['`', '"']));
+        let label = labels.iter().find(|it| it.name.value == name);
+        let is_known = !value.contains(')') && label.is_none_or(|it| !it.value.place.is_unset());
+        is_known.then(|| label.is_some_and(|it| it.value.value == value) != is_negated)
+    };
+    let all_hold =
+        |terms: &str| terms.split("&&").try_fold(true, |all, term| Some(holds(term)? && all));
+    expression.split("||").try_fold(false, |any, terms| Some(all_hold(terms)? || any))
 }

@@ -10,6 +10,8 @@ mod official;
 mod open;
 mod product;
 mod products;
+#[doc(hidden)]
+pub mod quirks;
 mod settings;
 mod traefik;
 mod unchecked;
@@ -24,9 +26,13 @@ pub use file_variable::{Both, FileVariable, file_variable, file_variables};
 pub use newest::newest;
 pub use offered::{names, traefik_options, variables, versions};
 pub use official::is_official;
+#[doc(hidden)]
+pub use open::page_port;
 pub use open::{is_open, is_open_page};
 pub use product::{Kind, Known, Product, Tool, keeping, known, serving};
 pub use settings::{Unread, unread, wants_executable, writes_settings};
+#[doc(hidden)]
+pub use traefik::{NEWEST_TRAEFIK, option_since};
 pub use traefik::{Unknown, labels as traefik_labels, unknown_option};
 pub use unchecked::accepts_any_certificate;
 pub use version::version;

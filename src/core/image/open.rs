@@ -43,7 +43,9 @@ const PAGES: &[Open] = &[
     Open { image: "obsidiandynamics/kafdrop", options: &[], variables: &[] },
     PROMETHEUS,
     Open { image: "prom/alertmanager", ..PROMETHEUS },
+    Open { image: "prom/blackbox-exporter", ..PROMETHEUS },
     Open { image: "prom/node-exporter", ..PROMETHEUS },
+    Open { image: "prom/snmp-exporter", ..PROMETHEUS },
     Open { image: "prom/pushgateway", ..PROMETHEUS },
     Open { image: "registry", options: &[".yml", ".yaml"], variables: &["REGISTRY_AUTH"] },
     Open {
@@ -51,8 +53,56 @@ const PAGES: &[Open] = &[
         options: &["http-auth"],
         variables: &["HTTP_USER"],
     },
+    Open {
+        image: "mher/flower",
+        options: &["auth", "--conf"],
+        variables: &["FLOWER_AUTH", "FLOWER_BASIC_AUTH"],
+    },
+    Open { image: "openzipkin/zipkin", options: &[], variables: &[] },
+    Open {
+        image: "provectuslabs/kafka-ui",
+        options: &[".yml", ".yaml"],
+        variables: &["AUTH_TYPE"],
+    },
+    Open {
+        image: "victoriametrics/victoria-metrics",
+        options: &["httpauth"],
+        variables: &["httpAuth"],
+    },
     Open { image: "sosedoff/pgweb", options: &["--auth-user"], variables: &["PGWEB_AUTH_USER"] },
 ];
+
+/// The default port of each page, by the last part of the image's repository.
+const PAGE_PORTS: &[(&str, u32)] = &[
+    ("alertmanager", 9093),
+    ("all-in-one", 16686),
+    ("blackbox-exporter", 9115),
+    ("cadvisor", 8080),
+    ("dozzle", 8080),
+    ("flower", 5555),
+    ("jaeger", 16686),
+    ("kafdrop", 9000),
+    ("kafka-ui", 8080),
+    ("loki", 3100),
+    ("mailhog", 8025),
+    ("mailpit", 8025),
+    ("node-exporter", 9100),
+    ("pgweb", 8081),
+    ("prometheus", 9090),
+    ("pushgateway", 9091),
+    ("redis-commander", 8081),
+    ("registry", 5000),
+    ("snmp-exporter", 9116),
+    ("victoria-metrics", 8428),
+    ("visualizer", 8080),
+    ("zipkin", 9411),
+];
+
+/// The port of the page that [`is_open_page`] is about.
+pub fn page_port(image: &str) -> Option<u32> {
+    let program = repository(image).rsplit('/').next()?;
+    PAGE_PORTS.iter().find(|(name, _)| *name == program).map(|(_, port)| *port)
+}
 
 const CADVISOR: Open = Open {
     image: "gcr.io/cadvisor/cadvisor",
@@ -88,7 +138,12 @@ fn is_one_of<'a>(
     mut variables: impl Iterator<Item = &'a str>,
 ) -> bool {
     let name = repository(image);
-    let Some(open) = table.iter().find(|it| it.image == name) else { return false };
+    // Prometheus publishes the same images under two names.
+    let on_quay = name.strip_prefix("quay.io/prometheus/");
+    let is_it = |it: &&Open| {
+        it.image == name || on_quay.is_some() && it.image.strip_prefix("prom/") == on_quay
+    };
+    let Some(open) = table.iter().find(is_it) else { return false };
     let asks = |word: &str| open.options.iter().any(|it| word.to_ascii_lowercase().contains(it));
     let is_told = |name: &str| open.variables.iter().any(|it| name.starts_with(it));
     !command.any(asks) && !variables.any(is_told)

@@ -1,4 +1,4 @@
-//! What Traefik reads in labels: every option since version 2. Checked on 2026-12-23 against its
+//! What Traefik reads in labels: every option from version 2 to 3.7. Checked on 2026-12-23 against its
 //! reference of dynamic configuration with labels.
 
 use std::ops::Range;
@@ -28,13 +28,18 @@ const OPTIONS: &[(&str, &str)] = &[
     ),
     ("http.middlewares.*.contenttype", "autodetect"),
     ("http.middlewares.*.digestauth", "headerfield realm removeheader users usersfile"),
+    (
+        "http.middlewares.*.encodedcharacters",
+        "allowencodedbackslash allowencodedhash allowencodednullcharacter allowencodedpercent \
+         allowencodedquestionmark allowencodedsemicolon allowencodedslash",
+    ),
     ("http.middlewares.*.errors", "errorrequestheaders query service status"),
     ("http.middlewares.*.errors.statusrewrites", "*"),
     (
         "http.middlewares.*.forwardauth",
         "addauthcookiestoresponse address authrequestheaders authresponseheaders \
-         authresponseheadersregex forwardbody headerfield maxbodysize maxresponsebodysize \
-         preservelocationheader preserverequestmethod trustforwardheader",
+         authresponseheadersregex authsigninurl forwardbody headerfield maxbodysize \
+         maxresponsebodysize preservelocationheader preserverequestmethod trustforwardheader",
     ),
     ("http.middlewares.*.forwardauth.tls", "ca caoptional cert insecureskipverify key"),
     ("http.middlewares.*.grpcweb", "alloworigins"),
@@ -77,20 +82,25 @@ const OPTIONS: &[(&str, &str)] = &[
         "db dialtimeout endpoints maxactiveconns minidleconns password poolsize readtimeout \
          username writetimeout",
     ),
-    ("http.middlewares.*.ratelimit.redis.tls", "ca cert insecureskipverify key"),
+    ("http.middlewares.*.ratelimit.redis.tls", "ca caoptional cert insecureskipverify key"),
     ("http.middlewares.*.ratelimit.sourcecriterion", "requestheadername requesthost"),
     ("http.middlewares.*.ratelimit.sourcecriterion.ipstrategy", "depth excludedips ipv6subnet"),
     ("http.middlewares.*.redirectregex", "permanent regex replacement"),
     ("http.middlewares.*.redirectscheme", "permanent port scheme"),
     ("http.middlewares.*.replacepath", "path"),
     ("http.middlewares.*.replacepathregex", "regex replacement"),
-    ("http.middlewares.*.retry", "attempts initialinterval"),
+    (
+        "http.middlewares.*.retry",
+        "attempts disableretryonnetworkerror initialinterval maxrequestbodybytes \
+         retrynonidempotentmethod status timeout",
+    ),
     ("http.middlewares.*.stripprefix", "forceslash prefixes"),
     ("http.middlewares.*.stripprefixregex", "regex"),
     ("http.routers.*", "entrypoints middlewares priority rule rulesyntax service tls"),
     ("http.routers.*.observability", "accesslogs metrics traceverbosity tracing"),
     ("http.routers.*.tls", "certresolver options"),
     ("http.routers.*.tls.domains", "main sans"),
+    ("http.services.*", "middlewares"),
     ("http.services.*.loadbalancer", "passhostheader serverstransport sticky strategy"),
     (
         "http.services.*.loadbalancer.healthcheck",
@@ -113,6 +123,10 @@ const OPTIONS: &[(&str, &str)] = &[
     ("tcp.routers.*.tls", "certresolver options passthrough"),
     ("tcp.routers.*.tls.domains", "main sans"),
     ("tcp.services.*.loadbalancer", "proxyprotocol serverstransport terminationdelay"),
+    (
+        "tcp.services.*.loadbalancer.healthcheck",
+        "expect interval port send timeout unhealthyinterval",
+    ),
     ("tcp.services.*.loadbalancer.proxyprotocol", "version"),
     ("tcp.services.*.loadbalancer.server", "port tls"),
     ("tls.stores.*.defaultgeneratedcert", "resolver"),
@@ -120,6 +134,31 @@ const OPTIONS: &[(&str, &str)] = &[
     ("udp.routers.*", "entrypoints service"),
     ("udp.services.*.loadbalancer.server", "port"),
 ];
+
+/// The newest version of Traefik whose options are in the table.
+pub const NEWEST_TRAEFIK: [u32; 2] = [3, 7];
+
+/// The recent options and sections, and the first version that has each.
+const SINCE: &[(&str, [u32; 2])] = &[
+    ("http.middlewares.*.encodedcharacters", [3, 7]),
+    ("http.middlewares.*.forwardauth.authsigninurl", [3, 7]),
+    ("http.middlewares.*.retry.disableretryonnetworkerror", [3, 7]),
+    ("http.middlewares.*.retry.maxrequestbodybytes", [3, 7]),
+    ("http.middlewares.*.retry.retrynonidempotentmethod", [3, 7]),
+    ("http.middlewares.*.retry.status", [3, 7]),
+    ("http.middlewares.*.retry.timeout", [3, 7]),
+    ("http.services.*.middlewares", [3, 7]),
+    ("tcp.services.*.loadbalancer.healthcheck", [3, 6]),
+];
+
+/// Returns the name and the first version of a recent option. `label` is in lower case.
+pub fn option_since(label: &str) -> Option<(&'static str, [u32; 2])> {
+    let (option, version) = SINCE.iter().find(|(option, _)| {
+        let mut words = label.split('.').skip(1);
+        option.split('.').all(|part| words.next().is_some_and(|it| part == "*" || part == it))
+    })?;
+    Some((option.rsplit('.').next()?, *version))
+}
 
 /// Below this, plugins have options that only they know.
 const PLUGIN: &str = "http.middlewares.*.plugin.*";

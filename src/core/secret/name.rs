@@ -42,6 +42,8 @@ const PROMISES: &[(&str, Before, Level)] = &[
     // etcd's is the name of a cluster, Kubernetes' that of a secret, and Kafka's those of files.
     ("initial cluster token", Anything, Level::None),
     ("pull secret", Anything, Level::None),
+    // nginx passes requests to these addresses.
+    ("fastcgi|grpc|scgi|uwsgi pass", Anything, Level::None),
     ("key|keystore|truststore credentials", OneOf(&["kafka"]), Level::None),
     // To a language model, tokens are pieces of a text.
     ("bos|eos|mask|pad|special|stop|unk token|tokens", Anything, Level::None),

@@ -6,10 +6,11 @@ use std::path::Path;
 
 use indexmap::IndexSet;
 
+use crate::image::quirks::keeps_newline;
 use crate::image::repository;
 use crate::source::{Files, Named};
 use crate::stack::Stack;
-use crate::stack::model::{FileObject, is_true};
+use crate::stack::model::{FileObject, is_true, text};
 use crate::value::env_file;
 use crate::value::sha256::sha256;
 
@@ -39,7 +40,8 @@ pub struct Surroundings {
     pub stack_name: String,
     /// The contents of the configs that nginx services use, by the key of the config.
     pub nginx_configs: BTreeMap<String, String>,
-    /// The keys of the secrets whose file is a single line that ends with a line break.
+    /// The keys of the secrets whose file is one line with a final newline. Only the secrets of
+    /// programs that keep the newline are read.
     pub secrets_with_newline: IndexSet<String>,
 }
 
@@ -62,7 +64,15 @@ impl Surroundings {
             content(secret, LONGEST_TOKEN)
                 .is_some_and(|it| it.ends_with('\n') && it.trim_end().lines().count() == 1)
         };
-        let secrets = stack.secrets.iter().filter(has_newline);
+        let readers = stack.services.iter().filter(|service| {
+            let image = text(service.image.as_ref());
+            !service.secrets.is_empty()
+                && service.environment.iter().any(|it| keeps_newline(image, &it.name.value))
+        });
+        let references = readers.flat_map(|it| &it.secrets).filter_map(|it| it.source.as_ref());
+        let read: IndexSet<_> = references.map(|it| &it.value).collect();
+        let secrets =
+            stack.secrets.iter().filter(|it| read.contains(&it.name.value)).filter(has_newline);
         Self {
             stack_name: stack_name.to_owned(),
             nginx_configs: configs

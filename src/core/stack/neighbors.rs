@@ -52,11 +52,27 @@ pub struct NeighborStack {
     pub subnets: Vec<(String, String)>,
 }
 
+impl NeighborStack {
+    /// Returns the stack with only the names of its services. This is all that is certain about
+    /// another copy of a stack: its ports and labels usually come from variables.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn names_only(&self) -> Self {
+        let services = self.services.iter().map(|it| NeighborService {
+            service: Named { name: it.service.name.clone(), value: Service::default() },
+            names: it.names.clone(),
+        });
+        let (name, file) = (self.name.clone(), self.file.clone());
+        Self { name, file, services: services.collect(), ..Self::default() }
+    }
+}
+
 /// A service of another stack.
 #[derive(Debug)]
 pub struct NeighborService {
     pub service: Named<Service>,
     /// The names on networks that other stacks can use, each with the network's name in the swarm.
+    /// The name of a network is empty if it depends on an unset variable.
     pub names: BTreeSet<(String, String)>,
 }
 
@@ -102,6 +118,7 @@ pub fn names<'a>(service: &'a Named<Service>, stack: &Stack) -> Vec<(String, &'a
         let Some(network) = network else { continue };
         let own = text(network.value.name.as_ref());
         let name = match own {
+            _ if network.value.name.as_ref().is_some_and(|it| it.place.is_unset()) => "",
             "" if is_true(&network.external) => network.name.value.as_str(),
             "" => continue,
             own => own,

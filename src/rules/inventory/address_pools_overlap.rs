@@ -6,6 +6,9 @@
 //! something else uses these addresses. If a subnet contains the address of a node, containers
 //! cannot connect to that node.
 //!
+//! The default pool is `10.0.0.0/8`. The ingress network gets `10.0.0.0/24`, and each further network
+//! gets the next 256 addresses. Published ports time out for nodes in these subnets.
+//!
 //! ## Example
 //!
 //! ```yaml nodes.yml bad
@@ -63,6 +66,9 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             .related(with.place.span, "the other pool")
             .help(help);
     }
+    if pools.iter().all(|it| it.value == USUAL) {
+        check_default_pool(deployment, found);
+    }
     for (pool, subnet) in known.iter().filter(|it| it.0.value != USUAL) {
         let Some(node) = node_in(*subnet, deployment.cluster) else { continue };
         found
@@ -76,5 +82,35 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             )
             .related(node.address.place.span, "the address of the node")
             .help(help);
+    }
+}
+
+/// Reports a node in one of the first subnets of the default pool, which Swarm assigns in order.
+fn check_default_pool(deployment: &Deployment, found: &mut Findings) {
+    let cluster = deployment.cluster;
+    if cluster.settings.subnet_size.as_ref().is_some_and(|it| it.value != 24) {
+        return;
+    }
+    let ingress = cluster.networks.iter().flatten().find(|it| it.name.value == "ingress");
+    let first = usize::from(ingress.is_some_and(|it| it.subnet.is_some()));
+    let declared = deployment.stack.networks.iter();
+    let last = deployment
+        .all
+        .networks
+        .len()
+        .saturating_sub(declared.filter(|it| !it.subnets.is_empty()).count());
+    for index in first..=last.min(255) {
+        let range = format!("10.0.{index}.0/24");
+        let Some(node) = Subnet::read(&range).and_then(|it| node_in(it, cluster)) else { continue };
+        let network = if index == 0 { "the ingress network" } else { "an overlay network" };
+        let name = code(&node.name.value);
+        found
+            .report(&node.address, format!("node {name} is in `{range}`, which Swarm gives to {network} by default"))
+            .note("Containers on that network cannot connect to the node, and published ports time out.")
+            .help(
+                "create the swarm with another `--default-addr-pool`, and write that pool as \
+                 `cluster.default_addr_pool` in the inventory",
+            );
+        return;
     }
 }

@@ -43,6 +43,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::hosts::addresses;
 use crate::rules::services::networks;
 use crate::rules::words::code;
 use crate::source::{Named, Span};
@@ -107,26 +108,32 @@ fn elsewhere(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if stack.neighbors.0.is_empty() {
         return;
     }
-    for (network, name) in names(service, stack) {
+    for (network, name) in names(service, stack).into_iter().filter(|it| !it.0.is_empty()) {
         let key = (network, name.to_owned());
         let has_name = |it: &&Neighbor| it.stack.services.iter().any(|it| it.names.contains(&key));
         let Some(other) = stack.neighbors.0.iter().find(has_name) else { continue };
         let aliases = service.networks.iter().filter_map(|it| it.value.as_ref());
         let alias = aliases.flat_map(|it| &it.aliases).find(|it| it.value == name);
         let at = alias.filter(|_| name != service.name.value).unwrap_or(&service.name);
+        let other_stack =
+            if other.stack.name.is_empty() { &other.stack.file } else { &other.stack.name };
         let finding = found.report(
             at,
             format!(
-                "a service of {} has the name {} on this network also",
-                code(&other.stack.file),
+                "a service of {} also has the name {} on this network",
+                code(other_stack),
                 code(name)
             ),
         );
         finding
             .note(format!("Requests on {} reach one of the 2 services.", code(&key.0)))
             .help("give the service another name, or a separate network");
-        // Most such networks lead to a proxy, which does not ask for names.
-        if other.tie == Tie::Deployed {
+        // Most such networks lead to a proxy, which does not look up names.
+        let is_client = |client: &Named<Service>| {
+            names(client, stack).iter().any(|(network, _)| *network == key.0)
+                && addresses(client).iter().any(|it| it.host == name)
+        };
+        if other.tie == Tie::Deployed && !stack.services.iter().any(is_client) {
             finding.at_most(Severity::Info);
         }
     }

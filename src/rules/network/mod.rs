@@ -1,6 +1,7 @@
 //! Networks, published ports and routers.
 
 pub(super) mod alias_conflict;
+pub(super) mod caddy_network_unshared;
 pub(super) mod client_address_hidden;
 pub(super) mod database_port_published;
 pub(super) mod default_network_used;
@@ -8,7 +9,10 @@ pub(super) mod external_network_options;
 pub(super) mod home_subnet;
 pub(super) mod host_network;
 pub(super) mod host_port_replicas;
+pub(super) mod host_with_underscore;
 pub(super) mod idle_connections_cut;
+pub(super) mod kafka_listener_unreachable;
+pub(super) mod listens_on_virtual_address;
 pub(super) mod network_attachable;
 pub(super) mod network_change_ignored;
 pub(super) mod network_driver_not_swarm;
@@ -27,11 +31,13 @@ pub(super) mod traefik_network_ambiguous;
 pub(super) mod traefik_network_unknown;
 pub(super) mod traefik_network_unshared;
 pub(super) mod traefik_options_ignored;
+pub(super) mod traefik_protocol_mismatch;
 pub(super) mod traefik_provider_mismatch;
 pub(super) mod traefik_reference_unknown;
 pub(super) mod traefik_router_conflict;
 pub(super) mod traefik_router_without_rule;
 mod traefik_rule;
 pub(super) mod traefik_rule_invalid;
+pub(super) mod traefik_service_not_read;
 pub(super) mod traefik_without_docker;
 pub(super) mod traefik_without_swarm_mode;

@@ -50,10 +50,11 @@
 use std::collections::BTreeSet;
 
 use crate::diagnostic::Severity;
+use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::texts;
 use crate::rules::traefik::{of_service, only_reader_around, options, readers, router};
-use crate::rules::words::{code, listed};
+use crate::rules::words::{change_to, code, listed, nearest};
 use crate::source::Place;
 use crate::stack::{Service, Stack};
 
@@ -96,12 +97,14 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 fn report(place: Place, name: &str, names: &BTreeSet<String>, found: &mut Findings) {
-    found.report(place, format!("Traefik does not have the entry point {}", code(name))).help(
-        format!(
-            "use an entry point that its options define: {}",
-            listed(names.iter().map(String::as_str))
-        ),
-    );
+    let only = names.first().filter(|_| names.len() == 1).map(String::as_str);
+    let meant = nearest(name, names.iter().map(String::as_str)).or(only);
+    let patch = meant.and_then(|it| found.corrected(place.span, name, it));
+    let known = listed(names.iter().map(String::as_str));
+    found
+        .report(place, format!("Traefik does not have the entry point {}", code(name)))
+        .help(format!("use an entry point that its options define: {known}"))
+        .fix(Patch::risky(patch, change_to(meant)));
 }
 
 /// The names of a list that Traefik does not have.

@@ -6,6 +6,9 @@
 //! log of Traefik shows "field not found". Traefik 2 and 3 also ignore labels of version 1, such as
 //! `traefik.frontend.rule`.
 //!
+//! The options up to Traefik 3.7 are known. If Traefik is newer, or its version is not known, an unknown
+//! option is only an info, unless it nearly matches a known one.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -38,9 +41,9 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::image::{Unknown, unknown_option};
+use crate::image::{NEWEST_TRAEFIK, Unknown, option_since, unknown_option};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::traefik::{of_service, only_reader_around, version};
+use crate::rules::traefik::{of_service, only_reader_around, tag_version, version};
 use crate::rules::words::{code, guess, listed, nearest};
 use crate::source::Named;
 use crate::stack::model::Text;
@@ -68,10 +71,30 @@ const FIRST: &[&str] = &["backend", "frontend", "port", "protocol", "weight"];
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let labels = of_service(service);
+    if labels.is_empty() {
+        return;
+    }
+    let proxy = only_reader_around(stack, |it| it.services);
+    // The tag `v3` follows the newest version 3.
+    let release = match proxy.map(tag_version).as_deref() {
+        Some(&[major, minor, ..]) => Some([major, minor]),
+        Some([2]) => Some([2, 11]),
+        _ => None,
+    };
     for label in labels.iter().filter(|it| !it.name.place.is_interpolated()) {
         let name = label.name.value.to_ascii_lowercase();
         if let Some(unknown) = unknown_option(&name) {
-            report(label, &name, &unknown, found);
+            report(label, &name, &unknown, release.is_some_and(|it| it <= NEWEST_TRAEFIK), found);
+        } else if let Some((option, since)) = option_since(&name)
+            && release.is_some_and(|it| it < since)
+        {
+            let [major, minor] = since;
+            found
+                .report(
+                    label.name.place,
+                    format!("Traefik ignores all labels of this service because of `{option}`"),
+                )
+                .help(format!("update Traefik to {major}.{minor} or newer, or remove the label"));
         }
     }
     let is_first = |it: &&&Named<Text>| {
@@ -79,19 +102,37 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         FIRST.contains(&name[PREFIX..].split('.').next().unwrap_or_default())
     };
     let Some(label) = labels.iter().find(is_first) else { return };
-    let version = only_reader_around(stack, |it| it.services).and_then(version);
-    if let Some(version) = version.filter(|it| *it > 1) {
+    if let Some(version) = proxy.and_then(version).filter(|it| *it > 1) {
         found
             .report(label.name.place, format!("Traefik {version} ignores labels of version 1"))
             .help("replace them with labels such as `traefik.http.routers.NAME.rule`");
     }
 }
 
-fn report(label: &Named<Text>, name: &str, unknown: &Unknown, found: &mut Findings) {
+/// `is_covered` is whether the table has all options of the Traefik that reads the label.
+fn report(
+    label: &Named<Text>,
+    name: &str,
+    unknown: &Unknown,
+    is_covered: bool,
+    found: &mut Findings,
+) {
     let word = &name[unknown.range.clone()];
     let is_balancer = name[..unknown.range.start].ends_with("loadbalancer.");
     let deeper = DEEPER.iter().find(|it| is_balancer && it.0 == word).map(|it| it.1);
     let meant = deeper.or_else(|| nearest(word, unknown.known.iter().copied()));
+    if meant.is_none() && !is_covered && !is_misplaced(word) {
+        let [major, minor] = NEWEST_TRAEFIK;
+        found
+            .report(
+                label.name.place,
+                format!("Traefik {major}.{minor} has no option {}", code(word)),
+            )
+            .note("A Traefik that does not know an option ignores all labels of the service.")
+            .help("check the label in the manual of your version of Traefik")
+            .at_most(Severity::Info);
+        return;
+    }
     let help = match (meant, unknown.known) {
         (Some(it), _) => guess(it),
         (None, []) => "remove this part of the label".into(),
@@ -107,4 +148,10 @@ fn report(label: &Named<Text>, name: &str, unknown: &Unknown, found: &mut Findin
         .note("Traefik's log shows \"field not found\". The addresses of the service answer 404.")
         .help(help)
         .fix(Patch::risky(patch, "use the option that Traefik knows"));
+}
+
+/// Whether a word is one of the basic sections and options, so that the label has it in the wrong
+/// place.
+fn is_misplaced(word: &str) -> bool {
+    matches!(word, "certresolver" | "entrypoints" | "loadbalancer" | "port" | "rule" | "server")
 }

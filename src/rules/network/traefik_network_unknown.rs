@@ -44,12 +44,12 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{DEFAULT_NETWORK, network, networks};
+use crate::rules::reach::is_called;
+use crate::rules::services::networks;
 use crate::rules::texts;
 use crate::rules::traefik::{of_service, options};
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::is_true;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -100,18 +100,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         } else {
             finding.help("use a network that both Traefik and this service are on");
         }
-    }
-}
-
-/// Whether a network of the stack may have a name in the swarm. The stack's name is not known.
-fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
-    let network = network(stack, key);
-    if network.is_none() && key != DEFAULT_NETWORK {
-        return true;
-    }
-    match network.and_then(|it| it.value.name.as_ref()) {
-        Some(own) => own.place.is_unset() || own.value == name,
-        None if network.is_some_and(|it| is_true(&it.external)) => key == name,
-        None => name.strip_suffix(key).is_some_and(|it| it.len() > 1 && it.ends_with('_')),
     }
 }

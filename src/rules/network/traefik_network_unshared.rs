@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! Traefik finds the service through Docker and sends requests to it, but the requests never
-//! arrive. The browser gets `504 Gateway Timeout`.
+//! arrive. The browser gets `504 Gateway Timeout`. The same happens if they share a network, but a label
+//! or an option makes Traefik use another one. Traefik can be in another stack of the same swarm.
 //!
 //! ## Example
 //!
@@ -57,10 +58,12 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::networks;
-use crate::rules::traefik::{of_service, only_reader, router};
+use crate::rules::reach::{Peer, is_called};
+use crate::rules::services::{named, networks, replicas};
+use crate::rules::traefik::{first_router, of_service, provider_option, skipped, swarm_proxies};
 use crate::rules::words::{code, listed};
-use crate::stack::Stack;
+use crate::source::{Named, Place};
+use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unshared",
@@ -73,28 +76,87 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let Some(proxy) = only_reader(stack, |it| it.services) else { return };
-    let reached = networks(proxy);
-    if reached.contains(&"host") {
-        return;
-    }
-    for service in &stack.services {
-        let labels = of_service(service);
-        let Some(first) = labels.iter().find(|it| router(&it.name.value).is_some()) else {
+    let proxies = swarm_proxies(stack);
+    for service in stack.services.iter().filter(|_| !proxies.is_empty()) {
+        let Some(router) = first_router(service).filter(|_| gets_requests(service)) else {
             continue;
         };
-        if networks(service).iter().any(|it| reached.contains(it)) {
+        let readers = proxies.iter().filter(|it| skipped(it.service(), service).is_none());
+        let faults: Option<Vec<_>> =
+            readers.map(|it| fault(*it, service, router.name.place, stack)).collect();
+        let Some((place, message, help)) = faults.and_then(|it| it.into_iter().next()) else {
             continue;
-        }
-        let name = code(&service.name.value);
-        let message =
-            format!("Traefik cannot connect to {name}, because they do not share a network");
-        let finding = found.report(first.name.place, message);
-        finding.note("Requests fail with `504 Gateway Timeout`.");
+        };
+        let finding = found.report(place, message);
         finding.service = Some(service.name.value.clone());
-        finding.help(format!(
-            "add {name} to a network of Traefik: {}",
-            listed(reached.iter().copied())
+        finding.note("Requests fail with `504 Gateway Timeout`.").help(help);
+    }
+}
+
+/// Whether Traefik connects to the tasks of the service. Some services only carry labels for
+/// another server.
+fn gets_requests(service: &Service) -> bool {
+    let labels = of_service(service);
+    let values = |ending: &'static str| {
+        labels.iter().filter(move |it| it.name.value.to_ascii_lowercase().ends_with(ending))
+    };
+    let foreign = values(".service")
+        .filter(|it| it.value.value.ends_with("@internal") || it.value.value.ends_with("@file"));
+    replicas(service) != Some(0)
+        && values(".server.url").count() == 0
+        && foreign.count() < values(".rule").count().max(1)
+}
+
+/// Returns the place, the message and the help if `proxy` cannot connect to the service.
+fn fault(
+    proxy: Peer,
+    service: &Named<Service>,
+    router: Place,
+    stack: &Stack,
+) -> Option<(Place, String, String)> {
+    let (name, keys) = (named(service), networks(service));
+    let shared: Vec<_> = keys.iter().filter(|it| proxy.may_be_on(it, stack)).collect();
+    if shared.is_empty() {
+        let help = match proxy.network_names() {
+            names if names.is_empty() => {
+                format!("add {name} and Traefik to the same external network")
+            }
+            names => format!("add {name} to a network of Traefik: {}", listed(names)),
+        };
+        return Some((
+            router,
+            format!("Traefik cannot connect to {name}, because they do not share a network"),
+            help,
         ));
     }
+    if shared.len() == keys.len() {
+        return None;
+    }
+    let is_shared = |network: &str| shared.iter().any(|key| is_called(key, network, stack));
+    let label = of_service(service).into_iter().find(|label| {
+        let name = label.name.value.to_ascii_lowercase();
+        matches!(name.as_str(), "traefik.docker.network" | "traefik.swarm.network")
+    });
+    if let Some(label) = label {
+        let network = &label.value;
+        let is_attached = keys.iter().any(|key| is_called(key, &network.value, stack));
+        let message = format!(
+            "Traefik is not on the network {}, which it must use for {name}",
+            code(&network.value)
+        );
+        let help = "name a network that both Traefik and this service are on".to_owned();
+        let is_wrong = !network.place.is_unset() && is_attached && !is_shared(&network.value);
+        return is_wrong.then_some((network.place, message, help));
+    }
+    let (network, option) = provider_option(proxy.service(), "network")?;
+    let is_attached = keys.iter().any(|key| is_called(key, network, stack));
+    let message = format!(
+        "Traefik can choose the wrong network of {name}, because they do not share {}",
+        code(network)
+    );
+    let help = "add the label `traefik.swarm.network=NETWORK` (Traefik 2: `traefik.docker.network=NETWORK`)";
+    // `traefik-network-unknown` reports a default that is a key instead of a name.
+    let is_key = !is_attached && keys.contains(&network);
+    (!option.place.is_unset() && !is_shared(network) && !is_key)
+        .then(|| (router, message, help.to_owned()))
 }

@@ -5,6 +5,9 @@
 //! Traefik reads its options from one place: from its file `traefik.yml`, else from the command, else from
 //! variables. It ignores the other places and prints no warning.
 //!
+//! In Traefik 3, the options under `providers.docker` apply to containers only. Services need the same
+//! options under `providers.swarm`.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -36,7 +39,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::files::config_path;
 use crate::rules::texts;
-use crate::rules::traefik::{arguments, variables, version};
+use crate::rules::traefik::{arguments, is_traefik, options, readers, variables, version};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -47,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_provider)]),
     ..Rule::USUAL
 };
 
@@ -82,6 +85,45 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         found
             .report(value, format!("Traefik ignores its `TRAEFIK_` variables {reason}"))
             .help("write all options in one place");
+    }
+}
+
+/// The options that both providers have, as the manual writes them.
+const OF_BOTH: &[&str] = &["constraints", "defaultRule", "endpoint", "exposedByDefault", "network"];
+
+/// Reports options that Traefik 3 has only for containers, although it reads services.
+fn check_provider(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let reads_services = || {
+        readers(stack)
+            .any(|(proxy, reads)| std::ptr::eq(proxy, &raw const service.value) && reads.services)
+    };
+    if !is_traefik(service) || version(service).is_none_or(|it| it < 3) || !reads_services() {
+        return;
+    }
+    let all: Vec<_> = options(service).collect();
+    let find = |start: &str| all.iter().find(|(option, _)| option.starts_with(start));
+    // Traefik does not start with this option, and another rule reports that.
+    if find("providers.docker.swarmmode").is_some() {
+        return;
+    }
+    let wants_containers =
+        all.iter().any(|(it, _)| it == "providers.docker" || it == "providers.docker=true");
+    for name in OF_BOTH {
+        let lower = name.to_ascii_lowercase();
+        let Some((option, written)) = find(&format!("providers.docker.{lower}=")) else { continue };
+        let is_default = option.ends_with("exposedbydefault=true") || option.contains("=unix://");
+        if is_default || find(&format!("providers.swarm.{lower}")).is_some() {
+            continue;
+        }
+        let finding = found
+            .report(
+                texts::word(written, found),
+                format!("`providers.docker.{name}` does not apply to the services of the swarm"),
+            )
+            .help(format!("set `providers.swarm.{name}`"));
+        if wants_containers && *name != "exposedByDefault" {
+            finding.at_most(Severity::Info);
+        }
     }
 }
 

@@ -43,11 +43,12 @@ use std::collections::BTreeSet;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::routing::{Definition, definitions, names, of_stack};
+use crate::rules::services::command_line;
 use crate::rules::traefik::{hides, only_reader_around, options, version, wants_label};
 use crate::rules::words::{code, guess, listed, nearest};
 use crate::source::Place;
-use crate::stack::Stack;
 use crate::stack::model::Text;
+use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-reference-unknown",
@@ -93,6 +94,9 @@ fn check(stack: &Stack, found: &mut Findings) {
         match it.section {
             "routers" => {
                 service_of(it, &scope, found);
+                if let Some(proxy) = proxy {
+                    check_resolver(it, proxy, found);
+                }
                 if let Some(list) = it.value("middlewares") {
                     middlewares(it, list, &scope, found);
                 }
@@ -105,6 +109,40 @@ fn check(stack: &Stack, found: &mut Findings) {
             _ => {}
         }
     }
+}
+
+/// Reports a certificate resolver that the options of Traefik do not define.
+fn check_resolver(router: &Definition, proxy: &Service, found: &mut Findings) {
+    let Some(resolver) = router.value("tls.certresolver").filter(|it| !it.value.is_empty()) else {
+        return;
+    };
+    // A variable can contain whole options, and an env file that is elsewhere can have more.
+    let has_unknown_options = !proxy.env_file.is_empty()
+        || command_line(proxy).any(|it| it.place.is_unset() && !it.value.contains('='));
+    let name = |option: &str| {
+        Some(option.strip_prefix("certificatesresolvers.")?.split(['.', '=']).next()?.to_owned())
+    };
+    let names: BTreeSet<_> = options(proxy).filter_map(|(option, _)| name(&option)).collect();
+    let is_open = |name: &String| name.is_empty() || name.contains('$');
+    if has_unknown_options
+        || names.iter().any(is_open)
+        || names.contains(&resolver.value.to_ascii_lowercase())
+    {
+        return;
+    }
+    let finding = found
+        .report(resolver, format!("Traefik has no certificate resolver {}", code(&resolver.value)));
+    finding.service = Some(router.owner.name.value.clone());
+    finding.note("Traefik serves its self-signed default certificate instead.").help(
+        if names.is_empty() {
+            "define the resolver with the options `--certificatesresolvers.NAME.acme`".to_owned()
+        } else {
+            format!(
+                "use a resolver that Traefik's options define: {}",
+                listed(names.iter().map(String::as_str))
+            )
+        },
+    );
 }
 
 /// The service that a router leads to.

@@ -30,7 +30,7 @@ pub(super) fn matchers(rule: &str) -> Result<Vec<Matcher<'_>>, Unquoted<'_>> {
         }
         let mut values = Vec::new();
         loop {
-            rest = rest.trim_start_matches([' ', ',']);
+            rest = rest.trim_start_matches(|it: char| it.is_whitespace() || it == ',');
             let Some(quote) = rest.chars().next().filter(|it| matches!(it, '`' | '"')) else {
                 break;
             };

@@ -168,8 +168,12 @@ fn unusable(
     table: &[(&str, bool, bool, usize)],
     syntax: Option<u32>,
 ) -> Option<(String, Sentence)> {
-    // Traefik also reads names in lower and in upper case.
-    let row = table.iter().find(|row| row.0.eq_ignore_ascii_case(it.name));
+    // Traefik also reads `pathprefix`, `PATHPREFIX` and `Pathprefix`, but no other mix of cases.
+    let has_one_case =
+        !it.name.contains(char::is_lowercase) || !it.name.chars().skip(1).any(char::is_uppercase);
+    let row = table
+        .iter()
+        .find(|row| row.0 == it.name || has_one_case && row.0.eq_ignore_ascii_case(it.name));
     let is_known = row.is_some_and(|row| match syntax {
         Some(2) => row.1,
         Some(_) => row.2,
@@ -199,6 +203,10 @@ fn unusable(
             format!("write {}", code(&each.join(" || "))).into(),
         ));
     }
+    // Version 2 had patterns only in hosts, paths and queries.
+    if it.name.to_ascii_lowercase().starts_with("header") {
+        return None;
+    }
     let pattern = it.values.iter().find(|it| has_named_pattern(it))?;
     Some((
         format!("Traefik{version} does not replace the pattern in {}", code(pattern)),
@@ -211,6 +219,8 @@ fn unusable(
 fn has_named_pattern(value: &str) -> bool {
     value.match_indices('{').any(|(at, _)| {
         let rest = &value[at + 1..];
-        rest.contains('}') && rest.starts_with(|c: char| c.is_ascii_alphabetic())
+        // A regular expression has braces in `\p{L}`, `\x{FF}` and `\{`.
+        let is_escape = ["\\", "\\p", "\\P", "\\x"].iter().any(|it| value[..at].ends_with(it));
+        !is_escape && rest.contains('}') && rest.starts_with(|c: char| c.is_ascii_alphabetic())
     })
 }

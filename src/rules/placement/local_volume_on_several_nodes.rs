@@ -9,9 +9,9 @@
 //!
 //! ```yaml nodes.yml
 //! nodes:
-//!   m1: {role: manager, address: 10.0.0.1, labels: {disk: ssd}}
-//!   m2: {role: manager, address: 10.0.0.2, labels: {disk: ssd}}
-//!   m3: {role: manager, address: 10.0.0.3, labels: {disk: ssd, wiki: "true"}}
+//!   m1: {role: manager, address: 192.0.2.1, labels: {disk: ssd}}
+//!   m2: {role: manager, address: 192.0.2.2, labels: {disk: ssd}}
+//!   m3: {role: manager, address: 192.0.2.3, labels: {disk: ssd, wiki: "true"}}
 //! ```
 //!
 //! ```yaml bad

@@ -55,6 +55,16 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let preferences = service.deploy.iter().flat_map(|it| &it.placement.preferences).flatten();
     for it in preferences.filter(|it| !it.place.is_unset() && !it.value.is_empty()) {
         let key = it.value.to_lowercase();
+        if let Some((label, _)) = it.value.split_once(['=', '!']) {
+            let label = label.trim();
+            let patch = found.site(it.span()).and_then(|it| it.replace(label));
+            found
+                .report(it, "`spread` takes the name of a label, not a comparison")
+                .note("Swarm looks for a label with this whole text as its name, so nothing is spread.")
+                .help(format!("write {}, or move the comparison to `constraints`", code(label)))
+                .fix(Patch::risky(patch, "spread over the label"));
+            continue;
+        }
         let known = ["node.labels.", "engine.labels."];
         if !known.iter().any(|prefix| key.len() > prefix.len() && key.starts_with(prefix)) {
             let patch = found.site(it.span()).and_then(|it| it.up()?.remove());

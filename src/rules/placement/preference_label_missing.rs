@@ -56,6 +56,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Placement(check),
+    covered_by: &["preference-ignored"],
     ..Rule::USUAL
 };
 

@@ -34,11 +34,13 @@ use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
 use crate::image::repository;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::constraints::each;
 use crate::rules::services::{head, image};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
+use crate::value::constraint::{Constraint, Key, Operator};
 
 pub(crate) const RULE: Rule = Rule {
     id: "swarm-api-not-on-manager",
@@ -79,9 +81,25 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     // Portainer asks its agents instead, where it is told so.
     let asks_others = service.command.iter().flatten().any(|it| it.value.contains("tcp://"));
     let asks_own = PROGRAMS.contains(&name) && !asks_others;
-    // A label, too, may keep it on managers.
-    let placed = service.deploy.as_ref().is_some_and(|it| !it.placement.constraints.is_empty());
-    if !mounted || placed || !(asks_own || asks_swarm || passes_questions(name, service)) {
+    if !mounted || !(asks_own || asks_swarm || passes_questions(name, service)) {
+        return;
+    }
+    let excludes_managers = each(service).into_iter().find(|written| {
+        let Constraint { key, operator, value, .. } = written.constraint;
+        let role = if *operator == Operator::Equal { "worker" } else { "manager" };
+        *key == Key::Role && value.text.eq_ignore_ascii_case(role)
+    });
+    if let Some(constraint) = excludes_managers {
+        found
+            .report(
+                constraint.text,
+                format!("{} works only on a manager, but must run on a worker", code(name)),
+            )
+            .help("use the constraint `node.role == manager`");
+        return;
+    }
+    // A label can also keep the service on managers.
+    if service.deploy.as_ref().is_some_and(|it| !it.placement.constraints.is_empty()) {
         return;
     }
     let site = found.site(service.name.span());

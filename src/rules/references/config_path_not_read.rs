@@ -37,7 +37,8 @@ use crate::edit::{New, Patch, quoted};
 use crate::image::{Unread, unread};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::files::{config_path, secret_path};
-use crate::rules::services::image;
+use crate::rules::mounts::{ending, holds};
+use crate::rules::services::{command_line, image};
 use crate::rules::words::path;
 use crate::source::{Named, Place};
 use crate::stack::model::FileReference;
@@ -53,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
@@ -63,6 +64,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             continue;
         }
         let Some(reason) = unread(&image.value, &target) else { continue };
+        if may_be_included(service, &target, reason, stack) {
+            continue;
+        }
         let patch = match reason {
             Unread::Path(usual) => moved(reference, usual, found),
             Unread::Command | Unread::End(_) => None,
@@ -82,6 +86,31 @@ fn is_named(service: &Service, target: &str) -> bool {
             || it.value.contains(target)
             || folder.len() > 1 && it.value.contains(folder)
     })
+}
+
+/// Whether another file of the service, which the program does read, can include the file.
+fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stack) -> bool {
+    let (directory, name) = target.rsplit_once('/').unwrap_or_default();
+    let mounts =
+        service.volumes.iter().filter_map(|it| it.target.as_ref()).map(|it| it.value.clone());
+    let files =
+        service.configs.iter().map(config_path).chain(service.secrets.iter().map(secret_path));
+    let mut others = files.chain(mounts).filter(|it| it != target);
+    let is_in_command = |path: &str| {
+        let is_settings = matches!(ending(path), Some("cfg" | "conf" | "yaml" | "yml"))
+            || path.ends_with("Caddyfile");
+        is_settings && command_line(service).any(|it| it.value.contains(path))
+    };
+    match reason {
+        Unread::Path(usual) => others.any(|it| it == usual || is_in_command(&it)),
+        Unread::Command => others.any(|it| is_in_command(&it)),
+        Unread::End(_) => {
+            // Scripts for the first start load data, and nginx reads certificates and snippets.
+            let is_data = matches!(ending(name), Some("backup" | "csv" | "dump" | "json" | "tsv"));
+            stack.surroundings.nginx_configs.values().any(|it| it.contains(name))
+                || others.any(|it| it.ends_with("/nginx.conf") || is_data && holds(directory, &it))
+        }
+    }
 }
 
 /// The reference with another target.

@@ -2,8 +2,10 @@
 
 pub(super) mod config_must_be_writable;
 pub(super) mod config_path_not_read;
+pub(super) mod localhost_for_service;
 pub(super) mod missing_external_volume;
 pub(super) mod misspelt_host;
+pub(super) mod nginx_upstream_unresolved;
 pub(super) mod script_not_executable;
 pub(super) mod script_with_windows_lines;
 pub(super) mod secret_file_path_mismatch;

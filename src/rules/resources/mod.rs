@@ -3,6 +3,7 @@
 pub(super) mod heap_exceeds_limit;
 pub(super) mod logging_unbounded;
 pub(super) mod memory_limit_too_small;
+pub(super) mod memory_lock_without_ulimit;
 pub(super) mod no_cpu_limit;
 pub(super) mod no_memory_limit;
 pub(super) mod no_memory_limits;

@@ -74,7 +74,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     if !most_have_limits(stack) {
         return;
     }
-    for service in stack.services.iter().filter(|it| !has_limit(it) && !is_job(it)) {
+    for service in stack.services.iter().filter(|it| !has_limit(it) && !runs_once(it)) {
         report(service, found);
     }
 }
@@ -96,9 +96,16 @@ pub(super) fn report(service: &Named<Service>, found: &mut Findings) {
 /// Whether limits are the custom of a stack, so that a service without one was forgotten: most of those that
 /// run for good have one, and that are more than one.
 pub(super) fn most_have_limits(stack: &Stack) -> bool {
-    let lasting = || stack.services.iter().filter(|it| !is_job(it));
+    let lasting = || stack.services.iter().filter(|it| !runs_once(it));
     let limited = lasting().filter(|it| has_limit(it)).count();
     limited > 1 && limited * 2 > lasting().count()
+}
+
+/// Whether a service is a job, or is not restarted after it ends.
+fn runs_once(service: &Service) -> bool {
+    let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
+    is_job(service)
+        || policy.and_then(|it| it.condition.as_ref()).is_some_and(|it| it.value == "none")
 }
 
 /// Whether a service has a memory limit.

@@ -12,6 +12,7 @@ pub(super) mod restart_max_attempts;
 pub(super) mod restart_none_long_running;
 pub(super) mod rollback_config_missing;
 pub(super) mod scale_overwritten;
+pub(super) mod scheduler_many_replicas;
 pub(super) mod service_without_healthcheck;
 pub(super) mod shell_as_first_process;
 pub(super) mod single_writer_start_first;

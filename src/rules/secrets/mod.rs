@@ -4,6 +4,8 @@ mod leak;
 
 pub(super) mod env_and_file_both_set;
 pub(super) mod file_variable_unsupported;
+pub(super) mod password_as_name;
+pub(super) mod secret_ends_with_newline;
 pub(super) mod secret_file_tracked;
 pub(super) mod secret_from_variable;
 pub(super) mod secret_in_build_arg;
@@ -17,3 +19,4 @@ pub(super) mod secret_in_label;
 pub(super) mod secret_in_stack_file;
 pub(super) mod secret_path_as_value;
 pub(super) mod secret_unreadable_by_user;
+pub(super) mod ssh_key_readable;

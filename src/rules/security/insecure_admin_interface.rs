@@ -3,8 +3,8 @@
 //! ## Why
 //!
 //! Everyone who can connect to the service can use it without a password, and all services on the
-//! same network can connect. Prometheus and Traefik 1 are reported only if the port of the
-//! interface is published.
+//! same network can connect. Programs that have no login by default, such as Prometheus, its
+//! exporters, a registry and Traefik 1, are reported only if the port of the interface is published.
 //!
 //! ## Example
 //!
@@ -35,9 +35,10 @@
 //! The manuals of the programs.
 
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::image::{repository, tag, version};
+use crate::image::{is_node_agent, page_port, repository, tag, version};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::image;
+use crate::rules::security::routed_without_login::has_no_login;
+use crate::rules::services::{image, named, published_at};
 use crate::rules::texts;
 use crate::rules::traefik::{of_service, options};
 use crate::rules::words::code;
@@ -116,7 +117,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Security,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_published_page)]),
     ..Rule::USUAL
 };
 
@@ -169,6 +170,25 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 finding.at_least(Severity::Error);
             }
         }
+    }
+}
+
+/// Reports a published page or API that has no login.
+fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    let Some(image) = image(service).filter(|_| !service.ports.is_empty()) else { return };
+    let Some(page) = page_port(&image.value) else { return };
+    let port =
+        service.ports.iter().find(|it| it.target.as_ref().is_some_and(|it| it.value == page));
+    let has_own_finding =
+        || options(service).any(|(option, _)| opening(service, &option).is_some());
+    let Some(port) = port.filter(|_| has_no_login(service) && !has_own_finding()) else { return };
+    let finding = found
+        .report(published_at(port), format!("everyone who can reach a node can use {} without a login", named(service)))
+        .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
+        .help("remove the port, or set up a login; services on the same network can connect without `ports`");
+    // Agents are published so that a monitoring server outside the swarm can read them.
+    if is_node_agent(&image.value, false) {
+        finding.at_most(Severity::Info);
     }
 }
 

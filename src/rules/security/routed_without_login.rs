@@ -102,7 +102,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let page = match target {
             Some("api@internal" | "dashboard@internal") => "the dashboard of Traefik".to_owned(),
             Some(it) if it.contains('@') => continue,
-            _ if is_open(router.owner) => code(&router.owner.name.value),
+            _ if has_no_login(router.owner) => code(&router.owner.name.value),
             _ => continue,
         };
         // Certificates of clients are a setting of TLS.
@@ -118,7 +118,8 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-fn is_open(service: &Service) -> bool {
+/// Whether the service runs a known page or API, and nothing in the stack sets up its login.
+pub(super) fn has_no_login(service: &Service) -> bool {
     let Some(image) = image(service) else { return false };
     let words = service.command.iter().chain(&service.entrypoint).flatten();
     let files = service.configs.iter().filter_map(|it| it.target.as_ref());

@@ -33,11 +33,10 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::{bind_source, holds};
+use crate::rules::mounts::{holds, host_path, is_read_only};
 use crate::rules::services::named;
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::is_true;
 use crate::stack::{Service, Stack};
 
 /// The directories of a node's system.
@@ -95,9 +94,9 @@ fn is_written(path: &str) -> bool {
     is_system(path) || RUN.iter().any(|it| holds(it, path))
 }
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for mount in service.volumes.iter().filter(|it| !is_true(&it.read_only)) {
-        if let Some(source) = bind_source(mount).filter(|it| is_written(&it.value)) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    for mount in service.volumes.iter().filter(|it| !is_read_only(it, stack)) {
+        if let Some(source) = host_path(mount, stack).filter(|it| is_written(&it.value)) {
             found
                 .report(
                     source,

@@ -32,12 +32,11 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::bind_source;
+use crate::rules::mounts::{host_path, is_read_only};
 use crate::rules::security::sensitive_host_mount::is_system;
 use crate::rules::services::named;
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::is_true;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -50,9 +49,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for mount in service.volumes.iter().filter(|it| is_true(&it.read_only)) {
-        if let Some(source) = bind_source(mount).filter(|it| is_system(&it.value)) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    for mount in service.volumes.iter().filter(|it| is_read_only(it, stack)) {
+        if let Some(source) = host_path(mount, stack).filter(|it| is_system(&it.value)) {
             found
                 .report(
                     source,

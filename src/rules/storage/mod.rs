@@ -18,6 +18,7 @@ pub(super) mod rabbitmq_without_hostname;
 pub(super) mod relative_bind_mount;
 pub(super) mod replicas_unconnected;
 pub(super) mod single_writer_many_replicas;
+pub(super) mod sqlite_on_network_volume;
 pub(super) mod tmpfs_without_size;
 pub(super) mod volume_options_frozen;
 pub(super) mod volume_options_refused;

@@ -6,6 +6,8 @@
 //! directory of the user there. Each node that gets a task must have exactly this path. Swarm does
 //! not create it, and a node without it rejects the task.
 //!
+//! The same holds for `${PWD}`, `${HOME}` and a relative default such as `${DATA:-./data}`.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -37,11 +39,11 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::{bind_source, ending};
+use crate::rules::mounts::{bound_directory, ending, holds};
 use crate::rules::services::may_have_one_node;
 use crate::rules::words::{code, path};
 use crate::source::Named;
-use crate::stack::model::{Mount, Text, is_true};
+use crate::stack::model::{Mount, Text, is_true, text};
 use crate::stack::{Service, Stack};
 
 /// The ends of files that services hardly ever write.
@@ -59,18 +61,22 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
-        let Some(source) = bind_source(mount) else { continue };
-        let written = found.text(source.span()).trim_start_matches(['"', '\'']);
-        if !written.starts_with("~/") && !is_relative(written) {
+        let is_bind = text(mount.kind.as_ref()) == "bind";
+        let source = mount.source.as_ref().filter(|_| is_bind);
+        let Some(source) = source.or_else(|| bound_directory(mount, stack)) else { continue };
+        let written = source_part(found.text(source.span()));
+        let message = if is_of_shell(written) && source.place.is_unset() {
+            format!(
+                "{} is a path of the machine that deploys, which every node must have",
+                code(written)
+            )
+        } else if is_of_shell(written) || is_bind && is_relative(written, source, stack) {
+            format!("{} becomes {}, which every node must have", code(written), path(&source.value))
+        } else {
             continue;
-        }
-        let short =
-            if mount.short { written.split(':').next().unwrap_or_default() } else { written };
-        let short = short.trim_end_matches(['"', '\'']);
-        let message =
-            format!("{} becomes {}, which every node must have", code(short), path(&source.value));
+        };
         let finding = found.report(source, message);
         finding
             .note("Docker resolves the path on the machine that runs the deploy, not on the node.");
@@ -85,12 +91,45 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether a source is relative; in short form the target follows.
-fn is_relative(written: &str) -> bool {
-    written.starts_with("./")
-        || written.starts_with("../")
-        || matches!(written, "." | "..")
-        || written.starts_with(".:")
+/// Returns the source of a mount as it is written, without quotes and without the target that follows
+/// in the short syntax.
+fn source_part(written: &str) -> &str {
+    let written = written.trim_matches(['"', '\'']);
+    let mut depth = 0_usize;
+    let end = written.find(|sign| {
+        match sign {
+            '{' => depth += 1,
+            '}' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        sign == ':' && depth == 0
+    });
+    &written[..end.unwrap_or(written.len())]
+}
+
+/// Whether a path starts with the home or the current directory of the shell that deploys.
+fn is_of_shell(written: &str) -> bool {
+    let Some(variable) = written.strip_prefix('$') else { return false };
+    let name = variable.trim_start_matches('{').split(['}', '/', ':', '-', '?']).next();
+    matches!(name, Some("HOME" | "PWD"))
+}
+
+/// Whether Docker made the source absolute, because it is relative or has a relative default.
+fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
+    if source.place.is_unset() || source.value.is_empty() || source.value.contains("{{") {
+        return false;
+    }
+    if !written.starts_with('$') {
+        // One letter is a drive of Windows, and `*` starts an alias.
+        let is_drive = written.len() == 1 && written.starts_with(char::is_alphabetic);
+        return !is_drive
+            && written.starts_with(|it: char| it.is_alphanumeric() || ".~_".contains(it));
+    }
+    let default = written.split_once('-').and_then(|(_, rest)| rest.split('}').next());
+    let relative = default.filter(|it| it.starts_with(['.', '~']));
+    let tail = relative.map(|it| it.trim_start_matches(['.', '~', '/']).trim_end_matches('/'));
+    tail.is_some_and(|it| !it.is_empty() && source.value.contains(it))
+        || stack.working_dir.len() > 1 && holds(&stack.working_dir, &source.value)
 }
 
 /// Whether a mount is a single file that the service only reads.

@@ -50,7 +50,9 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
 /// The backslash that gives a word the blank or the end of line before it.
 fn line_end(word: &Text, found: &Findings) -> Option<Place> {
-    if !word.value.starts_with(char::is_whitespace) {
+    // A quoted script can start with a line break of its own.
+    let is_script = word.value.trim().contains('\n') || word.value.contains('\\');
+    if !word.value.starts_with(char::is_whitespace) || is_script {
         return None;
     }
     let written = found.text(word.place.span);

@@ -47,6 +47,7 @@
 //! Traefik's manual, "Docker Swarm" provider: Traefik reads the labels of the service, not of the
 //! container. The manuals of crazy-max/swarm-cronjob, containrrr/shepherd and Docker Flow Proxy.
 
+mod caddy;
 mod programs;
 mod traefik;
 
@@ -59,7 +60,11 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Several(&[Check::Service(programs::check), Check::Service(traefik::check)]),
+    check: Check::Several(&[
+        Check::Service(caddy::check),
+        Check::Service(programs::check),
+        Check::Service(traefik::check),
+    ]),
     formerly: &["traefik-labels-wrong-level"],
     ..Rule::USUAL
 };

@@ -1,0 +1,266 @@
+//! Logging driver refuses an option.
+//!
+//! ## Why
+//!
+//! `docker stack deploy` accepts every option, but the nodes reject the tasks. Each driver has its own
+//! options: `max-size`, for example, is only for `json-file` and `local`.
+//!
+//! A missing option is a warning, because `/etc/docker/daemon.json` on the nodes can set it. The options
+//! of plugins are not checked.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     logging:
+//!       driver: json-file
+//!       options: {max_size: 10m}
+//! ```
+//!
+//! ## Fix
+//!
+//! Correct or remove the option:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     logging:
+//!       driver: json-file
+//!       options: {max-size: 10m}
+//! ```
+//!
+//! ## Source
+//!
+//! moby/moby, `ValidateLogOpt` of each driver in `daemon/logger`, up to Docker 29.7.
+
+use crate::diagnostic::Severity;
+use crate::edit::Patch;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::words::{change_to, code, guess, listed, nearest};
+use crate::source::Named;
+use crate::stack::model::{Text, text};
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "log-option-refused",
+    summary: "logging driver refuses an option",
+    group: Group::Compose,
+    severity: Severity::Error,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+/// The options that add attributes to each message.
+const ATTRIBUTES: &str = "env env-regex labels labels-regex tag";
+
+/// The options of every driver, besides those that start with `cache-`.
+const COMMON: &str = "max-buffer-size mode";
+
+/// A built-in logging driver. Lists of options are separated by spaces.
+struct Driver {
+    name: &'static str,
+    options: &'static str,
+    attributes: &'static str,
+    required: &'static str,
+}
+
+const JSON_FILE: Driver = Driver {
+    name: "json-file",
+    options: "compress max-file max-size",
+    attributes: ATTRIBUTES,
+    required: "",
+};
+
+const DRIVERS: &[Driver] = &[
+    JSON_FILE,
+    Driver { name: "local", ..JSON_FILE },
+    Driver { name: "journald", options: "", ..JSON_FILE },
+    Driver {
+        name: "awslogs",
+        options: "awslogs-create-group awslogs-create-stream awslogs-credentials-endpoint \
+                  awslogs-datetime-format awslogs-endpoint awslogs-force-flush-interval-seconds \
+                  awslogs-format awslogs-group awslogs-max-buffered-events \
+                  awslogs-multiline-pattern awslogs-region awslogs-stream",
+        attributes: "tag",
+        required: "awslogs-group",
+    },
+    Driver {
+        name: "fluentd",
+        options: "fluentd-address fluentd-async fluentd-async-connect \
+                  fluentd-async-reconnect-interval fluentd-buffer-limit fluentd-max-retries \
+                  fluentd-read-timeout fluentd-request-ack fluentd-retry-wait \
+                  fluentd-sub-second-precision fluentd-write-timeout",
+        ..JSON_FILE
+    },
+    Driver {
+        name: "gcplogs",
+        options: "gcp-log-cmd gcp-meta-id gcp-meta-name gcp-meta-zone gcp-project",
+        attributes: "env env-regex labels labels-regex",
+        required: "",
+    },
+    Driver {
+        name: "gelf",
+        options: "gelf-address gelf-compression-level gelf-compression-type \
+                  gelf-tcp-max-reconnect gelf-tcp-reconnect-delay",
+        attributes: ATTRIBUTES,
+        required: "gelf-address",
+    },
+    Driver {
+        name: "splunk",
+        options: "splunk-caname splunk-capath splunk-format splunk-gzip splunk-gzip-level \
+                  splunk-index splunk-index-acknowledgment splunk-insecureskipverify splunk-source \
+                  splunk-sourcetype splunk-token splunk-url splunk-verify-connection",
+        attributes: ATTRIBUTES,
+        required: "splunk-token splunk-url",
+    },
+    Driver {
+        name: "syslog",
+        options: "syslog-address syslog-facility syslog-format syslog-tls-ca-cert syslog-tls-cert \
+                  syslog-tls-key syslog-tls-skip-verify",
+        ..JSON_FILE
+    },
+];
+
+impl Driver {
+    fn all_options(&self) -> impl Iterator<Item = &'static str> {
+        [self.options, self.attributes, COMMON].into_iter().flat_map(str::split_whitespace)
+    }
+}
+
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    let Some(logging) = &service.logging else { return };
+    let options = logging.options.as_deref().unwrap_or_default();
+    let Some(name) = &logging.driver else {
+        // The default driver of the nodes is not known, so only misspellings count.
+        for option in options {
+            let name = option.name.value.as_str();
+            let is_known = DRIVERS.iter().flat_map(Driver::all_options).any(|it| it == name);
+            if !is_known && nearest(name, JSON_FILE.all_options()).is_some() {
+                report_unknown(option, &JSON_FILE, Severity::Warning, found);
+            }
+        }
+        return;
+    };
+    let Some(driver) = DRIVERS.iter().find(|it| it.name == name.value && !name.place.is_unset())
+    else {
+        return;
+    };
+    let mut has_unknown = false;
+    for option in options.iter().filter(|it| !it.name.value.starts_with("cache-")) {
+        if !driver.all_options().any(|it| it == option.name.value) {
+            report_unknown(option, driver, Severity::Error, found);
+            has_unknown = true;
+        } else if let Some(expected) = expected_value(&option.name.value, &option.value, driver) {
+            let message = format!(
+                "the `{}` driver refuses the value of {}",
+                driver.name,
+                code(&option.name.value)
+            );
+            found.report(&option.value, message).help(format!("use {expected}"));
+        }
+    }
+    if !has_unknown && options.iter().all(|it| !it.value.place.is_unset()) {
+        check_together(name, options, driver, found);
+    }
+}
+
+fn report_unknown(option: &Named<Text>, driver: &Driver, severity: Severity, found: &mut Findings) {
+    let name = &option.name;
+    let near = nearest(&name.value, driver.all_options());
+    let patch = near.and_then(|it| found.corrected(name.span(), &name.value, it));
+    let others = || format!("remove it, or use one of {}", listed(driver.all_options())).into();
+    found
+        .report(name, format!("the `{}` driver has no option {}", driver.name, code(&name.value)))
+        .note("The nodes reject every task of the service.")
+        .help(near.map_or_else(others, guess))
+        .fix(Patch::risky(patch, change_to(near)))
+        .at_most(severity);
+}
+
+/// Describes the valid values of an option if `value` is not one of them.
+fn expected_value(option: &str, value: &Text, driver: &Driver) -> Option<&'static str> {
+    if value.place.is_unset() {
+        return None;
+    }
+    let value = value.value.as_str();
+    let is_one_of = |words: &str| value.is_empty() || words.split(' ').any(|it| it == value);
+    let has_scheme = |schemes: &str| {
+        let scheme = value.split_once("://").map(|(scheme, _)| scheme.to_ascii_lowercase());
+        value.is_empty() || scheme.is_some_and(|scheme| schemes.split(' ').any(|it| it == scheme))
+    };
+    let (is_valid, expected) = match option {
+        "max-size" | "max-buffer-size" => (is_size(value), "a size such as `10m`"),
+        "max-file" => {
+            let least = i64::from(driver.name == JSON_FILE.name);
+            (value.parse::<i64>().is_ok_and(|it| it >= least), "a number of files, such as `\"3\"`")
+        }
+        "compress" | "fluentd-async" | "awslogs-create-group" | "awslogs-create-stream" => {
+            (is_one_of("1 t T true True TRUE 0 f F false False FALSE"), "`\"true\"` or `\"false\"`")
+        }
+        "mode" => (is_one_of("blocking non-blocking"), "`blocking` or `non-blocking`"),
+        "gelf-address" => {
+            (has_scheme("tcp udp"), "an address that starts with `udp://` or `tcp://`")
+        }
+        "gelf-compression-type" => (is_one_of("gzip none zlib"), "`gzip`, `zlib` or `none`"),
+        "splunk-format" => (is_one_of("inline json raw"), "`inline`, `json` or `raw`"),
+        "syslog-address" => (
+            has_scheme("tcp tcp+tls udp unix unixgram"),
+            "an address that starts with `udp://`, `tcp://`, `tcp+tls://` or `unix://`",
+        ),
+        "syslog-format" => {
+            (is_one_of("rfc3164 rfc5424 rfc5424micro"), "`rfc3164`, `rfc5424` or `rfc5424micro`")
+        }
+        _ => return None,
+    };
+    (!is_valid).then_some(expected)
+}
+
+/// Whether Docker reads a value as a size, such as `10m`, `1.5 GB` or `64KiB`.
+fn is_size(value: &str) -> bool {
+    let value = value.to_ascii_lowercase();
+    let number = value.strip_suffix("ib").or_else(|| value.strip_suffix('b')).unwrap_or(&value);
+    let number = number.strip_suffix(['k', 'm', 'g', 't', 'p']).unwrap_or(number);
+    number.strip_suffix(' ').unwrap_or(number).parse::<f64>().is_ok_and(|it| it >= 0.0)
+}
+
+/// Reports options that are missing, by themselves or for another option.
+fn check_together(name: &Text, options: &[Named<Text>], driver: &Driver, found: &mut Findings) {
+    let option = |name: &str| options.iter().find(|it| it.name.value == name);
+    let value = |name: &str| text(option(name).map(|it| &it.value));
+    let mut report = |at: &Text, what: &str, help: &str| {
+        found
+            .report(at, format!("the `{}` driver needs {what}", driver.name))
+            .note("The nodes reject every task, unless their `daemon.json` sets the option.")
+            .help(help)
+            .at_most(Severity::Warning);
+    };
+    for missing in driver.required.split_whitespace().filter(|it| option(it).is_none()) {
+        report(name, &format!("the option `{missing}`"), "add it under `logging.options`");
+    }
+    if let Some(size) = option("max-buffer-size").filter(|_| value("mode") != "non-blocking") {
+        report(
+            &size.name,
+            "`mode: non-blocking` for `max-buffer-size`",
+            "set `mode: non-blocking`",
+        );
+    }
+    let compress = option("compress");
+    let is_on = matches!(value("compress"), "1" | "t" | "T" | "true" | "True" | "TRUE");
+    match (driver.name, compress, option("max-file")) {
+        ("json-file", Some(compress), _)
+            if is_on && (value("max-size").is_empty() || matches!(value("max-file"), "" | "1")) =>
+        {
+            let what = "`max-size` and a `max-file` of at least 2 for `compress`";
+            report(&compress.name, what, "set both options, or remove `compress`");
+        }
+        ("local", _, Some(files)) if files.value.value == "1" && (is_on || compress.is_none()) => {
+            let help = "keep more files, or set `compress: \"false\"`";
+            report(&files.value, "a `max-file` of at least 2 to compress logs", help);
+        }
+        _ => {}
+    }
+}

@@ -1,0 +1,73 @@
+//! Environment variable has no name.
+//!
+//! ## Why
+//!
+//! `docker stack deploy` accepts an item of `environment` that starts with `=`, but the nodes reject the
+//! tasks with "invalid environment variable".
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     environment:
+//!       - =production
+//! ```
+//!
+//! ## Fix
+//!
+//! Write the name before `=`, or remove the item:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     environment:
+//!       - STAGE=production
+//! ```
+//!
+//! ## Source
+//!
+//! moby/moby, `daemon/pkg/opts/env.go`.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::model::text;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "variable-without-name",
+    summary: "environment variable has no name",
+    group: Group::Compose,
+    severity: Severity::Error,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+/// The longest value that a message repeats, in bytes.
+const LONGEST_WORD: usize = 12;
+
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    let nameless = service.environment.iter().filter(|it| it.name.value.is_empty());
+    for variable in nameless.filter(|it| !it.place.is_unset() && !it.name.place.is_unset()) {
+        // Without a name, anything but a plain word in the stack file could be a secret.
+        let value = text(variable.value.as_ref());
+        let is_plain = (1..=LONGEST_WORD).contains(&value.len())
+            && value.bytes().all(|it| it.is_ascii_lowercase())
+            && variable.env_file.is_none()
+            && !variable.place.is_interpolated();
+        let subject = if is_plain {
+            format!("the variable with the value {}", code(value))
+        } else {
+            "a variable".to_owned()
+        };
+        found
+            .report(variable.place, format!("{subject} has no name"))
+            .note("The nodes reject every task of the service.")
+            .help("write the name before `=`, or remove the item");
+    }
+}

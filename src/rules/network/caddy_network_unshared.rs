@@ -1,0 +1,120 @@
+//! Caddy and the service do not share a network.
+//!
+//! ## Why
+//!
+//! `caddy-docker-proxy` replaces `{{upstreams}}` with the addresses of the service on Caddy's own networks,
+//! or on those in `CADDY_INGRESS_NETWORKS`. Without such a network the list is empty, and requests fail
+//! with status 503.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   caddy:
+//!     image: lucaslorentz/caddy-docker-proxy:2.10
+//!     networks: [edge]
+//!   web:
+//!     image: example/shop:4.2
+//!     deploy:
+//!       labels:
+//!         caddy: shop.example.org
+//!         caddy.reverse_proxy: "{{upstreams 80}}"
+//! networks:
+//!   edge: {external: true}
+//! ```
+//!
+//! ## Fix
+//!
+//! Add the service to a network of Caddy:
+//!
+//! ```yaml good
+//! services:
+//!   caddy:
+//!     image: lucaslorentz/caddy-docker-proxy:2.10
+//!     networks: [edge]
+//!   web:
+//!     image: example/shop:4.2
+//!     networks: [edge]
+//!     deploy:
+//!       labels:
+//!         caddy: shop.example.org
+//!         caddy.reverse_proxy: "{{upstreams 80}}"
+//! networks:
+//!   edge: {external: true}
+//! ```
+//!
+//! ## Source
+//!
+//! Reported in lucaslorentz/caddy-docker-proxy#228.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::caddy::{is_label, proxies};
+use crate::rules::reach::{Peer, is_called};
+use crate::rules::services::{named, networks, variable};
+use crate::rules::words::listed;
+use crate::source::Named;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "caddy-network-unshared",
+    summary: "Caddy and the service do not share a network",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    is_of_absence: true,
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
+    let Some(label) =
+        labels.find(|it| is_label(&it.name.value) && it.value.value.contains("upstreams"))
+    else {
+        return;
+    };
+    // This label replaces the networks of Caddy.
+    if service
+        .deploy
+        .iter()
+        .flat_map(|it| &it.labels)
+        .any(|it| it.name.value == "caddy_ingress_network")
+    {
+        return;
+    }
+    let proxies = proxies(stack);
+    let reaches = |proxy: &Peer| {
+        let ingress = ingress_networks(*proxy);
+        networks(service).iter().any(|key| {
+            proxy.may_be_on(key, stack)
+                && (ingress.is_empty() || ingress.iter().any(|it| is_called(key, it, stack)))
+        })
+    };
+    let Some(proxy) = proxies.first().filter(|_| !proxies.iter().any(reaches)) else { return };
+    let name = named(service);
+    let names = Some(ingress_networks(*proxy))
+        .filter(|it| !it.is_empty())
+        .unwrap_or_else(|| proxy.network_names());
+    let help = if names.is_empty() {
+        format!("add {name} and Caddy to the same external network")
+    } else {
+        format!("add {name} to a network that Caddy uses: {}", listed(names))
+    };
+    found
+        .report(
+            &label.value,
+            format!("Caddy cannot connect to {name}, because they do not share a network"),
+        )
+        .help(help);
+}
+
+/// The names in `CADDY_INGRESS_NETWORKS`. Empty if Caddy uses all its networks.
+fn ingress_networks(proxy: Peer<'_>) -> Vec<&str> {
+    let list = variable(proxy.service(), "CADDY_INGRESS_NETWORKS");
+    list.iter()
+        .flat_map(|it| it.value.split(','))
+        .map(str::trim)
+        .filter(|it| !it.is_empty())
+        .collect()
+}

@@ -1,0 +1,74 @@
+//! Program refuses a host name with an underscore.
+//!
+//! ## Why
+//!
+//! Swarm calls a service `STACK_SERVICE`, and its DNS server resolves that name. But a host name must
+//! not contain `_`. MinIO and Dgraph refuse such addresses, and MinIO and Tomcat answer requests for
+//! such a host with status 400.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment:
+//!       API_URL: http://shop_api:8080
+//!   api:
+//!     image: tomcat:11.0
+//! ```
+//!
+//! ## Fix
+//!
+//! Use the short name of the service, or a network alias without `_`:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment:
+//!       API_URL: http://api:8080
+//!   api:
+//!     image: tomcat:11.0
+//! ```
+//!
+//! ## Source
+//!
+//! Reported in docker/cli#3364, minio/minio#5759, minio/sidekick#69 and dgraph-io/dgraph#3748.
+
+use crate::diagnostic::Severity;
+use crate::image::quirks::{refuses_underscore_in_address, refuses_underscore_in_request};
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::hosts::{addresses, service_named};
+use crate::rules::services::{image, named};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "host-with-underscore",
+    summary: "program refuses a host name with an underscore",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let is_strict = image(service).is_some_and(|it| refuses_underscore_in_address(&it.value));
+    for address in addresses(service).iter().filter(|it| it.host.contains('_')) {
+        let server = service_named(address.host, stack).filter(|server| {
+            matches!(address.scheme, "" | "http" | "https")
+                && image(server).is_some_and(|it| refuses_underscore_in_request(&it.value))
+        });
+        let Some(refuser) = is_strict.then_some(service).or(server) else { continue };
+        let (name, host) = (named(refuser), code(address.host));
+        found
+            .report(
+                address.text,
+                format!("{name} refuses the host {host}, because it has an underscore"),
+            )
+            .help("use the short name of the service, or a network alias without `_`");
+    }
+}

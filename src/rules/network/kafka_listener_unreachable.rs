@@ -1,0 +1,110 @@
+//! Clients outside the swarm cannot use a Kafka listener.
+//!
+//! ## Why
+//!
+//! Kafka answers each client with the advertised address of the listener that the client reached. The
+//! client then connects to that address. If a published port leads to a listener for the inside, clients
+//! get the name of a service, which only the swarm can resolve.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   broker:
+//!     image: example/kafka:4.0
+//!     ports: ["19092:9094"]
+//!     environment:
+//!       KAFKA_LISTENERS: INSIDE://:9094,OUTSIDE://:19092
+//!       KAFKA_ADVERTISED_LISTENERS: INSIDE://broker:9094,OUTSIDE://kafka.example.org:19092
+//! ```
+//!
+//! ## Fix
+//!
+//! Publish the listener that advertises an address for the outside, under the advertised port:
+//!
+//! ```yaml good
+//! services:
+//!   broker:
+//!     image: example/kafka:4.0
+//!     ports: ["19092:19092"]
+//!     environment:
+//!       KAFKA_LISTENERS: INSIDE://:9094,OUTSIDE://:19092
+//!       KAFKA_ADVERTISED_LISTENERS: INSIDE://broker:9094,OUTSIDE://kafka.example.org:19092
+//! ```
+//!
+//! ## Source
+//!
+//! Reported in confluentinc/cp-docker-images#831.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::hosts::{Address, addresses, is_name_of};
+use crate::rules::services::published_at;
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::model::Port;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "kafka-listener-unreachable",
+    summary: "clients outside the swarm cannot use a Kafka listener",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let setting = |ending: &str| {
+        let is_named = |name: &str| {
+            let rest = name.strip_prefix("KAFKA_CFG_").or_else(|| name.strip_prefix("KAFKA_"));
+            rest == Some(ending)
+        };
+        service.environment.iter().find(|it| is_named(&it.name.value))
+    };
+    let Some(advertised) = setting("ADVERTISED_LISTENERS") else { return };
+    let listeners = setting("LISTENERS").unwrap_or(advertised);
+    let Some(listeners) = listeners.value.as_ref().filter(|it| !it.place.is_unset()) else {
+        return;
+    };
+    let all = addresses(service);
+    // The advertised address of the listener behind a port.
+    let behind = |port: &Port| {
+        let target = format!(":{}", port.target.as_ref()?.value);
+        let listener = listeners.value.split(',').find(|it| it.trim().ends_with(&target))?;
+        let name = listener.trim().split("://").next()?;
+        all.iter().find(|it| it.setting == advertised.name.value && it.scheme == name)
+    };
+    let is_inside =
+        |address: &Address| !address.host.contains('.') && is_name_of(address.host, service, stack);
+    let works = |port: &Port| {
+        let published = port.published.as_ref().map(|it| it.value);
+        behind(port).is_none_or(|it| !is_inside(it) && it.port.map(u32::from) == published)
+    };
+    let is_open = |port: &Port| port.published.as_ref().is_some_and(|it| it.place.is_unset());
+    // A second port for the inner listener does no harm.
+    let has_working_port =
+        service.ports.iter().any(|it| is_open(it) || behind(it).is_some() && works(it));
+    let has_unread_listener = advertised.value.as_ref().is_some_and(|it| it.value.contains('{'));
+    if has_working_port || has_unread_listener {
+        return;
+    }
+    let Some((port, address)) = service.ports.iter().find_map(|it| Some((it, behind(it)?))) else {
+        return;
+    };
+    let listener = code(address.scheme);
+    let target = code(&format!("{}:{}", address.host, address.port.unwrap_or_default()));
+    let (reason, help) = if is_inside(address) {
+        ("only the swarm can resolve", "publish a listener that advertises an address of the nodes")
+    } else {
+        ("is not the published port", "advertise the port that is published")
+    };
+    found
+        .report(
+            published_at(port),
+            format!("the listener {listener} sends clients to {target}, which {reason}"),
+        )
+        .related(address.text.span(), "the advertised listeners")
+        .help(help);
+}

@@ -1,0 +1,45 @@
+//! Labels for Caddy are on the containers, where it sees only those of its own node.
+
+use crate::diagnostic::Severity;
+use crate::edit::Patch;
+use crate::rule::Findings;
+use crate::rules::caddy::{is_label, proxies};
+use crate::rules::fixes::labels_to_deploy;
+use crate::rules::services::{has_one_node, mode};
+use crate::source::Named;
+use crate::stack::{Service, Stack};
+
+pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(first) = service.labels.iter().find(|it| is_label(&it.name.value)) else { return };
+    if service.deploy.iter().flat_map(|it| &it.labels).any(|it| is_label(&it.name.value)) {
+        return;
+    }
+    let proxies = proxies(stack);
+    let shares_node = |proxy: &Named<Service>| {
+        let constraints = constraints(proxy);
+        std::ptr::eq(proxy, service)
+            || mode(proxy) == "global" && constraints.is_empty()
+            || has_one_node(proxy) && constraints == self::constraints(service)
+    };
+    if proxies.iter().any(|it| shares_node(it.service())) {
+        return;
+    }
+    let patch = labels_to_deploy(found, service, is_label);
+    let finding = found
+        .report(first.name.place, "Caddy reads `labels` only of containers on its own node")
+        .help("move the Caddy labels to `deploy.labels`")
+        .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
+    // The same constraints can mean the same node.
+    let may_share_node = |proxy: &Service| {
+        !constraints(proxy).is_empty() && constraints(proxy) == constraints(service)
+    };
+    if proxies.iter().all(|it| may_share_node(it.service())) {
+        finding.at_most(Severity::Info);
+    }
+}
+
+/// The placement constraints of a service, without spaces.
+fn constraints(service: &Service) -> Vec<String> {
+    let written = service.deploy.iter().flat_map(|it| &it.placement.constraints);
+    written.map(|it| it.value.replace(' ', "")).collect()
+}

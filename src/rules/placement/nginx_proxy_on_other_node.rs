@@ -1,0 +1,99 @@
+//! nginx-proxy does not see a service on another node.
+//!
+//! ## Why
+//!
+//! nginx-proxy lists the containers of its own node, not the services of the swarm. If the service has no
+//! task on that node, its address answers with status 503.
+//!
+//! ## Example
+//!
+//! ```yaml nodes.yml
+//! nodes:
+//!   m1: {role: manager, engine: 29.0.2}
+//!   m2: {role: manager, engine: 29.0.2}
+//!   m3: {role: manager, engine: 29.0.2}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   proxy:
+//!     image: nginxproxy/nginx-proxy:1.8
+//!     deploy: {placement: {constraints: [node.hostname == m1]}}
+//!   web:
+//!     image: example/shop:4.2
+//!     environment: {VIRTUAL_HOST: shop.example.org}
+//! ```
+//!
+//! ## Fix
+//!
+//! Run both services on the same node, or use a proxy that reads services, such as Traefik:
+//!
+//! ```yaml good
+//! services:
+//!   proxy:
+//!     image: nginxproxy/nginx-proxy:1.8
+//!     deploy: {placement: {constraints: [node.hostname == m1]}}
+//!   web:
+//!     image: example/shop:4.2
+//!     environment: {VIRTUAL_HOST: shop.example.org}
+//!     deploy: {placement: {constraints: [node.hostname == m1]}}
+//! ```
+//!
+//! ## Source
+//!
+//! Reported in nginx-proxy/nginx-proxy#927 and nginx-proxy/nginx-proxy#1374.
+
+use crate::diagnostic::Severity;
+use crate::image::repository;
+use crate::rule::Deployment;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::constraints::each;
+use crate::rules::placement::placing::eligible;
+use crate::rules::reach::Peer;
+use crate::rules::services::{image, mode, named, replicas};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::Service;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "nginx-proxy-on-other-node",
+    summary: "nginx-proxy does not see a service on another node",
+    group: Group::Placement,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Placement(check),
+    ..Rule::USUAL
+};
+
+const IMAGES: &[&str] =
+    &["ghcr.io/nginx-proxy/nginx-proxy", "jwilder/nginx-proxy", "nginxproxy/nginx-proxy"];
+
+fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+    let Some(host) = service.environment.iter().find(|it| it.name.value == "VIRTUAL_HOST") else {
+        return;
+    };
+    let is_proxy =
+        |it: &Service| image(it).is_some_and(|it| IMAGES.contains(&repository(&it.value)));
+    let has_unknown_constraint = |service: &Named<Service>| {
+        each(service).len() < service.deploy.iter().flat_map(|it| &it.placement.constraints).count()
+    };
+    let [proxy] = Peer::find(deployment.stack, &is_proxy)[..] else { return };
+    let proxy = proxy.service();
+    if is_proxy(service)
+        || replicas(service) == Some(0)
+        || has_unknown_constraint(service)
+        || has_unknown_constraint(proxy)
+    {
+        return;
+    }
+    let nodes = eligible(service, deployment.cluster);
+    let is_on_all = nodes.len() == 1 || mode(service) == "global";
+    let has_task = |name: &str| is_on_all && nodes.iter().any(|it| it.name.value == name);
+    let mut of_proxy = eligible(proxy, deployment.cluster).into_iter();
+    if let Some(node) = of_proxy.find(|it| !nodes.is_empty() && !has_task(&it.name.value)) {
+        let (node, name) = (code(&node.name.value), named(service));
+        found
+            .report(&host.name, format!("nginx-proxy on node {node} does not see {name} on other nodes"))
+            .help("run both services on the same node, or use a proxy that reads services, such as Traefik");
+    }
+}

@@ -1,0 +1,115 @@
+//! Which networks a reverse proxy shares with a service, also if the proxy is in another stack.
+
+use crate::rules::services::{DEFAULT_NETWORK, network, networks};
+use crate::source::Named;
+use crate::stack::model::is_true;
+use crate::stack::neighbors::NeighborService;
+use crate::stack::{Service, Stack};
+
+/// The name that a network of the stack has in the swarm.
+enum SwarmName<'a> {
+    /// An external network, or one with `name`.
+    Exact(&'a str),
+    /// The name of the stack, `_`, and this key.
+    Prefixed(&'a str),
+    /// The network is not declared, or its name depends on an unset variable.
+    Unknown,
+}
+
+fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
+    let declared = network(stack, key);
+    match declared.and_then(|it| it.value.name.as_ref()) {
+        Some(name) if name.place.is_unset() => SwarmName::Unknown,
+        Some(name) => SwarmName::Exact(&name.value),
+        None if declared.is_some_and(|it| is_true(&it.external)) => SwarmName::Exact(key),
+        None if declared.is_none() && key != DEFAULT_NETWORK => SwarmName::Unknown,
+        None => SwarmName::Prefixed(key),
+    }
+}
+
+/// Whether `name` is the name of any stack, `_`, and `key`.
+fn has_key(name: &str, key: &str) -> bool {
+    name.strip_suffix(key).is_some_and(|it| it.len() > 1 && it.ends_with('_'))
+}
+
+/// Whether the network with this key can have `name` in the swarm, under any name of the stack.
+pub(super) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
+    match swarm_name(key, stack) {
+        SwarmName::Exact(own) => own == name,
+        SwarmName::Prefixed(key) => has_key(name, key),
+        SwarmName::Unknown => true,
+    }
+}
+
+/// Whether all networks of a service belong to its stack alone.
+pub(super) fn is_isolated(service: &Service, stack: &Stack) -> bool {
+    networks(service).iter().all(|key| {
+        let is_attachable = network(stack, key).is_some_and(|it| is_true(&it.attachable));
+        !is_attachable && matches!(swarm_name(key, stack), SwarmName::Prefixed(_))
+    })
+}
+
+/// A service of this stack or of another stack in the swarm.
+#[derive(Clone, Copy)]
+pub(super) enum Peer<'a> {
+    Own(&'a Named<Service>),
+    Neighbor(&'a NeighborService),
+}
+
+impl<'a> Peer<'a> {
+    /// Returns the matching services of this stack or, if it has none, those of the other stacks.
+    pub(super) fn find(stack: &'a Stack, matches: &dyn Fn(&Service) -> bool) -> Vec<Self> {
+        let own: Vec<_> = stack.services.iter().filter(|it| matches(it)).map(Self::Own).collect();
+        if !own.is_empty() {
+            return own;
+        }
+        stack.neighbors.services().filter(|it| matches(&it.service)).map(Self::Neighbor).collect()
+    }
+
+    pub(super) fn service(self) -> &'a Named<Service> {
+        match self {
+            Self::Own(service) => service,
+            Self::Neighbor(neighbor) => &neighbor.service,
+        }
+    }
+
+    /// Whether the peer can be on the network that has this key in `stack`.
+    pub(super) fn may_be_on(self, key: &str, stack: &Stack) -> bool {
+        let keys = networks(self.service());
+        if keys.contains(&"host") {
+            return true;
+        }
+        match (self, swarm_name(key, stack)) {
+            (_, SwarmName::Unknown) => true,
+            (Self::Own(_), SwarmName::Exact(name)) => {
+                keys.iter().any(|it| is_called(it, name, stack))
+            }
+            (Self::Own(_), SwarmName::Prefixed(_)) => keys.contains(&key),
+            (Self::Neighbor(peer), SwarmName::Exact(name)) => {
+                peer.names.iter().any(|(network, _)| network == name || network.is_empty())
+                    || keys.iter().any(|it| has_key(name, it))
+            }
+            (Self::Neighbor(peer), SwarmName::Prefixed(key)) => {
+                peer.names.iter().any(|(network, _)| has_key(network, key))
+            }
+        }
+    }
+
+    /// Whether the peer can share a network with a service of `stack`.
+    pub(super) fn may_reach(self, service: &Service, stack: &Stack) -> bool {
+        networks(service).iter().any(|it| self.may_be_on(it, stack))
+    }
+
+    /// The peer's networks: their keys in this stack, or their names in the swarm.
+    pub(super) fn network_names(self) -> Vec<&'a str> {
+        match self {
+            Self::Own(service) => networks(service),
+            Self::Neighbor(peer) => peer
+                .names
+                .iter()
+                .map(|(name, _)| name.as_str())
+                .filter(|it| !it.is_empty())
+                .collect(),
+        }
+    }
+}

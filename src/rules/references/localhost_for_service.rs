@@ -1,0 +1,107 @@
+//! Service connects to `localhost` instead of another service.
+//!
+//! ## Why
+//!
+//! In a container, `localhost` is the container itself. Another service is reached by its name, also if
+//! both run on the same node or the other service publishes its port.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment:
+//!       REDIS_URL: redis://localhost:6379/0
+//!   cache:
+//!     image: redis:8.2
+//! ```
+//!
+//! ## Fix
+//!
+//! Use the name of the service:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment:
+//!       REDIS_URL: redis://cache:6379/0
+//!   cache:
+//!     image: redis:8.2
+//! ```
+//!
+//! ## Source
+//!
+//! [Networking overview](https://docs.docker.com/engine/network/).
+
+use crate::diagnostic::Severity;
+use crate::image::{Kind, Known};
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::hosts::{Address, addresses};
+use crate::rules::services::{known, named, networks, program};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "localhost-for-service",
+    summary: "service connects to `localhost` instead of another service",
+    group: Group::References,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+/// Parts of the names of settings with an address that others use to reach the service.
+const FOR_OTHERS: &[&str] = &["ADVERTISE", "BROWSER", "EXTERNAL", "ORIGIN", "PUBLIC"];
+
+/// The schemes of URLs, and their default ports.
+const SCHEMES: &[(&str, u16)] =
+    &[("amqp", 5672), ("mongodb", 27017), ("mysql", 3306), ("postgres", 5432), ("redis", 6379)];
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    for address in addresses(service) {
+        // The deploy can replace the default of a variable.
+        if !matches!(address.host, "localhost" | "127.0.0.1")
+            || address.text.place.is_interpolated()
+            || address.is_listener()
+            || address.setting_has(FOR_OTHERS)
+        {
+            continue;
+        }
+        let is_server = |it: &Service| known(it).is_some_and(|known| serves(&known, it, &address));
+        if is_server(service)
+            || networks(service).contains(&"host")
+            || service.network_mode.is_some()
+        {
+            continue;
+        }
+        let Some(server) = stack.services.iter().find(|it| is_server(it)) else { continue };
+        let (host, name) = (code(address.host), named(server));
+        found
+            .report(
+                address.text,
+                format!("{host} is the container of {}, not {name}", named(service)),
+            )
+            .related(server.name.span(), "the other service")
+            .help(format!("replace {host} with {name}"));
+    }
+}
+
+/// Whether the port, the scheme or the name of the setting points to the server that a service runs.
+fn serves(known: &Known, service: &Service, address: &Address) -> bool {
+    let product = known.product;
+    let of_scheme = SCHEMES.iter().find(|(scheme, _)| address.scheme.contains(scheme));
+    if let Some(port) = address.port.or(of_scheme.map(|(_, port)| *port)) {
+        return product.ports.contains(&port.into());
+    }
+    let is_named = |name: &str| address.setting_has(&[&name.to_ascii_uppercase()]);
+    let is_sql = product.kind == Kind::Database && product.speaks.contains("SQL");
+    address.scheme.is_empty()
+        && !product.ports.is_empty()
+        && (is_named(product.speaks)
+            || program(service).is_some_and(is_named)
+            || is_sql && matches!(address.setting, "DB_HOST" | "DATABASE_HOST"))
+}

@@ -1,0 +1,92 @@
+//! Elasticsearch cannot lock its memory.
+//!
+//! ## Why
+//!
+//! With `bootstrap.memory_lock`, Elasticsearch and OpenSearch lock their whole heap. A container can lock
+//! only a few megabytes, unless Docker on the node has another default. A member of a cluster then stops
+//! with "memory locking requested but memory is not locked". A single node only logs a warning.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   search:
+//!     image: example/search:8.19
+//!     environment:
+//!       bootstrap.memory_lock: "true"
+//! ```
+//!
+//! ## Fix
+//!
+//! Remove the limit:
+//!
+//! ```yaml good
+//! services:
+//!   search:
+//!     image: example/search:8.19
+//!     environment:
+//!       bootstrap.memory_lock: "true"
+//!     ulimits:
+//!       memlock: {soft: -1, hard: -1}
+//! ```
+//!
+//! ## Source
+//!
+//! Reported in jakubhajek/elasticsearch-docker-swarm#9 and docker/for-linux#88.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::services::{command_line, named, variable};
+use crate::source::Named;
+use crate::stack::model::text;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "memory-lock-without-ulimit",
+    summary: "Elasticsearch cannot lock its memory",
+    group: Group::Resources,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+/// The variables that turn on the lock.
+const VARIABLES: &[&str] = &[
+    "bootstrap.memory_lock",
+    "ELASTICSEARCH_LOCK_ALL_MEMORY",
+    "ES_SETTING_BOOTSTRAP_MEMORY__LOCK",
+    "OPENSEARCH_LOCK_ALL_MEMORY",
+];
+
+/// A lower limit is too small for any heap, in bytes.
+const SMALLEST_HEAP: i64 = 128 << 20;
+
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    let mut values = VARIABLES.iter().filter_map(|it| variable(service, it));
+    let option =
+        || command_line(service).find(|it| it.value.ends_with("bootstrap.memory_lock=true"));
+    let Some(setting) = values.find(|it| matches!(&*it.value, "true" | "yes")).or_else(option)
+    else {
+        return;
+    };
+    let has_limit = service.ulimits.iter().any(|limit| {
+        let bytes = if limit.single == 0 { limit.soft } else { limit.single };
+        limit.name.value.eq_ignore_ascii_case("memlock")
+            && (limit.place.is_unset() || !(0..SMALLEST_HEAP).contains(&bytes))
+    });
+    let has_capability =
+        service.cap_add.iter().any(|it| it.value.ends_with("IPC_LOCK") || it.value == "ALL");
+    if has_limit || has_capability {
+        return;
+    }
+    let finding = found
+        .report(
+            setting,
+            format!("{} cannot lock its memory, because `memlock` is limited", named(service)),
+        )
+        .help("add `memlock: {soft: -1, hard: -1}` under `ulimits`");
+    if text(variable(service, "discovery.type")) == "single-node" {
+        finding.at_most(Severity::Info);
+    }
+}

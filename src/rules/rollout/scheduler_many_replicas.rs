@@ -1,0 +1,67 @@
+//! Several replicas of a scheduler repeat each job.
+//!
+//! ## Why
+//!
+//! Each process of `celery beat` sends every scheduled task, so 2 replicas send each task twice. The same
+//! holds for workers with the option `--beat`.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   scheduler:
+//!     image: example/shop:4.2
+//!     command: celery -A shop beat
+//!     deploy: {replicas: 2}
+//! ```
+//!
+//! ## Fix
+//!
+//! Run the scheduler as a separate service with 1 replica:
+//!
+//! ```yaml good
+//! services:
+//!   scheduler:
+//!     image: example/shop:4.2
+//!     command: celery -A shop beat
+//!     deploy: {replicas: 1}
+//! ```
+//!
+//! ## Source
+//!
+//! [Periodic tasks](https://docs.celeryq.dev/en/stable/userguide/periodic-tasks.html) in the manual of Celery.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::services::{command_line, named, replicas};
+use crate::source::Named;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "scheduler-many-replicas",
+    summary: "several replicas of a scheduler repeat each job",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    let Some(count) = service.deploy.as_ref().and_then(|it| it.replicas.as_ref()) else { return };
+    if replicas(service).is_none_or(|it| it < 2) {
+        return;
+    }
+    let words: Vec<_> = command_line(service).flat_map(|it| it.value.split_whitespace()).collect();
+    let mut arguments = words.iter().skip_while(|it| it.rsplit('/').next() != Some("celery"));
+    // RedBeat takes a lock, so only one of its processes sends tasks.
+    let has_lock = words.iter().any(|it| it.to_ascii_lowercase().contains("redbeat"));
+    if !has_lock && arguments.any(|it| matches!(*it, "beat" | "--beat" | "-B")) {
+        found
+            .report(
+                count,
+                format!("{} sends each scheduled task {} times", named(service), count.value),
+            )
+            .help("run `celery beat` as a separate service with 1 replica");
+    }
+}

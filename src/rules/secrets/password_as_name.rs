@@ -1,0 +1,87 @@
+//! Name of a user or database comes from a password.
+//!
+//! ## Why
+//!
+//! This happens when a line is copied and only one side is changed. The program then creates a user or a
+//! database that is named after the password. Clients cannot log in, and the logs show the password.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   db:
+//!     image: example/db:17
+//!     environment:
+//!       DB_USER: ${DB_PASSWORD:-shop}
+//! ```
+//!
+//! ## Fix
+//!
+//! Use the variable or the secret that contains the name:
+//!
+//! ```yaml good
+//! services:
+//!   db:
+//!     image: example/db:17
+//!     environment:
+//!       DB_USER: ${DB_USER:-shop}
+//! ```
+//!
+//! ## Source
+//!
+//! The variables of the images [postgres](https://hub.docker.com/_/postgres) and
+//! [mariadb](https://hub.docker.com/_/mariadb).
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "password-as-name",
+    summary: "name of a user or database comes from a password",
+    group: Group::Secrets,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+/// How the names of variables end that contain the name of a user or a database.
+const NAMES: &[&str] = &["_DATABASE", "_DB", "_DB_NAME", "_USER", "_USERNAME"];
+
+/// The last words of the names of passwords.
+const PASSWORDS: &[&str] = &["PASS", "PASSWD", "PASSWORD"];
+
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
+        let name = variable.name.value.as_str();
+        let plain = name.strip_suffix("_FILE").unwrap_or(name);
+        let is_name = NAMES.iter().any(|it| plain.ends_with(it)) && !plain.contains("PASS");
+        let Some(value) = variable.value.as_ref().filter(|_| is_name) else { continue };
+        let origin = if plain == name {
+            only_variable(found.text(value.span()), name)
+        } else {
+            value.value.strip_prefix("/run/secrets/")
+        };
+        let is_password = |origin: &&str| {
+            let last = origin.rsplit(['_', '-']).next().unwrap_or_default();
+            PASSWORDS.iter().any(|it| it.eq_ignore_ascii_case(last))
+        };
+        if let Some(origin) = origin.filter(is_password) {
+            let (name, origin) = (code(name), code(origin));
+            found
+                .report(&variable.name, format!("{name} is a name, but gets the password {origin}"))
+                .help("use the variable or the secret that contains the name");
+        }
+    }
+}
+
+/// Returns the variable with which the value of the environment variable `name` starts.
+fn only_variable<'a>(written: &'a str, name: &str) -> Option<&'a str> {
+    let written = written.trim_matches(['"', '\'']);
+    let value = written.strip_prefix(name).and_then(|it| it.strip_prefix('=')).unwrap_or(written);
+    let variable = value.strip_prefix('$')?.trim_start_matches('{');
+    variable.split(|it: char| !it.is_ascii_alphanumeric() && it != '_').next()
+}

@@ -1,0 +1,87 @@
+//! Program reads the final newline as a part of a secret.
+//!
+//! ## Why
+//!
+//! Editors and `echo` end a file with a newline, and Docker keeps it. Most images remove it, but Diun,
+//! WUD and the images of LinuxServer.io do not. Their logins then fail.
+//!
+//! ## Example
+//!
+//! ```text token.txt
+//! not-a-real-token
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   notifier:
+//!     image: crazymax/diun:4.29
+//!     environment:
+//!       DIUN_NOTIF_TELEGRAM_TOKENFILE: /run/secrets/bot_token
+//!     secrets: [bot_token]
+//! secrets:
+//!   bot_token: {file: ./token.txt}
+//! ```
+//!
+//! ## Fix
+//!
+//! Write the file with `printf '%s' "$TOKEN" > token.txt`, or create the secret in the same way:
+//!
+//! ```sh
+//! printf '%s' "$TOKEN" | docker secret create bot_token -
+//! ```
+//!
+//! ```yaml good
+//! services:
+//!   notifier:
+//!     image: crazymax/diun:4.29
+//!     environment:
+//!       DIUN_NOTIF_TELEGRAM_TOKENFILE: /run/secrets/bot_token
+//!     secrets: [bot_token]
+//! secrets:
+//!   bot_token: {external: true}
+//! ```
+//!
+//! ## Source
+//!
+//! Reported in crazy-max/diun#1038, getwud/wud#333 and linuxserver/docker-bookstack#122.
+
+use crate::diagnostic::Severity;
+use crate::image::quirks::keeps_newline;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::files::secret_path;
+use crate::rules::services::{image, named};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::model::text;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "secret-ends-with-newline",
+    summary: "program reads the final newline as a part of a secret",
+    group: Group::Secrets,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(image) = image(service) else { return };
+    for reference in &service.secrets {
+        let key = text(reference.source.as_ref());
+        if !stack.surroundings.secrets_with_newline.contains(key) {
+            continue;
+        }
+        let path = secret_path(reference);
+        let is_read_whole = service.environment.iter().any(|variable| {
+            text(variable.value.as_ref()) == path
+                && keeps_newline(&image.value, &variable.name.value)
+        });
+        if is_read_whole {
+            let (name, key) = (named(service), code(key));
+            found
+                .report(reference.place, format!("{name} reads the final newline as a part of the secret {key}"))
+                .help("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`");
+        }
+    }
+}

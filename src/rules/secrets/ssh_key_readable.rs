@@ -1,0 +1,109 @@
+//! SSH refuses a private key that others can read.
+//!
+//! ## Why
+//!
+//! Secrets and configs have the mode `0444` by default. OpenSSH ignores a private key of its own user
+//! that the group or others can read, and prints "UNPROTECTED PRIVATE KEY FILE".
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   backup:
+//!     image: example/backup:5.3
+//!     secrets:
+//!       - {source: backup_key, target: /root/.ssh/id_ed25519}
+//! secrets:
+//!   backup_key: {external: true}
+//! ```
+//!
+//! ## Fix
+//!
+//! Set `mode: 0400`. If the container does not run as root, also set `uid`:
+//!
+//! ```yaml good
+//! services:
+//!   backup:
+//!     image: example/backup:5.3
+//!     secrets:
+//!       - {source: backup_key, target: /root/.ssh/id_ed25519, mode: 0400}
+//! secrets:
+//!   backup_key: {external: true}
+//! ```
+//!
+//! ## Source
+//!
+//! OpenSSH, `sshkey_perm_ok` in `authfile.c`. Reported in docker/compose#9648.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::files::{config_path, secret_path};
+use crate::rules::services::command_line;
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::model::{FileReference, text};
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "ssh-key-readable",
+    summary: "SSH refuses a private key that others can read",
+    group: Group::Secrets,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+/// The permissions of the group and of others.
+const NOT_OWNER: u32 = 0o077;
+
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
+    let configs = service.configs.iter().map(|it| (it, config_path(it)));
+    for (reference, path) in secrets.chain(configs) {
+        let is_open = reference
+            .mode
+            .as_ref()
+            .is_none_or(|it| !it.place.is_unset() && it.value & NOT_OWNER != 0);
+        if is_open && is_private_key(&path, service) && is_owner(reference, &path, service) {
+            let name = code(text(reference.source.as_ref()));
+            found
+                .report(
+                    reference.place,
+                    format!("SSH refuses the private key {name}, because others can read it"),
+                )
+                .help("set `mode: 0400` for it");
+        }
+    }
+}
+
+/// Whether SSH reads a private key from the path: by default, or because an option names it.
+fn is_private_key(path: &str, service: &Service) -> bool {
+    let (directory, name) = path.rsplit_once('/').unwrap_or_default();
+    let is_default = directory.ends_with("/.ssh") && name.starts_with("id_") && !name.contains('.')
+        || directory == "/etc/ssh" && name.starts_with("ssh_host_") && name.ends_with("_key");
+    let names_key = |line: &str| {
+        let words: Vec<_> = line.split([' ', '\n', '=', '"', '\'']).collect();
+        let is_client = |word: &&str| {
+            matches!(word.rsplit('/').next(), Some("ssh" | "scp" | "sftp" | "autossh"))
+        };
+        words.iter().any(is_client)
+            && words.windows(2).any(|pair| {
+                (pair[0] == "-i" || pair[0].ends_with("IdentityFile")) && pair[1] == path
+            })
+    };
+    let mut values = service.environment.iter().map(|it| text(it.value.as_ref()));
+    let command =
+        || command_line(service).map(|it| it.value.as_str()).collect::<Vec<_>>().join(" ");
+    is_default || values.any(|it| it.contains(path) && names_key(it)) || names_key(&command())
+}
+
+/// Whether the file belongs to the user of the container. SSH accepts any mode of another user's key.
+fn is_owner(reference: &FileReference, path: &str, service: &Service) -> bool {
+    let user = text(service.user.as_ref()).split(':').next().unwrap_or_default();
+    match (text(reference.uid.as_ref()), user) {
+        ("" | "0", "") => !path.starts_with("/home/"),
+        ("" | "0", user) => matches!(user, "0" | "root"),
+        (owner, user) => user.is_empty() || user == owner,
+    }
+}

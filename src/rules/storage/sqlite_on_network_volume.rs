@@ -1,0 +1,98 @@
+//! SQLite database is on a network volume.
+//!
+//! ## Why
+//!
+//! SQLite relies on file locks and shared memory, which NFS and CIFS do not provide reliably. The program
+//! reports "database is locked", or the database becomes corrupt.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   library:
+//!     image: lscr.io/linuxserver/sonarr:4.0.15
+//!     volumes: ["shared:/config"]
+//! volumes:
+//!   shared:
+//!     driver_opts: {type: nfs, o: "addr=192.0.2.20,nfsvers=4", device: ":/library"}
+//! ```
+//!
+//! ## Fix
+//!
+//! Keep the database on a local volume and the service on that node, or use a database server. Other
+//! files can stay on the file server:
+//!
+//! ```yaml good
+//! services:
+//!   library:
+//!     image: lscr.io/linuxserver/sonarr:4.0.15
+//!     volumes: ["shared:/tv"]
+//! volumes:
+//!   shared:
+//!     driver_opts: {type: nfs, o: "addr=192.0.2.20,nfsvers=4", device: ":/library"}
+//! ```
+//!
+//! ## Source
+//!
+//! [SQLite over a network](https://www.sqlite.org/useovernet.html). Reported in Sonarr/Sonarr#1886.
+
+use crate::diagnostic::Severity;
+use crate::image::quirks::sqlite_directory;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::mounts::{holds, volume_option};
+use crate::rules::services::{image, named};
+use crate::source::Named;
+use crate::stack::model::{Mount, is_true, text};
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "sqlite-on-network-volume",
+    summary: "SQLite database is on a network volume",
+    group: Group::Storage,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let file_system = |mount: &Mount| match text(volume_option(mount, stack, "type")) {
+        "nfs" | "nfs4" => Some("NFS"),
+        "cifs" | "smb3" => Some("CIFS"),
+        _ => None,
+    };
+    if !service.volumes.iter().any(|it| file_system(it).is_some()) {
+        return;
+    }
+    let names = service.environment.iter().map(|it| it.name.value.as_str());
+    let of_image = image(service).and_then(|it| sqlite_directory(&it.value, names));
+    let values = service.environment.iter().map(|it| text(it.value.as_ref()));
+    for path in values.filter_map(database_file).chain(of_image) {
+        // The innermost mount hides the others.
+        let target = |mount: &Mount| text(mount.target.as_ref()).len();
+        let mounts = service.volumes.iter().filter(|it| holds(text(it.target.as_ref()), path));
+        let Some(mount) = mounts.max_by_key(|it| target(it)).filter(|it| !is_true(&it.read_only))
+        else {
+            continue;
+        };
+        if let Some(file_system) = file_system(mount) {
+            found
+                .report(
+                    mount.place,
+                    format!("the SQLite database of {} is on {file_system}", named(service)),
+                )
+                .note("File locks are not reliable there, so the database can become corrupt.")
+                .help("use a local volume and a placement constraint, or a database server");
+            return;
+        }
+    }
+}
+
+/// The absolute path in a value such as `sqlite:////data/app.db` or `/data/app.sqlite3`.
+fn database_file(value: &str) -> Option<&str> {
+    let is_url = value.starts_with("sqlite") || value.starts_with("jdbc:sqlite:");
+    let is_file = matches!(value.rsplit('.').next(), Some("sqlite" | "sqlite3"));
+    let start = value.find('/').filter(|it| is_url || is_file && *it == 0)?;
+    let slashes = value[start..].bytes().take_while(|it| *it == b'/').count();
+    value.get(start + slashes - 1..)
+}
