@@ -1,0 +1,95 @@
+//! Finds where the stack files set a value of the merged service.
+
+use serde_json::Value as Json;
+
+use crate::source::{Named, Place};
+use crate::stack::{Service, Stack};
+use crate::yaml::{Node, Value};
+
+/// Where a value is written.
+#[derive(Clone, Copy)]
+pub(super) struct Located {
+    /// The key of the value, or the item of a list.
+    pub key: Place,
+    /// A scalar itself. For a mapping or a list, the same as `key`.
+    pub value: Place,
+}
+
+/// Returns the place of the value at `path` in `config`, the merged service. If the files do not have
+/// the whole path, as with a short syntax, returns the nearest value above. Of several files, the last
+/// one wins, as in the merge.
+pub(super) fn locate(
+    service: &Named<Service>,
+    path: &[String],
+    config: &Json,
+    stack: &Stack,
+) -> Located {
+    let item = item_place(service, path);
+    let mut best = (0, Located { key: service.name.place, value: service.name.place });
+    for file in &stack.files {
+        let Some(mut node) = file.tree().get("services").and_then(|it| it.get(&service.name.value))
+        else {
+            continue;
+        };
+        let mut merged = Some(config);
+        for (depth, segment) in (1..).zip(path) {
+            merged = merged
+                .and_then(|it| it.get(segment).or_else(|| it.get(segment.parse::<usize>().ok()?)));
+            let Some((key, child)) = child(node, segment, merged, item) else { break };
+            let is_scalar = !matches!(child.value, Value::List(_) | Value::Map(_) | Value::Null);
+            if depth >= best.0 {
+                best = (depth, Located { key, value: if is_scalar { child.place } else { key } });
+            }
+            node = child;
+        }
+    }
+    match item {
+        // The variable comes from an env file.
+        Some(place) if best.0 < 2 => Located { key: place, value: place },
+        _ => best.1,
+    }
+}
+
+/// The place of the variable, port, mount, secret or config that a path leads into. The merge
+/// reorders these, and one range of ports becomes several items.
+fn item_place(service: &Service, path: &[String]) -> Option<Place> {
+    let [key, item, ..] = path else { return None };
+    let index = item.parse::<usize>().ok();
+    match key.as_str() {
+        "environment" => {
+            service.environment.iter().find(|it| it.name.value == *item).map(|it| it.place)
+        }
+        "ports" => service.ports.get(index?).map(|it| it.place),
+        "volumes" => service.volumes.get(index?).map(|it| it.place),
+        "secrets" => service.secrets.get(index?).map(|it| it.place),
+        "configs" => service.configs.get(index?).map(|it| it.place),
+        _ => None,
+    }
+}
+
+/// Returns the key and the node that `segment` names in `node`. `merged` is the value there after the
+/// merge, and `item` is the place of a list item if it is known.
+fn child<'a>(
+    node: &'a Node,
+    segment: &str,
+    merged: Option<&Json>,
+    item: Option<Place>,
+) -> Option<(Place, &'a Node)> {
+    if let Some(map) = node.as_map() {
+        let entry = map.entry(segment)?;
+        return Some((Place { via: entry.key.via, ..Place::at(entry.key.span) }, &entry.node));
+    }
+    let mut items = node.as_list()?.iter();
+    let found = match (item, segment.parse::<usize>(), merged.and_then(Json::as_str)) {
+        (Some(Place { span, .. }), ..) => items.find(|it| {
+            it.span().source == span.source && it.span().range().contains(&span.start())
+        }),
+        (None, Ok(_), Some(text)) => items.find(|it| it.as_text() == Some(text)),
+        (None, Ok(index), None) => items.nth(index),
+        // A mapping that is written as a list of `NAME=VALUE` or of names.
+        (None, Err(_), _) => {
+            items.find(|it| it.as_text().and_then(|it| it.split('=').next()) == Some(segment))
+        }
+    };
+    found.map(|it| (it.place, it))
+}

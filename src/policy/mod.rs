@@ -1,0 +1,203 @@
+//! A team's own rules: JSON Schemas that every service must satisfy.
+
+mod declaration;
+mod locate;
+
+use std::path::Path;
+use std::sync::Arc;
+
+use indexmap::IndexMap;
+use jsonschema::error::ValidationErrorKind;
+use jsonschema::{ValidationError, Validator};
+use serde_json::Value as Json;
+
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::found::Found;
+use crate::source::{self, Files, Named, SourceId, Sources, Span, Unreadable};
+use crate::stack::{self, Service, Stack};
+use crate::yaml::{self, Node, Value};
+
+use declaration::Declaration;
+pub(crate) use declaration::{PolicyError, declarations};
+
+/// A rule of the settings, with its compiled schema.
+#[derive(Clone, Debug)]
+pub(crate) struct Policy {
+    pub declaration: Declaration,
+    validator: Arc<Validator>,
+}
+
+/// Adds the schema of each policy to `sources`, whose first text is the settings file in `directory`.
+/// Returns an error for each schema that cannot be read or used.
+pub(crate) fn read_schemas(
+    sources: &mut Sources,
+    directory: &Path,
+    disk: &dyn Files,
+) -> Vec<PolicyError> {
+    let mut errors = Vec::new();
+    for declaration in declared_in(sources) {
+        let bytes = disk.read(&directory.join(&declaration.schema)).map_err(|it| {
+            let help = "write the path of a local file, relative to the settings file";
+            declaration.error(&format!("cannot be read: {}", Unreadable::from(&it)), Some(help))
+        });
+        match bytes
+            .and_then(|it| source::decode(it).map_err(|_| declaration.error("is not text", None)))
+        {
+            Ok(text) => {
+                errors.extend(Policy::compile(&declaration, &text).err());
+                sources.add(declaration.schema, text);
+            }
+            Err(error) => errors.push(error),
+        }
+    }
+    errors
+}
+
+/// Returns the usable policies of a settings file whose schemas [`read_schemas`] has added.
+pub(crate) fn compile_all(sources: &Sources) -> Vec<Policy> {
+    if sources.all().nth(1).is_none() {
+        return Vec::new();
+    }
+    let compile = |declaration: &Declaration| {
+        let (_, schema) = sources.all().skip(1).find(|(_, it)| it.name == declaration.schema)?;
+        Policy::compile(declaration, &schema.text).ok()
+    };
+    declared_in(sources).iter().filter_map(compile).collect()
+}
+
+fn declared_in(sources: &Sources) -> Vec<Declaration> {
+    declarations(&sources.get(SourceId::default()).text).unwrap_or_default()
+}
+
+impl Policy {
+    /// Compiles a schema. References to other files and to URLs are errors, and are never followed.
+    fn compile(declaration: &Declaration, text: &str) -> Result<Self, PolicyError> {
+        let error = |reason: String, help: Option<&str>| declaration.error(&reason, help);
+        let schema: Json = serde_json::from_str(text.trim_start_matches('\u{feff}'))
+            .map_err(|it| error(format!("is not valid JSON: {it}"), None))?;
+        let validator = jsonschema::validator_for(&schema).map_err(|it| {
+            if matches!(it.kind(), ValidationErrorKind::Referencing(_)) {
+                let help = "refer only to parts of the same file, as in `#/$defs/NAME`";
+                return error("has a reference that cannot be resolved".to_owned(), Some(help));
+            }
+            let at = Some(it.instance_path().as_str()).filter(|it| !it.is_empty()).unwrap_or("/");
+            error(
+                format!("is not a valid JSON Schema at `{at}`: {}", it.masked_with("the value")),
+                None,
+            )
+        })?;
+        Ok(Self { declaration: declaration.clone(), validator: Arc::new(validator) })
+    }
+
+    /// Returns one finding for each place at which a service breaks the policy. `config` is the
+    /// service as `swarm-plan config` prints it.
+    fn check(&self, service: &Named<Service>, config: &Json, stack: &Stack) -> Vec<Diagnostic> {
+        let Declaration { id, schema, message, level, .. } = &self.declaration;
+        let mut findings: IndexMap<Span, Diagnostic> = IndexMap::new();
+        for error in self.validator.iter_errors(config) {
+            let path = path_of(&error);
+            let is_missing = matches!(error.kind(), ValidationErrorKind::Required { .. });
+            let located = locate::locate(service, &path, config, stack);
+            // Only the deploy knows the value, or a file that is not here can have the key.
+            if !is_missing && located.value.is_unset()
+                || is_missing && stack.unknown.partial.is_some()
+            {
+                continue;
+            }
+            let place = if is_missing { located.key } else { located.value };
+            let finding = findings.entry(place.span).or_insert_with(|| {
+                let name = &service.name.value;
+                let message = message
+                    .clone()
+                    .unwrap_or_else(|| format!("`{name}` does not satisfy the policy"));
+                let mut finding =
+                    Diagnostic::new(id, level.unwrap_or(Severity::Error), place.span, message);
+                finding.service = Some(name.clone());
+                finding.help(format!("change the service so that it satisfies `{schema}`"));
+                if let Some(via) = place.via {
+                    finding.related(via, "used here");
+                }
+                finding
+            });
+            finding.note(describe(&error));
+        }
+        findings.into_values().collect()
+    }
+}
+
+/// Checks every service of the stack against the policies. Skips services that Docker refuses, since
+/// their refused values would count as missing.
+pub(crate) fn check(policies: &[&Policy], stack: &Stack, found: &mut Found) {
+    if policies.is_empty() || stack.is_broken() {
+        return;
+    }
+    let document = yaml::parse(SourceId::default(), &stack::show(stack));
+    let configs = document.root.get("services").map(to_json).unwrap_or_default();
+    let refusals = stack
+        .problems
+        .iter()
+        .chain(&stack.incomplete)
+        .filter(|it| it.refusal.is_some() && !it.lacks_variable);
+    let refused: rustc_hash::FxHashSet<_> =
+        refusals.filter_map(|it| it.service.as_deref()).collect();
+    for policy in policies {
+        let first = found.listed().len();
+        for service in stack.services.iter().filter(|it| !refused.contains(it.name.value.as_str()))
+        {
+            if let Some(config) = configs.get(&service.name.value) {
+                found.listed_mut().extend(policy.check(service, config, stack));
+            }
+        }
+        found.settle(first);
+    }
+}
+
+/// The keys and list indexes that lead to the value at fault, which can be a key that is not allowed.
+fn path_of(error: &ValidationError) -> Vec<String> {
+    let mut path: Vec<_> = error.instance_path().segments().map(|it| it.to_string()).collect();
+    match error.kind() {
+        ValidationErrorKind::AdditionalProperties { unexpected }
+        | ValidationErrorKind::UnevaluatedProperties { unexpected } => {
+            path.extend(unexpected.first().cloned())
+        }
+        ValidationErrorKind::PropertyNames { error } => {
+            path.extend(error.instance().as_str().map(str::to_owned))
+        }
+        _ => {}
+    }
+    path
+}
+
+/// Describes a violation without the value, which can be a secret.
+fn describe(error: &ValidationError) -> String {
+    let path: Vec<_> = error.instance_path().segments().map(|it| it.to_string()).collect();
+    let subject =
+        if path.is_empty() { "The service".to_owned() } else { format!("`{}`", path.join(".")) };
+    match error.kind() {
+        ValidationErrorKind::Required { property } => {
+            format!("{subject} has no `{}`.", property.as_str().unwrap_or_default())
+        }
+        ValidationErrorKind::FalseSchema => format!("{subject} is not allowed."),
+        ValidationErrorKind::Not { .. } => format!("{subject} matches what the schema forbids."),
+        ValidationErrorKind::PropertyNames { .. } => {
+            format!("{subject} has a key that is not allowed.")
+        }
+        _ => format!("{}.", error.masked_with(subject)),
+    }
+}
+
+fn to_json(node: &Node) -> Json {
+    match &node.value {
+        Value::Null => Json::Null,
+        Value::Bool(value) => (*value).into(),
+        Value::Int(value) => (*value).into(),
+        Value::Uint(value) => (*value).into(),
+        Value::Float(value) => (*value).into(),
+        Value::Timestamp(time) => time.rfc3339.as_str().into(),
+        Value::Text(text) => text.as_str().into(),
+        Value::List(items) => items.iter().map(to_json).collect(),
+        Value::Map(map) => {
+            map.entries.iter().map(|it| (it.key.text.clone(), to_json(&it.node))).collect()
+        }
+    }
+}

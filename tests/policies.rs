@@ -1,0 +1,126 @@
+//! A team's own rules, from the settings to the findings.
+
+use serde_json::Value;
+
+use crate::cli::{code, err, folder, out, run};
+
+const SETTINGS: &str = "[[policies]]\nid = \"own\"\nschema = \"own.json\"\n";
+const STACK: &str = "services:
+  web:
+    image: example/web:1.4
+    environment: [GREETING=hunter2]
+    ports: [\"80:80\", \"22:22\"]
+    deploy:
+      replicas: 2
+";
+const NEEDS_LIMITS: &str = r#"{"properties": {"deploy": {"required": ["resources"]}}}"#;
+
+/// Runs `check` and returns `FILE:LINE SEVERITY` of each finding of the policy, and the whole report.
+fn check(files: &[(&str, &str)], args: &[&str]) -> (Vec<String>, String) {
+    let folder = folder(files);
+    let output = run(folder.path(), &[&["check", "--format", "json"], args].concat());
+    let report: Value =
+        serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", err(&output)));
+    let findings = report["findings"].as_array().unwrap().iter().filter(|it| it["rule"] == "own");
+    let place = |it: &Value| {
+        format!("{}:{} {}", it["path"], it["range"]["start"]["line"], it["severity"])
+            .replace('"', "")
+    };
+    (findings.map(place).collect(), out(&output).to_owned())
+}
+
+fn places(settings: &str, schema: &str, stack: &str, args: &[&str]) -> Vec<String> {
+    let files = [("swarm-plan.toml", settings), ("own.json", schema), ("stack.yml", stack)];
+    check(&files, &[&["stack.yml"], args].concat()).0
+}
+
+#[test]
+fn marks_the_value_or_the_key_above_a_missing_one() {
+    for (schema, line) in [
+        (NEEDS_LIMITS, 6),
+        (r#"{"required": ["user"]}"#, 2),
+        (r#"{"properties": {"image": {"pattern": "^registry"}}}"#, 3),
+        (
+            r#"{"properties": {"environment": {"additionalProperties": false, "properties": {}}}}"#,
+            4,
+        ),
+        (
+            r#"{"properties": {"ports": {"items": {"properties": {"published": {"minimum": 80}}}}}}"#,
+            5,
+        ),
+        (r#"{"properties": {"deploy": {"properties": {"replicas": {"maximum": 1}}}}}"#, 7),
+    ] {
+        assert_eq!(
+            places(SETTINGS, schema, STACK, &[]),
+            [format!("stack.yml:{line} error")],
+            "{schema}"
+        );
+    }
+}
+
+#[test]
+fn marks_the_file_that_sets_the_value() {
+    let schema = r#"{"properties": {"deploy": {"properties": {"replicas": {"maximum": 10}}}}}"#;
+    let production = "services:\n  web:\n    deploy:\n      replicas: 40\n";
+    let files = [
+        ("swarm-plan.toml", SETTINGS),
+        ("own.json", schema),
+        ("stack.yml", STACK),
+        ("prod.yml", production),
+    ];
+    assert_eq!(
+        check(&files, &["-c", "stack.yml", "-c", "prod.yml", "shop"]).0,
+        ["prod.yml:4 error"]
+    );
+}
+
+#[test]
+fn never_prints_a_value() {
+    for keyword in
+        [r#""const": "hello""#, r#""maxLength": 2"#, r#""type": "integer""#, r#""not": {}"#]
+    {
+        let schema = format!(
+            r#"{{"properties": {{"environment": {{"additionalProperties": {{{keyword}}}}}}}}}"#
+        );
+        let files = [("swarm-plan.toml", SETTINGS), ("own.json", &schema), ("stack.yml", STACK)];
+        let (places, report) = check(&files, &["stack.yml"]);
+        assert!(places.len() == 1 && !report.contains("hunter2"), "{report}");
+    }
+}
+
+#[test]
+fn levels_comments_and_selection_apply() {
+    let off = format!("{SETTINGS}level = \"off\"\n");
+    let milder =
+        format!("{SETTINGS}[[overrides]]\nfiles = [\"stack.yml\"]\nrules = {{own = \"info\"}}\n");
+    let silenced = STACK.replace("deploy:", "deploy:  # swarm-plan: ignore[own] it is small");
+    assert_eq!(places(&milder, NEEDS_LIMITS, STACK, &[]), ["stack.yml:6 info"]);
+    assert_eq!(places(&off, NEEDS_LIMITS, STACK, &["--select", "own"]), ["stack.yml:6 error"]);
+    assert!(places(&off, NEEDS_LIMITS, STACK, &[]).is_empty());
+    assert!(places(SETTINGS, NEEDS_LIMITS, STACK, &["--ignore", "own"]).is_empty());
+    assert!(places(SETTINGS, NEEDS_LIMITS, STACK, &["--select", "unknown-key"]).is_empty());
+    assert!(places(SETTINGS, NEEDS_LIMITS, &silenced, &[]).is_empty());
+}
+
+#[test]
+fn an_unusable_schema_is_a_usage_error_that_names_its_file() {
+    for schema in ["{", r#"{"required": "deploy"}"#, r#"{"$ref": "other.json"}"#] {
+        let folder =
+            folder(&[("swarm-plan.toml", SETTINGS), ("own.json", schema), ("stack.yml", STACK)]);
+        let output = run(folder.path(), &["check", "stack.yml"]);
+        assert!(code(&output) == 2 && err(&output).contains("`own.json`"), "{}", err(&output));
+    }
+}
+
+#[test]
+fn an_invalid_declaration_is_a_usage_error() {
+    for settings in [
+        SETTINGS.replace("\"own\"", "\"unknown-key\""),
+        SETTINGS.repeat(2),
+        SETTINGS.replace("schema", "shema"),
+    ] {
+        let folder =
+            folder(&[("swarm-plan.toml", &settings), ("own.json", "{}"), ("stack.yml", STACK)]);
+        assert_eq!(code(&run(folder.path(), &["check", "stack.yml"])), 2, "{settings}");
+    }
+}
