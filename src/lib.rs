@@ -48,6 +48,9 @@ pub mod rules;
 /// What Docker's error texts mean, and what to do about them.
 pub mod explain;
 
+/// A team's own rules, as JSON Schemas.
+mod policy;
+
 /// The settings file: which rules run, and how loudly.
 pub mod settings;
 

@@ -35,6 +35,7 @@ mod neighbors;
 mod output;
 mod places;
 mod plan;
+mod policies;
 mod ports;
 mod project;
 mod properties;

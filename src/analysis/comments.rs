@@ -78,6 +78,12 @@ pub(super) fn judge(
             name.standing = match rules::find(&name.id) {
                 _ if is_refused => Standing::Powerless,
                 None if rules::is_gone(&name.id) => Standing::Unjudged,
+                None if levels.active_policies().iter().any(|it| it.declaration.id == id)
+                    && !in_doubt =>
+                {
+                    Standing::Unused
+                }
+                None if levels.policy_ids().any(|it| it == id) => Standing::Unjudged,
                 None => Standing::Unknown,
                 Some(it) if in_doubt || levels.is_off(it.rule) => Standing::Unjudged,
                 Some(_) => Standing::Unused,

@@ -9,6 +9,7 @@ use crate::analysis::problems::{drop_consequences, is_known};
 use crate::analysis::sift::{adjust, drop_covered, explain_invisible, keep_the_first};
 use crate::analysis::{Analysis, Request, Subject};
 use crate::found::{self, Found, place};
+use crate::policy;
 use crate::rule::{Rule, Subjects};
 use crate::rules;
 use crate::source::{Sources, Span};
@@ -124,6 +125,7 @@ impl<'a> Known<'a> {
         }
         tools::adjust_findings(&mut found, &stack);
         explain_invisible(&mut found, sources);
+        policy::check(&levels.active_policies(), &stack, &mut found);
         found.listed_mut().retain_mut(|it| adjust(it.rule, &mut it.severity, levels));
         found.unlisted_mut().retain_mut(|it| adjust(it.rule, &mut it.severity, levels));
 

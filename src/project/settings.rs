@@ -9,6 +9,7 @@ use rustc_hash::FxHashMap;
 
 use crate::disk::clean;
 use crate::disk::decode::{Undecodable, decode};
+use crate::policy;
 use crate::settings::{self, Levels, Mistake, Settings};
 use crate::source::{Files, Sources, Spanned};
 
@@ -24,7 +25,7 @@ pub struct SettingsFile {
     pub folder: PathBuf,
     pub settings: Settings,
     pub mistakes: Vec<Mistake>,
-    /// Its text, which the places of mistakes are in.
+    /// Its text, which the places of mistakes are in, followed by the schemas of its policies.
     pub sources: Sources,
 }
 
@@ -43,8 +44,12 @@ impl SettingsFile {
         let text = decode(files.read(&path)?)?;
         let mut sources = Sources::default();
         let id = sources.add(path.display().to_string(), text);
-        let (settings, mistakes) = settings::parse(id, &sources.get(id).text);
+        let (settings, mut mistakes) = settings::parse(id, &sources.get(id).text);
         let folder = path.parent().unwrap_or(&path).to_owned();
+        if mistakes.is_empty() {
+            let errors = policy::read_schemas(&mut sources, &folder, files);
+            mistakes.extend(errors.into_iter().map(|it| Mistake::of_policy(id, it)));
+        }
         Ok(Self { path, folder, settings, mistakes, sources })
     }
 
@@ -63,7 +68,7 @@ impl SettingsFile {
     pub fn levels(&self, files: &[PathBuf]) -> Levels {
         let relative: Vec<_> =
             files.iter().map(|it| it.strip_prefix(&self.folder).unwrap_or(it)).collect();
-        self.settings.levels(&relative)
+        self.settings.levels(&relative).with_policies(policy::compile_all(&self.sources))
     }
 
     /// The files of a stack that are not there, each with the place that names it. What cannot be

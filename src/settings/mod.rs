@@ -12,9 +12,10 @@ use globset::GlobSet;
 
 use crate::cluster::Cluster;
 use crate::diagnostic::Severity;
+use crate::policy::{self, PolicyError};
 use crate::rule::{Options, Preset, Rule};
 use crate::rules;
-use crate::source::{Span, Spanned};
+use crate::source::{SourceId, Span, Spanned};
 use crate::value::release::Release;
 
 pub(crate) use additions::Additions;
@@ -98,6 +99,14 @@ pub struct Mistake {
     pub help: Option<String>,
 }
 
+impl Mistake {
+    /// A mistake in a policy of the settings file `source`.
+    pub(crate) fn of_policy(source: SourceId, error: PolicyError) -> Self {
+        let PolicyError { range, message, help } = error;
+        Self { span: Span::new(source, range.start, range.end), message, help }
+    }
+}
+
 /// What the settings say to each rule, for one stack.
 #[derive(Clone, Debug, Default)]
 pub struct Levels {
@@ -108,6 +117,8 @@ pub struct Levels {
     by_rule: BTreeMap<&'static str, Level>,
     options: BTreeMap<&'static str, Options>,
     silent: Options,
+    /// The team's own rules.
+    policies: Vec<policy::Policy>,
     policy: Policy,
     docker: Option<Release>,
     object_names: Option<String>,
@@ -183,6 +194,29 @@ impl Levels {
             (Some(_), None) => false,
             (None, None) => rule.preset > self.preset,
         }
+    }
+
+    /// Returns these levels with the team's own rules.
+    pub(crate) fn with_policies(self, policies: Vec<policy::Policy>) -> Self {
+        Self { policies, ..self }
+    }
+
+    /// The ids of the team's own rules, including those that are off.
+    pub(crate) fn policy_ids(&self) -> impl Iterator<Item = &'static str> {
+        self.policies.iter().map(|it| it.declaration.id)
+    }
+
+    /// The team's own rules that run.
+    pub(crate) fn active_policies(&self) -> Vec<&policy::Policy> {
+        let runs = |policy: &&policy::Policy| {
+            let id = policy.declaration.id;
+            match (self.by_rule.get(id), &self.selected) {
+                (Some(Level::Off), _) => false,
+                (_, Some(selected)) => selected.contains(id),
+                (level, None) => level.is_some() || policy.declaration.level.is_some(),
+            }
+        };
+        self.policies.iter().filter(runs).collect()
     }
 
     /// The rules that are to be silent or milder, although they say what Docker refuses.

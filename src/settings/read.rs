@@ -7,6 +7,7 @@ use toml::Spanned as Toml;
 use toml::de::{DeTable, DeValue};
 
 use crate::diagnostic::Severity;
+use crate::policy;
 use crate::rule::Preset;
 use crate::rules;
 use crate::settings::{
@@ -26,7 +27,7 @@ pub fn parse(source: SourceId, text: &str) -> (Settings, Vec<Mistake>) {
 
 /// The same, with the keys that [`Settings`] has no fields for.
 pub(super) fn parse_all(source: SourceId, text: &str) -> (Settings, Additions, Vec<Mistake>) {
-    let mut reader = Reader { source, additions: Additions::default(), mistakes: Vec::new() };
+    let mut reader = Reader { source, additions: Additions::default(), mistakes: Vec::new(), policy_ids: Vec::new() };
     let (table, errors) = DeTable::parse_recoverable(text);
     // After an error in the grammar the rest may be half-read: one mistake is enough.
     for error in errors.into_iter().take(1) {
@@ -35,6 +36,12 @@ pub(super) fn parse_all(source: SourceId, text: &str) -> (Settings, Additions, V
         reader.mistake(at, message, None);
     }
     let settings = if reader.mistakes.is_empty() {
+        if table.get_ref().contains_key("policies") {
+            match policy::declarations(text) {
+                Ok(policies) => reader.policy_ids = policies.iter().map(|it| it.id).collect(),
+                Err(error) => reader.mistakes.push(Mistake::of_policy(source, error)),
+            }
+        }
         reader.settings(table.get_ref())
     } else {
         Settings::default()
@@ -46,6 +53,7 @@ struct Reader {
     source: SourceId,
     additions: Additions,
     mistakes: Vec<Mistake>,
+    policy_ids: Vec<&'static str>,
 }
 
 impl Reader {
@@ -66,6 +74,7 @@ impl Reader {
             "stacks",
             "plan",
             "overrides",
+            "policies",
         ];
         self.known_keys(table, &known);
         self.additions.tool = table.get("deployed-with").and_then(|it| self.tool(it));
@@ -133,6 +142,10 @@ impl Reader {
         for (key, value) in table {
             let name = key.get_ref().as_ref();
             if rules::is_gone(name) {
+                continue;
+            }
+            if let Some(&id) = self.policy_ids.iter().find(|it| **it == name) {
+                found.push(self.rule(id, value));
                 continue;
             }
             let Some(entry) = rules::find(name) else {

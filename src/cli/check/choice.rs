@@ -19,11 +19,12 @@ pub(super) struct Choice {
 }
 
 impl Choice {
-    /// Fails where a name is not that of a rule.
-    pub(super) fn of(args: &Arguments) -> Result<Self, Error> {
-        let selected = (!args.select.is_empty()).then(|| ids(&args.select)).transpose()?;
+    /// Fails if a name is neither the id of a rule nor one of `policies`.
+    pub(super) fn of(args: &Arguments, policies: &[&'static str]) -> Result<Self, Error> {
+        let selected =
+            (!args.select.is_empty()).then(|| ids(&args.select, policies)).transpose()?;
         let selected = selected.map(|it| it.into_iter().chain([ALWAYS]).collect());
-        Ok(Self { selected, ignored: ids(&args.ignore)? })
+        Ok(Self { selected, ignored: ids(&args.ignore, policies)? })
     }
 
     pub(super) fn apply(&self, levels: &mut Levels) {
@@ -31,7 +32,12 @@ impl Choice {
     }
 }
 
-fn ids(names: &[String]) -> Result<BTreeSet<&'static str>, Error> {
+fn ids(names: &[String], policies: &[&'static str]) -> Result<BTreeSet<&'static str>, Error> {
     let names = names.iter().map(|it| it.trim()).filter(|it| !it.is_empty() && !rules::is_gone(it));
-    names.map(|it| rules::find(it).map(|it| it.rule.id).ok_or_else(|| unknown(it))).collect()
+    let policy = |name: &str| policies.iter().copied().find(|it| *it == name);
+    names
+        .map(|it| {
+            rules::find(it).map(|it| it.rule.id).or_else(|| policy(it)).ok_or_else(|| unknown(it))
+        })
+        .collect()
 }

@@ -43,7 +43,6 @@ pub(super) struct Work {
 }
 
 pub(super) fn work(args: &Arguments, global: &Global) -> Result<Work, Error> {
-    let choice = Choice::of(args)?;
     let mut projects = Projects::new(global)?;
     let mut work = Work::default();
     let options = choose::with_stack_name(&args.paths, &args.stack)?;
@@ -83,6 +82,8 @@ pub(super) fn work(args: &Arguments, global: &Global) -> Result<Work, Error> {
         left_out::tell(&work.left_out, global.verbose);
     }
     let (mut told, mut inventories) = (BTreeSet::new(), BTreeSet::new());
+    let policies: Vec<_> = work.deploys.iter().flat_map(|it| it.levels.policy_ids()).collect();
+    let choice = Choice::of(args, &policies)?;
     for deploy in &mut work.deploys {
         if let Some(preset) = args.preset {
             deploy.levels.preset = preset.into();

@@ -1,9 +1,10 @@
-//! `env_file` has quotes or variables that Docker keeps.
+//! `env_file` has quotes, variables or comments that Docker keeps.
 //!
 //! ## Why
 //!
-//! The program gets the quotes and the text `${NAME}` as a part of the value. `docker compose` removes quotes and
-//! replaces variables in an `env_file`, but `docker stack deploy` does not.
+//! The program gets the quotes, the text `${NAME}` and a comment at the end of the line as a part of the
+//! value. `docker compose` removes quotes and comments and replaces variables in an `env_file`, but
+//! `docker stack deploy` does not.
 //!
 //! ## Example
 //!
@@ -43,7 +44,7 @@ use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "env-file-literal",
-    summary: "`env_file` has quotes or variables that Docker keeps",
+    summary: "`env_file` keeps quotes, variables and comments in values",
     group: Group::Variables,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -66,8 +67,28 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             found
                 .report(value, format!("the quotes are a part of the value of {}", code(name)))
                 .help("remove the quotes");
+        } else if has_comment(&value.value) {
+            found
+                .report(value, format!("the comment is a part of the value of {}", code(name)))
+                .help("move the comment to a line of its own");
         }
     }
+}
+
+/// Whether a value ends with a comment. In `Room #5` and `red #ff0000`, `#` belongs to the value.
+fn has_comment(value: &str) -> bool {
+    value.match_indices('#').any(|(at, _)| {
+        let (before, after) = (&value[..at], &value[at + 1..]);
+        let word = after.split_whitespace().next().unwrap_or_default();
+        let is_prose = !before.trim().contains(' ')
+            && after.contains(' ')
+            && !word.bytes().all(|it| it.is_ascii_hexdigit());
+        before.ends_with([' ', '\t'])
+            && (after.starts_with(' ')
+                || before.ends_with("  ")
+                || before.ends_with('\t')
+                || is_prose)
+    })
 }
 
 /// A variable that a value uses: in braces, or of a name that the container has.
