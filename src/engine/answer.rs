@@ -53,11 +53,16 @@ impl Answer {
         }
     }
 
-    /// What an answer means that is not 200.
+    /// Returns the error message in the body, or the whole body if it is not in the Engine's format.
+    pub(super) fn message(&self) -> String {
+        let json: Option<Value> = serde_json::from_slice(&self.body).ok();
+        let message = json.as_ref().and_then(|it| it.get("message")?.as_str()).map(str::to_owned);
+        message.unwrap_or_else(|| String::from_utf8_lossy(&self.body).into_owned())
+    }
+
+    /// Interprets a response whose status is not 200.
     pub(super) fn refused(&self, path: &str, http: &Http) -> Refused {
-        let told: Option<Value> = serde_json::from_slice(&self.body).ok();
-        let message = told.as_ref().and_then(|it| it.get("message")?.as_str()).map(str::to_owned);
-        let message = message.unwrap_or_else(|| String::from_utf8_lossy(&self.body).into_owned());
+        let message = self.message();
         let status = self.status;
         let says = |words: &str| message.contains(words);
         let kind = match status {
@@ -66,7 +71,11 @@ impl Answer {
             _ if says("not a swarm manager") => Kind::NoSwarm,
             _ if says("needs to be unlocked") => Kind::Locked,
             401 | 403 | 405 | 407 => return Refused::Forbidden(status),
-            _ => Kind::Status { path: path.to_owned(), status, message: quoted(&message) },
+            _ => Kind::Status {
+                path: path.to_owned(),
+                status,
+                message: quoted(&http.mask(&message)),
+            },
         };
         Refused::Error(http.error(kind))
     }

@@ -80,6 +80,8 @@ pub(super) enum Kind {
          ssh://user@manager"
     )]
     Address,
+    #[error("a custom HTTP header is not valid; give each one a name and a value of one line")]
+    Header,
 }
 
 impl Error {

@@ -6,7 +6,7 @@ use std::io::ErrorKind;
 use crate::engine::answer::Answer;
 use crate::engine::connection::Connection;
 use crate::engine::error::{Error, Kind};
-use crate::engine::target::{Target, Way};
+use crate::engine::target::Target;
 use crate::engine::{Clock, TIME};
 
 /// The largest body that is read, in bytes.
@@ -47,16 +47,32 @@ impl<'a> Http<'a> {
         Error::at(&self.target.to_string(), kind)
     }
 
-    /// Asks for a path.
+    /// Masks the values of the custom headers in a message from the server.
+    pub(super) fn mask(&self, message: &str) -> String {
+        self.target.headers.mask(message)
+    }
+
+    /// Requests a path of the API.
     pub(super) fn get(&mut self, path: &str) -> Result<Answer, Error> {
-        let fault = match self.open.take().map(|it| self.exchange(it, path)) {
+        self.get_with(path, "")
+    }
+
+    /// Like [`Self::get`], but with further header lines, each ending in CR LF.
+    pub(super) fn get_with(&mut self, path: &str, headers: &str) -> Result<Answer, Error> {
+        let Target { authority, base_path, .. } = self.target;
+        let (version, custom) = (env!("CARGO_PKG_VERSION"), self.target.headers.lines());
+        let request = format!(
+            "GET {base_path}{path} HTTP/1.1\r\nHost: {authority}\r\n\
+             User-Agent: swarm-plan/{version}\r\nAccept: application/json\r\n{custom}{headers}\r\n"
+        );
+        let fault = match self.open.take().map(|it| self.exchange(it, &request)) {
             Some(Ok(answer)) => return Ok(answer),
-            // Whoever answers may close a connection that nobody uses.
+            // The server can close an idle connection, so reconnect once.
             None | Some(Err(Fault::Early(_))) => {
                 let way = &self.target.way;
                 let opened = Connection::open(way, self.clock).map_err(|it| self.error(it))?;
                 let opened = Incoming { connection: opened, bytes: Vec::new(), at: 0 };
-                match self.exchange(opened, path) {
+                match self.exchange(opened, &request) {
                     Ok(answer) => return Ok(answer),
                     Err(fault) => fault,
                 }
@@ -76,16 +92,7 @@ impl<'a> Http<'a> {
         }))
     }
 
-    fn exchange(&mut self, mut on: Incoming, path: &str) -> Result<Answer, Fault> {
-        let host = match &self.target.way {
-            Way::Tcp(address) => address,
-            _ => "docker",
-        };
-        let version = env!("CARGO_PKG_VERSION");
-        let request = format!(
-            "GET {path} HTTP/1.1\r\nHost: {host}\r\nUser-Agent: swarm-plan/{version}\r\n\
-             Accept: application/json\r\n\r\n"
-        );
+    fn exchange(&mut self, mut on: Incoming, request: &str) -> Result<Answer, Fault> {
         if let Err(error) = on.connection.write(request.as_bytes(), self.clock) {
             return Err(match error.kind() {
                 ErrorKind::TimedOut | ErrorKind::WouldBlock => Fault::Slow,

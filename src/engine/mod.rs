@@ -1,12 +1,13 @@
-//! The Docker Engine API, read only: there is no way here to send anything but `GET`. Every question
-//! has its time, every answer its size.
+//! A read-only client for the Docker Engine API. It can only send `GET`, and it limits the time of
+//! each request and the size of each response.
 //!
-//! Sockets and plain TCP are spoken to directly; TLS, SSH and whatever contexts hold besides are left
-//! to Docker's own client (`docker system dial-stdio`), which knows the user's keys.
+//! It connects to sockets and plain TCP directly. For TLS and SSH it runs `docker system dial-stdio`,
+//! because the Docker CLI knows the user's keys.
 
 mod answer;
 mod connection;
 mod error;
+mod headers;
 mod http;
 mod keep;
 mod session;
@@ -14,6 +15,7 @@ mod target;
 
 pub use error::Error;
 pub use session::{List, Session};
+pub(crate) use target::may_hide_objects;
 pub use target::{Surroundings, Target};
 
 use std::time::{Duration, Instant};

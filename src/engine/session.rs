@@ -43,7 +43,8 @@ impl<'a> Session<'a> {
     /// A list, as far as it is needed; none where it may not be seen.
     pub fn ask(&mut self, list: List) -> Result<Option<Vec<Value>>, Error> {
         self.engine.http.renew(Clock::start());
-        let query = list.filters().map(|it| format!("?filters={}", encoded(&it.to_string())));
+        let query =
+            list.filters().map(|it| format!("?filters={}", percent_encoded(&it.to_string())));
         let (name, keep) = list.source();
         self.engine.filtered(name, &query.unwrap_or_default(), keep)
     }
@@ -84,8 +85,8 @@ impl List<'_> {
     }
 }
 
-/// A text as a part of an address.
-fn encoded(text: &str) -> String {
+/// Encodes a value for the query of a URL.
+pub(crate) fn percent_encoded(text: &str) -> String {
     let byte = |it: u8| match it {
         b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' => char::from(it).to_string(),
         _ => format!("%{it:02X}"),

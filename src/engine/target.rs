@@ -1,11 +1,13 @@
 //! Where the Engine is: as the options say, the variables, or the context that Docker's client uses.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
 
 use crate::engine::error::{Error, Kind};
+use crate::engine::headers::Headers;
 use crate::value::sha256::sha256;
 
 /// Where Docker listens unless somebody says otherwise.
@@ -15,8 +17,13 @@ const USUAL: &str = "unix:///var/run/docker.sock";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {
     pub(super) way: Way,
-    /// The address as it is told; it never holds a password.
+    /// The address for messages, without a password.
     name: String,
+    /// The value of the header `Host`.
+    pub(super) authority: String,
+    /// The path below which a gateway forwards the API, or an empty string.
+    pub(super) base_path: String,
+    pub(super) headers: Headers,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,6 +75,8 @@ impl Surroundings {
 #[serde(default, rename_all = "camelCase")]
 struct ClientConfig {
     current_context: String,
+    #[serde(rename = "HttpHeaders")]
+    http_headers: Option<BTreeMap<String, String>>,
 }
 
 /// What Docker keeps of a context.
@@ -92,29 +101,41 @@ struct Endpoint {
 }
 
 impl Target {
-    /// In the order of Docker's client: an option, `DOCKER_HOST`, `DOCKER_CONTEXT`, the context that
-    /// was chosen with `docker context use`, the socket of this machine.
+    /// Finds the Engine in the order of the Docker CLI: an option, `DOCKER_HOST`, `DOCKER_CONTEXT`,
+    /// the context chosen with `docker context use`, and the socket of this machine.
+    ///
+    /// Requests get the headers in this process's `DOCKER_CUSTOM_HEADERS`, or else those in
+    /// `config.json`.
     pub fn find(
         host: Option<&str>,
         context: Option<&str>,
         around: &Surroundings,
     ) -> Result<Self, Error> {
-        if let Some(name) = context {
-            return Self::of_context(name, around);
-        }
-        if let Some(host) = host.or(around.host.as_deref()) {
-            return Self::of_host(host, around.tls);
-        }
-        if let Some(name) = &around.context {
-            return Self::of_context(name, around);
-        }
         let path = around.folder.join("config.json");
         let config = match std::fs::read(&path) {
-            Ok(bytes) => serde_json::from_slice::<ClientConfig>(&bytes)
-                .map_err(|it| Error::at(&shown(&path), Kind::Config(it.to_string())))?,
-            Err(_) => ClientConfig::default(),
+            Ok(bytes) => serde_json::from_slice::<ClientConfig>(&bytes),
+            Err(_) => Ok(ClientConfig::default()),
         };
-        Self::of_context(&config.current_context, around)
+        let target = match (context, host.or(around.host.as_deref()), &around.context, &config) {
+            (Some(name), ..) => Self::of_context(name, around),
+            (_, Some(host), ..) => Self::of_host(host, around.tls),
+            (_, _, Some(name), _) => Self::of_context(name, around),
+            (.., Ok(config)) => Self::of_context(&config.current_context, around),
+            (.., Err(error)) => Err(Error::at(&shown(&path), Kind::Config(position(error)))),
+        }?;
+        let headers = match std::env::var("DOCKER_CUSTOM_HEADERS") {
+            Ok(text) if !text.is_empty() => Headers::parse(&text)?,
+            _ => {
+                let configured = config.ok().and_then(|it| it.http_headers);
+                Headers::new(&shown(&path), configured.unwrap_or_default())?
+            }
+        };
+        Ok(Self { headers, ..target })
+    }
+
+    fn new(way: Way, name: String) -> Self {
+        let (authority, base_path) = ("docker".to_owned(), String::new());
+        Self { way, name, authority, base_path, headers: Headers::default() }
     }
 
     fn of_context(name: &str, around: &Surroundings) -> Result<Self, Error> {
@@ -122,7 +143,7 @@ impl Target {
             return match &around.host {
                 Some(host) => Self::of_host(host, around.tls),
                 None if cfg!(unix) => Self::of_host(USUAL, around.tls),
-                None => Ok(Self { way: Way::Client(Vec::new()), name: "Docker".to_owned() }),
+                None => Ok(Self::new(Way::Client(Vec::new()), "Docker".to_owned())),
             };
         }
         let is_name = |it: &str| {
@@ -155,20 +176,35 @@ impl Target {
         let name = without_password(host);
         let bad = || Error::at(&name, Kind::Address);
         let (scheme, rest) = host.split_once("://").unwrap_or(("tcp", host));
-        let rest = if scheme == "tcp" { rest.trim_end_matches('/') } else { rest };
-        let way = match scheme {
-            "unix" if rest.is_empty() => return Self::of_host(USUAL, tls),
-            "unix" if cfg!(unix) => Way::Unix(PathBuf::from(rest)),
-            "tcp" if rest.contains(['/', '@', '?', '#']) => return Err(bad()),
-            "tcp" if !tls => Way::Tcp(with_port(rest)),
-            // The name of a host is never taken for an option.
-            "tcp" | "ssh" | "npipe" if !rest.starts_with('-') => {
-                Way::Client(vec!["--host".to_owned(), format!("{scheme}://{rest}")])
+        let client = |address: String| Way::Client(vec!["--host".to_owned(), address]);
+        match scheme {
+            "unix" if rest.is_empty() => Self::of_host(USUAL, tls),
+            "unix" if cfg!(unix) => Ok(Self::new(Way::Unix(PathBuf::from(rest)), name)),
+            // A host name must never be taken for an option.
+            _ if rest.starts_with('-') => Err(bad()),
+            "ssh" | "npipe" => Ok(Self::new(client(host.to_owned()), name)),
+            "tcp" if !rest.contains(|c: char| "@?#".contains(c) || !c.is_ascii_graphic()) => {
+                let rest = rest.trim_end_matches('/');
+                let (address, base_path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+                let authority = with_port(address);
+                let way =
+                    if tls { client(format!("tcp://{rest}")) } else { Way::Tcp(authority.clone()) };
+                Ok(Self { authority, base_path: base_path.to_owned(), ..Self::new(way, name) })
             }
-            _ => return Err(bad()),
-        };
-        Ok(Self { way, name })
+            _ => Err(bad()),
+        }
     }
+}
+
+/// Returns whether an address is Portainer's gateway, which hides the services, tasks, networks,
+/// configs and secrets that the user has no right to see.
+pub(crate) fn may_hide_objects(address: &str) -> bool {
+    address.contains("/api/endpoints/")
+}
+
+/// Describes a JSON error by its position. Its own message can quote a secret value.
+fn position(error: &serde_json::Error) -> String {
+    format!("error at line {} column {}", error.line(), error.column())
 }
 
 /// A host with Docker's port where there is none.
@@ -227,7 +263,7 @@ mod tests {
         ] {
             assert_eq!(told(Some(host), None, around), expected);
         }
-        for host in ["ssh://-oProxyCommand=x", "http://a", "fd://", "tcp://a/b", "tcp://u@a"] {
+        for host in ["ssh://-oProxyCommand=x", "http://a", "fd://", "tcp://a/b?c", "tcp://u@a"] {
             assert!(Target::find(Some(host), None, &plain).is_err(), "{host}");
         }
     }

@@ -28,6 +28,7 @@
 //! Docker Hub, the page of `elasticsearch`: a tag with a version is required; hashicorp/consul#17973.
 
 use crate::diagnostic::Severity;
+use crate::image::facts::Access;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::reference;
 use crate::rules::words::code;
@@ -55,12 +56,16 @@ const WITHOUT: &[(&str, &str)] = &[
     ("vault", "hashicorp/vault"),
 ];
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     let name = image.path.strip_prefix("library/").filter(|_| image.domain == "docker.io");
     let Some((name, now)) = WITHOUT.iter().find(|it| Some(it.0) == name) else { return };
     let tag = image.tag.as_ref();
     if image.digest.is_some() || tag.is_some_and(|it| it.text != "latest") {
+        return;
+    }
+    // The answer of the registry is newer than the table, and `image-not-found` reports it.
+    if stack.images.facts(service).is_some_and(|it| it.exists() || it.access == Access::Missing) {
         return;
     }
     let at = tag.map_or(written.place.span, |it| written.place.part(it.range.start, it.range.end));

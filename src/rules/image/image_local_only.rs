@@ -30,6 +30,7 @@
 //! `library`.
 
 use crate::diagnostic::Severity;
+use crate::image::facts::ImageFacts;
 use crate::image::{is_official, repository};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{has_one_node, reference};
@@ -47,10 +48,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     // The one node that runs it may have built it.
     if image.domain != "docker.io" || written.value.contains('/') || has_one_node(service) {
+        return;
+    }
+    if service.build.is_none() && stack.images.facts(service).is_some_and(ImageFacts::exists) {
         return;
     }
     let name = repository(&written.value);

@@ -29,6 +29,7 @@
 //! moby/moby#31169.
 
 use crate::diagnostic::Severity;
+use crate::image::facts::Access;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::reference;
 use crate::rules::words::code;
@@ -36,7 +37,7 @@ use crate::source::Named;
 use crate::stack::{Service, Stack};
 
 /// Registries whose images most people pull without a login.
-const PUBLIC: &[&str] = &[
+pub(super) const PUBLIC: &[&str] = &[
     "docker.elastic.co",
     "docker.io",
     "gcr.io",
@@ -55,13 +56,17 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     preset: Preset::All,
     check: Check::Service(check),
+    covered_by: &["registry-login-not-forwarded"],
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     let is_public = image.is_identifier() || PUBLIC.contains(&image.domain.as_str());
-    if !is_public && !found.allows(&image.domain) {
+    // With an answer from the registry, `registry-login-not-forwarded` decides.
+    let is_decided = stack.images.deploy.with_registry_auth == Some(true)
+        || stack.images.facts(service).is_some_and(|it| it.access != Access::Unknown);
+    if !is_public && !is_decided && !found.allows(&image.domain) {
         found
             .report(
                 written,

@@ -35,6 +35,7 @@
 //! Traefik's manual, "Docker Swarm" provider, "Port Detection"; traefik/traefik#5732.
 
 use crate::diagnostic::Severity;
+use crate::image::facts::ImageConfig;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::traefik::{of_service, router};
 use crate::rules::words::code;
@@ -52,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let labels = of_service(service);
     let routes = labels.iter().find(|it| {
         let name = it.name.value.to_ascii_lowercase();
@@ -63,6 +64,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         matches!(name.rsplit('.').next(), Some("port")) || name.ends_with(".server.url")
     };
     if let (Some(first), false) = (routes, labels.iter().any(names_port)) {
+        let exposed: Vec<u32> =
+            stack.images.config(service).into_iter().flat_map(ImageConfig::tcp_ports).collect();
+        let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };
         found
             .report(
                 first.name.place,
@@ -71,6 +75,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                     name = code(&service.name.value)
                 ),
             )
-            .help("add the label `traefik.http.services.NAME.loadbalancer.server.port=PORT`");
+            .help(format!(
+                "add the label `traefik.http.services.NAME.loadbalancer.server.port={port}`"
+            ));
     }
 }

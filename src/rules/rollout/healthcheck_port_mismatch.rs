@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let targets: Vec<u32> =
         service.ports.iter().filter_map(|it| it.target.as_ref()).map(|it| it.value).collect();
     let Some(it) = service.healthcheck.as_ref().filter(|_| !targets.is_empty()) else { return };
@@ -60,7 +60,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let Some((_, rest)) = asked else { continue };
         let end = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
         let Ok(port) = rest[..end].parse::<u32>() else { continue };
-        if !targets.contains(&port) {
+        let is_exposed =
+            stack.images.config(service).is_some_and(|it| it.tcp_ports().any(|it| it == port));
+        if !targets.contains(&port) && !is_exposed {
             found
                 .report(
                     word,

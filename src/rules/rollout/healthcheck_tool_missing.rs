@@ -47,8 +47,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (Some(it), Some(known)) = (&service.healthcheck, known(service)) else { return };
+    if stack.images.is_built(service) {
+        return;
+    }
     let words = match it.test.first().map(|it| it.value.as_str()) {
         Some("CMD") => it.test.get(1).map(|it| it.value.as_str()),
         Some("CMD-SHELL") => it.test.get(1).and_then(|it| it.value.split_whitespace().next()),

@@ -3,7 +3,7 @@
 //! ## Why
 //!
 //! Secrets and configs belong to root, unless `uid` sets another user. With a mode such as `0400`,
-//! other users cannot read them.
+//! other users cannot read them. The user comes from `user`, or from the `USER` of the image.
 //!
 //! ## Example
 //!
@@ -53,15 +53,19 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(user) = service.user.as_ref().filter(|it| !it.place.is_unset()) else { return };
-    let (user, group) = match user.value.split_once(':') {
-        Some((user, group)) => (user, Some(group)),
-        None => (user.value.as_str(), None),
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let user = match (&service.user, stack.images.config(service)) {
+        (Some(user), _) if !user.place.is_unset() => &user.value,
+        (None, Some(config)) => &config.user,
+        _ => return,
     };
-    // Only the image knows the number of a name.
-    let Ok(number) = user.parse::<u32>() else { return };
-    if number == 0 {
+    let (user, group) = match user.split_once(':') {
+        Some((user, group)) => (user, Some(group)),
+        None => (user.as_str(), None),
+    };
+    // The number of a named user is unknown, but only root has 0.
+    let is_number = user.parse::<u32>().is_ok();
+    if matches!(user, "" | "0" | "root") || (!is_number && service.user.is_some()) {
         return;
     }
     for it in service.secrets.iter().chain(&service.configs) {
@@ -77,24 +81,33 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let unknown = [&it.uid, &it.gid].into_iter().flatten().any(|it| it.place.is_unset());
         let of_group = group.is_none_or(|it| it == group_of_file || it.parse::<u32>().is_err());
         let readable = mode.value & 0o004 != 0
-            || (owner == user && mode.value & 0o400 != 0)
+            || ((owner == user || (!is_number && owner != "0")) && mode.value & 0o400 != 0)
             || (of_group && mode.value & 0o040 != 0);
         if unknown || readable {
             continue;
         }
-        let own = it.uid.is_none() && mode.value & 0o400 != 0;
+        let own = is_number && it.uid.is_none() && mode.value & 0o400 != 0;
         let site = found.site(mode.span()).and_then(|it| it.up()).filter(|_| own);
         let uid = New::Inline(format!("\"{user}\""));
         let patch = site.and_then(|it| it.insert(&["uid"], uid));
-        found
+        let help = if is_number {
+            format!("add `uid: \"{user}\"`, or use a mode such as `0444`")
+        } else {
+            "add `uid` with the number of this user, or use a mode such as `0444`".to_owned()
+        };
+        let shown = if is_number { user.to_owned() } else { code(user) };
+        let finding = found
             .report(
                 mode,
                 format!(
-                    "user {user} cannot read {}, which belongs to user {owner}",
+                    "user {shown} cannot read {}, which belongs to user {owner}",
                     code(text(it.source.as_ref()))
                 ),
             )
-            .help(format!("add `uid: \"{user}\"`, or use a mode such as `0444`"))
+            .help(help)
             .fix(Patch::risky(patch, "set the owner of the file"));
+        if service.user.is_none() {
+            finding.note("The `USER` of the image sets this user.");
+        }
     }
 }

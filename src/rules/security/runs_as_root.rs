@@ -31,7 +31,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::named;
+use crate::rules::services::{head, named};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
@@ -45,11 +45,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(user) = service.user.as_ref().filter(|it| !it.place.is_unset()) else { return };
-    if matches!(user.value.split(':').next(), Some("root" | "0")) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let (user, place) = match (&service.user, stack.images.config(service)) {
+        (Some(user), _) if !user.place.is_unset() => (&user.value, user.place),
+        (None, Some(config)) => (&config.user, head(service)),
+        _ => return,
+    };
+    if matches!(user.split(':').next(), Some("root" | "0")) {
         found
-            .report(user, format!("{} runs as root", named(service)))
+            .report(place, format!("{} runs as root", named(service)))
             .note("An attacker who can run code in the program is root in the container.")
             .help("use another user that the image supports, such as `user: \"1000\"`");
     }

@@ -28,6 +28,7 @@
 //! CIS Docker Benchmark 4.1.
 
 use crate::diagnostic::Severity;
+use crate::image::facts::ImageConfig;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{head, named};
 use crate::source::Named;
@@ -43,13 +44,17 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if service.user.is_none() {
-        found
-            .report(
-                head(service),
-                format!("{} does not set a user, and most images run as root", named(service)),
-            )
-            .help("add `user: \"1000\"`, or another user that the image supports");
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let config = stack.images.config(service);
+    if service.user.is_some() || config.is_some_and(|it| !it.user.is_empty()) {
+        return;
     }
+    let image = if config.is_some_and(ImageConfig::is_complete) {
+        "its image starts as root"
+    } else {
+        "most images run as root"
+    };
+    found
+        .report(head(service), format!("{} does not set a user, and {image}", named(service)))
+        .help("add `user: \"1000\"`, or another user that the image supports");
 }

@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! Docker creates a new, empty volume for each new task, for example after an update. The old
-//! volumes stay on the nodes and fill their disks.
+//! volumes stay on the nodes and fill their disks. The same happens for each `VOLUME` of the image
+//! at which the service mounts nothing.
 //!
 //! ## Example
 //!
@@ -33,8 +34,10 @@
 //! Docker's manual, "Volumes": named and anonymous volumes.
 
 use crate::diagnostic::Severity;
+use crate::image::Known;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::volume;
+use crate::rules::mounts::{holds, volume};
+use crate::rules::services::{head, known};
 use crate::rules::words::{advice, code};
 use crate::source::Named;
 use crate::stack::model::text;
@@ -46,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Storage,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_image)]),
     covered_by: &["duplicate-mount-target"],
     ..Rule::USUAL
 };
@@ -54,6 +57,36 @@ pub(crate) const RULE: Rule = Rule {
 /// Directories with packages that come with the image.
 const PACKAGES: &[&str] =
     &[".venv", "bower_components", "node_modules", "site-packages", "vendor", "venv"];
+
+/// Directories whose content a new task does not need.
+const TRANSIENT: &[&str] = &["/run", "/tmp", "/var/cache", "/var/log", "/var/run", "/var/tmp"];
+
+/// Reports the `VOLUME` paths of the image at which the service mounts nothing.
+fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(config) = stack.images.config(service) else { return };
+    let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
+    // `data-outside-volume` reports the data directory of a known product.
+    let data = known(service).filter(Known::is_keeper).and_then(|it| it.data());
+    for path in config.volumes.iter().map(|it| it.trim_end_matches('/')) {
+        let is_mounted = targets().any(|it| it.place.is_unset() || holds(path, &it.value));
+        if is_mounted || data == Some(path) || TRANSIENT.iter().any(|it| holds(it, path)) {
+            continue;
+        }
+        let parent = targets().find(|it| holds(&it.value, path));
+        let place = parent.map_or_else(|| head(service), |it| it.place);
+        let finding =
+            found.report(place, format!("each new task starts with an empty {}", code(path)));
+        finding.help(format!("mount a named volume at {}", code(path)));
+        finding.note(
+            "The image declares a `VOLUME` there, so Docker creates a new volume for each task.",
+        );
+        if parent.is_some() {
+            finding.note("A mount at a parent directory does not contain this volume.");
+        } else {
+            finding.at_most(Severity::Info);
+        }
+    }
+}
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {

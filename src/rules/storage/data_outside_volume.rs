@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(known) = known(service).filter(Known::is_keeper) else { return };
     // Where the settings decide on the folder, no volume at all is still too few.
     if known.product.kind == Kind::Quorum
@@ -76,6 +76,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         return;
     }
     let Some(path) = known.data() else { return };
+    // If the image declares the directory of another version, `anonymous-volume` checks that one.
+    let declared = stack.images.config(service).map_or(&[][..], |it| &it.volumes);
+    let is_declared = |path: &str| declared.iter().any(|it| it.trim_end_matches('/') == path);
+    if !is_declared(path) && known.product.data.iter().any(|(_, other)| is_declared(other)) {
+        return;
+    }
     // The data is elsewhere if a command, a variable or a config file says so.
     let moved = service.command.iter().flatten().any(|it| may_move(&it.value, path))
         || service.entrypoint.as_deref().is_some_and(|it| !ends_as_usual(it))

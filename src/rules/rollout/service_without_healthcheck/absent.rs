@@ -1,6 +1,7 @@
 //! An update relies on a health check that does not exist.
 
 use crate::diagnostic::Severity;
+use crate::image;
 use crate::rule::Findings;
 use crate::rules::services::{
     image, is_job, is_official, replicas, rolls_back, start_first, update,
@@ -9,8 +10,11 @@ use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if service.healthcheck.is_some() || is_job(service) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    if service.healthcheck.is_some()
+        || is_job(service)
+        || stack.images.health_check(service).is_some()
+    {
         return;
     }
     let (order, image) = (start_first(service), image(service));
@@ -24,13 +28,21 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         "{name} has no health check, so Swarm cannot detect a version that starts but does not work"
     );
     let finding = found.report(at.unwrap_or(image), message);
-    finding.help("add a `healthcheck`, unless the image already defines one");
+    // Docker's official images have no health check, also as the base of a Dockerfile.
+    let image_has_none = stack.images.config(service).map(|config| {
+        let is_official = |base: &str| image::is_official(image::repository(base));
+        config.healthcheck.is_some() || config.base.as_deref().is_none_or(is_official)
+    });
+    finding.help(if image_has_none == Some(true) {
+        "add a `healthcheck`; the image does not define one"
+    } else {
+        "add a `healthcheck`, unless the image already defines one"
+    });
     finding.note(
         "Swarm treats a task as healthy as soon as its process starts. Then it stops the old task, \
          and it does not roll back.",
     );
-    // Other images may bring a check of their own.
-    if !relies || !is_official(image) {
+    if !relies || !image_has_none.unwrap_or_else(|| is_official(image)) {
         finding.at_most(Severity::Info);
     }
 }

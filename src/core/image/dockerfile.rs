@@ -1,0 +1,200 @@
+//! Reads `HEALTHCHECK`, `USER`, `VOLUME` and `EXPOSE` from a Dockerfile.
+
+use std::collections::BTreeMap;
+
+use crate::image::facts::{HealthCheck, ImageConfig};
+use crate::value::{duration, shlex};
+
+/// The maximum number of build stages. Each stage copies the settings of its base.
+const MAX_STAGES: usize = 200;
+
+/// The maximum length of a value after its variables are expanded, in bytes.
+const MAX_VALUE: usize = 4096;
+
+/// Variables by name. `None` is a variable whose value is unknown.
+pub type Variables = BTreeMap<String, Option<String>>;
+
+#[derive(Clone, Default)]
+struct Stage {
+    name: String,
+    config: ImageConfig,
+    variables: Variables,
+}
+
+/// Returns the settings of the stage `target`, or of the last stage. `arguments` are the build
+/// arguments. Returns `None` if the Dockerfile has no such stage.
+pub fn read(text: &str, target: Option<&str>, arguments: &Variables) -> Option<ImageConfig> {
+    let mut globals = Variables::new();
+    let mut stages: Vec<Stage> = Vec::new();
+    for line in instructions(text) {
+        let (keyword, rest) = first_word(&line);
+        match (keyword.to_ascii_uppercase().as_str(), stages.last_mut()) {
+            ("FROM", _) => {
+                let stage = Stage::from(rest, &stages, &globals);
+                stages.push(stage);
+            }
+            ("ARG", None) => declare(rest, arguments, &Variables::new(), &mut globals),
+            ("ARG", Some(stage)) => declare(rest, arguments, &globals, &mut stage.variables),
+            (keyword, Some(stage)) => stage.apply(keyword, rest),
+            _ => {}
+        }
+        if stages.len() > MAX_STAGES {
+            return None;
+        }
+    }
+    let stage = match target {
+        Some(name) => stages.into_iter().find(|it| it.name.eq_ignore_ascii_case(name)),
+        None => stages.pop(),
+    };
+    stage.map(|it| it.config)
+}
+
+impl Stage {
+    /// Starts a stage from the arguments of `FROM`.
+    fn from(arguments: &str, earlier: &[Self], globals: &Variables) -> Self {
+        let mut words = arguments.split_whitespace().filter(|it| !it.starts_with("--"));
+        let base = words.next().and_then(|it| expand(it, globals)).unwrap_or_default();
+        let name = words.nth(1).unwrap_or_default().to_owned();
+        let is_base = |it: &&Self| !base.is_empty() && it.name.eq_ignore_ascii_case(&base);
+        if let Some(stage) = earlier.iter().find(is_base) {
+            return Self { name, ..stage.clone() };
+        }
+        let config =
+            ImageConfig { base: (base != "scratch").then_some(base), ..Default::default() };
+        Self { name, config, variables: Variables::new() }
+    }
+
+    fn apply(&mut self, keyword: &str, arguments: &str) {
+        match keyword {
+            "ENV" => self.set_variables(arguments),
+            "HEALTHCHECK" => self.config.healthcheck = health_check(arguments),
+            "USER" => self.config.user = self.values(arguments).pop().unwrap_or_default(),
+            "VOLUME" => {
+                let paths = self.values(arguments);
+                self.config.volumes.extend(paths);
+            }
+            "EXPOSE" => {
+                let ports = self.values(arguments);
+                self.config.exposed_ports.extend(ports);
+            }
+            _ => {}
+        }
+    }
+
+    fn set_variables(&mut self, arguments: &str) {
+        let (first, rest) = first_word(arguments);
+        let pairs =
+            if first.contains('=') { words(arguments) } else { vec![format!("{first}={rest}")] };
+        for (name, value) in pairs.iter().filter_map(|it| it.split_once('=')) {
+            self.variables.insert(name.to_owned(), expand(value, &self.variables));
+        }
+    }
+
+    /// Returns the expanded arguments. An unknown one is left out, and makes the config incomplete.
+    fn values(&mut self, arguments: &str) -> Vec<String> {
+        let written = serde_json::from_str(arguments).unwrap_or_else(|_| words(arguments));
+        let known: Vec<_> = written.iter().filter_map(|it| expand(it, &self.variables)).collect();
+        if known.len() < written.len() {
+            self.config.base.get_or_insert_default();
+        }
+        known
+    }
+}
+
+/// Declares the variables of an `ARG` instruction.
+fn declare(line: &str, arguments: &Variables, globals: &Variables, variables: &mut Variables) {
+    for word in words(line) {
+        let (name, default) = match word.split_once('=') {
+            Some((name, value)) => (name, expand(value, variables)),
+            None => (word.as_str(), globals.get(&word).cloned().flatten()),
+        };
+        variables.insert(name.to_owned(), arguments.get(name).cloned().unwrap_or(default));
+    }
+}
+
+/// Reads the arguments of `HEALTHCHECK`. Returns `None` if Docker would refuse them.
+fn health_check(arguments: &str) -> Option<HealthCheck> {
+    let mut check = HealthCheck::default();
+    let (mut word, mut rest) = first_word(arguments);
+    while let Some((option, value)) = word.strip_prefix("--").and_then(|it| it.split_once('=')) {
+        let time = || duration::read(value.trim_matches(['"', '\''])).ok();
+        match option {
+            "interval" => check.interval = time()?,
+            "start-period" => check.start_period = time()?,
+            "start-interval" => check.start_interval = time()?,
+            _ => {}
+        }
+        (word, rest) = first_word(rest);
+    }
+    check.test = match word.to_ascii_uppercase().as_str() {
+        "NONE" => vec!["NONE".to_owned()],
+        "CMD" => match serde_json::from_str::<Vec<String>>(rest) {
+            Ok(command) => ["CMD".to_owned()].into_iter().chain(command).collect(),
+            Err(_) => vec!["CMD-SHELL".to_owned(), rest.to_owned()],
+        },
+        _ => return None,
+    };
+    Some(check)
+}
+
+/// Expands `$NAME`, `${NAME}` and `${NAME:-default}`. Returns `None` if a value is unknown.
+fn expand(word: &str, variables: &Variables) -> Option<String> {
+    let mut parts = word.split('$');
+    let mut expanded = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let end = part.find(|c: char| !c.is_ascii_alphanumeric() && c != '_');
+        let (expression, after) = match part.strip_prefix('{') {
+            Some(braced) => braced.split_once('}')?,
+            None => part.split_at(end.unwrap_or(part.len())),
+        };
+        let (name, default) = expression.split_once(":-").unwrap_or((expression, ""));
+        let value = variables.get(name)?.as_deref()?;
+        expanded.push_str(if value.is_empty() { default } else { value });
+        expanded.push_str(after);
+        if expanded.len() > MAX_VALUE {
+            return None;
+        }
+    }
+    Some(expanded)
+}
+
+fn words(text: &str) -> Vec<String> {
+    shlex::words(text).unwrap_or_default()
+}
+
+fn first_word(text: &str) -> (&str, &str) {
+    let (word, rest) = text.trim().split_once(char::is_whitespace).unwrap_or((text.trim(), ""));
+    (word, rest.trim_start())
+}
+
+/// Returns the instructions, each as one line, without comments and here-documents.
+fn instructions(text: &str) -> Vec<String> {
+    let text = text.trim_start_matches('\u{feff}');
+    let mut directives = text.lines().map_while(|it| it.strip_prefix('#'));
+    let has_backtick = directives.any(|it| it.replace(' ', "").eq_ignore_ascii_case("escape=`"));
+    let escape = if has_backtick { '`' } else { '\\' };
+    let (mut instructions, mut current) = (Vec::new(), String::new());
+    let mut lines = text.lines().map(str::trim_end);
+    while let Some(line) = lines.next() {
+        if line.is_empty() || line.trim_start().starts_with('#') {
+            continue;
+        }
+        if let Some(start) = line.strip_suffix(escape) {
+            current.push_str(start);
+            continue;
+        }
+        current.push_str(line);
+        for delimiter in current.split_whitespace().filter_map(heredoc_delimiter) {
+            lines.find(|it| it.trim_start() == delimiter);
+        }
+        instructions.push(std::mem::take(&mut current));
+    }
+    instructions.push(current);
+    instructions
+}
+
+/// Returns `EOF` for words such as `<<EOF` and `<<-"EOF"`.
+fn heredoc_delimiter(word: &str) -> Option<&str> {
+    let name = word.strip_prefix("<<")?.trim_start_matches('-').trim_matches(['"', '\'']);
+    name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_').then_some(name)
+}

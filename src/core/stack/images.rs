@@ -1,0 +1,99 @@
+//! The one lookup for facts about the image of a service: the registry first, then the Dockerfile.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use std::sync::Arc;
+
+use crate::image::dockerfile;
+use crate::image::facts::{DeployImages, HealthCheck, ImageConfig, ImageFacts};
+use crate::source::{self, Named, Spanned};
+use crate::stack::model::{Build, Service, Text, is_true};
+use crate::stack::{Input, Stack};
+
+/// The maximum size of a Dockerfile that is read, in bytes.
+const MAX_DOCKERFILE: u64 = 256 * 1024;
+
+/// Everything that is known about the images of a stack.
+#[derive(Clone, Debug, Default)]
+pub struct StackImages {
+    pub deploy: Arc<DeployImages>,
+    /// The settings from the Dockerfile of each service with `build`, by the name of the service.
+    dockerfiles: BTreeMap<String, ImageConfig>,
+    /// The images of the services with `build`.
+    built: BTreeSet<String>,
+}
+
+impl StackImages {
+    /// Takes the results of lookups from the environment, and reads the Dockerfiles.
+    pub(super) fn new(stack: &Stack, input: &Input) -> Self {
+        let dockerfiles = stack.services.iter().filter_map(|service| {
+            Some((service.name.value.clone(), read_dockerfile(service.build.as_ref()?, input)?))
+        });
+        let built = stack.services.iter().filter(|it| it.build.is_some());
+        Self {
+            deploy: input.environment.images().clone(),
+            dockerfiles: dockerfiles.collect(),
+            built: built.filter_map(|it| Some(it.image.as_ref()?.value.clone())).collect(),
+        }
+    }
+
+    /// Returns whether this or another service of the stack builds the image of a service.
+    pub fn is_built(&self, service: &Service) -> bool {
+        service.image.as_ref().is_some_and(|it| self.built.contains(&it.value))
+    }
+
+    /// Returns the result of looking up the image of a service.
+    pub fn facts(&self, service: &Service) -> Option<&ImageFacts> {
+        self.deploy.images.get(known(service.image.as_ref()?)?)
+    }
+
+    /// Returns the config of the image from the registry, or else from the Dockerfile.
+    pub fn config(&self, service: &Named<Service>) -> Option<&ImageConfig> {
+        let from_registry = self.facts(service).and_then(|it| it.config.as_ref());
+        from_registry.or_else(|| self.dockerfiles.get(&service.name.value))
+    }
+
+    /// Returns the check that the Engine runs: that of the stack file, completed by that of the
+    /// image. Returns `None` if no check with a command is known.
+    pub fn health_check(&self, service: &Named<Service>) -> Option<HealthCheck> {
+        let time = |it: &Option<Spanned<i64>>| it.as_ref().map_or(0, |it| it.value);
+        let own = match &service.healthcheck {
+            Some(check) if is_true(&check.disable) => return None,
+            Some(check) => HealthCheck {
+                test: check.test.iter().map(|it| it.value.clone()).collect(),
+                interval: time(&check.interval),
+                start_period: time(&check.start_period),
+                start_interval: time(&check.start_interval),
+            },
+            None => HealthCheck::default(),
+        };
+        let check = match self.config(service).and_then(|it| it.healthcheck.as_ref()) {
+            Some(inherited) => own.or(inherited),
+            None => own,
+        };
+        check.runs().then_some(check)
+    }
+}
+
+/// Returns a value unless it depends on a variable whose value is unknown.
+fn known(text: &Text) -> Option<&str> {
+    (!text.place.is_unset()).then_some(text.value.as_str())
+}
+
+/// Returns `None` if the Dockerfile is unknown, remote, missing or too large.
+fn read_dockerfile(build: &Build, input: &Input) -> Option<ImageConfig> {
+    let context = build.context.as_ref().map_or(Some("."), known)?;
+    let name = build.dockerfile.as_ref().map_or(Some("Dockerfile"), known)?;
+    let target = match &build.target {
+        Some(target) => Some(known(target)?),
+        None => None,
+    };
+    let path = source::clean(&input.working_dir.join(Path::new(context)).join(name));
+    input.disk.size(&path).ok().filter(|it| *it <= MAX_DOCKERFILE)?;
+    let bytes = input.disk.read(&path).ok()?;
+    let arguments = build.args.iter().map(|argument| {
+        let value = argument.value.as_ref().and_then(known).map(str::to_owned);
+        (argument.name.value.clone(), value)
+    });
+    dockerfile::read(&String::from_utf8_lossy(&bytes), target, &arguments.collect())
+}

@@ -1,0 +1,83 @@
+//! Registry does not have the image.
+//!
+//! ## Why
+//!
+//! The deploy succeeds, but the nodes reject each new task with "No such image". An update stops
+//! the old task first, so a service with one replica is down. This rule needs `--images`, or
+//! `--live` with `plan` or `diff`.
+//!
+//! ## Example
+//!
+//! The registry reports:
+//!
+//! ```json registry.json
+//! {"images": {"registry.example.com/shop:4.20": {"access": "missing"}}}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: registry.example.com/shop:4.20
+//! ```
+//!
+//! ## Fix
+//!
+//! Correct the tag, or push the image before the deploy:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: registry.example.com/shop:4.2
+//! ```
+//!
+//! ## Source
+//!
+//! Measured with Docker Engine 28.5.2 and 29.7.2. An image that a service of the stack builds is
+//! not reported, because it is usually checked before it is pushed.
+
+use crate::diagnostic::Severity;
+use crate::image::facts::Access;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::services::reference;
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::model::Text;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "image-not-found",
+    summary: "registry does not have the image",
+    group: Group::Image,
+    severity: Severity::Error,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let is_missing = stack.images.facts(service).is_some_and(|it| it.access == Access::Missing);
+    let Some((written, image)) = reference(service).filter(|_| is_missing) else { return };
+    if stack.images.is_built(service) {
+        return;
+    }
+    let version = match (&image.digest, &image.tag) {
+        (Some(_), _) => "with this digest".to_owned(),
+        (None, tag) => {
+            format!("with the tag {}", code(tag.as_ref().map_or("latest", |it| &it.text)))
+        }
+    };
+    let name = code(&image.familiar_name());
+    let finding = found.report(written, format!("the registry has no image {name} {version}"));
+    finding
+        .note("The deploy succeeds, but the nodes cannot pull the image, so no new task starts.");
+    finding.help("correct the name or the tag, or push the image before the deploy");
+    if depends_on_guess(written, stack) {
+        finding.at_most(Severity::Warning);
+    }
+}
+
+/// Returns whether the deploy can give a variable in the name another value than it has here.
+fn depends_on_guess(image: &Text, stack: &Stack) -> bool {
+    let mut variables = stack.variables.iter().filter(|it| it.place.span == image.place.span);
+    variables.any(|it| stack.assumed.contains(&it.name) || (!it.is_set && stack.unknown.variables))
+}

@@ -1,0 +1,160 @@
+//! Image is not built for the platform of the nodes.
+//!
+//! ## Why
+//!
+//! If no suitable node has a platform of the image, the tasks stay pending, and an update neither
+//! pauses nor rolls back. With `--resolve-image never` or a single OCI manifest, Swarm does not know
+//! the platform, and the tasks fail on each node that has another one. This rule needs the nodes,
+//! and `--images` or `--live` with `plan` or `diff`.
+//!
+//! ## Example
+//!
+//! The registry reports:
+//!
+//! ```json registry.json
+//! {"images": {"example/shop:4.2": {"platforms": [{"os": "linux", "architecture": "arm64"}]}}}
+//! ```
+//!
+//! ```yaml nodes.yml
+//! nodes:
+//!   m1: {role: manager, arch: x86_64}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//! ```
+//!
+//! ## Fix
+//!
+//! Build the image with `docker buildx build --platform linux/amd64,linux/arm64`, or add a node
+//! with its platform. A node without `arch` in the inventory counts as `x86_64`:
+//!
+//! ```yaml nodes.yml good
+//! nodes:
+//!   m1: {role: manager, arch: aarch64}
+//! ```
+//!
+//! ## Source
+//!
+//! SwarmKit, `PlatformFilter` in `manager/scheduler/filter.go`. Measured with Docker Engine 28.5.2
+//! and 29.7.2.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::Node;
+use crate::diagnostic::Severity;
+use crate::image::facts::{ImageFacts, ImagePlatform};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::placement::placing::eligible;
+use crate::rules::services::{head, named, replicas};
+use crate::rules::words::together;
+use crate::source::Named;
+use crate::stack::Service;
+use crate::swarm::images;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "image-platform-unsupported",
+    summary: "image is not built for the platform of the nodes",
+    group: Group::Image,
+    severity: Severity::Error,
+    preset: Preset::Default,
+    check: Check::Placement(check),
+    ..Rule::USUAL
+};
+
+/// The suitable nodes of a service that cannot run its image.
+struct Mismatch<'a> {
+    facts: &'a ImageFacts,
+    /// The platforms of those nodes.
+    platforms: BTreeSet<String>,
+    /// Whether no suitable node can run the image.
+    is_total: bool,
+    /// Whether the scheduler knows the platforms, and avoids those nodes.
+    is_avoided: bool,
+}
+
+fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+    let Some(mismatch) = mismatch(service, deployment) else { return };
+    let Mismatch { facts, platforms, is_total, is_avoided } = mismatch;
+    if (is_avoided && !is_total) || replicas(service) == Some(0) {
+        return;
+    }
+    let offered: Vec<String> = facts.platforms.iter().map(ToString::to_string).collect();
+    let message = format!(
+        "the image of {} is for {}, but {} are {}",
+        named(service),
+        together(offered.iter().map(String::as_str)),
+        if is_total { "its nodes" } else { "some of its nodes" },
+        together(platforms.iter().map(String::as_str))
+    );
+    let finding = found.report(head(service), message);
+    finding.help(if is_total {
+        "build the image for the platform of the nodes, with `docker buildx build --platform`"
+    } else {
+        "add a constraint on `node.platform.arch`, or build the image for all platforms"
+    });
+    if is_avoided {
+        finding.note("The tasks stay pending. An update stops the old task first, and never ends.");
+    } else {
+        finding.note(
+            "Swarm does not learn the platform of this image. Its tasks fail on such a node, unless \
+             the node emulates the platform.",
+        );
+    }
+    // The next build can replace the image in the registry.
+    if !is_avoided || deployment.stack.images.is_built(service) {
+        finding.at_most(Severity::Warning);
+    }
+}
+
+/// Returns whether the platforms of the image keep the tasks from every suitable node.
+pub(in crate::rules) fn excludes_all_nodes(
+    service: &Named<Service>,
+    deployment: &Deployment,
+) -> bool {
+    mismatch(service, deployment).is_some_and(|it| it.is_total && it.is_avoided)
+}
+
+fn mismatch<'a>(service: &Named<Service>, deployment: &Deployment<'a>) -> Option<Mismatch<'a>> {
+    let known = &deployment.stack.images;
+    let facts = known.facts(service).filter(|it| !it.platforms.is_empty())?;
+    let sent = images::platforms(facts);
+    let is_avoided = !known.deploy.never_resolves
+        && !sent.is_empty()
+        && sent.iter().all(|it| !it.architecture.is_empty());
+    let nodes = eligible(service, deployment.cluster);
+    let platforms: Vec<_> = nodes.iter().filter_map(|it| platform_of(it)).collect();
+    let runs_on = |node: &ImagePlatform| {
+        facts
+            .platforms
+            .iter()
+            .any(|image| image == node || (!is_avoided && is_compatible(image, node)))
+    };
+    let unfit: Vec<_> = platforms.iter().filter(|it| !runs_on(it)).collect();
+    (!unfit.is_empty()).then(|| Mismatch {
+        facts,
+        is_total: unfit.len() == nodes.len(),
+        platforms: unfit.iter().map(ToString::to_string).collect(),
+        is_avoided,
+    })
+}
+
+/// Returns the platform of a node in the spelling of images.
+fn platform_of(node: &Node) -> Option<ImagePlatform> {
+    let platform = node.platform.as_ref()?;
+    let architecture = match platform.arch.as_str() {
+        "x86_64" => "amd64",
+        "aarch64" => "arm64",
+        arch if arch.starts_with("armv") => "arm",
+        arch => arch,
+    };
+    Some(ImagePlatform { os: platform.os.clone(), architecture: architecture.to_owned() })
+}
+
+/// Returns whether a node can run a 32-bit image of its own family.
+fn is_compatible(image: &ImagePlatform, node: &ImagePlatform) -> bool {
+    let pair = (image.architecture.as_str(), node.architecture.as_str());
+    image.os == node.os && matches!(pair, ("386", "amd64" | "i386" | "i686") | ("arm", "arm64"))
+}

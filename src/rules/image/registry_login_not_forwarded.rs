@@ -1,0 +1,101 @@
+//! Deploy does not give the nodes the registry login.
+//!
+//! ## Why
+//!
+//! `docker login` applies only to the machine that deploys. Without `--with-registry-auth`, the
+//! nodes cannot pull a private image, and report "No such image". A service that already runs keeps
+//! its stored login, but loses the digest of its image and restarts.
+//!
+//! ## Example
+//!
+//! The deploy script logs in, or `--images` finds that the image is private:
+//!
+//! ```json registry.json
+//! {"images": {"registry.example.com/shop:4.2": {"access": "private"}}, "with_registry_auth": false}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: registry.example.com/shop:4.2
+//! ```
+//!
+//! ## Fix
+//!
+//! Deploy with `docker stack deploy --with-registry-auth`:
+//!
+//! ```json registry.json good
+//! {"images": {"registry.example.com/shop:4.2": {"access": "private"}}, "with_registry_auth": true}
+//! ```
+//!
+//! ## Source
+//!
+//! Measured with Docker Engine 28.5.2 and 29.7.2. Reported in moby/moby#30184 and moby/moby#31534.
+
+use crate::diagnostic::Severity;
+use crate::image::facts::{Access, ScriptLogin};
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::image::registry_login_needed::PUBLIC;
+use crate::rules::services::{has_one_node, reference};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::{Service, Stack};
+use crate::value::image::Image;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "registry-login-not-forwarded",
+    summary: "deploy does not give the nodes the registry login",
+    group: Group::Image,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let deploy = &stack.images.deploy;
+    if deploy.with_registry_auth == Some(true) {
+        return;
+    }
+    let Some((written, image)) = reference(service) else { return };
+    let name = || code(&image.familiar_name());
+    let lacks_flag = deploy.with_registry_auth == Some(false);
+    let (message, is_likely) = match stack.images.facts(service).map(|it| it.access) {
+        Some(Access::Private) => {
+            (format!("{} is private, so nodes can pull it only with a login", name()), lacks_flag)
+        }
+        // A name without a slash is not a private image, and `image-local-only` reports it.
+        Some(Access::Denied) if written.value.contains('/') && !stack.images.is_built(service) => (
+            format!("{} is private or does not exist, so nodes cannot pull it", name()),
+            lacks_flag,
+        ),
+        // The one node of a service can be the machine that logs in and pulls.
+        None | Some(Access::Unknown)
+            if lacks_flag
+                && deploy.logins.iter().any(|login| is_for(login, image))
+                && !has_one_node(service) =>
+        {
+            let registry = code(&image.domain);
+            let message =
+                format!("the deploy logs in to {registry}, but the nodes do not get the login");
+            (message, !PUBLIC.contains(&image.domain.as_str()))
+        }
+        _ => return,
+    };
+    let finding = found.report(written, message);
+    if lacks_flag {
+        finding.help("add `--with-registry-auth` to `docker stack deploy`");
+    } else {
+        finding.help("deploy with `--with-registry-auth`, after `docker login`");
+    }
+    if !is_likely {
+        finding.at_most(Severity::Info);
+    }
+}
+
+/// Returns whether a login can be needed for an image. On Docker Hub, it must be the image's owner.
+fn is_for(login: &ScriptLogin, image: &Image) -> bool {
+    let owner = image.path.split('/').next();
+    login.registry == image.domain
+        && (image.domain != "docker.io" || login.user.as_deref() == owner)
+}

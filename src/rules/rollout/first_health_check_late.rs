@@ -1,0 +1,89 @@
+//! First health check runs after several minutes.
+//!
+//! ## Why
+//!
+//! A new task gets no traffic until its first health check passes, and Docker runs that check only
+//! after one `interval`. With one replica, the service is down for this time after each update and
+//! each crash. The interval can also come from the `HEALTHCHECK` of the image.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     healthcheck:
+//!       test: [CMD, /probe]
+//!       interval: 20m
+//! ```
+//!
+//! ## Fix
+//!
+//! Use a shorter `interval`, or add a `start_period`. During this period, Docker 25 and newer check
+//! every 5s, or every `start_interval`:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     healthcheck:
+//!       test: [CMD, /probe]
+//!       interval: 20m
+//!       start_period: 2m
+//! ```
+//!
+//! ## Source
+//!
+//! Docker Engine, `monitor` in `daemon/health.go`. Reported in moby/moby#33410 and moby/moby#35126.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::services::{head, is_job, named};
+use crate::source::Named;
+use crate::stack::{Service, Stack};
+use crate::value::duration;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "first-health-check-late",
+    summary: "first health check runs after several minutes",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+/// The longest wait that is not reported, in nanoseconds.
+const MAX_WAIT: i64 = 120 * 1_000_000_000;
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(check) = stack.images.health_check(service).filter(|_| !is_job(service)) else {
+        return;
+    };
+    let own = service.healthcheck.as_ref();
+    let mut times = own.iter().flat_map(|it| [&it.interval, &it.start_period, &it.start_interval]);
+    if times.any(|time| time.as_ref().is_some_and(|it| it.place.is_unset())) {
+        return;
+    }
+    let (wait, written, help) = if check.start_period > 0 {
+        let written = own.and_then(|it| it.start_interval.as_ref());
+        (check.start_interval, written, "use a shorter `start_interval`, such as `5s`")
+    } else {
+        let written = own.and_then(|it| it.interval.as_ref());
+        let help = "add `start_period: 2m` to `healthcheck`, or set a shorter `interval`";
+        (check.interval, written, help)
+    };
+    if wait <= MAX_WAIT {
+        return;
+    }
+    let wait = duration::format(wait).replace("m0s", "m").replace("h0m", "h");
+    let message = format!(
+        "a new task of {} gets no traffic until its first health check, after {wait}",
+        named(service)
+    );
+    let finding = found.report(written.map_or_else(|| head(service), |it| it.place), message);
+    finding.help(help);
+    if written.is_none() {
+        finding.note("The `HEALTHCHECK` of the image sets this interval.");
+    }
+}

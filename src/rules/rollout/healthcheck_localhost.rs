@@ -1,0 +1,95 @@
+//! Health check uses IPv6, but the server listens on IPv4.
+//!
+//! ## Why
+//!
+//! In Alpine, `localhost` resolves to `::1` first, and the `wget` of BusyBox does not try the next
+//! address. A server that listens on `0.0.0.0` refuses this connection. Each check fails, and Swarm
+//! replaces the task again and again.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: node:24-alpine
+//!     command: [node, /srv/server.js]
+//!     environment: {HOST: 0.0.0.0}
+//!     healthcheck:
+//!       test: [CMD, wget, -q, --spider, "http://localhost:3000/"]
+//! ```
+//!
+//! ## Fix
+//!
+//! Write the IPv4 address:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: node:24-alpine
+//!     command: [node, /srv/server.js]
+//!     environment: {HOST: 0.0.0.0}
+//!     healthcheck:
+//!       test: [CMD, wget, -q, --spider, "http://127.0.0.1:3000/"]
+//! ```
+//!
+//! ## Source
+//!
+//! Reported in wallabag/docker#407 and dsgnr/portchecker.io#362. Programs in Go and Java also accept
+//! IPv6 when they listen on `0.0.0.0`.
+
+use crate::diagnostic::Severity;
+use crate::image;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::health::HealthCommand;
+use crate::rules::services;
+use crate::source::Named;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "healthcheck-localhost",
+    summary: "health check uses IPv6, but the server listens on IPv4",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+/// Runtimes whose servers accept only IPv4 when they listen on `0.0.0.0`.
+const IPV4_RUNTIMES: &[&str] =
+    &["denoland/deno", "elixir", "node", "oven/bun", "php", "python", "ruby", "rust"];
+
+/// Runtimes whose servers accept both versions of IP on that address.
+const DUAL_STACK_RUNTIMES: &[&str] = &["amazoncorretto", "eclipse-temurin", "golang", "openjdk"];
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(command) = HealthCommand::for_service(service, stack) else { return };
+    let has_alternative = command.runs("curl") || command.hosts().any(|it| it == "127.0.0.1");
+    if !command.runs("wget") || has_alternative || !command.hosts().any(|it| it == "localhost") {
+        return;
+    }
+    let base = stack.images.config(service).and_then(|it| it.base.as_deref());
+    let Some(name) = base.or(services::image(service).map(|it| it.value.as_str())) else { return };
+    let repository = image::repository(name);
+    let is_alpine = image::tag(name).is_some_and(|it| it.contains("alpine"));
+    if !is_alpine || DUAL_STACK_RUNTIMES.contains(&repository) || image::known(name).is_some() {
+        return;
+    }
+    let values = service.environment.iter().filter_map(|it| it.value.as_ref());
+    let mut texts = values.chain(service.command.iter().chain(&service.entrypoint).flatten());
+    let has_any_address = |text: &str| {
+        text.split(|c: char| !c.is_ascii_digit() && !"./".contains(c))
+            .any(|it| it.trim_start_matches('/') == "0.0.0.0")
+    };
+    let Some(address) = texts.find(|it| has_any_address(&it.value)) else { return };
+    let finding = found.report(
+        command.place_of("localhost"),
+        "`wget` connects to `localhost` over IPv6, but the server listens only on IPv4",
+    );
+    finding.related(address.span(), "the address of the server");
+    finding.help("use `127.0.0.1` instead of `localhost` in the health check");
+    // An image of your own can contain GNU wget, or a server that also accepts IPv6.
+    if base.is_some() || !IPV4_RUNTIMES.contains(&repository) {
+        finding.at_most(Severity::Info);
+    }
+}

@@ -1,0 +1,107 @@
+//! Health check goes through the reverse proxy.
+//!
+//! ## Why
+//!
+//! A task gets no traffic before it is healthy, so a check that requests the public name of its own
+//! service never reaches this task. During an update, an old task answers instead. When no task
+//! runs, the check always fails and the service cannot start.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     healthcheck:
+//!       test: [CMD, curl, -f, "https://shop.example.com/ping"]
+//!     deploy:
+//!       labels:
+//!         traefik.http.routers.shop.rule: Host(`shop.example.com`)
+//!         traefik.http.services.shop.loadbalancer.server.port: "8080"
+//! ```
+//!
+//! ## Fix
+//!
+//! Request the container itself. If the program needs the public name, send it as a header:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     healthcheck:
+//!       test: [CMD, curl, -f, -H, "Host: shop.example.com", "http://127.0.0.1:8080/ping"]
+//!     deploy:
+//!       labels:
+//!         traefik.http.routers.shop.rule: Host(`shop.example.com`)
+//!         traefik.http.services.shop.loadbalancer.server.port: "8080"
+//! ```
+//!
+//! ## Source
+//!
+//! moby/moby#35451. Reported in AUBGTheHUB/monolith#946.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::health::HealthCommand;
+use crate::rules::traefik;
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::model::text;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "healthcheck-through-proxy",
+    summary: "health check goes through the reverse proxy",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(command) = HealthCommand::for_service(service, stack) else { return };
+    // With these options, curl connects to another address than the URL names.
+    let is_redirected = |word: &str| {
+        ["--resolve", "--connect-to", "--unix-socket"].iter().any(|it| word.starts_with(it))
+    };
+    let names = public_names(service);
+    if names.is_empty() || command.words().any(is_redirected) {
+        return;
+    }
+    let is_local = |host: &str| {
+        text(service.hostname.as_ref()) == host
+            || host.ends_with(".localhost")
+            || service.extra_hosts.iter().any(|it| it.value.split([':', '=']).next() == Some(host))
+    };
+    let is_public = |host: &&str| names.iter().any(|it| it.eq_ignore_ascii_case(host));
+    let Some(host) = command.hosts().filter(is_public).find(|it| !is_local(it)) else { return };
+    let subject =
+        if command.is_inherited() { "the image's health check" } else { "the health check" };
+    found
+        .report(
+            command.place_of(host),
+            format!("{subject} requests {}, the public name of this service", code(host)),
+        )
+        .note("The proxy sends no traffic to a task before it is healthy, so the first task fails.")
+        .help("use `127.0.0.1` and the port of the container in the `test` of `healthcheck`");
+}
+
+/// Returns the host names under which Traefik, Caddy or nginx-proxy route to the whole service.
+fn public_names(service: &Service) -> Vec<&str> {
+    // With a condition on the path, another service can answer for the same host.
+    let rules = traefik::of_service(service).into_iter().filter(|label| {
+        label.name.value.to_ascii_lowercase().ends_with(".rule")
+            && !label.value.value.contains("Path")
+    });
+    let caddy = service.deploy.iter().flat_map(|it| &it.labels).filter(|label| {
+        label.name.value.trim_end_matches(|c: char| c.is_ascii_digit() || c == '_') == "caddy"
+    });
+    let variables = service.environment.iter().filter(|it| it.name.value == "VIRTUAL_HOST");
+    let values = rules.chain(caddy).map(|it| &it.value);
+    let values = values.chain(variables.filter_map(|it| it.value.as_ref()));
+    let words = values
+        .filter(|it| !it.place.is_unset())
+        .flat_map(|it| it.value.split(|c: char| !c.is_alphanumeric() && !".-".contains(c)));
+    words.filter(|it| it.contains('.') && it.contains(char::is_alphabetic)).collect()
+}
