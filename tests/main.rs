@@ -26,6 +26,7 @@ mod explain;
 mod fix;
 mod formats;
 mod hidden;
+mod images;
 mod input;
 mod large;
 mod live;

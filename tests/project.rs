@@ -152,7 +152,8 @@ fn files_say_what_they_hold() {
 #[test]
 fn tables_about_images_have_a_day() {
     // What is no table, or is read by a file with a day.
-    let others = ["mod.rs", "product.rs", "version.rs", "end_of_life.rs"];
+    let others =
+        ["mod.rs", "dockerfile.rs", "facts.rs", "product.rs", "version.rs", "end_of_life.rs"];
     let others = others.into_iter().chain([
         "official.txt",
         "file_variables.tsv",

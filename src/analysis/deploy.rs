@@ -16,8 +16,8 @@ use crate::rules;
 use crate::scheduler::{self, Options};
 use crate::source::Sources;
 use crate::stack::Stack;
-use crate::swarm::convert;
 use crate::swarm::spec::Specs;
+use crate::swarm::{convert, images};
 
 /// Runs the rules about the stack on the nodes that there are.
 pub(super) fn deploy(
@@ -40,6 +40,9 @@ pub(super) fn deploy(
     let mut known = Cow::Borrowed(all);
     if all.services.keys().any(|it| is_left_out(it)) {
         known.to_mut().services.retain(|name, _| !is_left_out(name));
+    }
+    if !stack.images.deploy.images.is_empty() {
+        images::add_facts(stack, known.to_mut());
     }
     let specs = known.as_ref();
     let services: Vec<_> = specs.services.values().collect();

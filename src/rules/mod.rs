@@ -12,6 +12,7 @@
 //! - A block with a file's name belongs to the examples that follow, up to a block of the same
 //!   name: ` ```yaml nodes.yml ` (the inventory), ` ```yaml override.yml ` (merged into the stack),
 //!   ` ```yaml live.yml ` (the running swarm, which the inventory is compared with),
+//!   ` ```json registry.json ` (the results of looking up images),
 //!   ` ```yaml blog.yml ` (another stack, which the same script deploys),
 //!   ` ```yaml old.yml ` (the stack as it was deployed; its files are looked for in `old/` first),
 //!   ` ```toml settings.toml `, ` ```env web.env `. The verdict comes after the name and is on the
@@ -52,6 +53,7 @@ mod files;
 mod fixes;
 mod former;
 mod hosts;
+mod health;
 mod inventory_facts;
 mod list;
 mod mounts;

@@ -132,9 +132,10 @@ pub(super) fn update(service: &Service) -> Option<&UpdateConfig> {
     service.deploy.as_ref()?.update_config.as_ref()
 }
 
-/// Whether the file gives the service a check of its health. The image may bring one as well.
-pub(super) fn is_checked(service: &Service) -> bool {
+/// Whether the file gives the service a health check, or the image is known to have one.
+pub(super) fn is_checked(service: &Named<Service>, stack: &Stack) -> bool {
     service.healthcheck.as_ref().is_some_and(|it| !it.test.is_empty())
+        || stack.images.health_check(service).is_some()
 }
 
 /// The services on each network.

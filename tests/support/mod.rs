@@ -175,6 +175,10 @@ impl Case {
                 let variables: BTreeMap<_, _> = serde_json::from_str(&text()).unwrap();
                 self.environment = variables.into();
             }
+            "registry.json" => {
+                let images = serde_json::from_str(&text()).unwrap();
+                self.environment = self.environment.clone().with_images(images);
+            }
             "tracked.txt" => {
                 self.tracked = text().lines().map(|it| Path::new(FOLDER).join(it)).collect();
             }

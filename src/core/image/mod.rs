@@ -2,7 +2,11 @@
 //! versions have ended. What a table does not hold is not known.
 
 mod agent;
+#[doc(hidden)]
+pub mod dockerfile;
 mod end_of_life;
+#[doc(hidden)]
+pub mod facts;
 mod file_variable;
 mod newest;
 mod offered;

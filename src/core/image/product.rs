@@ -132,15 +132,27 @@ impl Known<'_> {
         self.tag.is_some_and(|it| it.contains("alpine"))
     }
 
+    /// Whether the tag certainly names a version before this one. The tag `2` is not before 2.11.
+    fn is_before(&self, first: &[u32]) -> bool {
+        let own = self.tag.map(version).unwrap_or_default();
+        own.iter()
+            .zip(first)
+            .find(|(own, first)| own != first)
+            .is_some_and(|(own, first)| own < first)
+    }
+
     /// Whether a program is known not to be in the image.
     pub fn lacks(&self, program: &str) -> bool {
         let tool = match program {
+            // Caddy's image has curl since 2.11.
+            "curl" if self.product.names == ["caddy"] && !self.is_before(&[2, 11]) => Tool::Present,
             "curl" => self.product.curl,
             "wget" => self.product.wget,
             _ => Tool::Unknown,
         };
         match tool {
-            Tool::Absent => true,
+            // Every variant on Alpine has the wget of BusyBox.
+            Tool::Absent => program != "wget" || !self.is_alpine(),
             Tool::OnAlpine => !self.is_alpine() && self.tag.is_some(),
             Tool::Unknown | Tool::Present => false,
         }

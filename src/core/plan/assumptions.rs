@@ -1,6 +1,7 @@
 //! What a plan assumes of containers: how long they take to start and to stop.
 
 use crate::rollout::Behaviour;
+use crate::swarm::images;
 use crate::swarm::spec::{HealthConfig, PortConfig, ServiceSpec};
 
 /// What nobody knows before, in milliseconds.
@@ -31,7 +32,7 @@ impl Default for Assumptions {
 pub fn usual(spec: &ServiceSpec, it: Assumptions) -> Behaviour {
     let container = &spec.task_template.container_spec;
     let grace = container.stop_grace_period.map_or(10_000, |it| (it / 1_000_000).max(0) as u64);
-    let start = container.healthcheck.as_ref().map_or(it.start, |check| healthy(check, it.start));
+    let start = images::health_check(spec).map_or(it.start, |check| healthy(&check, it.start));
     let wait = if is_in_network(spec) { WITHDRAWAL } else { 0 };
     Behaviour { prepare: it.pull, start, stop: wait + it.stop.min(grace), fault: None }
 }

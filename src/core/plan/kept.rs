@@ -3,6 +3,7 @@
 //! on is gone. But nothing said is not the same as the default said: `restart_policy: {}` where there
 //! was none replaces every task.
 
+use crate::swarm::images;
 use crate::swarm::spec::{
     BindOptions, ContainerSpec, DnsConfig, EndpointSpec, JobMode, Mode, Mount, NetworkAttachment,
     Placement, RestartPolicy, ServiceSpec, UpdateConfig,
@@ -14,11 +15,16 @@ use crate::value::image;
 pub(super) fn kept(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let mut spec = spec.clone();
     without_defaults(&mut spec, new);
+    images::remove_labels(&mut spec);
     let (task, wanted) = (&mut spec.task_template, &new.task_template);
     // A deploy keeps the number.
     task.force_update = wanted.force_update;
     "container".clone_into(&mut task.runtime);
-    container(&mut task.container_spec, &wanted.container_spec);
+    let (image, next) = (&mut task.container_spec.image, &wanted.container_spec.image);
+    if is_same_image(image, next, images::is_exact(new)) {
+        image.clone_from(next);
+    }
+    container(&mut task.container_spec);
     if let Some(policy) = &mut task.restart_policy {
         or(&mut policy.condition, "any");
         policy.max_attempts = policy.max_attempts.filter(|it| *it != 0);
@@ -77,10 +83,7 @@ fn unsay<T: PartialEq>(own: &mut Option<T>, new: Option<&T>, default: &T) {
     }
 }
 
-fn container(own: &mut ContainerSpec, wanted: &ContainerSpec) {
-    if is_same_image(&own.image, &wanted.image) {
-        own.image.clone_from(&wanted.image);
-    }
+fn container(own: &mut ContainerSpec) {
     own.isolation = known(&own.isolation, &["hyperv", "process"], "default");
     own.secrets.iter_mut().for_each(|it| it.id.clear());
     own.configs.iter_mut().for_each(|it| it.id.clear());
@@ -104,11 +107,9 @@ fn mount(mount: &mut Mount) {
     }
 }
 
-/// Where a registry is asked, it is the Engine that says what an image was built for.
+/// Platforms follow from the image, and a change of them replaces no task.
 fn platforms(placement: &mut Placement, wanted: Option<&Placement>) {
-    if wanted.is_none_or(|it| it.platforms.is_empty()) {
-        placement.platforms.clear();
-    }
+    placement.platforms = wanted.map(|it| it.platforms.clone()).unwrap_or_default();
 }
 
 /// The Engine knows networks by their ids: those of as many attachments with the same aliases are
@@ -150,8 +151,8 @@ fn endpoint(endpoint: &mut EndpointSpec) {
     }
 }
 
-/// Whether both name the same image; a registry answers what digest a tag has.
-fn is_same_image(old: &str, new: &str) -> bool {
+/// Whether both name the same image. Unless `new` is exact, its tag is assumed to keep its digest.
+fn is_same_image(old: &str, new: &str, is_exact: bool) -> bool {
     let (Ok(old), Ok(new)) = (image::read(old), image::read(new)) else { return old == new };
     let tag = |it: &image::Image| match (&it.tag, &it.digest) {
         (Some(tag), _) => tag.text.clone(),
@@ -159,7 +160,7 @@ fn is_same_image(old: &str, new: &str) -> bool {
         (None, None) => "latest".to_owned(),
     };
     let digest = |it: &image::Image| it.digest.as_ref().map(|it| it.text.clone());
-    let is_same_digest = new.digest.is_none() || digest(&old) == digest(&new);
+    let is_same_digest = (new.digest.is_none() && !is_exact) || digest(&old) == digest(&new);
     old.name() == new.name() && tag(&old) == tag(&new) && is_same_digest
 }
 

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
 use std::sync::{Arc, OnceLock};
 
+use crate::image::facts::DeployImages;
 use crate::secret;
 use crate::stack::loader::Loader;
 use crate::stack::unknown::Unknown;
@@ -19,6 +20,7 @@ pub struct Environment {
     assumed: Arc<BTreeSet<String>>,
     unknown: Arc<Unknown>,
     loader: Option<Arc<dyn Loader>>,
+    images: Arc<DeployImages>,
     release: Release,
     today: Option<Day>,
 }
@@ -114,6 +116,18 @@ impl Environment {
     /// The same variables for the client of a release; without this it is the newest.
     pub fn with_release(self, release: Release) -> Self {
         Self { release, ..self }
+    }
+
+    /// Returns the same environment with facts about the images of the deploy.
+    #[doc(hidden)]
+    pub fn with_images(self, images: DeployImages) -> Self {
+        Self { images: Arc::new(images), ..self }
+    }
+
+    /// Returns the facts about the images of the deploy.
+    #[doc(hidden)]
+    pub fn images(&self) -> &Arc<DeployImages> {
+        &self.images
     }
 
     /// The client that reads the stack.

@@ -7,6 +7,7 @@ use crate::source::{Files, SourceId, Sources};
 use crate::stack::decode::{Decoder, Sections};
 use crate::stack::environment::Environment;
 use crate::stack::fact::Fact;
+use crate::stack::images::StackImages;
 use crate::stack::interpolate::{Interpolation, VariableUse};
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::{File, Stack, check, image, merge, support, version};
@@ -103,6 +104,7 @@ pub fn load_documents(
     stack.configs = merged.configs;
     stack.extras = merged.extras;
     image::read(&mut stack.services, release, &mut stack.problems);
+    stack.images = StackImages::new(&stack, input);
     stack.given.sort_unstable();
     let is_unknown = |it: &&VariableUse| it.is_set && !input.environment.contains_key(&it.name);
     stack.unknown_variables =

@@ -9,6 +9,8 @@ pub mod exposure;
 pub mod fact;
 pub mod fault;
 mod image;
+#[doc(hidden)]
+pub mod images;
 mod interpolate;
 pub mod keys;
 mod load;
@@ -77,6 +79,9 @@ pub struct Stack {
     /// The name of the stack, and facts about the files of its configs and secrets.
     #[doc(hidden)]
     pub surroundings: beside::Surroundings,
+    /// Facts about the images, from lookups and Dockerfiles.
+    #[doc(hidden)]
+    pub images: images::StackImages,
     /// What is known of the other stacks in the swarm.
     pub neighbors: Arc<neighbors::Neighbors>,
     /// Every use of a variable.

@@ -2,6 +2,8 @@
 
 pub mod convert;
 pub(crate) mod gosort;
+#[doc(hidden)]
+pub mod images;
 pub mod manager;
 pub mod newer;
 pub mod node;

@@ -5,6 +5,7 @@ use crate::cluster::{Amount, Cluster, Node};
 use crate::rule::Deployment;
 use crate::rules::amounts::{bytes, cpus};
 use crate::rules::constraints::{Written, each};
+use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
 use crate::rules::placement::constraint_unsatisfiable::{ALIASES, contradict};
 use crate::rules::words::code;
 use crate::scheduler::{Fate, Preference, Scheduled};
@@ -60,6 +61,9 @@ pub(super) fn cause(service: &Named<Service>, deployment: &Deployment) -> Option
         } else {
             Cause::Constraints
         });
+    }
+    if excludes_all_nodes(service, deployment) {
+        return Some(Cause::Told);
     }
     if !missing_kinds(service, &eligible).is_empty() {
         return Some(Cause::Generic);

@@ -1,7 +1,10 @@
 //! Updates, health and restarts.
 
+pub(super) mod first_health_check_late;
+pub(super) mod healthcheck_localhost;
 pub(super) mod healthcheck_misread;
 pub(super) mod healthcheck_port_mismatch;
+pub(super) mod healthcheck_through_proxy;
 pub(super) mod healthcheck_tool_missing;
 pub(super) mod host_port_start_first;
 pub(super) mod job_runs_again;

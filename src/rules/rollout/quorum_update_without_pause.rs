@@ -55,13 +55,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
     let many = replicas(service).map_or(mode(service) == "global", |it| it > 1);
     let delay = update(service).and_then(|it| it.delay.as_ref());
     if votes
         && many
-        && !is_checked(service)
+        && !is_checked(service, stack)
         && delay.is_none_or(|it| it.value == 0 && !it.place.is_unset())
     {
         let at = delay.map_or_else(|| head(service), |it| it.place);

@@ -52,12 +52,16 @@ pub(crate) const RULE: Rule = Rule {
 /// How long Swarm watches where nothing else is written, in nanoseconds.
 const MONITOR: i64 = 5_000_000_000;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(update) = update(service).filter(|_| rolls_back(service)) else { return };
     let Some(action) = &update.failure_action else { return };
     // Swarm watches for a second more than it waits between tasks.
     let waits = update.delay.as_ref().is_some_and(|it| it.place.is_unset() || it.value >= MONITOR);
-    if update.monitor.is_none() && !waits && !is_checked(service) && !is_asked_for_check(service) {
+    if update.monitor.is_none()
+        && !waits
+        && !is_checked(service, stack)
+        && !is_asked_for_check(service)
+    {
         let update = found.site(action.span()).and_then(|it| it.up());
         let patch = update.and_then(|it| it.insert(&["monitor"], New::text("1m")));
         found
