@@ -87,6 +87,14 @@ pub mod side;
 #[expect(clippy::disallowed_methods, reason = "somebody has to ask, and to look at the clock")]
 pub mod engine;
 
+/// Manifests and configs of images, read from registries.
+#[expect(clippy::disallowed_methods, reason = "it reads Docker's logins and a cache")]
+mod registry;
+
+/// Looks up the images of a deploy at the manager and in registries.
+#[expect(clippy::disallowed_methods, reason = "lookups have a time limit")]
+mod images;
+
 /// The language server: what an editor shows while a stack file is written.
 #[expect(clippy::disallowed_methods, reason = "an editor's files lie on the disk")]
 pub mod lsp;

@@ -18,6 +18,10 @@ pub(crate) enum Kind {
     Placement,
     /// What runs now, if the old side of a comparison was never deployed. The names are stacks.
     RunningState,
+    /// Whether objects that look new exist, if Portainer can hide them. The names are theirs.
+    HiddenObjects,
+    /// The images whose lookup failed. The names are the images as written, each with the reason.
+    ImageLookups,
     /// Whether images exist and fit the nodes. The names are the images as written.
     Images,
     /// The parts of a stack that its deploy adds. The names are the stack files that were read.
@@ -39,6 +43,8 @@ impl Kind {
             | Self::ExternalConfigs
             | Self::Placement => "use --live, or run `swarm-plan nodes export -o nodes.yml`",
             Self::RunningState => "use --live",
+            Self::HiddenObjects => "use the key of an administrator",
+            Self::ImageLookups => "try again, or use --images=false",
             Self::Images => "add --images",
             Self::PartialStack => "list all its files under `[[stacks]]`",
             Self::Files => "run the check where you deploy, with --strict",

@@ -79,6 +79,10 @@ pub(super) struct DeployWords {
     /// As in `docker stack deploy`: when Docker reads the digest of an image from the registry
     #[arg(long, value_name = "WHEN", hide = true)]
     pub resolve_image: Option<ResolveImage>,
+    /// Read the images from their registries; `--images=false` also keeps `--live` from asking the
+    /// manager about them
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true", hide_possible_values = true)]
+    pub images: Option<bool>,
 }
 
 impl DeployWords {

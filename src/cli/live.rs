@@ -33,10 +33,15 @@ pub(super) fn asked_for(
     Ok(None)
 }
 
+/// The manager that the options name.
+pub(super) fn target(args: &Engine) -> Result<Target, Error> {
+    let around = Surroundings::of_the_process();
+    Ok(Target::find(args.host.as_deref(), args.context.as_deref(), &around)?)
+}
+
 /// Asks a swarm, and says what it does not show.
 pub(super) fn snapshot(args: &Engine, global: &Global) -> Result<Snapshot, Error> {
-    let around = Surroundings::of_the_process();
-    let target = Target::find(args.host.as_deref(), args.context.as_deref(), &around)?;
+    let target = target(args)?;
     let found = engine::read(&target)?;
     for it in found.unknown.iter().filter(|_| !global.quiet) {
         let (list, status) = (it.list, it.status);

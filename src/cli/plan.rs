@@ -6,6 +6,7 @@ use clap::{Args, ValueEnum};
 
 use crate::cli::args::{self, DeployWords, Global, Stack};
 use crate::cli::error::Error;
+use crate::cli::live;
 use crate::cli::outcome::Outcome;
 use crate::cli::progress::Bar;
 use crate::cli::project::Projects;
@@ -14,6 +15,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, swarm};
 use crate::cluster::Cluster;
 use crate::not_checked::NotChecked;
+use crate::images;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView};
 use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
 use crate::rules;
@@ -100,6 +102,11 @@ pub(super) fn run(
     }
     let mut cluster =
         swarm::nodes(&deploys, &args.stack, &args.live, &mut projects, global)?.cluster;
+    let manager = match cluster.running.as_deref().filter(|_| args.live.live) {
+        Some(running) => Some((live::target(&args.live.engine)?, running.clone())),
+        None => None,
+    };
+    images::enable(&mut deploys, args.deploy.images, manager, global.quiet);
     for text in &args.add {
         plan::add_nodes(&mut cluster, text).map_err(|it| Error::usage(format!("--add {it}")))?;
     }

@@ -14,14 +14,16 @@ use crate::cluster::running::Running;
 use crate::deploy::review::{self, Identity};
 use crate::deploy::side::{self, Side};
 use crate::deploy::{Contents, Inputs, make_names_relative, unknown};
+use crate::engine::may_hide_objects;
 use crate::hidden::{self, Hidden};
+use crate::images;
 use crate::not_checked::{Kind, NotChecked};
 use crate::output::{Checked, Comparison, Introduced, Review, Reviewed, without_secrets};
 use crate::plan::diff::{self, Object, Outcome};
 use crate::plan::{self, Assumptions, Policy, WhatIf};
 use crate::source::Sources;
 use crate::stack::{Stack, Verdict};
-use crate::swarm::newer;
+use crate::swarm::{self, newer};
 use crate::swarm::spec::Specs;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
@@ -167,6 +169,7 @@ pub(crate) fn compare<T>(
     let Prepared { sources, side: Side { stack, mut specs }, hidden } =
         prepare(inputs, Contents::Read)?;
     let (name, flags, running) = (inputs.name.as_str(), inputs.deploy.flags(), &old.running);
+    swarm::images::add_facts(&stack, &mut specs);
     inputs.adapt_to(running, &stack, &mut specs);
     let before = inputs.cluster.as_ref().map(|cluster| old.place(cluster));
     let mut diff = diff::diff(&diff::Request {
@@ -206,6 +209,7 @@ pub(crate) fn compare<T>(
     let review = Review {
         findings: introduced(inputs, old, before, &comparison),
         unknown,
+        image_reasons: images::explain(&stack, running, &specs),
         is_old_refused: old.stack.as_ref().is_some_and(|it| it.is_refused),
         not_checked: not_checked(inputs, old, &stack, &comparison),
     };
@@ -256,6 +260,12 @@ fn not_checked(
     let mut part = stack.clone();
     part.services.retain(|it| changed.contains(it.name.value.as_str()));
     let mut gaps = inputs.not_checked(&part, comparison.sources, comparison.plan.is_some());
+    // A lookup also decides whether an unchanged service restarts.
+    gaps.add(Kind::ImageLookups, images::failures(stack, comparison.sources));
+    if may_hide_objects(&old.running.name) {
+        let created = comparison.diff.changes().filter(|it| it.outcome == Outcome::Create);
+        gaps.add(Kind::HiddenObjects, created.map(|it| &it.name));
+    }
     // Both sides have the same name, whatever it is.
     if old.stack.is_some() {
         gaps.remove(Kind::StackName);

@@ -10,6 +10,7 @@ use crate::deploy::Deploy;
 use crate::deploy::side::{self, Remembered, Side};
 use crate::disk::clean;
 use crate::hidden::{self, Hidden};
+use crate::images;
 use crate::project::WithMade;
 use crate::source::{Files, SourceId, Sources};
 use crate::stack::environment::Environment;
@@ -119,6 +120,7 @@ impl Inputs {
         if !self.deploy.flags().resolves_all_images() {
             side::keep_images(specs, running);
         }
+        images::apply(stack, &self.name, self.deploy.flags(), running, specs);
     }
 
     /// Finds the secrets of a stack, which no output may show.

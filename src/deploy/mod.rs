@@ -33,6 +33,7 @@ use std::sync::Arc;
 
 use crate::deploy::neighbors::Created;
 use crate::disk;
+use crate::images::Lookups;
 use crate::output::About;
 use crate::project::{Deployment, Origin, Project, SettingsFile, deployed_by};
 use crate::settings::{Additions, Levels};
@@ -70,6 +71,8 @@ pub(crate) struct Deploy {
     pub strict: bool,
     /// Whether images are looked up; `None` leaves that to the command.
     pub images: Option<bool>,
+    /// The lookups of images that reading the deploy makes.
+    pub lookups: Lookups,
     /// The settings that apply.
     pub settings: Option<Arc<SettingsFile>>,
     /// The rules that run, and their severities.
@@ -167,7 +170,7 @@ impl Deploy {
 
     /// The same deploy without an inventory or a swarm, for readers that only need the stack.
     pub(crate) fn without_nodes(&self) -> Self {
-        Self { nodes: None, live: None, ..self.clone() }
+        Self { nodes: None, live: None, lookups: Lookups::default(), ..self.clone() }
     }
 
     /// The absolute directory of the first stack file.

@@ -1,6 +1,7 @@
 //! Finds the checks that would matter for a deploy, but need an input that is unknown.
 
 use crate::deploy::{Inputs, relative};
+use crate::images;
 use crate::not_checked::{Kind, NotChecked};
 use crate::source::{Named, Sources};
 use crate::stack::model::{FileObject, is_true, text};
@@ -28,12 +29,14 @@ impl Inputs {
             );
         }
         if self.deploy.images.is_none() {
-            let images = stack.services.iter().filter_map(|it| it.image.as_ref());
+            let unread = stack.services.iter().filter(|it| stack.images.facts(it).is_none());
+            let images = unread.filter_map(|it| it.image.as_ref());
             let written = images.filter_map(|image| {
                 sources.get(image.span().source).text.get(image.span().range())
             });
             gaps.add(Kind::Images, written.map(|it| it.trim().trim_matches(['"', '\''])));
         }
+        gaps.add(Kind::ImageLookups, images::failures(stack, sources));
         if stack.unknown.partial.is_some() {
             gaps.add(Kind::PartialStack, self.files.first().map(|id| &sources.get(*id).name));
         }

@@ -8,6 +8,7 @@ use crate::cluster::{self, Cluster};
 use crate::deploy::{Deploy, Error, Inputs, variables};
 use crate::disk::decode::decode;
 use crate::disk::{self, Disk};
+use crate::engine::may_hide_objects;
 use crate::project::WithMade;
 use crate::source::{Files, Sources};
 use crate::stack::environment::Environment;
@@ -85,6 +86,9 @@ impl Deploy {
     pub(super) fn existing_in(&self, cluster: Option<&Cluster>) -> Existing {
         let mut existing = cluster.map(Cluster::existing).unwrap_or_default();
         self.created_earlier.add_to(&mut existing);
+        if cluster.and_then(|it| it.running.as_ref()).is_some_and(|it| may_hide_objects(&it.name)) {
+            (existing.networks, existing.secrets, existing.configs) = (None, None, None);
+        }
         existing
     }
 
@@ -108,7 +112,7 @@ impl Deploy {
         let (cluster, inventory) = self.read_nodes(workspace, &mut sources)?.unzip();
         let existing = self.existing_in(cluster.as_ref());
         let release = self.levels.docker(cluster.as_ref());
-        Ok(Inputs {
+        let inputs = Inputs {
             sources,
             files,
             name,
@@ -120,7 +124,8 @@ impl Deploy {
             existing,
             in_editor: workspace.editor.is_some(),
             deploy: self,
-        })
+        };
+        Ok(inputs.with_images())
     }
 
     /// Reads the running swarm or the inventory, and adds its text to the sources.

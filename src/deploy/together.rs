@@ -12,7 +12,7 @@ use crate::plan::{self, Plan, Policy};
 use crate::scheduler::{self, Options};
 use crate::stack::{self, Stack, Verdict};
 use crate::swarm::spec::Specs;
-use crate::swarm::{manager, newer};
+use crate::swarm::{images, manager, newer};
 
 /// A stack that Docker accepts.
 #[derive(Debug)]
@@ -59,6 +59,7 @@ impl Together {
                 rejected.push(Rejected { inputs, stack, verdict });
                 continue;
             }
+            images::add_facts(&stack, &mut specs);
             if let Some(running) = &running {
                 inputs.adapt_to(running, &stack, &mut specs);
                 if let Cow::Owned(remaining) = pruned(&cluster, running, &inputs, &specs) {

@@ -6,6 +6,7 @@
 
 mod answer;
 mod connection;
+mod distribution;
 mod error;
 mod headers;
 mod http;
@@ -13,7 +14,9 @@ mod keep;
 mod session;
 mod target;
 
+pub(crate) use distribution::{Resolution, Resolver};
 pub use error::Error;
+pub(crate) use session::percent_encoded;
 pub use session::{List, Session};
 pub(crate) use target::may_hide_objects;
 pub use target::{Surroundings, Target};

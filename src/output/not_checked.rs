@@ -34,8 +34,9 @@ fn topic(kind: Kind) -> u8 {
         | Kind::ExternalSecrets
         | Kind::ExternalConfigs
         | Kind::Placement
+        | Kind::HiddenObjects
         | Kind::RunningState => 0,
-        Kind::Images => 1,
+        Kind::ImageLookups | Kind::Images => 1,
         Kind::PartialStack | Kind::Variables | Kind::Files | Kind::StackName => 2,
     }
 }
@@ -49,6 +50,12 @@ fn subject(kinds: &[(Kind, &BTreeSet<String>)]) -> String {
             Kind::ExternalConfigs => count(names.len(), "external config"),
             Kind::Placement => "placement on the nodes".to_owned(),
             Kind::RunningState => "what runs now".to_owned(),
+            Kind::HiddenObjects => format!("whether Portainer hides {}", some()),
+            Kind::ImageLookups if names.len() == 1 => format!("the image {}", some()),
+            Kind::ImageLookups => {
+                let first = names.first().map_or("", String::as_str);
+                format!("{}, such as {first}", count(names.len(), "image"))
+            }
             Kind::Images => format!("{}: tag, platform, login", count(names.len(), "image")),
             Kind::PartialStack => format!("what the deploy adds to {}", some()),
             Kind::Files => format!("{} that only the deploy has", count(names.len(), "file")),

@@ -1,6 +1,9 @@
 //! Images, registries and gateways, against servers on loopback.
 
+mod client;
+mod manager;
 mod portainer;
+mod registry;
 mod server;
 
 use std::fs;

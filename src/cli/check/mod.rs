@@ -30,6 +30,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::deploy::{self, Deploy, Workspace, neighbors};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::Disk;
+use crate::images;
 use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
 use crate::parallel;
 use crate::project::root_of;
@@ -43,6 +44,7 @@ pub(super) fn run(
     let mut work = work::work(args, global)?;
     let live = live::wanted(&args.live, global)?;
     work.deploys.iter_mut().for_each(|it| it.live.clone_from(&live));
+    images::enable(&mut work.deploys, args.deploy.images, None, global.quiet);
     let fail_on = args.fail_on.map(Severity::from).or(work.fail_on).unwrap_or(Severity::Error);
     let folder = deploy::directory_of(None)?;
     let baseline = args.baseline.as_deref().map(|it| baseline::read(it, &folder)).transpose()?;

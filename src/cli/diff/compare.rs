@@ -58,7 +58,8 @@ fn old_state(old: Old, new: &Inputs, args: &Arguments, global: &Global) -> Resul
         Old::Live(snapshot) => of_swarm(&snapshot, &snapshot.source),
         Old::Snapshot(snapshot, path) => of_swarm(&snapshot, &path.display().to_string()),
         Old::Revision { deploy: None, name, .. } => Ok(OldState::absent(&name)),
-        Old::Revision { deploy: Some(deploy), files, name } => {
+        Old::Revision { deploy: Some(mut deploy), files, name } => {
+            deploy.lookups = new.deploy.lookups.clone();
             Ok(OldState::revision(deploy.read_from(&Workspace::disk().with_files(files))?, &name))
         }
         Old::File(path) => of_file(path, new.clone(), args, global),

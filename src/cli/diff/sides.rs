@@ -8,6 +8,8 @@ use crate::cli::diff::arguments::Arguments;
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{choose, live};
+use crate::images;
+use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::{self, Deploy, Swarm, Texts, Workspace, neighbors};
@@ -58,6 +60,7 @@ pub(super) fn sides(
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);
     }
+    images::enable(&mut deploys, args.deploy.images, None, global.quiet);
     if let Some(path) = old_file {
         let pair = Pair { old: Old::File(path.to_owned()), new: deploys.pop() };
         return Ok(Sides { pairs: vec![pair], one: true });
@@ -75,6 +78,10 @@ pub(super) fn sides(
         return Err(choose::none(&args.stack));
     }
     let old = swarm(&mut deploys, args, global)?;
+    if let Old::Live(snapshot) = &old {
+        let manager = (live::target(&args.live.engine)?, Running::of_snapshot(snapshot));
+        images::enable(&mut deploys, args.deploy.images, Some(manager), global.quiet);
+    }
     neighbors::introduce(&mut deploys, false, &Workspace::disk());
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;

@@ -233,9 +233,11 @@ impl<'a> Work<'_, 'a> {
     fn change(&self, it: &'a diff::Change) -> Change<'a> {
         let note = |it: &diff::Remark| Some(self.veil.text(&words::note(it)?));
         let is_told = |it: &&diff::Remark| !matches!(it, diff::Remark::UsedBy { .. });
-        let told = it.remarks.iter().filter(is_told).filter_map(note).collect();
+        let reason = self.comparison.review.image_reasons.get(&it.name);
+        let reason = reason.filter(|_| it.object == Object::Service).map(|it| self.veil.text(it));
+        let told = it.remarks.iter().filter(is_told).filter_map(note).chain(reason.clone()).collect();
         let advice = advice::advice(self.comparison.diff, it);
-        let notes = it.remarks.iter().filter_map(note).chain(advice.clone()).collect();
+        let notes = it.remarks.iter().filter_map(note).chain(reason).chain(advice.clone()).collect();
         Change {
             object: it.object.word(),
             name: &it.name,

@@ -19,6 +19,8 @@ pub(crate) struct Review {
     pub findings: Vec<Introduced>,
     /// The unknown variables that decide whether a service changes, by its name in the swarm.
     pub unknown: BTreeMap<String, BTreeSet<String>>,
+    /// Why the digest of an unchanged image changes, by the name of the service in the swarm.
+    pub image_reasons: BTreeMap<String, &'static str>,
     /// Whether Docker refuses the old stack files, so that all services count as new.
     pub is_old_refused: bool,
     pub not_checked: NotChecked,

@@ -1,0 +1,105 @@
+//! Asks a manager what its registry reports for an image, as `docker stack deploy` does.
+
+use serde::Deserialize;
+
+use crate::engine::error::{Error, Kind};
+use crate::engine::http::Http;
+use crate::engine::target::Way;
+use crate::engine::{Clock, Engine, Target, negotiate};
+use crate::image::facts::ImagePlatform;
+use crate::value::digest;
+
+/// Messages with which a registry states that an image does not exist.
+const MISSING: &[&str] = &["manifest unknown", "name unknown", "manifest_unknown", "name_unknown"];
+
+/// Messages with which a registry refuses a client. A proxy before the manager uses other words.
+const DENIED: &[&str] = &[
+    "no basic auth credentials",
+    "pull access denied",
+    "denied: requested access",
+    "denied: access forbidden",
+    "unauthorized: authentication required",
+    "unauthorized: access to the requested resource",
+    "unauthorized: unauthorized to access repository",
+    "\": unauthorized",
+    "\": denied",
+];
+
+/// The manager's answer for one image.
+pub(crate) enum Resolution {
+    Found {
+        digest: String,
+        platforms: Vec<ImagePlatform>,
+    },
+    /// The registry does not have the image.
+    Missing,
+    /// The registry refuses the manager, because the image is private or does not exist.
+    Denied,
+    /// The manager did not answer in time.
+    Slow,
+    /// The request failed with this HTTP status, for example because the registry is down.
+    Failed(u16),
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct Inspected {
+    descriptor: Descriptor,
+    platforms: Option<Vec<ImagePlatform>>,
+}
+
+#[derive(Deserialize)]
+struct Descriptor {
+    #[serde(alias = "Digest")]
+    digest: String,
+}
+
+/// A connection to a manager for looking up images.
+pub(crate) struct Resolver<'a> {
+    engine: Engine<'a>,
+}
+
+impl<'a> Resolver<'a> {
+    /// Returns how many connections to open at the same time. Each one over SSH is a login.
+    pub(crate) fn max_connections(target: &Target) -> usize {
+        if matches!(target.way, Way::Client(_)) { 4 } else { 16 }
+    }
+
+    /// Connects to the manager.
+    pub(crate) fn open(target: &'a Target) -> Result<Self, Error> {
+        let mut http = Http::new(target, Clock::start());
+        let version = negotiate(&mut http)?;
+        Ok(Self { engine: Engine { http, version, unknown: Vec::new() } })
+    }
+
+    /// Looks up a valid image reference. `login` is the value of the header `X-Registry-Auth`.
+    pub(crate) fn resolve(&mut self, image: &str, login: Option<&str>) -> Result<Resolution, Error> {
+        let Engine { http, version, .. } = &mut self.engine;
+        http.renew(Clock::start());
+        let header = login.map(|it| format!("X-Registry-Auth: {it}\r\n")).unwrap_or_default();
+        let path = format!("/v{version}/distribution/{image}/json");
+        let answer = match http.get_with(&path, &header) {
+            Err(error) if matches!(error.kind, Kind::Slow { .. }) => return Ok(Resolution::Slow),
+            answer => answer?,
+        };
+        if answer.status == 200 {
+            let Inspected { descriptor, platforms } = answer.json(&path, http)?;
+            digest::verify(&descriptor.digest).map_err(|_| http.error(Kind::Foreign(path)))?;
+            let platforms = platforms.unwrap_or_default();
+            return Ok(Resolution::Found { digest: descriptor.digest, platforms });
+        }
+        let message = answer.message().to_lowercase();
+        let contains_any = |phrases: &[&str]| phrases.iter().any(|it| message.contains(it));
+        Ok(match answer.status {
+            _ if contains_any(DENIED) => Resolution::Denied,
+            404 if contains_any(MISSING) => Resolution::Missing,
+            status => Resolution::Failed(status),
+        })
+    }
+
+    /// Returns whether the manager has the image in its own store, so that it needs no pull there.
+    pub(crate) fn has_locally(&mut self, image: &str) -> bool {
+        self.engine.http.renew(Clock::start());
+        self.engine.get(&format!("/images/{image}/json")).is_ok_and(|it| it.status == 200)
+    }
+}

@@ -1,0 +1,71 @@
+//! Runs lookups in parallel, once for each image, with a time limit and a progress bar.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Mutex, PoisonError};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use indicatif::{ProgressBar, ProgressStyle};
+
+use crate::image::facts::ImageFacts;
+
+/// The time after which a batch starts no further lookup.
+const BATCH_TIME: Duration = Duration::from_secs(60);
+
+/// The results of earlier lookups, by the name of the image.
+pub(super) struct Results(Mutex<BTreeMap<String, ImageFacts>>);
+
+impl Results {
+    pub(super) const fn new() -> Self {
+        Self(Mutex::new(BTreeMap::new()))
+    }
+
+    /// Returns the facts for all names, and calls `look_up` for those that are new. Each of the
+    /// `workers` threads has its own state `S`, such as a connection.
+    pub(super) fn get<S: Default>(
+        &self,
+        names: BTreeSet<String>,
+        workers: usize,
+        quiet: bool,
+        look_up: impl Fn(&mut S, &str) -> ImageFacts + Sync,
+    ) -> BTreeMap<String, ImageFacts> {
+        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let new: Vec<&String> = names.iter().filter(|it| !known.contains_key(*it)).collect();
+        let bar = progress_bar(new.len(), quiet);
+        let (queue, start) = (Mutex::new(new.iter()), Instant::now());
+        let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
+        let work = || {
+            let (mut state, mut done) = (S::default(), Vec::new());
+            while let Some(name) = next().filter(|_| start.elapsed() < BATCH_TIME) {
+                done.push(((*name).clone(), look_up(&mut state, name)));
+                bar.inc(1);
+            }
+            done
+        };
+        thread::scope(|scope| {
+            let spawn = |_| thread::Builder::new().spawn_scoped(scope, work).ok();
+            let threads: Vec<_> = (1..workers.min(new.len())).filter_map(spawn).collect();
+            known.extend(work());
+            known.extend(threads.into_iter().flat_map(|it| it.join().unwrap_or_default()));
+        });
+        bar.finish_and_clear();
+        let too_slow = || ImageFacts::unknown("the lookups took too long");
+        let entry = |name: String| {
+            let facts = known.entry(name.clone()).or_insert_with(too_slow).clone();
+            (name, facts)
+        };
+        names.into_iter().map(entry).collect()
+    }
+}
+
+/// Returns a bar on standard error. It is drawn only in a terminal.
+fn progress_bar(total: usize, quiet: bool) -> ProgressBar {
+    match ProgressStyle::with_template("{wide_bar} {pos} of {len} images") {
+        Ok(style) if total > 0 && !quiet => {
+            let bar = ProgressBar::new(total as u64).with_style(style);
+            bar.tick();
+            bar
+        }
+        _ => ProgressBar::hidden(),
+    }
+}

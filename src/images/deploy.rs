@@ -1,0 +1,104 @@
+//! Connects the lookups to a [`Deploy`].
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use crate::cluster::running::Running;
+use crate::deploy::{Deploy, Inputs, Workspace, is_stdin};
+use crate::disk;
+use crate::engine::Target;
+use crate::image::facts::{DeployImages, ScriptLogin};
+use crate::images::{self, Request};
+use crate::source::Sources;
+use crate::stack::Stack;
+use crate::tools::ResolveImage;
+
+/// The lookups that are made when a deploy is read. By default there are none.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Lookups {
+    reads_registries: bool,
+    manager: Option<Arc<(Target, Running)>>,
+    quiet: bool,
+}
+
+/// Turns on the lookups for the deploys of a command. `option` is the value of `--images`, and
+/// `manager` is the running swarm with its state.
+pub(crate) fn enable(
+    deploys: &mut [Deploy],
+    option: Option<bool>,
+    manager: Option<(Target, Running)>,
+    quiet: bool,
+) {
+    let manager = manager.map(Arc::new);
+    for deploy in &mut *deploys {
+        deploy.images = option.or(deploy.images);
+        deploy.lookups = Lookups {
+            reads_registries: deploy.images == Some(true),
+            manager: manager.clone().filter(|_| deploy.images != Some(false)),
+            quiet,
+        };
+    }
+    if deploys.len() > 1 {
+        read_together(deploys, quiet);
+    }
+}
+
+/// Reads the images of all stacks in one parallel batch, instead of one batch for each stack.
+fn read_together(deploys: &[Deploy], quiet: bool) {
+    // A pipe can be read only once.
+    let is_repeatable = |deploy: &&Deploy| {
+        let mut paths = deploy.files.iter().chain(deploy.all_env_files());
+        !paths.any(|it| is_stdin(it) || disk::is_handed_over(it))
+    };
+    let workspace = Workspace::disk();
+    let mut names = BTreeSet::new();
+    for deploy in deploys.iter().filter(|it| it.lookups.reads_registries).filter(is_repeatable) {
+        if let Ok(mut inputs) = deploy.without_nodes().read_from(&workspace) {
+            names.extend(images::names(&inputs.load()).map(str::to_owned));
+        }
+    }
+    images::read_registries(names, quiet);
+}
+
+impl Inputs {
+    /// Makes the lookups of the deploy, and adds their results and its flags to the environment.
+    pub(crate) fn with_images(mut self) -> Self {
+        let (flags, lookups) = (self.deploy.flags(), &self.deploy.lookups);
+        let logins = self.deploy.method.logins.iter().filter_map(|login| {
+            let address = login.registry.as_deref()?.trim_start_matches("https://");
+            let host = address.split('/').next()?.trim_start_matches("index.");
+            Some(ScriptLogin { registry: host.to_owned(), user: login.user.clone() })
+        });
+        // Without a script, the command line of `--live` stands for that of the deploy.
+        let is_flag_absent = lookups.manager.is_some() && self.deploy.script().is_none();
+        let mut known = DeployImages {
+            never_resolves: flags.resolve_image == Some(ResolveImage::Never),
+            with_registry_auth: flags.with_registry_auth.or(is_flag_absent.then_some(false)),
+            logins: logins.collect(),
+            ..DeployImages::default()
+        };
+        if lookups.reads_registries || lookups.manager.is_some() {
+            known.images = images::look_up(Request {
+                stack: &self.clone().load(),
+                name: &self.name,
+                flags,
+                reads_registries: lookups.reads_registries,
+                manager: lookups.manager.as_deref().map(|(target, running)| (target, running)),
+                quiet: lookups.quiet,
+            });
+        }
+        self.environment = self.environment.with_images(known);
+        self
+    }
+}
+
+/// Returns the images whose lookup failed, as the stack file spells them, each with the reason.
+pub(crate) fn failures(stack: &Stack, sources: &Sources) -> Vec<String> {
+    let failures = stack.services.iter().filter_map(|service| {
+        let problem = stack.images.facts(service)?.problem.as_ref()?;
+        let span = service.image.as_ref()?.span();
+        let written = sources.get(span.source).text.get(span.range())?;
+        Some(format!("{} ({problem})", written.trim().trim_matches(['"', '\''])))
+    });
+    failures.collect()
+}

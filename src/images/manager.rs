@@ -1,0 +1,90 @@
+//! Asks the manager for exactly the images that the deploy will ask for.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Mutex, PoisonError};
+
+use crate::cluster::running::Running;
+use crate::engine::{Resolution, Resolver, Target};
+use crate::image::facts::{Access, ImageFacts};
+use crate::images::batch::Results;
+use crate::images::{CLIENT, Request, is_resolved, name};
+use crate::registry::real_platforms;
+use crate::swarm::convert::IMAGE_LABEL;
+use crate::value::image::{self, Image};
+
+/// The manager's answers to requests without and with the user's login.
+static WITHOUT_LOGIN: Results = Results::new();
+static WITH_LOGIN: Results = Results::new();
+
+/// The registries for which the manager has run into the time limit.
+static SLOW_REGISTRIES: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+
+/// Returns the manager's answer for each image that `--resolve-image` selects.
+pub(super) fn ask(target: &Target, running: &Running, request: Request) -> BTreeMap<String, ImageFacts> {
+    let services = request.stack.services.iter();
+    let selected = services.filter(|it| is_resolved(it, request.name, request.flags, running));
+    let names = selected.filter_map(|it| name(it)).map(str::to_owned).collect();
+    let sends_login = request.flags.with_registry_auth == Some(true);
+    let results = if sends_login { &WITH_LOGIN } else { &WITHOUT_LOGIN };
+    let workers = Resolver::max_connections(target);
+    let mut answers = results.get(names, workers, request.quiet, |resolver: &mut Option<Resolver>, name| {
+        if resolver.is_none() {
+            *resolver = Resolver::open(target).ok();
+        }
+        match (resolver, image::read(name)) {
+            (Some(resolver), Ok(image)) => resolve(resolver, &image, sends_login),
+            _ => ImageFacts::unknown("cannot connect to the manager"),
+        }
+    });
+    // A service that runs such an image without a digest has it from another source.
+    for service in running.services.values() {
+        let written = service.spec.labels.get(IMAGE_LABEL);
+        let Some(facts) = written.and_then(|it| answers.get_mut(it)) else { continue };
+        let is_up = service.tasks.as_ref().is_some_and(|it| it.up().0 > 0);
+        let is_pinned = service.spec.task_template.container_spec.image.contains('@');
+        if facts.access == Access::Missing && is_up && !is_pinned {
+            *facts = ImageFacts::unknown("the registry does not have the image, but a node has it");
+        }
+    }
+    answers
+}
+
+fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFacts {
+    const TOO_SLOW: &str = "the manager did not answer in time";
+    let slow = || SLOW_REGISTRIES.lock().unwrap_or_else(PoisonError::into_inner);
+    if slow().contains(&image.domain) {
+        return ImageFacts::unknown(TOO_SLOW);
+    }
+    let login = if sends_login { CLIENT.logins.engine_header(&image.domain) } else { None };
+    let reference = with_tag(image);
+    let only = |access| ImageFacts { access, ..ImageFacts::default() };
+    match resolver.resolve(&reference, login.as_deref()) {
+        Ok(Resolution::Found { digest, platforms }) => {
+            let platforms = real_platforms(platforms);
+            ImageFacts { digest: Some(digest), platforms, ..only(Access::Readable) }
+        }
+        // The deploy can run on another machine, with another login.
+        Ok(Resolution::Denied) if sends_login => {
+            ImageFacts::unknown("this machine has no login that the registry accepts; run `docker login`")
+        }
+        Ok(Resolution::Missing | Resolution::Denied) if resolver.has_locally(&reference) => {
+            ImageFacts::unknown("the manager has the image, but cannot find it in the registry")
+        }
+        Ok(Resolution::Missing) => only(Access::Missing),
+        Ok(Resolution::Denied) => only(Access::Denied),
+        Ok(Resolution::Slow) => {
+            slow().insert(image.domain.clone());
+            ImageFacts::unknown(TOO_SLOW)
+        }
+        Ok(Resolution::Failed(status)) => {
+            ImageFacts::unknown(format!("the manager answered GET /distribution with status {status}"))
+        }
+        Err(_) => ImageFacts::unknown("the manager gave no valid answer to GET /distribution"),
+    }
+}
+
+/// Returns the reference as the Docker CLI sends it: with `latest` if it has no tag or digest.
+pub(super) fn with_tag(image: &Image) -> String {
+    let latest = if image.tag.is_none() && image.digest.is_none() { ":latest" } else { "" };
+    format!("{}{latest}", image.familiar())
+}

@@ -1,0 +1,109 @@
+//! Looks up the images of a deploy, and applies the results as the Docker CLI would.
+//!
+//! The manager reports what the deploy itself will see: digest and platforms. A registry also
+//! reports the config. Each image is requested once in a process, however many stacks use it.
+
+mod batch;
+mod deploy;
+mod manager;
+mod specs;
+
+pub(crate) use deploy::{Lookups, enable, failures};
+pub(crate) use specs::{apply, explain};
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+use crate::cluster::running::Running;
+use crate::engine::{Surroundings, Target};
+use crate::image::facts::{Access, ImageFacts};
+use crate::images::batch::Results;
+use crate::registry::Client;
+use crate::source::Named;
+use crate::stack::{Service, Stack};
+use crate::swarm::convert::IMAGE_LABEL;
+use crate::tools::{Flags, ResolveImage};
+use crate::value::image;
+
+/// The number of images that are read from registries at the same time.
+const REGISTRY_WORKERS: usize = 20;
+
+static CLIENT: LazyLock<Client> =
+    LazyLock::new(|| Client::new(&Surroundings::of_the_process().folder));
+
+static FROM_REGISTRIES: Results = Results::new();
+
+/// The images to look up, and where.
+#[derive(Clone, Copy)]
+struct Request<'a> {
+    stack: &'a Stack,
+    /// The name of the stack.
+    name: &'a str,
+    flags: Flags,
+    /// Whether the registries are read directly.
+    reads_registries: bool,
+    /// The manager to ask, and the state of its swarm.
+    manager: Option<(&'a Target, &'a Running)>,
+    /// Whether the progress bar is turned off.
+    quiet: bool,
+}
+
+/// Returns the facts about each image that was looked up. A failure is recorded in its facts.
+fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
+    let mut images = BTreeMap::new();
+    if request.reads_registries {
+        images = read_registries(names(request.stack).map(str::to_owned).collect(), request.quiet);
+    }
+    if let Some((target, running)) = request.manager {
+        for (name, answer) in manager::ask(target, running, request) {
+            let facts = match images.remove(&name) {
+                Some(from_registry) => combine(answer, from_registry),
+                None => answer,
+            };
+            images.insert(name, facts);
+        }
+    }
+    images
+}
+
+/// Reads images from their registries, in parallel. Later requests for them are answered from memory.
+fn read_registries(names: BTreeSet<String>, quiet: bool) -> BTreeMap<String, ImageFacts> {
+    FROM_REGISTRIES.get(names, REGISTRY_WORKERS, quiet, |(), name| match image::read(name) {
+        Ok(image) => CLIENT.read(&image),
+        Err(_) => ImageFacts::unknown("the name is not valid"),
+    })
+}
+
+/// Returns the names of the images of a stack that can be looked up.
+fn names(stack: &Stack) -> impl Iterator<Item = &str> {
+    stack.services.iter().filter_map(|it| name(it))
+}
+
+/// Returns the image of a service, unless it is invalid, a bare identifier, or partly unknown.
+fn name(service: &Service) -> Option<&str> {
+    service.reference.as_ref().filter(|it| !it.domain.is_empty())?;
+    service.image.as_ref().filter(|it| !it.place.is_unset()).map(|it| it.value.as_str())
+}
+
+/// Returns whether the deploy looks up the image of a service, given its `--resolve-image`.
+fn is_resolved(service: &Named<Service>, stack: &str, flags: Flags, running: &Running) -> bool {
+    match flags.resolve_image.unwrap_or(ResolveImage::Always) {
+        ResolveImage::Always => true,
+        ResolveImage::Never => false,
+        ResolveImage::Changed => {
+            let old = running.services.get(&format!("{stack}_{}", service.name.value));
+            old.and_then(|it| it.spec.labels.get(IMAGE_LABEL)).map(String::as_str) != name(service)
+        }
+    }
+}
+
+/// Prefers the answer of the manager, which can see another registry than this machine does.
+fn combine(manager: ImageFacts, registry: ImageFacts) -> ImageFacts {
+    match manager.access {
+        Access::Readable if manager.digest == registry.digest => registry,
+        Access::Denied if registry.access == Access::Private => registry,
+        // The config is still useful, but it is unknown what the deploy will send.
+        Access::Unknown => ImageFacts { config: registry.config, ..manager },
+        _ => manager,
+    }
+}

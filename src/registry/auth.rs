@@ -1,0 +1,94 @@
+//! Answers the `WWW-Authenticate` challenge of a registry, with a password or a token.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+use ureq::http::Uri;
+
+use crate::engine::percent_encoded;
+use crate::registry::Failure;
+use crate::registry::http::{Request, Transport, resolve};
+use crate::registry::login::Login;
+
+/// The kind of authorization that a registry requires.
+pub(super) enum Challenge {
+    Basic,
+    Bearer {
+        /// The address of the token service, or the reason why it must not be used.
+        realm: Result<Uri, Failure>,
+        service: Option<String>,
+    },
+}
+
+impl Challenge {
+    /// Parses a header that `registry` sent. Returns `None` for other schemes.
+    pub(super) fn parse(header: &str, registry: &Uri) -> Option<Self> {
+        let (scheme, rest) = header.trim().split_once(' ').unwrap_or((header, ""));
+        if scheme.eq_ignore_ascii_case("basic") {
+            return Some(Self::Basic);
+        }
+        let mut parameters = parameters(rest);
+        let realm = parameters.remove("realm").filter(|_| scheme.eq_ignore_ascii_case("bearer"))?;
+        Some(Self::Bearer { realm: resolve(registry, &realm), service: parameters.remove("service") })
+    }
+
+    /// Returns the value of the header `Authorization` for pulling from a repository.
+    pub(super) fn answer(
+        &self,
+        transport: &Transport,
+        repository: &str,
+        login: Option<&Login>,
+    ) -> Result<String, Failure> {
+        let Self::Bearer { realm, service } = self else {
+            return login.map(Login::basic).ok_or(Failure::LoginRequired);
+        };
+        let realm = realm.clone()?;
+        let scope = format!("repository:{repository}:pull");
+        let mut fields = vec![("scope", scope.as_str())];
+        fields.extend(service.as_deref().map(|it| ("service", it)));
+        let request =
+            Request { is_head: false, accept: "application/json", authorization: None, form: None };
+        let response = if let Some(token) = login.and_then(Login::identity_token) {
+            fields.push(("grant_type", "refresh_token"));
+            fields.extend([("refresh_token", token), ("client_id", "swarm-plan")]);
+            transport.send(realm, Request { form: Some(&encode(&fields)), ..request })?
+        } else {
+            let separator = if realm.query().is_some() { '&' } else { '?' };
+            let url = format!("{realm}{separator}{}", encode(&fields));
+            let url = url.parse().map_err(|_| Failure::Invalid)?;
+            let basic = login.map(Login::basic);
+            transport.send(url, Request { authorization: basic.as_deref(), ..request })?
+        };
+        match response.status {
+            200 => {}
+            400 | 401 | 403 if login.is_some() => return Err(Failure::LoginRefused),
+            401 | 403 => return Err(Failure::LoginRequired),
+            status => return Err(Failure::Status(status)),
+        }
+        let json: Value = serde_json::from_slice(&response.body).unwrap_or_default();
+        let mut tokens = ["token", "access_token"].into_iter().filter_map(|it| json[it].as_str());
+        let token = tokens.find(|it| !it.is_empty()).ok_or(Failure::Invalid)?;
+        Ok(format!("Bearer {token}"))
+    }
+}
+
+/// Parses `name="value",name=value`. The names are returned in lower case.
+fn parameters(mut text: &str) -> BTreeMap<String, String> {
+    let mut parameters = BTreeMap::new();
+    while let Some((name, rest)) = text.split_once('=') {
+        let (value, rest) = match rest.strip_prefix('"') {
+            Some(quoted) => quoted.split_once('"').unwrap_or((quoted, "")),
+            None => rest.split_once(',').unwrap_or((rest, "")),
+        };
+        let name = name.trim_matches([',', ' ']).to_ascii_lowercase();
+        parameters.entry(name).or_insert_with(|| value.to_owned());
+        text = rest;
+    }
+    parameters
+}
+
+/// Encodes fields as a query or a form.
+fn encode(fields: &[(&str, &str)]) -> String {
+    let pairs = fields.iter().map(|(name, value)| format!("{name}={}", percent_encoded(value)));
+    pairs.collect::<Vec<_>>().join("&")
+}

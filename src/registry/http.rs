@@ -1,0 +1,243 @@
+//! Sends requests to registries: time limits, redirects, proxies, and plain HTTP on loopback.
+
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::time::Duration;
+
+use ureq::http::{self, Uri};
+use ureq::{Agent, Proxy};
+
+use crate::registry::insecure::InsecureRegistries;
+use crate::registry::{Failure, tls};
+
+/// The time limit for one request, including the connection and the body.
+const REQUEST_TIME: Duration = Duration::from_secs(8);
+
+/// The maximum size of a manifest, a config or a token, in bytes.
+const MAX_BODY: u64 = 8 << 20;
+
+const MAX_REDIRECTS: usize = 5;
+
+/// The maximum number of open connections that are kept for each host.
+const MAX_IDLE: usize = 32;
+
+/// A request without its address.
+#[derive(Clone, Copy)]
+pub(super) struct Request<'a> {
+    pub(super) is_head: bool,
+    pub(super) accept: &'a str,
+    pub(super) authorization: Option<&'a str>,
+    /// The body of a `POST` to a token service.
+    pub(super) form: Option<&'a str>,
+}
+
+/// The parts of a response that the client uses.
+pub(super) struct Response {
+    /// The address that answered.
+    pub(super) url: Uri,
+    pub(super) status: u16,
+    /// `Docker-Content-Digest`.
+    pub(super) digest: Option<String>,
+    /// The values of `WWW-Authenticate`.
+    pub(super) challenges: Vec<String>,
+    location: Option<String>,
+    pub(super) body: Vec<u8>,
+}
+
+/// The connections to all hosts.
+pub(super) struct Transport {
+    docker_directory: PathBuf,
+    insecure: InsecureRegistries,
+    hosts: Mutex<BTreeMap<String, Arc<Host>>>,
+}
+
+/// The state of one host and port.
+struct Host {
+    /// One agent for each set of trusted certificates, in the order in which they are tried.
+    agents: Vec<Agent>,
+    /// The scheme that works for a registry that can use plain HTTP.
+    scheme: OnceLock<&'static str>,
+    /// A failure that ends all requests to the host, so that its time limit is spent only once.
+    outage: OnceLock<Failure>,
+}
+
+impl Transport {
+    pub(super) fn new(docker_directory: &Path) -> Self {
+        Self { docker_directory: docker_directory.to_owned(), insecure: InsecureRegistries::new(docker_directory), hosts: Mutex::default() }
+    }
+
+    /// Sends a request with HTTPS. A registry on loopback, or one that Docker treats as insecure,
+    /// can use plain HTTP instead.
+    pub(super) fn send_to_registry(
+        &self,
+        authority: &str,
+        path: &str,
+        request: Request,
+    ) -> Result<Response, Failure> {
+        let url = |scheme: &str| {
+            format!("{scheme}://{authority}{path}").parse::<Uri>().map_err(|_| Failure::Invalid)
+        };
+        let secure = url("https")?;
+        let (first, second) = if is_loopback(&secure) {
+            ("http", "https")
+        } else if self.insecure.contains(authority) {
+            ("https", "http")
+        } else {
+            return self.send(secure, request);
+        };
+        let host = self.host(&secure);
+        if let Some(scheme) = host.scheme.get() {
+            return self.send(url(scheme)?, request);
+        }
+        // This is the first request for an image, so it has no credentials.
+        let (scheme, response) = match self.send(url(first)?, request) {
+            Ok(Response { status: 400, .. })
+            | Err(Failure::Invalid | Failure::Unreachable | Failure::Tls) => {
+                (second, self.send(url(second)?, request)?)
+            }
+            response => (first, response?),
+        };
+        host.scheme.get_or_init(|| scheme);
+        Ok(response)
+    }
+
+    /// Sends a request and follows redirects. Credentials never go to another scheme, host or port.
+    pub(super) fn send(&self, first: Uri, mut request: Request) -> Result<Response, Failure> {
+        let origin = (first.scheme().cloned(), first.authority().cloned());
+        let (mut url, mut has_left_origin) = (first, false);
+        for _ in 0..=MAX_REDIRECTS {
+            let response = self.host(&url).send(&url, request)?;
+            match (response.status, &response.location) {
+                (301..=303 | 307 | 308, Some(location)) => url = resolve(&url, location)?,
+                // The challenge of another host must not be answered with the registry's login.
+                (status @ (401 | 403), _) if has_left_origin => return Err(Failure::Status(status)),
+                _ => return Ok(response),
+            }
+            if (url.scheme().cloned(), url.authority().cloned()) != origin {
+                (request.authorization, request.form, has_left_origin) = (None, None, true);
+            }
+        }
+        Err(Failure::Invalid)
+    }
+
+    fn host(&self, url: &Uri) -> Arc<Host> {
+        let authority = url.authority().map_or("", http::uri::Authority::as_str);
+        let mut hosts = self.hosts.lock().unwrap_or_else(PoisonError::into_inner);
+        let host = hosts.entry(authority.to_owned()).or_insert_with(|| {
+            let proxy = Proxy::try_from_env().filter(|_| !is_loopback(url));
+            let agent = |tls| {
+                Agent::config_builder()
+                    .user_agent(concat!("swarm-plan/", env!("CARGO_PKG_VERSION")))
+                    .http_status_as_error(false)
+                    .max_redirects(0)
+                    .timeout_global(Some(REQUEST_TIME))
+                    .max_idle_connections(MAX_IDLE)
+                    .max_idle_connections_per_host(MAX_IDLE)
+                    .proxy(proxy.clone())
+                    .tls_config(tls)
+                    .build()
+                    .new_agent()
+            };
+            let agents = tls::configs(&self.docker_directory, authority).into_iter().map(agent);
+            Arc::new(Host { agents: agents.collect(), scheme: OnceLock::new(), outage: OnceLock::new() })
+        });
+        Arc::clone(host)
+    }
+}
+
+impl Host {
+    fn send(&self, url: &Uri, request: Request) -> Result<Response, Failure> {
+        if let Some(failure) = self.outage.get() {
+            return Err(failure.clone());
+        }
+        let mut results = self.agents.iter().map(|agent| exchange(agent, url, request));
+        let result = results.find(|it| !matches!(it, Err(Failure::Certificate)));
+        let result = result.unwrap_or(Err(Failure::Certificate));
+        if let Err(failure @ (Failure::Timeout | Failure::Limited)) = &result {
+            self.outage.get_or_init(|| failure.clone());
+        }
+        result
+    }
+}
+
+fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Failure> {
+    let mut builder = http::Request::builder().uri(url).header("Accept", request.accept);
+    if let Some(authorization) = request.authorization {
+        builder = builder.header("Authorization", authorization);
+    }
+    let invalid = |_| Failure::Invalid;
+    let result = if let Some(form) = request.form {
+        let builder = builder.header("Content-Type", "application/x-www-form-urlencoded");
+        agent.run(builder.method("POST").body(form).map_err(invalid)?)
+    } else {
+        let method = if request.is_head { "HEAD" } else { "GET" };
+        agent.run(builder.method(method).body(()).map_err(invalid)?)
+    };
+    let mut response = result.map_err(|it| failure(&it))?;
+    let status = response.status().as_u16();
+    if status == 429 {
+        return Err(Failure::Limited);
+    }
+    let values = |name: &str| -> Vec<String> {
+        let all = response.headers().get_all(name).iter();
+        all.filter_map(|it| it.to_str().ok()).map(str::to_owned).collect()
+    };
+    let (digest, location) = (values("Docker-Content-Digest").pop(), values("Location").pop());
+    let challenges = values("WWW-Authenticate");
+    let body = response.body_mut().with_config().limit(MAX_BODY).read_to_vec();
+    let body = body.map_err(|it| failure(&it))?;
+    Ok(Response { url: url.clone(), status, digest, challenges, location, body })
+}
+
+fn failure(error: &ureq::Error) -> Failure {
+    use ureq::Error;
+    let tls = |error: &rustls::Error| match error {
+        rustls::Error::InvalidCertificate(_) => Failure::Certificate,
+        _ => Failure::Tls,
+    };
+    match error {
+        Error::Timeout(_) => Failure::Timeout,
+        Error::Rustls(error) => tls(error),
+        Error::Tls(_) => Failure::Tls,
+        Error::Io(error) => {
+            error.get_ref().and_then(|it| it.downcast_ref()).map_or(Failure::Unreachable, tls)
+        }
+        Error::HostNotFound | Error::ConnectionFailed | Error::ConnectProxyFailed(_) => {
+            Failure::Unreachable
+        }
+        _ => Failure::Invalid,
+    }
+}
+
+/// Resolves an address that the server at `base` has named.
+///
+/// Plain HTTP is allowed only if `base` uses it too, and only for the same host or within loopback.
+pub(super) fn resolve(base: &Uri, location: &str) -> Result<Uri, Failure> {
+    let scheme = base.scheme_str().unwrap_or("https");
+    let authority = base.authority().map_or("", http::uri::Authority::as_str);
+    let before_query = location.split('?').next().unwrap_or_default();
+    let absolute = if before_query.contains("://") {
+        location.to_owned()
+    } else if location.starts_with("//") {
+        format!("{scheme}:{location}")
+    } else if location.starts_with('/') {
+        format!("{scheme}://{authority}{location}")
+    } else {
+        let (directory, _) = base.path().rsplit_once('/').unwrap_or_default();
+        format!("{scheme}://{authority}{directory}/{location}")
+    };
+    let url: Uri = absolute.parse().map_err(|_| Failure::Invalid)?;
+    let is_same_machine = url.host() == base.host() || (is_loopback(base) && is_loopback(&url));
+    match url.scheme_str() {
+        Some("https") => Ok(url),
+        Some("http") if scheme == "http" && is_same_machine => Ok(url),
+        _ => Err(Failure::Insecure),
+    }
+}
+
+fn is_loopback(url: &Uri) -> bool {
+    let host = url.host().unwrap_or_default().trim_matches(['[', ']']);
+    host.eq_ignore_ascii_case("localhost") || host.parse().is_ok_and(|it: IpAddr| it.is_loopback())
+}

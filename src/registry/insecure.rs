@@ -1,0 +1,37 @@
+//! The registries that the Docker daemon of this machine may reach without TLS.
+
+use std::fs;
+use std::net::Ipv4Addr;
+use std::path::Path;
+
+use serde_json::Value;
+
+/// The entries of `insecure-registries`: hosts with their port, and ranges of IPv4 addresses.
+pub(super) struct InsecureRegistries(Vec<String>);
+
+impl InsecureRegistries {
+    /// Reads `daemon.json` in the user's Docker directory and in `/etc/docker`.
+    pub(super) fn new(docker_directory: &Path) -> Self {
+        let entries = |directory: &Path| -> Option<Vec<String>> {
+            let json = fs::read(directory.join("daemon.json")).ok()?;
+            let config: Value = serde_json::from_slice(&json).ok()?;
+            serde_json::from_value(config.get("insecure-registries")?.clone()).ok()
+        };
+        let directories = [docker_directory, Path::new("/etc/docker")];
+        Self(directories.into_iter().filter_map(entries).flatten().collect())
+    }
+
+    /// Returns whether a registry, such as `10.0.0.5:5000`, is listed.
+    pub(super) fn contains(&self, authority: &str) -> bool {
+        self.0.iter().any(|entry| {
+            entry.trim_start_matches("http://") == authority || in_range(entry, authority) == Some(true)
+        })
+    }
+}
+
+fn in_range(range: &str, authority: &str) -> Option<bool> {
+    let (network, length) = range.split_once('/')?;
+    let address: Ipv4Addr = authority.split(':').next()?.parse().ok()?;
+    let difference = address.to_bits() ^ network.parse::<Ipv4Addr>().ok()?.to_bits();
+    Some(difference.leading_zeros() >= length.parse().ok()?)
+}

@@ -1,0 +1,93 @@
+//! A read-only client for image registries. It reads manifests and configs, and never a layer.
+
+mod auth;
+mod cache;
+mod http;
+mod insecure;
+mod login;
+mod manifest;
+mod repository;
+mod tls;
+
+pub(crate) use login::Logins;
+pub(crate) use manifest::real_platforms;
+
+use std::path::Path;
+
+use thiserror::Error;
+
+use crate::image::facts::{Access, ImageFacts};
+use crate::registry::cache::Cache;
+use crate::registry::http::Transport;
+use crate::registry::repository::Repository;
+use crate::value::image::Image;
+
+/// A client for all registries. Threads can share it.
+pub(crate) struct Client {
+    transport: Transport,
+    cache: Cache,
+    pub(crate) logins: Logins,
+}
+
+/// The reason why an image could not be read. No message contains text from a server.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+enum Failure {
+    #[error("the registry does not have the image")]
+    Missing,
+    #[error("the registry requires a login; run `docker login`")]
+    LoginRequired,
+    #[error("the registry refuses your login for this image")]
+    LoginRefused,
+    #[error("the credential helper `docker-credential-{0}` failed")]
+    Helper(String),
+    #[error("the registry limits the number of requests (status 429)")]
+    Limited,
+    #[error("the registry did not answer in time")]
+    Timeout,
+    #[error("cannot connect to the registry")]
+    Unreachable,
+    #[error("the certificate of the registry is not trusted")]
+    Certificate,
+    #[error("the TLS connection to the registry failed")]
+    Tls,
+    #[error("the registry refers to an address without TLS")]
+    Insecure,
+    #[error("the registry answered with status {0}")]
+    Status(u16),
+    #[error("the answer of the registry is not valid")]
+    Invalid,
+}
+
+impl Client {
+    /// Creates a client that uses the logins and certificates in Docker's configuration directory.
+    pub(crate) fn new(docker_directory: &Path) -> Self {
+        Self {
+            transport: Transport::new(docker_directory),
+            cache: Cache::for_user(),
+            logins: Logins::new(docker_directory),
+        }
+    }
+
+    /// Reads an image. A failure is recorded in the result.
+    pub(crate) fn read(&self, image: &Image) -> ImageFacts {
+        let mut repository = Repository::new(self, image);
+        let digest = match repository.find(image) {
+            Ok(digest) => digest,
+            Err(Failure::Missing) => {
+                return ImageFacts { access: Access::Missing, ..ImageFacts::default() };
+            }
+            Err(failure @ Failure::LoginRequired) => {
+                let unknown = ImageFacts::unknown(failure.to_string());
+                return ImageFacts { access: Access::Denied, ..unknown };
+            }
+            Err(failure) => return ImageFacts::unknown(failure.to_string()),
+        };
+        let access = if repository.is_private { Access::Private } else { Access::Readable };
+        let mut facts = ImageFacts { access, ..ImageFacts::default() };
+        if let Err(failure) = manifest::read(&mut repository, &digest, &mut facts) {
+            facts.problem = Some(failure.to_string());
+        }
+        ImageFacts { digest: Some(digest), ..facts }
+    }
+}
+

@@ -1,0 +1,206 @@
+//! `--images`: the registry client, its logins and its failures.
+
+use std::os::unix::fs::PermissionsExt;
+use std::process::Command;
+use std::sync::Arc;
+
+use rustls::ServerConfig;
+use rustls::pki_types::pem::PemObject;
+use rustls::pki_types::{CertificateDer, PrivateKeyDer};
+use serde_json::json;
+
+use crate::images::Project;
+use crate::images::registry::Images;
+use crate::images::server::{Request, Response, Server};
+
+const PASSWORD: &str = "Hn3kQ9vz";
+/// `ci:` and the password, in Base64.
+const AUTH: &str = "Y2k6SG4za1E5dno=";
+
+/// A finding that shows that the config of the image was read.
+const READ: &str = "empty `/srv/data`";
+const CHECK: &str = "check --images --verbose";
+
+fn public(tls: Option<Arc<ServerConfig>>) -> Server {
+    let images = Images::default();
+    Server::start(tls, move |request| images.answer(request))
+}
+
+/// A registry with tokens. Only a token for the login opens the repository `private`.
+fn with_tokens() -> Server {
+    let images = Images::default();
+    Server::start(None, move |request| {
+        let authorization = request.header("authorization");
+        if request.path.starts_with("/token") {
+            let is_user = authorization == format!("Basic {AUTH}") || request.body.contains(PASSWORD);
+            return Response::json(200, &json!({ "token": if is_user { "user" } else { "guest" } }));
+        }
+        match (authorization, request.path.contains("private")) {
+            ("Bearer user", _) | ("Bearer guest", false) => images.answer(request),
+            _ => {
+                let challenge = format!(r#"Bearer realm="http://{}/token",service="test""#, request.header("host"));
+                Response::new(401, "").with("WWW-Authenticate", &challenge)
+            }
+        }
+    })
+}
+
+fn project(registry: &Server, image: &str) -> Project {
+    Project::new(&format!("services:\n  web:\n    image: {}/{image}\n", registry.address))
+}
+
+fn auths(registry: &Server) -> String {
+    json!({ "auths": { &registry.address: { "auth": AUTH } } }).to_string()
+}
+
+#[test]
+fn sends_nothing_without_the_option() {
+    let registry = public(None);
+    let project = project(&registry, "web:2");
+    project.run("check --preset all").exits(0);
+    project.write("swarm-plan.toml", "images = true\n");
+    project.run("check --images=false").exits(0);
+    assert!(registry.requests().is_empty());
+    project.run("check").exits(1).says("image-not-found");
+}
+
+#[test]
+fn reads_each_image_once_and_then_only_asks_for_its_digest() {
+    let registry = public(None);
+    let project = project(&registry, "web:1");
+    project.write("other.yml", &format!("services: {{a: {{image: '{}/web:1'}}}}", registry.address));
+    project.run(&format!("{CHECK} stack.yml other.yml")).exits(0).says(READ);
+    project.run(&format!("{CHECK} stack.yml")).exits(0).says(READ);
+    let methods: Vec<_> = registry.requests().into_iter().map(|it| it.method).collect();
+    assert_eq!(methods, ["HEAD", "GET", "GET", "GET", "HEAD"]);
+}
+
+#[test]
+fn a_missing_tag_is_not_reported_for_a_built_image() {
+    let registry = public(None);
+    let stack = format!("services: {{web: {{build: ., image: '{}/web:2'}}}}", registry.address);
+    Project::new(&stack).run("check stack.yml --images").exits(0).lacks("image-not-found");
+}
+
+#[test]
+fn tasks_are_placed_by_platform() {
+    let registry = public(None);
+    let project = project(&registry, "arm:1");
+    project.write("nodes.yml", "nodes:\n  m1: {role: manager, arch: x86_64}\n");
+    project.run("check --images -n nodes.yml").exits(1).says("is for `linux/arm64`, but").lacks("unplaceable");
+    project.run("plan -c stack.yml -n nodes.yml --images").exits(1);
+    project.write("nodes.yml", "nodes:\n  m1: {role: manager, arch: x86_64}\n  w1: {arch: aarch64}\n");
+    let run = project.run("plan -c stack.yml -n nodes.yml --images --format json").exits(0);
+    let plan: serde_json::Value = serde_json::from_str(&run.stdout).unwrap();
+    assert_eq!(plan["placement"][0]["node"], "w1");
+}
+
+#[test]
+fn only_a_private_image_needs_the_login_to_be_forwarded() {
+    let registry = with_tokens();
+    for (image, flag, is_reported) in
+        [("private:1", "", true), ("private:1", " --with-registry-auth", false), ("web:1", "", false)]
+    {
+        let project = project(&registry, image);
+        project.write(".docker/config.json", &auths(&registry));
+        project.write("deploy.sh", &format!("#!/bin/sh\ndocker stack deploy{flag} -c stack.yml shop\n"));
+        let run = project.run(CHECK).exits(0).says(READ).lacks(PASSWORD).lacks(AUTH);
+        assert_eq!(run.text.contains("registry-login-not-forwarded"), is_reported, "{}", run.text);
+    }
+}
+
+#[test]
+fn the_login_for_another_registry_is_not_sent() {
+    let (registry, other) = (with_tokens(), public(None));
+    let mut project = project(&registry, "private:1");
+    project.set("DOCKER_AUTH_CONFIG", &auths(&other));
+    project.run(CHECK).exits(0).says("requires a login").lacks("image-not-found");
+    assert!(registry.requests().iter().all(|it| !it.header("authorization").contains(AUTH)));
+    project.set("DOCKER_AUTH_CONFIG", &auths(&registry));
+    project.run(CHECK).exits(0).says(READ);
+}
+
+#[test]
+fn a_credential_helper_supplies_a_password_or_an_identity_token() {
+    let registry = with_tokens();
+    for (user, is_valid) in [("ci", true), ("<token>", true), ("\"", false)] {
+        let mut project = project(&registry, "private:1");
+        let answer = format!(r#"{{"Username": "{user}", "Secret": "{PASSWORD}"}}"#);
+        let script = format!("#!/bin/sh\nread server\n[ \"$1 $server\" = 'get {}' ] && echo '{answer}'\n", registry.address);
+        project.write("bin/docker-credential-test", &script);
+        let bin = project.directory.path().join("bin");
+        std::fs::set_permissions(bin.join("docker-credential-test"), PermissionsExt::from_mode(0o755)).unwrap();
+        project.set("PATH", bin.to_str().unwrap());
+        project.write(".docker/config.json", r#"{"credsStore": "test"}"#);
+        project.run(CHECK).exits(0).says(if is_valid { READ } else { "credential helper" }).lacks(PASSWORD);
+    }
+}
+
+#[test]
+fn the_password_does_not_follow_a_redirect() {
+    let images = Arc::new(Images::default());
+    let stored = Arc::clone(&images);
+    let storage = Server::start(None, move |request| stored.answer(request));
+    let address = storage.address.clone();
+    let registry = Server::start(None, move |request| {
+        if request.header("authorization") != format!("Basic {AUTH}") {
+            Response::new(401, "").with("WWW-Authenticate", "Basic realm=\"test\"")
+        } else if request.path.contains("/blobs/") {
+            Response::new(307, "").with("Location", &format!("http://{address}{}", request.path))
+        } else {
+            images.answer(request)
+        }
+    });
+    let project = project(&registry, "web:1");
+    project.write(".docker/config.json", &auths(&registry));
+    project.run(CHECK).exits(0).says(READ);
+    let sent: Vec<_> = storage.requests().iter().map(|it| it.header("authorization").to_owned()).collect();
+    assert_eq!(sent, [""]);
+}
+
+#[test]
+fn a_failing_registry_leaves_the_image_unchecked() {
+    let answers: [(fn(&Request) -> Response, &str); 5] = [
+        (|_| Response::new(429, "").with("Retry-After", "3600"), "limits the number"),
+        (|_| Response::new(503, ""), "status 503"),
+        (|_| Response::new(404, "<h1>Not found</h1>"), "status 404"),
+        (|_| Response::new(200, "<h1>Welcome</h1>"), "is not valid"),
+        (|_| loop { std::thread::park() }, "did not answer in time"),
+    ];
+    for (answer, reason) in answers {
+        let registry = Server::start(None, answer);
+        project(&registry, "web:1").run("check --images").exits(0).says("Not checked").says(reason);
+    }
+}
+
+#[test]
+fn a_private_ca_is_trusted_only_if_it_is_configured() {
+    let keys = tempfile::tempdir().unwrap();
+    let openssl = |arguments: &str| {
+        let common = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2";
+        let mut command = Command::new("openssl");
+        let output = command.current_dir(&keys).args(common.split(' ').chain(arguments.split(' '))).output();
+        assert!(output.unwrap().status.success());
+    };
+    openssl("-subj /CN=authority -keyout ca.key -out ca.crt");
+    openssl("-subj /CN=other -keyout other.key -out other.crt");
+    openssl(
+        "-subj /CN=registry -keyout server.key -out server.crt -CA ca.crt -CAkey ca.key \
+         -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE",
+    );
+    let path = |name: &str| keys.path().join(name);
+    let chain = vec![CertificateDer::from_pem_file(path("server.crt")).unwrap()];
+    let key = PrivateKeyDer::from_pem_file(path("server.key")).unwrap();
+    let builder = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()));
+    let builder = builder.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
+    let registry = public(Some(Arc::new(builder.with_single_cert(chain, key).unwrap())));
+
+    let mut project = project(&registry, "web:1");
+    project.set("SSL_CERT_FILE", path("ca.crt").to_str().unwrap());
+    project.run(CHECK).exits(0).says(READ);
+    project.set("SSL_CERT_FILE", path("other.crt").to_str().unwrap());
+    project.run(CHECK).exits(0).says("not trusted").lacks(READ);
+    let authority = std::fs::read_to_string(path("ca.crt")).unwrap();
+    project.write(&format!(".docker/certs.d/{}/ca.crt", registry.address), &authority);
+    project.run(CHECK).exits(0).says(READ);
+}
