@@ -10,6 +10,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use crate::cluster::TaskState;
+use crate::cluster::running::{Activity, activity};
 use crate::stack::Object;
 use crate::swarm::convert::NAMESPACE_LABEL;
 
@@ -37,9 +38,28 @@ pub struct Unused {
     pub is_ambiguous: bool,
 }
 
-/// What nothing needs, by kind and name. Nothing of a list that is not known.
+/// Returns the unused objects, sorted by kind and name. Unknown lists are skipped.
 pub fn unused(swarm: &Swarm, declared: &Declared) -> Vec<Unused> {
-    let ids = used(swarm);
+    unused_on(swarm, &[], declared)
+}
+
+/// Removes the secrets that cluster volumes pass to their CSI plugins, given the items of `GET /volumes`.
+/// Swarm does not protect these secrets from removal.
+#[doc(hidden)]
+pub fn spare_volume_secrets(unused: &mut Vec<Unused>, volumes: &[Value]) {
+    let lists =
+        volumes.iter().filter_map(|it| it.pointer("/ClusterVolume/Spec/Secrets")?.as_array());
+    let used: BTreeSet<&str> =
+        lists.flatten().filter_map(|it| it.get("Secret")?.as_str()).collect();
+    let is_used = |it: &Unused| used.contains(it.id.as_str()) || used.contains(it.name.as_str());
+    unused.retain(|it| it.object != Object::Secret || !is_used(it));
+}
+
+/// Like [`unused`], but ignores tasks that were told to stop on a node that is down. `nodes` are the
+/// items of `GET /nodes`.
+#[doc(hidden)]
+pub fn unused_on(swarm: &Swarm, nodes: &[Value], declared: &Declared) -> Vec<Unused> {
+    let ids = used(swarm, &activity::down_nodes(nodes));
     let lists = [
         (Object::Config, &swarm.configs),
         (Object::Secret, &swarm.secrets),
@@ -62,10 +82,10 @@ pub fn unused(swarm: &Swarm, declared: &Declared) -> Vec<Unused> {
 }
 
 /// Every text in services and tasks that can be an id. Ids are random, so nothing else is equal to one.
-fn used(swarm: &Swarm) -> BTreeSet<&str> {
+fn used<'a>(swarm: &'a Swarm, down_nodes: &BTreeSet<String>) -> BTreeSet<&'a str> {
     let mut found = BTreeSet::new();
     let specs = swarm.services.iter().flat_map(|it| [it.get("Spec"), it.get("PreviousSpec")]);
-    let tasks = swarm.tasks.iter().filter(|it| !has_ended(it)).map(Some);
+    let tasks = swarm.tasks.iter().filter(|it| !has_ended(it, down_nodes)).map(Some);
     let mut left: Vec<&Value> = specs.chain(tasks).flatten().collect();
     while let Some(it) = left.pop() {
         match it {
@@ -78,9 +98,11 @@ fn used(swarm: &Swarm) -> BTreeSet<&str> {
     found
 }
 
-fn has_ended(task: &Value) -> bool {
-    let state = task.pointer("/Status/State").and_then(Value::as_str);
-    state.and_then(TaskState::read).is_some_and(|it| it >= TaskState::Complete)
+fn has_ended(task: &Value, down_nodes: &BTreeSet<String>) -> bool {
+    let text = |path: &str| task.pointer(path).and_then(Value::as_str).unwrap_or_default();
+    let state = |path: &str| TaskState::read(text(path)).unwrap_or(TaskState::New);
+    let is_node_down = down_nodes.contains(text("/NodeID"));
+    Activity::new(state("/Status/State"), state("/DesiredState"), is_node_down) == Activity::Ended
 }
 
 /// Whether a network is of the whole swarm, and not the one that every swarm has.

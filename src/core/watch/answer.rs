@@ -5,6 +5,7 @@ use std::str::FromStr;
 use serde_json::Value;
 
 use crate::cluster::TaskState;
+use crate::cluster::running::activity;
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::value::day::Day;
 
@@ -140,9 +141,9 @@ impl Task {
         })
     }
 
-    /// Whether it is to run, or to begin as soon as it may.
+    /// Whether Swarm wants the task to run, now or after a delay.
     pub fn is_wanted(&self) -> bool {
-        self.desired <= TaskState::Running
+        activity::is_desired(self.desired)
     }
 
     pub fn has_ended(&self) -> bool {

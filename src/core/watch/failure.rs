@@ -1,25 +1,25 @@
-//! Tasks that failed: which of them count, and what there is to say of them.
+//! Decides which ended tasks are failures, and records them.
 
 use std::collections::BTreeMap;
 
 use crate::cluster::TaskState;
-use crate::watch::{Answers, Cause, Memory, Place, Restart, Service, Task};
+use crate::watch::{Answers, Cause, History, Kind, Restart, Service, Slot, Task};
 
-/// What Swarm says of tasks that it takes off a node again before they run: others follow.
-const TURNED_AWAY: &str = "assigned node no longer meets constraints";
+/// The error of a task that Swarm takes off its node before it runs. Another task follows.
+const REASSIGNED: &str = "assigned node no longer meets constraints";
 
-/// What a node says of a task that ended well, and could not leave its network.
-const LEAVING: &str = "error while removing network";
+/// The error of a task that stopped normally but could not leave its network.
+const NETWORK_CLEANUP: &str = "error while removing network";
 
-/// So many failures in one place are no bad luck.
-const MANY: usize = 3;
-
-/// Where a task stands among those of its service.
-pub(super) fn place(task: &Task) -> Place {
-    (task.slot, if task.slot == 0 { task.node.clone() } else { String::new() })
+/// Returns the slot of a task. Swarm counts restart attempts for each slot.
+pub(super) fn slot(service: &Service, task: &Task) -> Slot {
+    match service.kind {
+        Kind::Replicated(_) | Kind::Job(_) => (task.slot, String::new()),
+        Kind::Global | Kind::GlobalJob => (0, task.node.clone()),
+    }
 }
 
-/// What people call a task: `shop_web.1`, or only `shop_web` if there is one on each node.
+/// Returns the name of a task: `shop_web.1`, or `shop_web` if it has no slot number.
 pub(super) fn name(service: &Service, task: &Task) -> String {
     match task.slot {
         0 => service.name.clone(),
@@ -27,76 +27,84 @@ pub(super) fn name(service: &Service, task: &Task) -> String {
     }
 }
 
-/// Whether a task ended as it was not to end.
+/// Whether a task ended although it should have kept running or completed.
 pub(super) fn is_failure(service: &Service, task: &Task) -> bool {
-    let is_accident = task.error.contains(TURNED_AWAY) || task.error.contains(LEAVING);
+    let is_harmless = task.error.contains(REASSIGNED) || task.error.contains(NETWORK_CLEANUP);
     match task.state {
-        TaskState::Failed | TaskState::Rejected => !is_accident,
-        // What Swarm starts again was to run on.
+        TaskState::Failed | TaskState::Rejected => !is_harmless,
         TaskState::Complete => !service.is_job() && matches!(service.restart, Restart::Always(_)),
         _ => false,
     }
 }
 
-/// Whether a node could not get the image.
+/// Whether a node could not pull the image.
 pub(super) fn lacks_image(task: &Task) -> bool {
-    let words = ["No such image", "pull access denied", "manifest unknown", "failed to resolve"];
-    task.state == TaskState::Rejected && words.iter().any(|it| task.error.contains(it))
+    let errors = ["No such image", "pull access denied", "manifest unknown", "failed to resolve"];
+    task.state == TaskState::Rejected && errors.iter().any(|it| task.error.contains(it))
 }
 
-/// How many failures in one place mean that the next task fails also.
-pub(super) fn most(service: &Service) -> usize {
+/// Returns how many tasks Swarm starts in one slot before it gives up, or `None` if there is no limit.
+pub(super) fn max_tasks(service: &Service) -> Option<u64> {
     match service.restart {
-        Restart::Never => 1,
-        Restart::OnFailure(0) | Restart::Always(0) => MANY,
-        Restart::OnFailure(most) | Restart::Always(most) => MANY.min(most as usize + 1),
+        Restart::Never => Some(1),
+        Restart::OnFailure(0) | Restart::Always(0) => None,
+        Restart::OnFailure(max) | Restart::Always(max) => Some(max.saturating_add(1)),
     }
 }
 
-impl Memory {
-    /// Remembers the failures of the present version.
-    pub(super) fn remember(
+/// The number of failed tasks in one slot.
+#[derive(Clone, Copy, Default)]
+pub(super) struct FailureCount {
+    pub(super) total: u64,
+    /// The failures since the other services stopped changing.
+    pub(super) alone: u64,
+}
+
+impl History {
+    /// Records the failures of the current version. `tasks` are those of the service.
+    pub(super) fn record_failures(
         &mut self,
         service: &Service,
-        own: &[&Task],
+        tasks: &[&Task],
         answers: &Answers,
         now: u64,
     ) {
-        let is_current = |it: &&&Task| {
-            let is_of_this_run = !service.is_job() || it.iteration == service.iteration;
-            answers.current.contains(&it.id) && is_of_this_run
-        };
-        for it in own.iter().filter(is_current).filter(|it| is_failure(service, it)) {
-            self.failed.entry(it.id.clone()).or_insert_with(|| (place(it), now));
+        let failed = || tasks.iter().copied().filter(|it| is_failure(service, it));
+        for task in failed().filter(|it| answers.is_up_to_date(service, it)) {
+            self.failed.entry(task.id.clone()).or_insert_with(|| (slot(service, task), now));
         }
         if !service.culprit.is_empty() {
             self.culprit.clone_from(&service.culprit);
         }
-        let failed = |it: &&&Task| is_failure(service, it);
-        let culprit = own.iter().find(|it| it.id == self.culprit);
-        let newest = own.iter().filter(failed).max_by(|a, b| a.created.cmp(&b.created));
-        if let Some(it) = culprit.or(newest) {
+        let culprit = tasks.iter().copied().find(|it| it.id == self.culprit);
+        if let Some(task) = culprit.or_else(|| failed().max_by_key(|it| &it.created)) {
+            let own_slot = slot(service, task);
             self.cause = Some(Cause {
-                task: name(service, it),
-                node: it.node.clone(),
-                exit_code: it.exit_code.filter(|_| it.state != TaskState::Rejected),
-                error: it.error.clone(),
-                failures: self.failures_at(&place(it)),
+                task: name(service, task),
+                node: task.node.clone(),
+                exit_code: task.exit_code.filter(|_| task.state != TaskState::Rejected),
+                error: task.error.clone(),
+                failures: self.failed.values().filter(|(slot, _)| *slot == own_slot).count(),
             });
         }
     }
 
-    fn failures_at(&self, place: &Place) -> usize {
-        self.failed.values().filter(|it| it.0 == *place).count()
-    }
-
-    /// The places in which tasks failed, with the number of all failures and of those since a time.
-    pub(super) fn failures(&self, since: u64) -> BTreeMap<&Place, (usize, usize)> {
-        let mut found: BTreeMap<&Place, (usize, usize)> = BTreeMap::new();
-        for (place, at) in self.failed.values() {
-            let it = found.entry(place).or_default();
-            *it = (it.0 + 1, it.1 + usize::from(*at >= since));
+    /// Counts the failures of each slot.
+    pub(super) fn failure_counts(&self) -> BTreeMap<&Slot, FailureCount> {
+        let mut counts: BTreeMap<&Slot, FailureCount> = BTreeMap::new();
+        for (slot, seen_at) in self.failed.values() {
+            let count = counts.entry(slot).or_default();
+            count.total += 1;
+            count.alone += u64::from(self.alone.is_some_and(|since| *seen_at >= since));
         }
-        found
+        counts
+    }
+}
+
+impl Answers {
+    /// Whether a task was created from the service's current spec and, for a job, in its current run.
+    pub(super) fn is_up_to_date(&self, service: &Service, task: &Task) -> bool {
+        self.current.contains(&task.id)
+            && (!service.is_job() || task.iteration == service.iteration)
     }
 }

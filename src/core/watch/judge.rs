@@ -1,202 +1,387 @@
-//! From what is seen to a verdict.
+//! Derives the state of each service from its tasks and their history. Times are in milliseconds.
 
-use rustc_hash::FxHashMap;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{Hash, Hasher};
+
+use rustc_hash::{FxHashMap, FxHasher};
 
 use crate::cluster::TaskState;
-use crate::watch::failure::{is_failure, lacks_image, most, name, place};
-use crate::watch::{Answers, Cause, Kind, Memory, Progress, Restart, Service, State, Task};
+use crate::cluster::running::Activity;
+use crate::cluster::running::activity::{NO_NODE, NODE_DOWN};
+use crate::watch::failure::{FailureCount, is_failure, lacks_image, max_tasks, name, slot};
+use crate::watch::{
+    Answers, AwaitedTask, Cause, Context, Details, History, Kind, Progress, Restart, Service, Slot,
+    Stall, State, Task, Watch,
+};
 
-/// For how long new tasks are watched at least, in milliseconds.
-const LEAST: u64 = 5_000;
+/// The minimum time for which new tasks are monitored.
+const MIN_MONITOR: u64 = 5_000;
 
-/// A task that ran longer before it failed does not fail in a loop.
-const LONG: u64 = 60_000;
+/// A task that ran for longer than this before it failed is not in a crash loop.
+const MAX_CRASH_AGE: u64 = 60_000;
 
-/// For how long a task that waits for a node may wait for nothing, in milliseconds.
-const PENDING: u64 = 3_000;
+/// How long a task may wait for a node.
+const MAX_PENDING: u64 = 3_000;
 
-/// The same for its network: leaving two networks takes a node half a minute.
-const BLOCKED: u64 = 60_000;
+/// How long a task may wait for its network. A node can take 30 seconds to leave two networks.
+const MAX_BLOCKED: u64 = 60_000;
 
-/// However many services are still on their way, so many failures are enough.
-const ENOUGH: usize = 8;
+/// How long a task may take to stop after its grace period. After that, its node is presumably down.
+const STOP_MARGIN: u64 = 40_000;
 
-/// A service, its tasks, and what there is to count.
-struct View<'a> {
-    service: &'a Service,
-    own: Vec<&'a Task>,
-    /// Tasks that are to run, made from what the service is now.
-    fresh: Vec<&'a Task>,
-    done: u64,
-    tasks: u64,
-    /// Whether every task is as it is to be.
-    is_settled: bool,
-}
+/// How long a failed task may be without a successor. Swarm creates one immediately or never.
+const MAX_ABANDONED: u64 = 10_000;
 
-pub(super) fn see(
-    services: &mut BTreeMap<String, Memory>,
+/// After this time without a change, a service is reported as stalled.
+const STALL_NOTICE: u64 = 30_000;
+
+/// The time allowed for pulling an image, in addition to the delays of the service.
+const STALL_LIMIT: u64 = 15 * 60_000;
+
+/// The number of failures in one slot that make a crash loop. All but one must happen after the other
+/// services have started.
+const CRASH_LOOP: u64 = 3;
+
+/// The number of failures in one slot that make a crash loop while other services are still starting.
+const CERTAIN_CRASH_LOOP: u64 = 8;
+
+pub(super) fn observe(
+    watch: &mut Watch,
     now: u64,
     answers: &Answers,
-) -> Vec<Progress> {
-    // A task that is about to leave may make room for one that waits.
-    let leaves = |it: &Task| !it.is_wanted() && it.state == TaskState::Running;
-    let is_calm = !answers.tasks.iter().any(leaves);
-    let views: FxHashMap<&str, View> =
-        answers.services.iter().map(|it| (it.id.as_str(), View::of(it, answers))).collect();
-    for (id, memory) in services.iter_mut() {
+    context: &Context,
+) -> Vec<(Progress, Details)> {
+    let mut tasks: FxHashMap<&str, Vec<&Task>> = FxHashMap::default();
+    for task in &answers.tasks {
+        tasks.entry(&task.service).or_default().push(task);
+    }
+    let mut views: BTreeMap<&str, ServiceView> = BTreeMap::new();
+    for service in &answers.services {
+        let own = tasks.remove(service.id.as_str()).unwrap_or_default();
+        views.insert(&service.id, ServiceView::new(service, own, answers, context));
+    }
+    let may_free_room = track_stopping(&mut watch.stopping, views.values(), now);
+    for (id, history) in &mut watch.services {
         let Some(view) = views.get(id.as_str()) else { continue };
-        memory.remember(view.service, &view.own, answers, now);
-        let waits = |it: &&&Task| it.state == TaskState::Pending && !it.error.is_empty();
-        let is_blocked = view.fresh.iter().any(|it| it.state == TaskState::New);
-        since(&mut memory.settled, view.is_settled, now);
-        since(&mut memory.pending, is_calm && view.fresh.iter().any(|it| waits(&it)), now);
-        since(&mut memory.blocked, is_blocked, now);
+        history.record_failures(view.service, &view.tasks, answers, now);
+        view.update_timers(history, may_free_room, now);
     }
-    // Services that fail again and again are no reason for others to wait.
-    let busy: Vec<String> = (services.iter())
-        .filter(|it| it.1.settled.is_none() && it.1.failed.is_empty() && it.1.pending.is_none())
-        .map(|it| it.0.clone())
+    // A service that fails or is pending gives the others no reason to wait.
+    let is_busy = |history: &History| {
+        history.settled.is_none() && history.failed.is_empty() && history.pending.is_none()
+    };
+    let busy: Vec<String> = (watch.services.iter())
+        .filter(|(id, history)| views.contains_key(id.as_str()) && is_busy(history))
+        .map(|(id, _)| id.clone())
         .collect();
-    let mut found = Vec::new();
-    for (id, memory) in services.iter_mut() {
-        since(&mut memory.alone, busy.iter().all(|it| it == id), now);
-        let Some(view) = views.get(id.as_str()) else {
-            let (service, state) = (memory.name.clone(), State::Removed);
-            found.push(Progress { service, state, done: 0, tasks: 0, cause: None });
-            continue;
-        };
-        let state = view.state(memory, now);
-        found.push(Progress {
-            service: view.service.name.clone(),
-            state,
-            done: view.done,
-            tasks: view.tasks,
-            cause: view.cause(memory, state),
-        });
+    let mut reports = Vec::new();
+    for (id, history) in &mut watch.services {
+        track(&mut history.alone, busy.iter().all(|it| it == id), now);
+        reports.push(views.get(id.as_str()).map_or_else(
+            || {
+                let (service, state) = (history.name.clone(), State::Removed);
+                (Progress { service, state, done: 0, tasks: 0, cause: None }, Details::default())
+            },
+            |view| view.report(history, now),
+        ));
     }
-    found.sort_by(|a, b| a.service.cmp(&b.service));
-    found
+    reports.sort_by(|(a, _), (b, _)| a.service.cmp(&b.service));
+    reports
 }
 
-/// Notes since when something holds.
-fn since(at: &mut Option<u64>, holds: bool, now: u64) {
-    *at = if holds { at.or(Some(now)) } else { None };
+/// Records when each task began to stop. Returns whether one can still be expected to free its node.
+fn track_stopping<'a>(
+    stopping: &mut BTreeMap<String, u64>,
+    views: impl Iterator<Item = &'a ServiceView<'a>>,
+    now: u64,
+) -> bool {
+    let known = std::mem::take(stopping);
+    let mut may_free_room = false;
+    for view in views {
+        let limit = view.context.delays(view.service).stop_grace_period + STOP_MARGIN;
+        for task in view.stopping() {
+            let since = known.get(&task.id).copied().unwrap_or(now);
+            stopping.insert(task.id.clone(), since);
+            may_free_room |= now.saturating_sub(since) < limit;
+        }
+    }
+    may_free_room
 }
 
-impl<'a> View<'a> {
-    fn of(service: &'a Service, answers: &'a Answers) -> Self {
-        let own: Vec<&Task> = answers.tasks.iter().filter(|it| it.service == service.id).collect();
-        let is_current = |it: &&Task| answers.current.contains(&it.id);
-        let is_alive = |it: &&Task| it.is_wanted() && !it.has_ended();
+/// Keeps the time since which a condition has held.
+fn track(since: &mut Option<u64>, holds: bool, now: u64) {
+    *since = if holds { since.or(Some(now)) } else { None };
+}
+
+fn has_lasted(since: Option<u64>, duration: u64, now: u64) -> bool {
+    since.is_some_and(|since| now.saturating_sub(since) >= duration)
+}
+
+/// A service and its tasks at one moment.
+struct ServiceView<'a> {
+    service: &'a Service,
+    context: &'a Context,
+    tasks: Vec<&'a Task>,
+    /// The starting and running tasks of the current version.
+    fresh: Vec<&'a Task>,
+    /// The starting and running tasks of other versions.
+    old: Vec<&'a Task>,
+    /// The slots whose task has completed and needs no successor.
+    completed: BTreeSet<Slot>,
+    /// The slots with a task of the current version that runs or has completed.
+    filled: BTreeSet<Slot>,
+    /// The slots with a task that Swarm has not replaced or given up on.
+    claimed: BTreeSet<Slot>,
+}
+
+impl<'a> ServiceView<'a> {
+    fn new(
+        service: &'a Service,
+        tasks: Vec<&'a Task>,
+        answers: &Answers,
+        context: &'a Context,
+    ) -> Self {
+        let active = tasks.iter().copied().filter(|it| context.activity(it).is_active());
         let (fresh, old): (Vec<&Task>, Vec<&Task>) =
-            own.iter().copied().filter(is_alive).partition(is_current);
-        let running = fresh.iter().filter(|it| it.state == TaskState::Running).count() as u64;
-        let mut it = Self { service, own, fresh, done: running, tasks: 0, is_settled: false };
-        let ended = it.ended();
-        it.tasks = match service.kind {
-            Kind::Replicated(count) | Kind::Job(count) => count,
-            Kind::Global => it.fresh.len() as u64 + ended,
-            Kind::GlobalJob => it.of_this_run().count() as u64,
-        };
-        it.done = if service.is_job() { ended } else { running + ended };
-        it.is_settled = it.done >= it.tasks && old.is_empty();
-        it
+            active.partition(|it| answers.is_up_to_date(service, it));
+        let completed = completed_slots(service, &tasks);
+        let running = fresh.iter().filter(|it| it.state == TaskState::Running);
+        let filled = running.map(|it| slot(service, it)).chain(completed.iter().cloned()).collect();
+        let is_claim = |task: &&&Task| task.is_wanted() && answers.is_up_to_date(service, task);
+        let claimed = tasks.iter().filter(is_claim).map(|it| slot(service, it)).collect();
+        Self { service, context, tasks, fresh, old, completed, filled, claimed }
     }
 
-    fn of_this_run(&self) -> impl Iterator<Item = &&'a Task> {
-        self.own.iter().filter(|it| it.iteration == self.service.iteration)
+    fn is_global(&self) -> bool {
+        matches!(self.service.kind, Kind::Global | Kind::GlobalJob)
     }
 
-    /// How many tasks ended as they were to end: those of a job, and those that Swarm does not start again.
-    fn ended(&self) -> u64 {
-        let is_done = |it: &&&Task| it.state == TaskState::Complete;
-        if self.service.is_job() {
-            return self.of_this_run().filter(is_done).count() as u64;
+    /// The number of tasks of the current version that run, or for a job, that have completed.
+    fn done(&self) -> u64 {
+        if self.service.is_job() { self.completed.len() as u64 } else { self.filled.len() as u64 }
+    }
+
+    /// The number of tasks that the service should have.
+    fn desired(&self, history: &History) -> u64 {
+        if let Kind::Replicated(count) | Kind::Job(count) = self.service.kind {
+            return count;
         }
-        if matches!(self.service.restart, Restart::Always(_)) {
-            return 0;
-        }
-        let last = |it: &&&Task| {
-            let after = |other: &&&Task| place(other) == place(it) && other.created > it.created;
-            !self.own.iter().any(|other| after(&other))
-        };
-        self.own.iter().filter(is_done).filter(last).count() as u64
+        let old: Vec<Slot> = self.old.iter().map(|it| slot(self.service, it)).collect();
+        let failing = self.failing_slots(history).into_iter().map(|(slot, _)| slot);
+        let slots = self.claimed.iter().chain(&self.completed).chain(&old).chain(failing);
+        slots.filter(|(_, node)| !self.context.is_lost(node)).collect::<BTreeSet<_>>().len() as u64
     }
 
-    fn state(&self, memory: &Memory, now: u64) -> State {
-        let for_long = |since: Option<u64>, most: u64| since.is_some_and(|it| now - it >= most);
+    /// The slots in which tasks have failed and none runs now.
+    fn failing_slots<'h>(&self, history: &'h History) -> Vec<(&'h Slot, FailureCount)> {
+        // A slot without a successor was scaled down, or its node no longer matches the constraints.
+        let needs_no_more = match self.service.kind {
+            Kind::Replicated(count) | Kind::Job(count) => self.done() >= count,
+            Kind::Global | Kind::GlobalJob => max_tasks(self.service).is_none() && self.done() > 0,
+        };
+        let is_gone = |slot: &Slot| {
+            let (_, node) = slot;
+            self.context.is_lost(node) || (needs_no_more && !self.claimed.contains(slot))
+        };
+        let counts = history.failure_counts().into_iter();
+        counts.filter(|(slot, _)| !self.filled.contains(slot) && !is_gone(slot)).collect()
+    }
+
+    fn stopping(&self) -> impl Iterator<Item = &'a Task> {
+        let running = self.tasks.iter().copied().filter(|it| it.state == TaskState::Running);
+        running.filter(|it| self.context.activity(it) == Activity::Stopping)
+    }
+
+    /// A job's task on a node that is down. Swarm does not replace it.
+    fn stranded(&self) -> Option<&'a Task> {
+        let is_stranded = |task: &&Task| self.context.activity(task) == Activity::Stranded;
+        let is_replicated_job = matches!(self.service.kind, Kind::Job(_));
+        self.tasks.iter().copied().find(is_stranded).filter(|_| is_replicated_job)
+    }
+
+    /// A task that the scheduler has found no node for.
+    fn unschedulable(&self) -> Option<&'a Task> {
+        self.fresh.iter().copied().find(|it| it.state == TaskState::Pending && !it.error.is_empty())
+    }
+
+    fn update_timers(&self, history: &mut History, may_free_room: bool, now: u64) {
+        let desired = self.desired(history);
+        let has_no_node = self.is_global() && desired == 0;
+        let is_settled = self.done() >= desired && self.old.is_empty() && !has_no_node;
+        let is_pending = has_no_node
+            || self.stranded().is_some()
+            || (self.unschedulable().is_some() && !may_free_room);
+        let is_abandoned =
+            self.failing_slots(history).iter().any(|(slot, _)| !self.claimed.contains(slot));
+        track(&mut history.settled, is_settled, now);
+        track(&mut history.pending, is_pending, now);
+        track(&mut history.blocked, self.fresh.iter().any(|it| it.state == TaskState::New), now);
+        track(&mut history.abandoned, is_abandoned, now);
+        let fingerprint = self.fingerprint();
+        if history.last_change.0 != fingerprint {
+            history.last_change = (fingerprint, now);
+        }
+    }
+
+    /// Hashes the states of the update and of the tasks, regardless of their order.
+    fn fingerprint(&self) -> u64 {
+        let hash = |name: &str, states: [u8; 2]| {
+            let mut hasher = FxHasher::default();
+            (name, states).hash(&mut hasher);
+            hasher.finish()
+        };
+        let tasks = self.tasks.iter().map(|it| hash(&it.id, [it.state as u8, it.desired as u8]));
+        tasks.fold(hash(&self.service.update, [0, 0]), u64::wrapping_add)
+    }
+
+    fn report(&self, history: &History, now: u64) -> (Progress, Details) {
+        let state = self.state(history, now);
+        let progress = Progress {
+            service: self.service.name.clone(),
+            state,
+            done: self.done(),
+            tasks: self.desired(history),
+            cause: self.cause(history, state),
+        };
+        let old_tasks = self.old.iter().filter(|it| it.state == TaskState::Running).count() as u64;
+        let stall =
+            self.stall(history, now).filter(|_| !state.is_final() && state != State::Watched);
+        (progress, Details { old_tasks, stall })
+    }
+
+    fn state(&self, history: &History, now: u64) -> State {
+        let is_pending = has_lasted(history.pending, MAX_PENDING, now);
         match self.service.update.as_str() {
             "paused" => return State::Paused,
             "rollback_completed" => return State::RolledBack,
             "rollback_paused" => return State::RollbackPaused,
+            "rollback_started" if is_pending => return State::Pending,
             "rollback_started" => return State::RollingBack,
             _ => {}
         }
         let is_updating = self.service.update == "updating";
-        if let Some(state) = self.fails(memory, is_updating) {
+        if let Some(state) = self.failure(history, is_updating, now) {
             return state;
         }
-        if for_long(memory.pending, PENDING) {
+        if is_pending {
             return State::Pending;
         }
-        if for_long(memory.blocked, BLOCKED) {
+        if has_lasted(history.blocked, MAX_BLOCKED, now) {
             return State::NoNetwork;
         }
-        if memory.settled.is_some() {
-            let is_over = !is_updating && for_long(memory.settled, self.watched());
+        if history.settled.is_some() {
+            let is_over = !is_updating && has_lasted(history.settled, self.monitor(), now);
             return if is_over { State::Converged } else { State::Watched };
         }
-        if !memory.failed.is_empty() {
+        if !history.failed.is_empty() {
             return State::Restarting;
         }
-        let is_new = self.service.update.is_empty() && self.own.len() == self.fresh.len();
-        if is_new { State::Starting } else { State::Updating }
+        let is_new = self.service.update.is_empty() && self.tasks.len() == self.fresh.len();
+        if is_new || self.service.is_job() { State::Starting } else { State::Updating }
     }
 
-    /// Whether its tasks fail for good.
-    fn fails(&self, memory: &Memory, is_updating: bool) -> Option<State> {
-        let runs = |place_of: &crate::watch::Place| {
-            let is_there = |it: &&&Task| it.state == TaskState::Running && place(it) == *place_of;
-            self.fresh.iter().any(|it| is_there(&it))
-        };
-        let failures = memory.failures(memory.alone.unwrap_or(u64::MAX));
-        let mut failures = failures.into_iter().filter(|it| !runs(it.0));
-        let lacks = |it: &&&Task| lacks_image(it) && memory.failed.contains_key(&it.id);
-        // Swarm says itself what it does about a failed update.
-        if !(is_updating && self.service.reacts) && self.own.iter().any(|it| lacks(&it)) {
-            return failures.next().map(|_| State::NoImage);
+    /// Returns the final state if the tasks of a slot cannot be expected to run.
+    fn failure(&self, history: &History, is_updating: bool, now: u64) -> Option<State> {
+        let failing = self.failing_slots(history);
+        let lacks_image = |task: &&Task| lacks_image(task) && history.failed.contains_key(&task.id);
+        // During an update, Swarm's `failure_action` gives the verdict.
+        if !(is_updating && self.service.reacts) && self.tasks.iter().any(lacks_image) {
+            return (!failing.is_empty()).then_some(State::NoImage);
         }
-        let most = most(self.service);
-        let is_limited =
-            !matches!(self.service.restart, Restart::OnFailure(0) | Restart::Always(0));
-        let is_over = |(all, alone): (usize, usize)| {
-            all >= most && (is_limited || alone >= most - 1 || all >= ENOUGH)
+        if let Some(max) = max_tasks(self.service) {
+            // A successor shows that Swarm is still trying, for example because of `window`.
+            let has_successor =
+                |own: &Slot| self.fresh.iter().any(|it| slot(self.service, it) == *own);
+            let is_used_up =
+                failing.iter().any(|(slot, count)| count.total >= max && !has_successor(slot));
+            // Swarm lists only the last few tasks of a slot, so the count can be too low.
+            if is_used_up || has_lasted(history.abandoned, MAX_ABANDONED, now) {
+                return Some(State::Failed);
+            }
+        }
+        let is_loop = |count: &FailureCount| {
+            count.total >= CERTAIN_CRASH_LOOP
+                || (count.total >= CRASH_LOOP && count.alone >= CRASH_LOOP - 1)
         };
-        let is_over = failures.any(|it| is_over(it.1));
-        is_over.then_some(if is_limited { State::Failed } else { State::Crashing })
+        failing.iter().any(|(_, count)| is_loop(count)).then_some(State::Crashing)
     }
 
-    /// For how long its tasks have to run, in milliseconds: at least as long as one that failed did.
-    fn watched(&self) -> u64 {
+    /// Returns how long all tasks have to run: at least as long as any task that failed soon after its start.
+    fn monitor(&self) -> u64 {
         if self.service.is_job() {
             return 0;
         }
-        let has_watched = self.service.update == "completed" && self.service.reacts;
-        let monitor = if has_watched { LEAST } else { self.service.monitor.max(LEAST) };
-        let failed = self.own.iter().filter(|it| is_failure(self.service, it));
-        let ages = failed.map(|it| it.age).filter(|it| *it < LONG);
-        ages.max().map_or(monitor, |it| monitor.max(it + 1_000))
+        let was_monitored = self.service.update == "completed" && self.service.reacts;
+        let monitor =
+            if was_monitored { MIN_MONITOR } else { self.service.monitor.max(MIN_MONITOR) };
+        let failed = self.tasks.iter().filter(|it| is_failure(self.service, it));
+        let ages = failed.map(|it| it.age).filter(|it| *it < MAX_CRASH_AGE);
+        ages.max().map_or(monitor, |age| monitor.max(age + 1_000))
     }
 
-    /// What there is to say of a state that is not good.
-    fn cause(&self, memory: &Memory, state: State) -> Option<Cause> {
-        if !matches!(state, State::Pending | State::NoNetwork) {
-            return memory.cause.clone();
+    /// Returns the task that explains a state.
+    fn cause(&self, history: &History, state: State) -> Option<Cause> {
+        let waiting = |task: &Task, error: &str| Cause {
+            task: name(self.service, task),
+            node: task.node.clone(),
+            error: error.to_owned(),
+            ..Cause::default()
+        };
+        match state {
+            State::Pending => Some(match (self.stranded(), self.unschedulable()) {
+                (Some(task), _) => waiting(task, NODE_DOWN),
+                (None, Some(task)) => waiting(task, &task.error),
+                (None, None) => {
+                    let (task, error) = (self.service.name.clone(), NO_NODE.to_owned());
+                    Cause { task, error, ..Cause::default() }
+                }
+            }),
+            State::NoNetwork => {
+                let task = self.fresh.iter().find(|it| it.state == TaskState::New)?;
+                Some(waiting(task, &task.error))
+            }
+            _ => history.cause.clone(),
         }
-        let waits = |it: &&&Task| it.state <= TaskState::Pending;
-        let it = self.fresh.iter().find(waits)?;
-        let task = name(self.service, it);
-        Some(Cause { task, error: it.error.clone(), ..Cause::default() })
     }
+
+    fn stall(&self, history: &History, now: u64) -> Option<Stall> {
+        let duration = now.saturating_sub(history.last_change.1);
+        if duration < STALL_NOTICE {
+            return None;
+        }
+        let awaited = |task: &Task, state| AwaitedTask {
+            name: name(self.service, task),
+            node: task.node.clone(),
+            state,
+        };
+        let is_awaited = |task: &&&Task| self.service.is_job() || task.state < TaskState::Running;
+        let unfinished = self.fresh.iter().filter(is_awaited).max_by_key(|it| it.state);
+        // A job can run for any length of time.
+        let is_working = unfinished.is_some_and(|it| it.state == TaskState::Running);
+        let limit = STALL_LIMIT.saturating_add(self.context.delays(self.service).total);
+        let stopping = self.stopping().next().map(|it| awaited(it, "stopping"));
+        let task = stopping.or_else(|| unfinished.map(|it| awaited(it, it.state.as_str())));
+        Some(Stall { duration, is_hopeless: duration >= limit && !is_working, task })
+    }
+}
+
+/// Returns the slots whose task has completed and is not restarted.
+fn completed_slots(service: &Service, tasks: &[&Task]) -> BTreeSet<Slot> {
+    let is_complete = |task: &Task| task.state == TaskState::Complete;
+    if service.is_job() {
+        let current =
+            tasks.iter().filter(|it| it.iteration == service.iteration && is_complete(it));
+        return current.map(|it| slot(service, it)).collect();
+    }
+    if matches!(service.restart, Restart::Always(_)) {
+        return BTreeSet::new();
+    }
+    let mut newest: BTreeMap<Slot, &Task> = BTreeMap::new();
+    for &task in tasks {
+        let known = newest.entry(slot(service, task)).or_insert(task);
+        if task.created > known.created {
+            *known = task;
+        }
+    }
+    newest.into_iter().filter(|(_, task)| is_complete(task)).map(|(slot, _)| slot).collect()
 }

@@ -1,11 +1,14 @@
-//! Whether a deploy arrives: judged from what a manager answers, again and again. Asks nobody and has no
-//! clock, so the same answers at the same times lead to the same verdicts.
+//! Decides from a manager's responses whether a deploy has converged. This module has no I/O and no
+//! clock, so the same responses at the same times give the same verdicts.
 
 mod answer;
+mod context;
 mod failure;
 mod judge;
 
 pub use answer::{Kind, Restart, Service, Task};
+#[doc(hidden)]
+pub use context::Context;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -92,44 +95,99 @@ pub struct Cause {
     pub failures: usize,
 }
 
-/// A deploy that is followed.
-#[derive(Clone, Debug, Default)]
-pub struct Watch {
-    services: BTreeMap<String, Memory>,
+/// Facts about a service that [`Progress`] has no field for.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Details {
+    /// The number of running tasks that were not created from the service's current spec.
+    pub old_tasks: u64,
+    /// Set if the service is not ready and none of its tasks has changed for a while.
+    pub stall: Option<Stall>,
 }
 
-/// What was seen of a service. Times are milliseconds since anything was seen.
+/// A period without progress.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stall {
+    /// Milliseconds since a task last changed.
+    pub duration: u64,
+    /// Whether it has lasted far longer than the service's own delays and health check explain.
+    pub is_hopeless: bool,
+    /// The task that the deploy is waiting for, if there is one.
+    pub task: Option<AwaitedTask>,
+}
+
+/// A task that has to start, stop or complete before a deploy can continue.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AwaitedTask {
+    /// Such as `shop_web.1`.
+    pub name: String,
+    /// The id of its node. Empty until the task is scheduled.
+    pub node: String,
+    /// Its state, or `stopping`.
+    pub state: &'static str,
+}
+
+/// The state of a followed deploy.
 #[derive(Clone, Debug, Default)]
-struct Memory {
+pub struct Watch {
+    /// By service id.
+    services: BTreeMap<String, History>,
+    /// When each stopping task was first seen, by task id.
+    stopping: BTreeMap<String, u64>,
+}
+
+/// The observations of one service. Times are milliseconds since the first response.
+#[derive(Clone, Debug, Default)]
+struct History {
     name: String,
-    /// Since when all tasks are as they are to be.
+    /// Since when all tasks have been in their desired state.
     settled: Option<u64>,
-    /// Since when a task waits for a node, and no other task is about to leave one.
+    /// Since when a task has been waiting for a node, with no other task about to free one.
     pending: Option<u64>,
-    /// Since when a task waits for its network.
+    /// Since when a task has been waiting for its network.
     blocked: Option<u64>,
-    /// Since when the other services do not change any more.
+    /// Since when the other services have stopped changing.
     alone: Option<u64>,
-    /// The tasks that failed, as Swarm forgets them: by id, where it was and when it was first seen.
-    failed: BTreeMap<String, (Place, u64)>,
-    /// The task that made Swarm stop the update.
+    /// Since when a slot with failures has had no successor task.
+    abandoned: Option<u64>,
+    /// A hash of the states of the tasks, and when it last changed.
+    last_change: (u64, u64),
+    /// The slot of each failed task and when it was first seen, by task id. Swarm keeps only the last few.
+    failed: BTreeMap<String, (Slot, u64)>,
+    /// The id of the task that made Swarm stop the update.
     culprit: String,
     cause: Option<Cause>,
 }
 
-/// A task's number, or its node where there is one on each.
-type Place = (u64, String);
+/// The number of a task, or the id of its node if the service is global.
+type Slot = (u64, String);
 
 impl Watch {
     /// Follows these services.
     pub fn new<'a>(services: impl IntoIterator<Item = &'a Service>) -> Self {
-        let memory = |it: &Service| Memory { name: it.name.clone(), ..Memory::default() };
-        Self { services: services.into_iter().map(|it| (it.id.clone(), memory(it))).collect() }
+        let entry = |service: &Service| {
+            (service.id.clone(), History { name: service.name.clone(), ..History::default() })
+        };
+        Self { services: services.into_iter().map(entry).collect(), stopping: BTreeMap::new() }
     }
 
-    /// Judges what was answered at a time, in milliseconds: by service.
+    /// Judges the responses received at `now`, in milliseconds. The result is sorted by service name.
     pub fn see(&mut self, now: u64, answers: &Answers) -> Vec<Progress> {
-        judge::see(&mut self.services, now, answers)
+        let reports = self.observe(now, answers, &Context::default());
+        reports.into_iter().map(|(progress, _)| progress).collect()
+    }
+
+    /// Like [`Watch::see`], but also uses the status of nodes and the delays of services.
+    #[doc(hidden)]
+    pub fn observe(
+        &mut self,
+        now: u64,
+        answers: &Answers,
+        context: &Context,
+    ) -> Vec<(Progress, Details)> {
+        judge::observe(self, now, answers, context)
     }
 }
 

@@ -1,7 +1,13 @@
 //! What runs before a deploy: the old side of a comparison, wherever it comes from.
 
+pub(crate) mod activity;
+pub(crate) mod shortfall;
 mod task;
 
+#[doc(hidden)]
+pub use activity::Activity;
+#[doc(hidden)]
+pub use shortfall::Shortfall;
 pub use task::{RunningTask, Tasks};
 
 use rustc_hash::FxHashMap;
@@ -277,7 +283,7 @@ fn spec(value: Option<&Value>, names: &Names) -> Option<ServiceSpec> {
     Some(spec)
 }
 
-/// The tasks by the ids of their services.
+/// Groups the tasks by the id of their service. Skips the ended tasks of earlier runs of a job.
 fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<RunningTask>>> {
     let template = |it: &Value| {
         let mut spec: TaskSpec = serde_json::from_value(said(it)).ok()?;
@@ -285,8 +291,18 @@ fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<Runn
         (!spec.container_spec.image.is_empty()).then_some(spec)
     };
     let mut tasks: BTreeMap<String, Vec<RunningTask>> = BTreeMap::new();
-    for it in snapshot.tasks.as_ref()? {
-        tasks.entry(text(it, "ServiceID")).or_default().push(task::read(it, template));
+    let down_nodes = activity::down_nodes(snapshot.nodes.as_deref().unwrap_or_default());
+    let iteration = |value: &Value, path: &str| value.pointer(path).and_then(Value::as_u64);
+    let iterations: FxHashMap<String, u64> = (snapshot.services.iter().flatten())
+        .filter_map(|it| Some((text(it, "ID"), iteration(it, "/JobStatus/JobIteration/Index")?)))
+        .collect();
+    for value in snapshot.tasks.as_ref()? {
+        let (service, task) = (text(value, "ServiceID"), task::read(value, &down_nodes, template));
+        let run = iteration(value, "/JobIteration/Index").unwrap_or_default();
+        let is_of_earlier_run = iterations.get(&service).is_some_and(|it| run < *it);
+        if task.is_wanted() || !is_of_earlier_run {
+            tasks.entry(service).or_default().push(task);
+        }
     }
     Some(tasks)
 }

@@ -1,88 +1,124 @@
-//! The tasks of a service that runs: which of them do their work, and what each was made from.
+//! The tasks of a running service, and the template that each was created from.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
 use crate::cluster::TaskState;
+use crate::cluster::running::activity::{self, Activity, NODE_DOWN};
 use crate::swarm::spec::TaskSpec;
 
-/// The tasks of one service, those that ended and are remembered among them.
+/// The tasks of one service, including the ended tasks that Swarm still lists.
 #[derive(Clone, Debug, Default)]
 pub struct Tasks {
     pub all: Vec<RunningTask>,
-    /// Whether it is known what each was made from.
+    /// Whether the template of each task is known.
     pub has_templates: bool,
 }
 
-/// A task that runs, is to run, or ended.
+/// A task in any state.
 #[derive(Clone, Debug)]
 pub struct RunningTask {
-    /// Of a replicated service.
+    /// `None` for the tasks of global services, and for slot 0 of a job.
     pub slot: Option<u64>,
-    /// The id of its node; empty while it has none.
+    /// The id of its node. Empty until the task is scheduled.
     pub node: String,
+    /// A task on a node that is down is `Orphaned` here. Swarm sets that state only after 24 hours.
     pub state: TaskState,
     pub desired: TaskState,
-    /// Why it waits or ended, in Docker's words; empty where all went well.
+    /// Docker's message if the task is pending or has failed. Empty otherwise.
     pub error: String,
-    /// What it was made from, where that is not what the service is now.
+    /// The template that the task was created from, if it differs from the service's current one.
     pub template: Option<Box<TaskSpec>>,
 }
 
+/// A slot, or the id of a node for a task without a slot.
+pub(super) type Position<'a> = (Option<u64>, &'a str);
+
 impl RunningTask {
-    /// Whether Swarm wants it to run, or to wait until it may.
+    /// Whether the task is running or expected to start.
     pub fn is_wanted(&self) -> bool {
-        self.desired <= TaskState::Complete && self.state <= TaskState::Running
+        self.activity().is_active()
     }
 
-    /// Whether it does its work.
+    /// Whether the task is running and has not been told to stop.
     pub fn is_up(&self) -> bool {
-        self.is_wanted() && self.state == TaskState::Running
+        self.activity() == Activity::Running
+    }
+
+    /// Whether Swarm still counts on the task. This includes a task that was rejected while it waited
+    /// for its restart delay.
+    pub(super) fn is_desired(&self) -> bool {
+        activity::is_desired(self.desired)
+    }
+
+    pub(super) fn position(&self) -> Position<'_> {
+        (self.slot, if self.slot.is_none() { &self.node } else { "" })
+    }
+
+    fn activity(&self) -> Activity {
+        // `read` has applied the status of the node to `state`.
+        Activity::new(self.state, self.desired, false)
     }
 }
 
 impl Tasks {
-    /// Those that are to run.
+    /// The tasks that are running or expected to start.
     pub fn wanted(&self) -> impl Iterator<Item = &RunningTask> {
         self.all.iter().filter(|it| it.is_wanted())
     }
 
-    /// How many places of the service have a task that does its work, of how many that are to have one.
+    /// Returns the number of slots with a running task, and the number in which Swarm wants one. For a
+    /// global service, it counts nodes.
     pub fn up(&self) -> (u64, u64) {
-        let mut places: BTreeMap<_, bool> = BTreeMap::new();
-        for it in self.wanted() {
-            *places.entry(place(it)).or_default() |= it.is_up();
-        }
-        (places.values().filter(|it| **it).count() as u64, places.len() as u64)
+        let count = |test: fn(&RunningTask) -> bool| self.positions(test).len() as u64;
+        (count(RunningTask::is_up), count(|it| it.is_desired() && it.state != TaskState::Complete))
     }
 
-    /// The usual reason why places have no task that does its work; none where they only begin.
+    /// Returns the most common error in the slots without a running task, or `None` if they are only
+    /// starting.
     pub fn error(&self) -> Option<&str> {
-        let up: Vec<_> = self.all.iter().filter(|it| it.is_up()).map(place).collect();
-        let mut errors: BTreeMap<&str, usize> = BTreeMap::new();
-        for it in self.all.iter().filter(|it| !it.error.is_empty() && !up.contains(&place(it))) {
-            *errors.entry(&it.error).or_default() += 1;
-        }
-        errors.into_iter().max_by_key(|it| it.1).map(|it| it.0)
+        let up = self.positions(RunningTask::is_up);
+        most_common_error(self.all.iter().filter(|it| !up.contains(&it.position())))
+    }
+
+    fn positions(&self, test: fn(&RunningTask) -> bool) -> BTreeSet<Position<'_>> {
+        self.all.iter().filter(|it| test(it)).map(RunningTask::position).collect()
     }
 }
 
-/// A slot, or the node of a global service.
-fn place(it: &RunningTask) -> (Option<u64>, Option<&str>) {
-    (it.slot, it.slot.is_none().then_some(it.node.as_str()))
+/// Returns the error that most of the tasks have, or `None` if none has an error.
+pub(super) fn most_common_error<'a>(
+    tasks: impl Iterator<Item = &'a RunningTask>,
+) -> Option<&'a str> {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for task in tasks.filter(|it| !it.error.is_empty()) {
+        *counts.entry(&task.error).or_default() += 1;
+    }
+    counts.into_iter().max_by_key(|(_, count)| *count).map(|(error, _)| error)
 }
 
-/// A task as the Engine tells it; `template` reads what it was made from.
-pub(super) fn read(value: &Value, template: impl Fn(&Value) -> Option<TaskSpec>) -> RunningTask {
+/// Reads a task of the Engine API. `template` reads its `Spec`.
+pub(super) fn read(
+    value: &Value,
+    down_nodes: &BTreeSet<String>,
+    template: impl Fn(&Value) -> Option<TaskSpec>,
+) -> RunningTask {
     let text = |path: &str| value.pointer(path).and_then(Value::as_str).unwrap_or_default();
-    let state = |path: &str| TaskState::read(text(path)).unwrap_or(TaskState::New);
+    let read_state = |path: &str| TaskState::read(text(path)).unwrap_or(TaskState::New);
+    let (reported, desired) = (read_state("/Status/State"), read_state("/DesiredState"));
+    let (state, error) =
+        match Activity::new(reported, desired, down_nodes.contains(text("/NodeID"))) {
+            Activity::Stranded => (TaskState::Orphaned, NODE_DOWN),
+            Activity::Ended if reported <= TaskState::Running => (TaskState::Orphaned, ""),
+            _ => (reported, text("/Status/Err")),
+        };
     RunningTask {
         slot: value.get("Slot").and_then(Value::as_u64).filter(|it| *it > 0),
         node: text("/NodeID").to_owned(),
-        state: state("/Status/State"),
-        desired: state("/DesiredState"),
-        error: text("/Status/Err").to_owned(),
+        state,
+        desired,
+        error: error.to_owned(),
         template: value.get("Spec").and_then(template).map(Box::new),
     }
 }

@@ -1,16 +1,16 @@
-//! What an update makes of the tasks that a service has: some may be of an older version than the
-//! service itself, where an update did not come to its end, and some may not stay.
+//! Counts the tasks that an update keeps, replaces, starts and stops. After an unfinished update, some
+//! tasks are of an older version than their service.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::{Cluster, Node, Task, TaskState};
+use crate::cluster::running::{Activity, RunningTask, shortfall};
+use crate::cluster::{Cluster, Node, NodeStatus, Task};
 use crate::plan::diff::normal;
 use crate::plan::diff::services::Pair;
 use crate::plan::diff::steps::Work;
 use crate::plan::older;
 use crate::rollout::{self, Effect};
 use crate::swarm::spec::{Mode, ServiceSpec, TaskSpec};
-use crate::value::constraint;
 
 /// A task that is to run, or several that are alike.
 #[derive(Clone, Copy)]
@@ -67,7 +67,34 @@ pub(super) fn moved(pair: &Pair, constraints: &[String]) -> Option<u64> {
     Some(moved.map(|it| it.count).fold(0, u64::saturating_add))
 }
 
-/// How many tasks the update replaces by others; none where nobody knows.
+/// Returns how many tasks of a global service its new constraints start and stop, or `None` if the
+/// nodes or tasks are unknown.
+pub(super) fn started_and_stopped(pair: &Pair) -> Option<(u64, u64)> {
+    let (old, new) = (shortfall::constraints(&pair.old.spec), pair.constraints());
+    let occupied: BTreeSet<*const Node> =
+        present(pair)?.iter().filter_map(|it| it.node.map(std::ptr::from_ref)).collect();
+    let gains_task = |node: &&Node| {
+        shortfall::takes_global_task(node, &new)
+            && !shortfall::matches(node, old)
+            && !occupied.contains(&std::ptr::from_ref(*node))
+    };
+    let started = pair.cluster?.nodes.iter().map(|it| &it.value).filter(gains_task).count();
+    Some((started as u64, moved(pair, &new)?))
+}
+
+/// Returns the ended tasks of other versions, each with whether the deploy has the same template.
+pub(super) fn failed_versions<'a>(pair: &Pair<'a>) -> Vec<(&'a RunningTask, bool)> {
+    let failed = pair.old.tasks.iter().flat_map(|it| &it.all).filter(|it| !it.is_wanted());
+    let compare = |task: &'a RunningTask| {
+        let before = older::before(pair.old, task.template.as_deref()?, pair.new);
+        let constraints = shortfall::constraints(&before.spec);
+        let is_same = before.effect != Effect::Replace && constraints == pair.constraints();
+        (!task.error.is_empty()).then_some((task, is_same))
+    };
+    failed.filter_map(compare).collect()
+}
+
+/// Returns how many tasks the update replaces, or `None` if that is unknown.
 pub(super) fn replaced(pair: &Pair) -> Option<u64> {
     let after = normal::service(pair.new, pair.new);
     let own = effect(pair, None, &after);
@@ -80,6 +107,7 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
         };
     };
     let constraints = pair.constraints();
+    let is_global = matches!(pair.new.mode, Mode::Global(_));
     let mut others: Vec<(&TaskSpec, Effect)> = Vec::new();
     let mut replaced: u64 = 0;
     for it in staying(tasks, wanted(pair.new)) {
@@ -96,7 +124,10 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
         };
         let is_replaced = match effect {
             Effect::Keep => false,
+            // A task of a global service stops if its node no longer matches, and gets no successor.
+            _ if is_global && !is_allowed(it.node, &constraints) => false,
             Effect::Replace => true,
+            Effect::KeepWhereAllowed if is_global => false,
             Effect::KeepWhereAllowed => {
                 pair.cluster?;
                 !is_allowed(it.node, &constraints)
@@ -141,20 +172,14 @@ fn staying(mut tasks: Vec<Present>, replicas: Option<u64>) -> Vec<Present> {
 }
 
 fn is_allowed(node: Option<&Node>, constraints: &[String]) -> bool {
-    let parsed: Result<Vec<_>, _> = constraints.iter().map(|it| constraint::read(it)).collect();
-    // One that cannot be read switches them all off.
-    let parsed = parsed.unwrap_or_default();
-    node.is_none_or(|node| {
-        let facts = node.facts();
-        parsed.iter().all(|it| it.matches(&facts))
-    })
+    node.is_none_or(|node| shortfall::matches(node, constraints))
 }
 
 /// The tasks that a service has; none where nobody knows them, or where all have ended.
 fn present<'a>(pair: &Pair<'a>) -> Option<Vec<Present<'a>>> {
     let tasks = match &pair.old.tasks {
         Some(tasks) => {
-            let task = |running: &'a crate::cluster::running::RunningTask| Present {
+            let task = |running: &'a RunningTask| Present {
                 count: 1,
                 slot: running.slot,
                 node: pair.nodes.get(running.node.as_str()).copied(),
@@ -176,14 +201,18 @@ fn in_cluster<'a>(
     listed: &Listed<'a>,
 ) -> Option<Vec<Present<'a>>> {
     let tasks = listed.as_ref()?.get(service).into_iter().flatten().copied();
-    let live =
-        tasks.filter(|it| it.state <= TaskState::Running && it.desired <= TaskState::Complete);
-    let task = |it: &'a Task| Present {
-        count: it.count,
-        slot: it.slot,
-        node: it.node_index.and_then(|at| cluster.nodes.get(at)).map(|it| &it.value),
-        is_up: it.state == TaskState::Running,
-        template: None,
+    let present = |task: &'a Task| {
+        let node = task.node_index.and_then(|at| cluster.nodes.get(at)).map(|it| &it.value);
+        let is_node_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
+        let activity = Activity::new(task.state, task.desired, is_node_down);
+        // Swarm replaces a stranded task on another node, so its slot still counts.
+        (activity.is_active() || activity == Activity::Stranded).then_some(Present {
+            count: task.count,
+            slot: task.slot,
+            node,
+            is_up: activity == Activity::Running,
+            template: None,
+        })
     };
-    Some(live.map(task).collect())
+    Some(tasks.filter_map(present).collect())
 }

@@ -1,13 +1,14 @@
-//! The last step: services are made and updated, and some of them are refused.
+//! The last step of a deploy: Docker creates and updates services, and Swarm can refuse them.
 
-use crate::cluster::TaskState;
-use crate::cluster::running::{RunningService, is_of};
+use crate::cluster::running::{RunningService, Shortfall, is_of, shortfall};
 use crate::plan::diff::services::Pair;
 use crate::plan::diff::steps::Work;
-use crate::plan::diff::{Change, Object, Outcome, Remark, normal, ports, tasks};
+use crate::plan::diff::{
+    Change, Field, FieldNote, Object, Outcome, Remark, ServiceNote, normal, ports, tasks,
+};
 use crate::sentence::Sentence;
 use crate::swarm::newer;
-use crate::swarm::spec::{ServiceSpec, TaskSpec};
+use crate::swarm::spec::{Mode, ServiceSpec, TaskSpec};
 use crate::swarm::validate::{self, Refusal, Refused, Subject};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -55,6 +56,10 @@ fn change(
     if let Some(pair) = &pair {
         change.tasks = tasks::count(pair);
         change.fields = pair.fields();
+        drop_misleading_default_notes(&mut change.fields);
+        if matches!(new.mode, Mode::Global(_)) && !pair.changes_mode() {
+            apply_global_constraints(pair, &mut change);
+        }
         change = change.judged();
         if new.mode.is_job() && !pair.changes_mode() {
             change.outcome = change.outcome.max(Outcome::Restart);
@@ -62,8 +67,15 @@ fn change(
         } else {
             change = with_tasks(pair, change);
         }
-        change.remarks.extend(rollback_lost(pair.old, &change));
+        note_lost_rollback(pair, &mut change);
+        change.service_notes.extend(rolled_back(pair, &change));
     }
+    let has_no_node = matches!(new.mode, Mode::Global(_) | Mode::GlobalJob(_))
+        && cluster
+            .is_some_and(|it| !it.nodes.is_empty() && shortfall::matching_nodes(new, it) == 0)
+        && !change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
+        && (pair.is_none() || change.tasks == Some(0) || stops_all_tasks(&change));
+    change.service_notes.extend(has_no_node.then_some(ServiceNote::NoNode));
     change.remarks.extend(
         passed_over.iter().map(|it| Remark::PassedOver { field: it.name, docker: it.docker }),
     );
@@ -110,18 +122,78 @@ fn change(
     change
 }
 
-/// An update that changes nothing takes away what could be rolled back to.
-fn rollback_lost(old: &RunningService, change: &Change) -> Option<Remark> {
-    let previous = old.previous.as_ref().filter(|_| change.outcome == Outcome::None)?;
-    let (before, now) =
-        (normal::service(previous, &old.spec), normal::service(&old.spec, &old.spec));
-    let is_other = before.task_template != now.task_template;
-    let image = previous.task_template.container_spec.image.clone();
-    is_other.then_some(Remark::RollbackLost { image })
+/// Removes the note that a default value restarts tasks if another change restarts them anyway.
+fn drop_misleading_default_notes(fields: &mut [Field]) {
+    let is_default = |field: &Field| field.note == Some(FieldNote::Default);
+    if fields.iter().any(|it| it.outcome == Outcome::Restart && !is_default(it)) {
+        fields.iter_mut().filter(|it| is_default(it)).for_each(|it| it.note = None);
+    }
 }
 
-/// What an update makes of the tasks that there are. Where an update did not come to its end, some are
-/// of the version before, and the same file replaces those; where no task stays, none is replaced.
+/// Corrects the outcome of changed constraints for a global service: they start and stop tasks, but
+/// restart none.
+fn apply_global_constraints(pair: &Pair, change: &mut Change) {
+    let counts = tasks::started_and_stopped(pair);
+    let is_constraint = |field: &&mut Field| field.path.contains("Placement.Constraints");
+    let mut has_changed = false;
+    for field in change.fields.iter_mut().filter(is_constraint) {
+        has_changed = true;
+        // Without a note, another field restarts the tasks.
+        if field.note.is_some() && counts != Some((0, 0)) {
+            (field.outcome, field.note) = (Outcome::Scale, None);
+        }
+    }
+    if has_changed && counts != Some((0, 0)) {
+        change.service_notes.push(counts.map_or(ServiceNote::GlobalTasksUnknown, |counts| {
+            ServiceNote::GlobalTasks { started: counts.0, stopped: counts.1 }
+        }));
+    }
+}
+
+fn stops_all_tasks(change: &Change) -> bool {
+    let stopped = change.tasks.unwrap_or_default();
+    change.service_notes.contains(&ServiceNote::GlobalTasks { started: 0, stopped })
+}
+
+/// Notes that an update without changes overwrites the spec that a rollback would restore.
+fn note_lost_rollback(pair: &Pair, change: &mut Change) {
+    let old = pair.old;
+    let Some(previous) = old.previous.as_ref().filter(|_| change.outcome == Outcome::None) else {
+        return;
+    };
+    let before = normal::service(previous, &old.spec).task_template;
+    let now = normal::service(&old.spec, &old.spec).task_template;
+    if before.container_spec.image != now.container_spec.image {
+        let image = previous.task_template.container_spec.image.clone();
+        change.remarks.push(Remark::RollbackLost { image });
+    } else if before != now {
+        let previous = RunningService { spec: previous.clone(), ..RunningService::default() };
+        let fields = Pair { old: &previous, new: &old.spec, written: None, ..*pair }.fields();
+        let is_real = |field: &Field| {
+            field.path.starts_with("TaskTemplate") && field.note != Some(FieldNote::Default)
+        };
+        let keys: Vec<String> = fields.into_iter().filter(is_real).map(|it| it.name).collect();
+        if !keys.is_empty() {
+            change.service_notes.push(ServiceNote::RollbackLost { keys });
+        }
+    }
+}
+
+/// Notes that the last update was rolled back, unless it is known to have been a different version.
+fn rolled_back(pair: &Pair, change: &Change) -> Option<ServiceNote> {
+    let restarts = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
+    if !restarts || !pair.old.update.starts_with("rollback") {
+        return None;
+    }
+    let failed = tasks::failed_versions(pair);
+    match failed.iter().find(|(_, is_same)| *is_same) {
+        Some((task, _)) => Some(ServiceNote::SameVersionRolledBack { error: task.error.clone() }),
+        None => failed.is_empty().then_some(ServiceNote::RolledBack),
+    }
+}
+
+/// Corrects the outcome by the existing tasks. After an unfinished update, even an unchanged file
+/// replaces the tasks of the old version. If no task stays, none is replaced.
 fn with_tasks(pair: &Pair, mut change: Change) -> Change {
     if pair.changes_mode() {
         return change;
@@ -159,17 +231,19 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
     change
 }
 
-/// That tasks do not run now. Those that find no node are told of where the nodes are known.
+/// Reports tasks that are not running now. If the nodes are known, the plan reports pending tasks.
 fn not_running(pair: &Pair) -> Option<Remark> {
-    let tasks = pair.old.tasks.as_ref()?;
-    let (running, all) = tasks.up();
-    let is_waiting = !pair.nodes.is_empty()
-        && tasks.wanted().all(|it| it.is_up() || it.state == TaskState::Pending);
-    let error = tasks.error().map(str::to_owned);
-    (running < all && !is_waiting).then_some(Remark::NotRunning { running, tasks: all, error })
+    let Shortfall { running, desired, error, is_pending } = pair.old.shortfall(pair.cluster)?;
+    let is_planned = is_pending && !pair.nodes.is_empty();
+    let is_scaled_to_zero = tasks::wanted(pair.new) == Some(0);
+    // New constraints can give a global service its first node.
+    let may_find_node = desired == 0
+        && (error.is_none() || shortfall::constraints(&pair.old.spec) != pair.constraints());
+    let remark = Remark::NotRunning { running, tasks: desired, error };
+    (!is_planned && !is_scaled_to_zero && !may_find_node).then_some(remark)
 }
 
-/// A service whose networks nobody was allowed to see by name: as many as before are taken for the same.
+/// Assumes unchanged networks if their names are hidden and their number is the same.
 fn in_networks_of(old: &RunningService, new: &ServiceSpec) -> RunningService {
     let mut old = old.clone();
     let adopt = |task: &mut TaskSpec| {

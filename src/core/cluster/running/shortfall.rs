@@ -1,0 +1,126 @@
+//! Compares the number of running tasks of a service with the number that it should have.
+
+use std::collections::BTreeMap;
+
+use crate::cluster::running::activity::NO_NODE;
+use crate::cluster::running::task::{Position, most_common_error};
+use crate::cluster::running::{RunningService, RunningTask};
+use crate::cluster::{Availability, Cluster, Node, TaskState};
+use crate::swarm::spec::{Mode, ServiceSpec};
+use crate::value::constraint;
+
+/// A service that runs fewer tasks than it should.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Shortfall {
+    /// Slots, or nodes of a global service, with a running task of any version.
+    pub running: u64,
+    /// The desired number of tasks. It is 0 for a global service that matches no node.
+    pub desired: u64,
+    /// Swarm's reason. `None` if the missing tasks are only starting.
+    pub error: Option<String>,
+    /// Whether all missing tasks are waiting for a node.
+    pub is_pending: bool,
+}
+
+impl RunningService {
+    /// Returns how many tasks are missing and why, or `None` if all run or the tasks are unknown.
+    ///
+    /// A task that completed counts as running if the restart policy does not replace it. A job falls
+    /// short only if its last run cannot finish. With `cluster`, a global service also falls short on
+    /// the nodes on which Swarm has stopped restarting it.
+    #[doc(hidden)]
+    pub fn shortfall(&self, cluster: Option<&Cluster>) -> Option<Shortfall> {
+        let mut positions: BTreeMap<Position, Vec<&RunningTask>> = BTreeMap::new();
+        let is_replicated_job = matches!(self.spec.mode, Mode::ReplicatedJob(_));
+        for task in self.tasks.as_ref()?.all.iter().filter(|it| it.desired != TaskState::Remove) {
+            // The API omits slot 0, the first slot of a job.
+            let position = if is_replicated_job { (task.slot, "") } else { task.position() };
+            positions.entry(position).or_default().push(task);
+        }
+        let desired = match &self.spec.mode {
+            // Swarm has not created the first task yet.
+            Mode::Replicated(_) if positions.is_empty() => return None,
+            Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
+            Mode::ReplicatedJob(mode) => {
+                mode.total_completions.or(mode.max_concurrent).unwrap_or(1)
+            }
+            Mode::Global(_) | Mode::GlobalJob(_) => {
+                if positions.is_empty() && self.spec.mode.is_job() {
+                    return None;
+                }
+                positions.retain(|(_, node), tasks| self.belongs_on(node, tasks, cluster));
+                if positions.is_empty() {
+                    let has_node = cluster.is_some_and(|it| matching_nodes(&self.spec, it) > 0);
+                    let error = (!has_node).then(|| NO_NODE.to_owned());
+                    return Some(Shortfall { running: 0, desired: 0, error, is_pending: false });
+                }
+                positions.len() as u64
+            }
+        };
+        let (filled, missing): (Vec<_>, Vec<_>) =
+            positions.into_values().partition(|tasks| self.is_filled(tasks));
+        let running = filled.len() as u64;
+        let error = most_common_error(missing.iter().flat_map(|it| explaining(it)));
+        if running >= desired || (self.spec.mode.is_job() && error.is_none()) {
+            return None;
+        }
+        let waits = |task: &&RunningTask| task.is_wanted() && task.state == TaskState::Pending;
+        let is_pending = !missing.is_empty() && missing.iter().all(|it| it.iter().any(waits));
+        Some(Shortfall { running, desired, error: error.map(str::to_owned), is_pending })
+    }
+
+    /// Whether one of the tasks of a slot or node runs, or has completed and needs no successor.
+    fn is_filled(&self, tasks: &[&RunningTask]) -> bool {
+        let policy = self.spec.task_template.restart_policy.as_ref();
+        let may_complete = self.spec.mode.is_job()
+            || policy.is_some_and(|it| ["none", "on-failure"].contains(&it.condition.as_str()));
+        let has_completed = tasks.iter().any(|it| it.state == TaskState::Complete)
+            && !tasks.iter().any(|it| it.is_wanted());
+        tasks.iter().any(|it| it.is_up()) || (may_complete && has_completed)
+    }
+
+    /// Whether a global service should have a task on the node with this id.
+    fn belongs_on(&self, node: &str, tasks: &[&RunningTask], cluster: Option<&Cluster>) -> bool {
+        if tasks.iter().any(|it| it.is_desired()) || self.is_filled(tasks) {
+            return true;
+        }
+        let Some(cluster) = cluster else {
+            return tasks
+                .iter()
+                .all(|it| matches!(it.state, TaskState::Failed | TaskState::Rejected));
+        };
+        let node = cluster.nodes.iter().find(|it| it.id.value == node);
+        node.is_some_and(|it| takes_global_task(it, constraints(&self.spec)))
+    }
+}
+
+/// Returns the tasks whose errors explain an empty slot. The error of a waiting task is more recent than
+/// those of the tasks that ended before it.
+fn explaining<'a>(tasks: &[&'a RunningTask]) -> Vec<&'a RunningTask> {
+    let is_current = |task: &&RunningTask| task.is_desired() && !task.error.is_empty();
+    let current: Vec<_> = tasks.iter().copied().filter(is_current).collect();
+    if current.is_empty() { tasks.to_vec() } else { current }
+}
+
+/// Returns the placement constraints of a service.
+pub(crate) fn constraints(spec: &ServiceSpec) -> &[String] {
+    spec.task_template.placement.as_ref().map_or(&[], |it| &it.constraints)
+}
+
+/// Returns the number of nodes on which Swarm starts a task of a global service.
+pub(crate) fn matching_nodes(spec: &ServiceSpec, cluster: &Cluster) -> usize {
+    cluster.nodes.iter().filter(|it| takes_global_task(it, constraints(spec))).count()
+}
+
+/// Whether Swarm starts a task of a global service with these constraints on the node.
+pub(crate) fn takes_global_task(node: &Node, constraints: &[String]) -> bool {
+    !node.is_lost() && node.availability.value == Availability::Active && matches(node, constraints)
+}
+
+/// Whether the node matches all constraints. Swarm ignores them all if one is invalid.
+pub(crate) fn matches(node: &Node, constraints: &[String]) -> bool {
+    let parsed: Result<Vec<_>, _> = constraints.iter().map(|it| constraint::read(it)).collect();
+    let facts = node.facts();
+    parsed.unwrap_or_default().iter().all(|it| it.matches(&facts))
+}

@@ -1,0 +1,56 @@
+//! Finds the services whose recovery from `--down` or `--drain` depends on Swarm's random order.
+//!
+//! Swarm schedules the tasks of different services in random order. If the remaining nodes do not have
+//! room for all of them, that order decides which tasks stay pending.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::plan::{Outcome, Plan, effort, settle};
+use crate::scheduler::{Choice, Next, Options, Standing};
+use crate::swarm::spec::{ServiceSpec, Specs};
+
+/// The maximum number of random orders to simulate.
+const MAX_ORDERS: usize = 32;
+
+/// The number of nodes and tasks that all orders together may visit.
+const MAX_WORK: usize = 2_000_000;
+
+impl Plan<'_> {
+    /// Returns the indices of the services that recover more tasks in one order than in another, after
+    /// the loss in [`Plan::what_if`].
+    #[doc(hidden)]
+    pub fn left_to_chance(&self) -> Vec<usize> {
+        let Some(failure) = &self.what_if else { return Vec::new() };
+        let competing: BTreeSet<usize> = (failure.moves.iter())
+            .filter(|it| matches!(it.outcome, Outcome::To(_) | Outcome::Pending(..)))
+            .map(|it| it.service)
+            .collect();
+        if competing.len() < 2 {
+            return Vec::new();
+        }
+        let settled = settle::after(&self.services, self.cluster, &BTreeMap::new());
+        let specs: Vec<&ServiceSpec> = self.services.iter().map(|it| it.spec).collect();
+        let options = Options::of(&Specs::default(), self.cluster);
+        let mut lost = failure.nodes.clone();
+        lost.sort_unstable();
+        lost.dedup();
+        let size = effort::size(&settled, &self.services);
+        let random_orders = (MAX_WORK / size.max(1)).min(MAX_ORDERS);
+        let mut ranges: BTreeMap<usize, (usize, usize)> = BTreeMap::new();
+        for (choice, rounds) in
+            [(Choice::ByName, 1), (Choice::Reverse, 1), (Choice::random(1), random_orders)]
+        {
+            let mut standing = Standing::in_order(&specs, &settled, &options, choice);
+            for _ in 0..rounds {
+                let successors = standing.lose(&lost);
+                for &service in &competing {
+                    let own = successors.range((service, 0)..=(service, u64::MAX));
+                    let moved = own.filter(|(_, next)| matches!(next, Next::On(_))).count();
+                    let (min, max) = ranges.entry(service).or_insert((moved, moved));
+                    (*min, *max) = (moved.min(*min), moved.max(*max));
+                }
+            }
+        }
+        ranges.into_iter().filter(|(_, (min, max))| min < max).map(|(service, _)| service).collect()
+    }
+}

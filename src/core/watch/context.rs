@@ -1,0 +1,85 @@
+//! The status of nodes and the configured delays of services, which decide how long to wait for a task.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use crate::cluster::running::{Activity, activity};
+use crate::watch::{Service, Task};
+
+/// Docker's default `stop_grace_period`, in milliseconds.
+const STOP_GRACE_PERIOD: u64 = 10_000;
+
+/// Docker's default `interval` and `timeout` of a health check, in milliseconds.
+const HEALTH_INTERVAL: u64 = 30_000;
+
+/// Docker's default `retries` of a health check.
+const HEALTH_RETRIES: u64 = 3;
+
+/// Facts for [`Watch::observe`](super::Watch::observe) that [`Answers`](super::Answers) has no field for.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct Context {
+    down_nodes: BTreeSet<String>,
+    drained_nodes: BTreeSet<String>,
+    /// By service id.
+    delays: BTreeMap<String, Delays>,
+}
+
+/// The waiting times that a service's spec allows, in milliseconds.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Delays {
+    pub(super) stop_grace_period: u64,
+    /// The sum of all delays, grace periods and health check attempts for one task.
+    pub(super) total: u64,
+}
+
+impl Context {
+    /// Reads the items of `GET /nodes`.
+    pub fn set_nodes(&mut self, nodes: &[Value]) {
+        self.down_nodes = activity::down_nodes(nodes);
+        self.drained_nodes = activity::nodes_with(nodes, "/Spec/Availability", "drain");
+    }
+
+    /// Reads the items of `GET /services`.
+    pub fn set_services(&mut self, services: &[Value]) {
+        let entry = |it: &Value| Some((it.get("ID")?.as_str()?.to_owned(), Delays::read(it)));
+        self.delays = services.iter().filter_map(entry).collect();
+    }
+
+    pub(super) fn activity(&self, task: &Task) -> Activity {
+        Activity::new(task.state, task.desired, self.down_nodes.contains(&task.node))
+    }
+
+    /// Whether the node with this id is down or drained.
+    pub(super) fn is_lost(&self, node: &str) -> bool {
+        self.down_nodes.contains(node) || self.drained_nodes.contains(node)
+    }
+
+    pub(super) fn delays(&self, service: &Service) -> Delays {
+        self.delays.get(&service.id).copied().unwrap_or_else(|| Delays::read(&Value::Null))
+    }
+}
+
+impl Delays {
+    fn read(service: &Value) -> Self {
+        let number = |path: &str| service.pointer(path)?.as_u64().filter(|it| *it > 0);
+        let millis = |path: &str| number(path).map(|nanoseconds| nanoseconds / 1_000_000);
+        let container = |key: &str| millis(&format!("/Spec/TaskTemplate/ContainerSpec/{key}"));
+        let stop_grace_period = container("StopGracePeriod").unwrap_or(STOP_GRACE_PERIOD);
+        let health_attempt = container("Healthcheck/Interval").unwrap_or(HEALTH_INTERVAL)
+            + container("Healthcheck/Timeout").unwrap_or(HEALTH_INTERVAL);
+        let retries = number("/Spec/TaskTemplate/ContainerSpec/Healthcheck/Retries");
+        let delays = [
+            Some(stop_grace_period),
+            Some(health_attempt.saturating_mul(retries.unwrap_or(HEALTH_RETRIES))),
+            container("Healthcheck/StartPeriod"),
+            millis("/Spec/TaskTemplate/RestartPolicy/Delay"),
+            millis("/Spec/UpdateConfig/Delay"),
+            millis("/Spec/UpdateConfig/Monitor"),
+            millis("/Spec/RollbackConfig/Delay"),
+            millis("/Spec/RollbackConfig/Monitor"),
+        ];
+        Self { stop_grace_period, total: delays.into_iter().flatten().fold(0, u64::saturating_add) }
+    }
+}
