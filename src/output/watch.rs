@@ -1,5 +1,5 @@
-//! A deploy that is followed: a line for each service and a verdict for people, an event on each line for
-//! machines, `swarm-plan/watch/1` as in `schemas/watch.schema.json`. Fields are only ever added.
+//! The output of `watch`: a line for each service and a verdict, or one JSON event per line. The events
+//! follow `schemas/watch.schema.json`, and new versions only add fields.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -14,9 +14,9 @@ use crate::output::plan::{Page, count, time};
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::value::shell;
-use crate::watch::{Cause, Progress, State};
+use crate::watch::{Cause, Details, Progress, Stall, State};
 
-/// How it ended.
+/// The result of a followed deploy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WatchEnd {
     /// What runs is what the files say. Whether the manager shows the networks, which are compared too.
@@ -46,12 +46,12 @@ impl WatchEnd {
     }
 }
 
-/// What there is to know besides.
+/// The names and predictions that the output needs.
 #[derive(Clone, Debug, Default)]
 pub struct WatchView {
     /// The stack.
     pub name: String,
-    /// For how long each update is to take, in milliseconds.
+    /// The predicted duration of each update in milliseconds, by service.
     pub expected: BTreeMap<String, u64>,
     /// The host names of nodes by their ids.
     pub nodes: BTreeMap<String, String>,
@@ -66,6 +66,8 @@ struct Line<'a> {
     state: State,
     done: u64,
     tasks: u64,
+    old_tasks: u64,
+    stalled_ms: Option<u64>,
     expected_ms: Option<u64>,
     text: String,
     cause: Option<Reason<'a>>,
@@ -100,8 +102,43 @@ pub(super) const NO_NETWORKS: &str =
     "Networks were not compared, as the manager does not show them.";
 
 impl WatchView {
-    /// What a service does, and how far it is: `2/4 tasks replaced`.
-    pub fn words(&self, it: &Progress) -> String {
+    /// Describes the state of a service: `2/4 tasks replaced`.
+    pub fn words(&self, progress: &Progress) -> String {
+        self.describe(progress, None)
+    }
+
+    /// Like `words`, and adds which tasks still run and what a stalled service is waiting for.
+    pub(crate) fn describe(&self, progress: &Progress, details: Option<&Details>) -> String {
+        let mut parts = vec![self.state(progress)];
+        if let Some(details) = details {
+            parts.extend(still_running(progress, details.old_tasks));
+            parts.extend(details.stall.as_ref().map(|it| self.stall(it)));
+        }
+        parts.join("; ")
+    }
+
+    /// `no progress for 2m: shop_web.1 on w2 is starting`.
+    fn stall(&self, stall: &Stall) -> String {
+        let duration = time(rounded_stall(stall));
+        let Some(task) = &stall.task else { return format!("no progress for {duration}") };
+        let state = match task.state {
+            "running" => return format!("{} has been running for {duration}", task.name),
+            "preparing" => "is preparing, which includes pulling its image",
+            "starting" => "has not passed its health check yet",
+            "stopping" => "has not stopped yet",
+            "ready" => "is waiting for its restart delay or for the old task to stop",
+            "new" | "pending" => "is waiting for a node",
+            _ => "is waiting for its node to respond",
+        };
+        format!("no progress for {duration}: {}{} {state}", task.name, self.on_node(&task.node))
+    }
+
+    /// ` on w2`, or nothing if the node's name is unknown.
+    fn on_node(&self, id: &str) -> String {
+        self.nodes.get(id).map(|it| format!(" on {it}")).unwrap_or_default()
+    }
+
+    fn state(&self, it: &Progress) -> String {
         let tasks = format!("{}/{} tasks", it.done, it.tasks);
         let cause = it.cause.as_ref().map(|it| self.cause(it));
         let because = cause.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
@@ -116,6 +153,7 @@ impl WatchView {
             State::Paused => format!("the update is paused{because}"),
             State::RolledBack => format!("rolled back to the previous version{because}"),
             State::RollbackPaused => format!("the rollback is paused{because}"),
+            State::Pending if it.tasks == 0 => format!("has no task: {error}"),
             State::Pending => format!("{task} is pending: {error}"),
             State::Crashing => format!("keeps failing{because}"),
             State::Failed => format!("failed, and Swarm does not restart it{because}"),
@@ -127,20 +165,31 @@ impl WatchView {
         }
     }
 
-    /// The same with the time that it takes.
-    pub fn line(&self, now: u64, it: &Progress) -> String {
-        let words = self.words(it);
-        match self.expected.get(&it.service) {
-            Some(expected) if it.state == State::Updating => {
+    /// Like `words`, and adds the elapsed and the predicted time of an update. `now` is in milliseconds.
+    pub fn line(&self, now: u64, progress: &Progress) -> String {
+        self.timed_line(now, progress, None)
+    }
+
+    /// Like `line`, with the details.
+    pub(crate) fn timed_line(
+        &self,
+        now: u64,
+        progress: &Progress,
+        details: Option<&Details>,
+    ) -> String {
+        let words = self.describe(progress, details);
+        let is_stalled = details.is_some_and(|it| it.stall.is_some());
+        match self.expected.get(&progress.service) {
+            Some(expected) if progress.state == State::Updating && !is_stalled => {
                 format!("{words}, {} of ~{}", time(now / 1000 * 1000), time(*expected))
             }
             _ => words,
         }
     }
 
-    /// `shop_web.1 failed on w2 with exit code 1`.
+    /// `shop_web.1 on w2 failed with exit code 1`.
     fn cause(&self, it: &Cause) -> String {
-        let place = self.nodes.get(&it.node).map(|it| format!(" on {it}")).unwrap_or_default();
+        let place = self.on_node(&it.node);
         let error = without_secrets(&it.error);
         let what = match it.exit_code {
             _ if error.contains("unhealthy container") => "failed its health check".to_owned(),
@@ -155,8 +204,19 @@ impl WatchView {
         format!("{}{place} {what}{times}", it.task)
     }
 
-    /// Writes how a service stands, as one line of JSON.
-    pub fn event(&self, now: u64, it: &Progress, out: &mut dyn WriteColor) -> io::Result<()> {
+    /// Writes the state of a service as one line of JSON.
+    pub fn event(&self, now: u64, progress: &Progress, out: &mut dyn WriteColor) -> io::Result<()> {
+        self.detailed_event(now, progress, None, out)
+    }
+
+    /// Like `event`, with the details.
+    pub(crate) fn detailed_event(
+        &self,
+        now: u64,
+        it: &Progress,
+        details: Option<&Details>,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
         let cause = it.cause.as_ref().map(|it| Reason {
             task: &it.task,
             node: self.nodes.get(&it.node).map(String::as_str),
@@ -172,14 +232,16 @@ impl WatchView {
             state: it.state,
             done: it.done,
             tasks: it.tasks,
+            old_tasks: details.map_or(0, |it| it.old_tasks),
+            stalled_ms: details.and_then(|it| it.stall.as_ref()).map(|it| it.duration),
             expected_ms: self.expected.get(&it.service).copied(),
-            text: self.words(it),
+            text: self.describe(it, details),
             cause,
         };
         writeln!(out, "{}", serde_json::to_string(&event)?)
     }
 
-    /// Writes how it ended, as one line of JSON.
+    /// Writes the verdict as one line of JSON.
     pub fn end_event(&self, now: u64, end: &WatchEnd, out: &mut dyn WriteColor) -> io::Result<()> {
         let none = BTreeMap::new();
         let (services, differences) = match end {
@@ -199,11 +261,23 @@ impl WatchView {
         writeln!(out, "{}", serde_json::to_string(&event)?)
     }
 
-    /// Writes how it ended, for people.
+    /// Writes the verdict as text, in lines of `width` columns.
     pub fn end(
         &self,
         now: u64,
         end: &WatchEnd,
+        width: usize,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        self.detailed_end(now, end, &BTreeMap::new(), width, out)
+    }
+
+    /// Like `end`, with the details of each service by name.
+    pub(crate) fn detailed_end(
+        &self,
+        now: u64,
+        end: &WatchEnd,
+        details: &BTreeMap<String, Details>,
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
@@ -246,14 +320,50 @@ impl WatchView {
                 };
                 page.verdict(Sign::Fails, &format!("{name}: {which} {verb}"))?;
                 page.blank()?;
-                let line = |it: &&Progress| (it.service.clone(), self.words(it));
+                let line = |it: &&Progress| {
+                    (it.service.clone(), self.describe(it, details.get(&it.service)))
+                };
                 page.items(0, &late.iter().map(line).collect::<Vec<_>>(), usize::MAX)?;
-                let Some(first) = late.first() else { return Ok(()) };
+                let Some(first) = late.iter().find(|it| it.state != State::Removed) else {
+                    return Ok(());
+                };
                 page.blank()?;
                 page.command(0, &format!("Next: {}", next(first)))
             }
         }
     }
+}
+
+/// Says which tasks of a service in trouble still serve requests.
+fn still_running(progress: &Progress, old_tasks: u64) -> Option<String> {
+    let Progress { state, done, tasks, .. } = *progress;
+    let is_rollback = matches!(state, State::RolledBack | State::RollbackPaused);
+    let shows_count = matches!(state, State::Starting | State::Restarting);
+    let is_down = state.is_bad() && state != State::Removed && tasks > 0;
+    let verb = |number: u64| if number == 1 { "runs" } else { "run" };
+    let old = || {
+        let version = if is_rollback { "failed" } else { "old" };
+        let tasks = count(old_tasks as usize, "task");
+        format!("{tasks} of the {version} version still {}", verb(old_tasks))
+    };
+    let current = || {
+        let version = if is_rollback { "previous" } else { "new" };
+        format!("{done}/{tasks} tasks of the {version} version run")
+    };
+    match (done, old_tasks) {
+        (_, 1..) if shows_count => Some(old()),
+        _ if !is_down => None,
+        (0, 0) => Some("no task runs".to_owned()),
+        (0, _) => Some(old()),
+        (_, 0) => Some(current()),
+        _ => Some(format!("{}, and {}", current(), old())),
+    }
+}
+
+/// Rounds the duration of a stall down to 30 seconds or whole minutes, so that its line changes rarely.
+fn rounded_stall(stall: &Stall) -> u64 {
+    let unit = if stall.duration < 60_000 { 30_000 } else { 60_000 };
+    stall.duration / unit * unit
 }
 
 /// How many services were followed.
@@ -264,7 +374,7 @@ fn all(end: &WatchEnd) -> usize {
     }
 }
 
-/// The services that did not arrive.
+/// The services that did not converge.
 fn late(end: &WatchEnd) -> Vec<&Progress> {
     match end {
         WatchEnd::Failed(all) => all.iter().filter(|it| it.state.is_bad()).collect(),
@@ -286,7 +396,7 @@ fn next(it: &Progress) -> String {
     }
 }
 
-/// Swarm's words may repeat a command with a password.
+/// Masks secrets in an error from Swarm, which can quote a command line.
 fn without_secrets(text: &str) -> String {
     let hidden = hide::hidden(&json!({ "Err": text }));
     escaped(hidden["Err"].as_str().unwrap_or_default()).into_owned()

@@ -1,4 +1,4 @@
-//! The user's own command: what its words say of the deploy, and how it ended.
+//! Runs the user's deploy command, and reads the stack and the Engine from its arguments.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -6,82 +6,122 @@ use std::process::{Command, Stdio};
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Engine;
+use crate::engine::ClientOptions;
 
-/// What a `docker stack deploy` says of itself.
+/// The arguments of a `docker stack deploy` command.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct Deploy {
+pub(super) struct DeployCommand {
     pub name: Option<String>,
     pub files: Vec<PathBuf>,
-    /// Which engine it talks to.
     pub host: Option<String>,
     pub context: Option<String>,
-    /// Whether it waits for the services itself, which may take forever.
+    pub client: ClientOptions,
+    /// Whether it has `--detach=false`, which can wait forever.
     pub waits: bool,
 }
 
-impl Deploy {
-    /// None where the words deploy no stack, such as those of a script.
+impl DeployCommand {
+    /// Returns `None` for any other command, such as a script.
     pub(super) fn read(words: &[String]) -> Option<Self> {
-        let program = words
-            .iter()
-            .position(|it| Path::new(it).file_name().is_some_and(|it| it == "docker"))?;
-        let mut found = Self::default();
-        let mut words = words[program + 1..].iter().map(String::as_str);
+        let is_docker = |word: &String| {
+            let name = word.rsplit(['/', '\\']).next().unwrap_or_default();
+            name == "docker" || name.eq_ignore_ascii_case("docker.exe")
+        };
+        let program = words.iter().position(is_docker)?;
+        let mut command = Self::default();
+        let mut arguments = words[program + 1..].iter().map(String::as_str);
         loop {
-            match option(&mut words)? {
-                ("-H" | "--host", value) => found.host = Some(value?.to_owned()),
-                ("-c" | "--context", value) => found.context = Some(value?.to_owned()),
+            match option(&mut arguments)? {
+                ("-H" | "--host", value) => command.host = Some(value?.to_owned()),
+                ("-c" | "--context", value) => command.context = Some(value?.to_owned()),
+                ("--config", value) => command.client.config = Some(PathBuf::from(value?)),
                 ("stack", _) => break,
+                (name, value) if name.starts_with("--tls") => {
+                    let option = value.map_or_else(|| name.to_owned(), |it| format!("{name}={it}"));
+                    command.client.tls.push(option);
+                }
                 _ => {}
             }
         }
-        while !matches!(words.next()?, "deploy" | "up") {}
-        while let Some((name, value)) = option(&mut words) {
+        command.apply_variables(&words[..program]);
+        while !matches!(arguments.next()?, "deploy" | "up") {}
+        while let Some((name, value)) = option(&mut arguments) {
             match name {
                 "-c" | "--compose-file" => {
-                    found.files.extend(value?.split(',').map(PathBuf::from));
+                    command.files.extend(value?.split(',').map(PathBuf::from));
                 }
-                "--detach" | "-d" => found.waits = value == Some("false"),
+                "--detach" | "-d" => command.waits = value == Some("false"),
                 _ if name.starts_with('-') => {}
-                _ => found.name = Some(name.to_owned()),
+                _ => command.name = Some(name.to_owned()),
             }
         }
-        Some(found)
+        Some(command)
     }
 
-    /// The engine that it talks to, unless the user names another.
-    pub(super) fn engine(&self, wanted: &Engine) -> Engine {
-        if wanted.host.is_some() || wanted.context.is_some() {
-            return wanted.clone();
+    /// Applies the variables of a prefix such as `env DOCKER_HOST=…`. Options take precedence.
+    fn apply_variables(&mut self, prefix: &[String]) {
+        let variable = |name: &str| {
+            let values = prefix.iter().filter_map(|it| it.strip_prefix(name)?.strip_prefix('='));
+            values.rev().find(|it| !it.is_empty())
+        };
+        if self.client.config.is_none() {
+            self.client.config = variable("DOCKER_CONFIG").map(|it| Path::new(it).to_owned());
         }
-        Engine { host: self.host.clone(), context: self.context.clone() }
+        if self.host.is_none() && self.context.is_none() {
+            self.host = variable("DOCKER_HOST").map(str::to_owned);
+            self.context =
+                variable("DOCKER_CONTEXT").filter(|_| self.host.is_none()).map(str::to_owned);
+        }
+    }
+
+    /// Returns the Engine that the command deploys to, unless `requested` names one.
+    pub(super) fn engine(&self, requested: &Engine) -> Engine {
+        if requested.host.is_some() || requested.context.is_some() {
+            return requested.clone();
+        }
+        let client = self.client.clone();
+        Engine { host: self.host.clone(), context: self.context.clone(), client }
     }
 }
 
-/// Options whose value is the next word.
-const WITH_VALUE: [&str; 8] =
-    ["-H", "--host", "-c", "--context", "--compose-file", "--resolve-image", "--config", "-l"];
+/// The options that take a value.
+const WITH_VALUE: [&str; 12] = [
+    "-H",
+    "--host",
+    "-c",
+    "--context",
+    "--compose-file",
+    "--resolve-image",
+    "--config",
+    "-l",
+    "--log-level",
+    "--tlscacert",
+    "--tlscert",
+    "--tlskey",
+];
 
-/// The next word, with the value of an option.
+/// Returns the next argument, and its value if it is an option that has one.
 fn option<'w>(words: &mut impl Iterator<Item = &'w str>) -> Option<(&'w str, Option<&'w str>)> {
     let word = words.next()?;
     if !word.starts_with('-') {
         return Some((word, None));
     }
-    if let Some((name, value)) = word.split_once('=') {
-        return Some((name, Some(value)));
+    if WITH_VALUE.contains(&word) {
+        return Some((word, words.next()));
     }
-    let takes_next = WITH_VALUE.contains(&word);
-    Some((word, if takes_next { words.next() } else { None }))
+    if let Some((name, value)) = word.split_at_checked(2).filter(|it| WITH_VALUE.contains(&it.0)) {
+        return Some((name, Some(value.strip_prefix('=').unwrap_or(value))));
+    }
+    Some(word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value))))
 }
 
-/// Runs a command to its end; true where it says that all went well. What it prints goes to standard
-/// error where standard output is for a program.
-pub(super) fn run(words: &[String], is_for_program: bool) -> Result<bool, Error> {
+/// Runs a command and returns whether it succeeded. With `is_json`, its standard output goes to standard
+/// error. Fails if the command cannot be started.
+pub(super) fn run(words: &[String], is_json: bool) -> Result<bool, Error> {
     let [program, args @ ..] = words else { return Ok(true) };
     let mut command = Command::new(program);
     command.args(args);
-    if is_for_program {
+    if is_json {
         command.stdout(Stdio::from(std::io::stderr()));
     }
     let status = command.status().map_err(|error| match error.kind() {
@@ -93,14 +133,14 @@ pub(super) fn run(words: &[String], is_for_program: bool) -> Result<bool, Error>
 
 #[cfg(test)]
 mod tests {
-    use super::Deploy;
+    use super::DeployCommand;
 
-    fn read(text: &str) -> Option<Deploy> {
-        Deploy::read(&text.split(' ').map(str::to_owned).collect::<Vec<_>>())
+    fn read(text: &str) -> Option<DeployCommand> {
+        DeployCommand::read(&text.split(' ').map(str::to_owned).collect::<Vec<_>>())
     }
 
     #[test]
-    fn the_words_of_docker_name_the_stack() {
+    fn reads_the_stack_and_its_files() {
         let it = read("docker stack deploy -c a.yml --compose-file=b.yml --prune shop");
         let it = it.expect("a deploy");
         assert_eq!((it.name.as_deref(), it.files.len(), it.waits), (Some("shop"), 2, false));
@@ -113,7 +153,22 @@ mod tests {
     }
 
     #[test]
-    fn other_commands_say_nothing() {
+    fn reads_how_the_client_connects() {
+        let command =
+            read("docker.exe -Htcp://m:2376 --tlsverify --tlskey k stack deploy -ca.yml shop");
+        let command = command.expect("a deploy");
+        assert_eq!((command.host.as_deref(), command.files.len()), (Some("tcp://m:2376"), 1));
+        assert_eq!(command.client.tls, ["--tlsverify", "--tlskey=k"]);
+        let command = read("env DOCKER_CONTEXT=prod DOCKER_CONFIG=ci docker stack deploy shop");
+        let command = command.expect("a deploy");
+        assert_eq!(
+            (command.context.as_deref(), command.client.config),
+            (Some("prod"), Some("ci".into()))
+        );
+    }
+
+    #[test]
+    fn ignores_other_commands() {
         for it in ["make deploy", "docker service update web", "docker", "./deploy.sh stack"] {
             assert_eq!(read(it), None, "{it}");
         }

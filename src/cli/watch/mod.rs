@@ -1,17 +1,16 @@
-//! `swarm-plan watch`: follows a deploy until it has arrived, or cannot.
+//! `swarm-plan watch`: follows a deploy until it converges or fails.
 
 mod command;
 mod files;
+mod follow;
 mod show;
 
 use rustc_hash::FxHashMap;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::Path;
-use std::thread::sleep;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use clap::Args;
-use serde_json::Value;
 
 use crate::cli::args::{Global, ListFormat, Stack};
 use crate::cli::choose;
@@ -20,13 +19,13 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::Engine;
 use crate::cli::terminal::{self, Terminal};
-use crate::cli::watch::command::Deploy;
+use crate::cli::watch::command::DeployCommand;
 use crate::cli::watch::files::Files;
+use crate::cli::watch::follow::{Manager, follow};
 use crate::cli::watch::show::Show;
-use crate::engine::{List, Session, Surroundings, Target};
 use crate::output::WatchEnd;
 use crate::value::duration;
-use crate::watch::{Answers, Service, Task, Watch};
+use crate::watch::Service;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -52,15 +51,6 @@ pub(super) struct Arguments {
     pub format: ListFormat,
 }
 
-/// How often the manager is asked.
-const EACH: Duration = Duration::from_millis(500);
-
-/// For how long others are still followed after a service failed: they may fail of the same.
-const GRACE: Duration = Duration::from_secs(2);
-
-/// For how long a manager may give no answer, as when another becomes the leader.
-const SILENCE: Duration = Duration::from_secs(30);
-
 fn time(text: &str) -> Result<Duration, String> {
     let nanoseconds = duration::read(text).ok().and_then(|it| u64::try_from(it).ok());
     nanoseconds
@@ -73,7 +63,7 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let deploy = Deploy::read(&args.command).unwrap_or_default();
+    let deploy = DeployCommand::read(&args.command).unwrap_or_default();
     if deploy.waits {
         return Err(Error::usage(
             "`docker stack deploy --detach=false` can wait forever; leave `--detach` out, as \
@@ -83,9 +73,8 @@ pub(super) fn run(
     let engine = deploy.engine(&args.engine);
     let name = args.stack.clone().or_else(|| deploy.name.clone());
     let job = job(args, &deploy, name.as_deref(), global)?;
-    let around = Surroundings::of_the_process();
-    let target = Target::find(engine.host.as_deref(), engine.context.as_deref(), &around)?;
-    let mut manager = Manager { session: Session::open(&target)?, place: target.to_string() };
+    let target = engine.target()?;
+    let mut manager = Manager::connect(&target)?;
     let before: FxHashMap<String, u64> =
         manager.services()?.into_iter().map(|it| (it.id, it.version)).collect();
     let files = if let Some(job) = &job { Files::read(job, &engine, global)? } else { None };
@@ -103,7 +92,7 @@ pub(super) fn run(
     services.retain(is_followed);
     if services.is_empty() {
         if let Some(name) = &name {
-            return Err(Error::usage(format!("{} has no stack `{name}`", manager.place)));
+            return Err(Error::usage(format!("{target} has no stack `{name}`")));
         }
         terminal::tell("the command changed no service");
         return Ok(Outcome::Clean);
@@ -111,7 +100,7 @@ pub(super) fn run(
     let stacks: BTreeSet<&str> = services.iter().filter_map(|it| it.stack.as_deref()).collect();
     let name = name.clone().unwrap_or_else(|| stacks.into_iter().collect::<Vec<_>>().join(", "));
     let mut show = Show::new(&name, expected, args.format, global);
-    let mut end = follow(&services, &mut manager, args.timeout, &mut show, terminal)?;
+    let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut show, terminal)?;
     if end == WatchEnd::Converged
         && let Some(job) = &job
         && files.is_some()
@@ -126,14 +115,14 @@ pub(super) fn run(
             };
         }
     }
-    show.end(&end, terminal)?;
+    show.end(elapsed, &end, terminal)?;
     Ok(if end.is_good() { Outcome::Clean } else { Outcome::Findings })
 }
 
 /// The stack files to compare with. None if they are unknown; the output then says so.
 fn job(
     args: &Arguments,
-    deploy: &Deploy,
+    deploy: &DeployCommand,
     name: Option<&str>,
     global: &Global,
 ) -> Result<Option<crate::deploy::Deploy>, Error> {
@@ -153,79 +142,5 @@ fn job(
         Ok(job) => Ok(Some(job)),
         Err(Error::Usage(_)) if files.is_empty() => Ok(None),
         Err(error) => Err(error),
-    }
-}
-
-/// Asks until everything has come to its end, or nothing can.
-fn follow(
-    services: &[Service],
-    manager: &mut Manager,
-    timeout: Option<Duration>,
-    show: &mut Show,
-    terminal: &mut Terminal,
-) -> Result<WatchEnd, Error> {
-    let ids: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
-    let mut watch = Watch::new(services);
-    let nodes = manager.nodes()?;
-    let start = Instant::now();
-    let (mut heard, mut failed) = (start, None);
-    loop {
-        let answers = match manager.answers(&ids) {
-            Ok(it) => it,
-            Err(_) if heard.elapsed() < SILENCE => {
-                sleep(EACH);
-                continue;
-            }
-            Err(error) => return Err(error),
-        };
-        heard = Instant::now();
-        let now = start.elapsed();
-        let found = watch.see(now.as_millis() as u64, &answers);
-        show.progress(now, &found, &nodes, terminal)?;
-        if found.iter().all(|it| it.state.is_final() && !it.state.is_bad()) {
-            return Ok(WatchEnd::Converged);
-        }
-        let bad = found.iter().any(|it| it.state.is_bad());
-        failed = failed.filter(|_| bad).or(bad.then_some(now));
-        let is_over = found.iter().all(|it| it.state.is_final());
-        if failed.is_some_and(|it| is_over || now.saturating_sub(it) >= GRACE) {
-            return Ok(WatchEnd::Failed(found));
-        }
-        if timeout.is_some_and(|it| now >= it) {
-            return Ok(WatchEnd::TimedOut(found));
-        }
-        sleep(EACH);
-    }
-}
-
-/// A manager that is asked for what there is to judge.
-struct Manager<'a> {
-    session: Session<'a>,
-    place: String,
-}
-
-impl Manager<'_> {
-    fn services(&mut self) -> Result<Vec<Service>, Error> {
-        Ok(self.session.need(List::Services)?.iter().filter_map(Service::read).collect())
-    }
-
-    /// Host names by id; none where they may not be seen.
-    fn nodes(&mut self) -> Result<BTreeMap<String, String>, Error> {
-        let all = self.session.ask(List::Nodes)?.unwrap_or_default();
-        let text = |it: &Value, path: &str| Some(it.pointer(path)?.as_str()?.to_owned());
-        let name = |it: &Value| Some((text(it, "/ID")?, text(it, "/Description/Hostname")?));
-        Ok(all.iter().filter_map(name).collect())
-    }
-
-    fn answers(&mut self, ids: &[String]) -> Result<Answers, Error> {
-        let services = self.session.need(List::ServicesOf(ids))?;
-        let tasks = self.session.need(List::TasksOf(ids))?;
-        let current = self.session.need(List::CurrentTasksOf(ids))?;
-        let id = |it: &Value| Some(it.get("ID")?.as_str()?.to_owned());
-        Ok(Answers {
-            services: services.iter().filter_map(Service::read).collect(),
-            tasks: tasks.iter().filter_map(Task::read).collect(),
-            current: current.iter().filter_map(id).collect(),
-        })
     }
 }

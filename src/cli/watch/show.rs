@@ -1,4 +1,4 @@
-//! What is shown while a deploy is followed: lines that move in a terminal, else a line for each change.
+//! Prints the progress of a deploy: live lines in a terminal, otherwise one line for each change.
 
 use std::collections::BTreeMap;
 use std::io::{IsTerminal, stderr, stdout};
@@ -8,19 +8,20 @@ use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
 
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::Error;
-use crate::cli::terminal::Terminal;
+use crate::cli::terminal::{self, Terminal};
 use crate::output::{WatchEnd, WatchView, escaped};
-use crate::watch::Progress;
+use crate::watch::{Details, Progress};
 
 pub(super) struct Show {
     view: WatchView,
     format: ListFormat,
     is_quiet: bool,
-    /// The lines that move, by service.
+    /// The live lines, by service.
     bars: Option<(MultiProgress, BTreeMap<String, ProgressBar>)>,
-    /// What was said last of each service.
+    /// The last printed state and text of each service.
     last: BTreeMap<String, (Progress, String)>,
-    now: Duration,
+    /// The latest details of each service.
+    details: BTreeMap<String, Details>,
 }
 
 impl Show {
@@ -40,40 +41,45 @@ impl Show {
             is_quiet: global.quiet,
             bars: is_watched.then(|| (MultiProgress::new(), BTreeMap::new())),
             last: BTreeMap::new(),
-            now: Duration::ZERO,
+            details: BTreeMap::new(),
         }
     }
 
-    /// Shows how the services stand.
+    /// Prints the services whose state has changed. `nodes` maps ids to host names.
     pub(super) fn progress(
         &mut self,
         now: Duration,
-        found: &[Progress],
+        reports: &[(Progress, Details)],
         nodes: &BTreeMap<String, String>,
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
-        self.now = now;
         self.view.nodes.clone_from(nodes);
         let millis = now.as_millis() as u64;
-        let width = found.iter().map(|it| it.service.chars().count()).max().unwrap_or_default();
-        for it in found {
-            let line = format!("{:width$}  {}", it.service, self.view.line(millis, it));
+        let widths = reports.iter().map(|(progress, _)| progress.service.chars().count());
+        let width = widths.max().unwrap_or_default();
+        for (progress, details) in reports {
+            let service = &progress.service;
+            self.details.insert(service.clone(), details.clone());
+            let text = self.view.timed_line(millis, progress, Some(details));
+            let line = format!("{service:width$}  {text}");
             if let Some((all, bars)) = &mut self.bars {
-                let bar = bars.entry(it.service.clone()).or_insert_with(|| all.add(line_of_text()));
+                let bar = bars.entry(service.clone()).or_insert_with(|| all.add(line_of_text()));
                 bar.set_message(escaped(&line).into_owned());
                 continue;
             }
-            let words = self.view.words(it);
-            let is_known = |(last, said): &(Progress, String)| {
-                // People read words, programs all that is behind them.
-                *said == words && (self.format == ListFormat::Human || last == it)
-            };
-            if self.last.get(&it.service).is_some_and(is_known) {
+            let words = self.view.describe(progress, Some(details));
+            // JSON also reports changes that the text does not show.
+            let is_unchanged = self.last.get(service).is_some_and(|(last, printed)| {
+                *printed == words && (self.format == ListFormat::Human || last == progress)
+            });
+            if is_unchanged {
                 continue;
             }
-            self.last.insert(it.service.clone(), (it.clone(), words));
+            self.last.insert(service.clone(), (progress.clone(), words));
             match self.format {
-                ListFormat::Json => self.view.event(millis, it, terminal.out())?,
+                ListFormat::Json => {
+                    self.view.detailed_event(millis, progress, Some(details), terminal.out())?;
+                }
                 ListFormat::Human if self.is_quiet => {}
                 ListFormat::Human => {
                     writeln!(terminal.text(), "{:>4}s  {}", now.as_secs(), escaped(&line))?;
@@ -84,18 +90,31 @@ impl Show {
         Ok(())
     }
 
-    /// Shows how it ended.
-    pub(super) fn end(&mut self, end: &WatchEnd, terminal: &mut Terminal) -> Result<(), Error> {
+    /// Prints a message to standard error, above the live lines.
+    pub(super) fn notice(&self, text: &str) {
+        match &self.bars {
+            Some((all, _)) => all.suspend(|| terminal::complain(text)),
+            None => terminal::complain(text),
+        }
+    }
+
+    /// Prints the verdict. `elapsed` is the time for which the services were followed.
+    pub(super) fn end(
+        &mut self,
+        elapsed: Duration,
+        end: &WatchEnd,
+        terminal: &mut Terminal,
+    ) -> Result<(), Error> {
         if let Some((all, _)) = self.bars.take() {
             all.clear()?;
         }
-        let millis = self.now.as_millis() as u64;
+        let millis = elapsed.as_millis() as u64;
         match self.format {
             ListFormat::Json => self.view.end_event(millis, end, terminal.out())?,
             ListFormat::Human if self.is_quiet && end.is_good() => {}
             ListFormat::Human => {
                 let width = terminal.room();
-                self.view.end(millis, end, width, terminal.text())?;
+                self.view.detailed_end(millis, end, &self.details, width, terminal.text())?;
             }
         }
         Ok(())

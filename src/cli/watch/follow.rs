@@ -1,0 +1,156 @@
+//! Polls a manager until the services converge, fail, stall or time out.
+
+use std::collections::BTreeMap;
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use serde_json::Value;
+
+use crate::cli::error::Error;
+use crate::cli::terminal::Terminal;
+use crate::cli::watch::show::Show;
+use crate::engine::{List, Session, Target};
+use crate::output::WatchEnd;
+use crate::watch::{Answers, Context, Details, Progress, Service, State, Task, Watch};
+
+/// The time between two polls.
+const INTERVAL: Duration = Duration::from_millis(500);
+
+/// The time between two requests for the nodes.
+const NODE_INTERVAL: Duration = Duration::from_secs(2);
+
+/// How long the other services are followed after one has failed. They can fail for the same reason.
+const GRACE: Duration = Duration::from_secs(2);
+
+/// How long a manager may fail to respond before the user is told.
+const SILENCE_NOTICE: Duration = Duration::from_secs(3);
+
+/// How long a manager may fail to respond, for example during a leader election.
+const MAX_SILENCE: Duration = Duration::from_secs(30);
+
+/// How long the last poll may continue after `--timeout`.
+const LAST_POLL: Duration = Duration::from_secs(1);
+
+/// Follows the services and prints their progress. Returns the result and the elapsed time.
+///
+/// Fails if the manager does not respond for 30 seconds, or not at all before `timeout`.
+pub(super) fn follow(
+    services: &[Service],
+    manager: &mut Manager,
+    timeout: Option<Duration>,
+    show: &mut Show,
+    terminal: &mut Terminal,
+) -> Result<(WatchEnd, Duration), Error> {
+    let ids: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
+    let mut watch = Watch::new(services);
+    let start = Instant::now();
+    manager.session.set_deadline(timeout.and_then(|it| start.checked_add(it + LAST_POLL)));
+    let mut latest: Vec<Progress> = Vec::new();
+    let (mut answered_at, mut failed_at, mut has_warned) = (start, None, false);
+    loop {
+        let answers = manager.poll(&ids);
+        let now = start.elapsed();
+        let is_late = timeout.is_some_and(|it| now >= it);
+        match answers {
+            Ok(answers) => {
+                (answered_at, has_warned) = (Instant::now(), false);
+                let reports = watch.observe(now.as_millis() as u64, &answers, &manager.context);
+                show.progress(now, &reports, &manager.node_names, terminal)?;
+                latest = reports.iter().map(|(progress, _)| progress.clone()).collect();
+                if latest.iter().all(|it| it.state == State::Converged) {
+                    return Ok((WatchEnd::Converged, now));
+                }
+                let has_failure = latest.iter().any(|it| it.state.is_bad());
+                failed_at = if has_failure { failed_at.or(Some(now)) } else { None };
+                let is_over = latest.iter().all(|it| it.state.is_final());
+                if failed_at.is_some_and(|it| is_over || now.saturating_sub(it) >= GRACE) {
+                    return Ok((WatchEnd::Failed(latest), now));
+                }
+                if timeout.is_none() && is_hopeless(&reports) {
+                    show.notice("the deploy makes no progress; to wait longer, set `--timeout`");
+                    return Ok((WatchEnd::TimedOut(latest), now));
+                }
+            }
+            Err(error) if answered_at.elapsed() >= MAX_SILENCE => return Err(error),
+            Err(error) if is_late && latest.is_empty() => return Err(error),
+            Err(_) if is_late => {
+                let seconds = answered_at.elapsed().as_secs().max(1);
+                show.notice(&format!(
+                    "the manager does not answer; the last known state is {seconds}s old"
+                ));
+            }
+            Err(error) if !has_warned && answered_at.elapsed() >= SILENCE_NOTICE => {
+                has_warned = true;
+                show.notice(&format!("the manager does not answer, still trying: {error}"));
+            }
+            Err(_) => {}
+        }
+        if is_late {
+            return Ok((WatchEnd::TimedOut(latest), now));
+        }
+        sleep(INTERVAL);
+    }
+}
+
+/// Whether every service that has not converged has stalled for too long.
+fn is_hopeless(reports: &[(Progress, Details)]) -> bool {
+    let mut unfinished = reports.iter().filter(|(progress, _)| progress.state != State::Converged);
+    unfinished.all(|(_, details)| details.stall.as_ref().is_some_and(|it| it.is_hopeless))
+}
+
+/// A connection to a manager, and its latest facts about nodes and services.
+pub(super) struct Manager<'a> {
+    session: Session<'a>,
+    context: Context,
+    /// Host names by node id. Empty if access to the nodes is forbidden.
+    node_names: BTreeMap<String, String>,
+    nodes_read_at: Option<Instant>,
+}
+
+impl<'a> Manager<'a> {
+    /// Fails if the Engine cannot be reached or is not a manager.
+    pub(super) fn connect(target: &'a Target) -> Result<Self, Error> {
+        let (session, context) = (Session::open(target)?, Context::default());
+        Ok(Self { session, context, node_names: BTreeMap::new(), nodes_read_at: None })
+    }
+
+    /// Lists all services of the swarm.
+    pub(super) fn services(&mut self) -> Result<Vec<Service>, Error> {
+        Ok(self.session.need(List::Services)?.iter().filter_map(Service::read).collect())
+    }
+
+    /// Reads the services with these ids, and their tasks.
+    fn poll(&mut self, ids: &[String]) -> Result<Answers, Error> {
+        if self.nodes_read_at.is_none_or(|it| it.elapsed() >= NODE_INTERVAL) {
+            self.read_nodes()?;
+        }
+        let values = self.session.need(List::ServicesOf(ids))?;
+        self.context.set_services(&values);
+        let services: Vec<Service> = values.iter().filter_map(Service::read).collect();
+        // A filter that names a removed service makes the whole request fail.
+        let existing: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
+        if existing.is_empty() {
+            return Ok(Answers::default());
+        }
+        let tasks = self.session.need(List::TasksOf(&existing))?;
+        let current = self.session.need(List::CurrentTasksOf(&existing))?;
+        Ok(Answers {
+            services,
+            tasks: tasks.iter().filter_map(Task::read).collect(),
+            current: current.iter().filter_map(|it| text(it, "/ID")).collect(),
+        })
+    }
+
+    fn read_nodes(&mut self) -> Result<(), Error> {
+        let nodes = self.session.ask(List::Nodes)?.unwrap_or_default();
+        let name = |it: &Value| Some((text(it, "/ID")?, text(it, "/Description/Hostname")?));
+        self.node_names = nodes.iter().filter_map(name).collect();
+        self.context.set_nodes(&nodes);
+        self.nodes_read_at = Some(Instant::now());
+        Ok(())
+    }
+}
+
+fn text(value: &Value, path: &str) -> Option<String> {
+    Some(value.pointer(path)?.as_str()?.to_owned())
+}
