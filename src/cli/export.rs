@@ -1,0 +1,106 @@
+//! `swarm-plan export`: prints or writes stack files for running stacks.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+
+use crate::cli::args::Global;
+use crate::cli::error::{Error, shown};
+use crate::cli::outcome::Outcome;
+use crate::cli::swarm_args::Engine;
+use crate::cli::terminal::{self, Terminal};
+use crate::cli::{live, write};
+use crate::disk::Disk;
+use crate::engine;
+use crate::export::{Exporter, HEADER};
+use crate::output::few;
+use crate::source::Files;
+
+#[derive(Debug, Args)]
+pub(super) struct Arguments {
+    /// The running stack; with `--output`, all stacks by default
+    #[arg(value_name = "STACK")]
+    pub stack: Option<String>,
+    /// Write each stack to DIR/STACK.yml instead of standard output
+    #[arg(short, long, value_name = "DIR")]
+    pub output: Option<PathBuf>,
+    /// Write passwords as they are, instead of variables
+    #[arg(long)]
+    pub show_secrets: bool,
+    #[command(flatten)]
+    pub engine: Engine,
+}
+
+pub(super) fn run(
+    args: &Arguments,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
+    let snapshot = live::snapshot(&args.engine, global)?;
+    let source = &snapshot.source;
+    if snapshot.services.is_none() {
+        return Err(engine::Error::forbids("/services", source).into());
+    }
+    let exporter = Exporter::new(&snapshot);
+    let running: Vec<&str> = exporter.stacks().into_iter().collect();
+    let stacks = match (args.stack.as_deref(), &args.output) {
+        _ if running.is_empty() => return Err(Error::usage(format!("{source} shows no stack"))),
+        (Some(name), _) if running.contains(&name) => vec![name],
+        (Some(name), _) => {
+            let text = format!("{source} shows no stack `{name}`; it shows {}", few(&running));
+            return Err(Error::usage(text));
+        }
+        (None, Some(_)) => running,
+        (None, None) => {
+            let text = format!("name a stack ({}), or write all with `-o DIR`", few(&running));
+            return Err(Error::usage(text));
+        }
+    };
+    let Some(directory) = &args.output else {
+        terminal.out().write_all(exporter.export(stacks[0], args.show_secrets).as_bytes())?;
+        return Ok(Outcome::Clean);
+    };
+    let paths = paths(directory, &stacks)?;
+    std::fs::create_dir_all(directory)
+        .map_err(|source| Error::Create { path: directory.clone(), source })?;
+    for (stack, path) in stacks.iter().zip(paths) {
+        write::private(&path, &exporter.export(stack, args.show_secrets))?;
+        if !global.quiet {
+            terminal::tell(&format!("wrote {}", shown(&path)));
+        }
+    }
+    let standalone: Vec<&str> = exporter.services(None).iter().map(|it| it.name.as_str()).collect();
+    if args.stack.is_none() && !standalone.is_empty() && !global.quiet {
+        terminal::tell(&format!(
+            "not exported, because they belong to no stack: {}",
+            few(&standalone)
+        ));
+    }
+    Ok(Outcome::Clean)
+}
+
+/// Returns the file of each stack. Fails if one exists and is not an earlier export.
+fn paths(directory: &Path, stacks: &[&str]) -> Result<Vec<PathBuf>, Error> {
+    let mut taken = BTreeSet::new();
+    let mut paths = Vec::new();
+    for stack in stacks {
+        // A stack's name is a label, so it can contain anything.
+        let is_safe = |c: char| c.is_ascii_alphanumeric() || "_-.".contains(c);
+        let mut name = stack.replace(|c| !is_safe(c), "_");
+        // Some file systems ignore case.
+        while name.is_empty() || !taken.insert(name.to_lowercase()) {
+            name.push('_');
+        }
+        let path = directory.join(format!("{name}.yml"));
+        let is_export = Disk.read(&path).is_ok_and(|it| it.starts_with(HEADER.as_bytes()));
+        if path.symlink_metadata().is_ok() && !is_export {
+            return Err(Error::usage(format!(
+                "{} exists and was not written by `swarm-plan export`; choose another directory",
+                shown(&path)
+            )));
+        }
+        paths.push(path);
+    }
+    Ok(paths)
+}

@@ -1,0 +1,217 @@
+//! Writes the keys of a service that describe its container.
+
+use std::collections::BTreeMap;
+
+use indexmap::IndexSet;
+
+use crate::export::objects::{self, FileKind};
+use crate::export::service::ServiceWriter;
+use crate::export::value::{self, Mapping, literal, number};
+use crate::secret::Context;
+use crate::swarm::spec::{ContainerSpec, FileTarget, HealthConfig, Mount, Ulimit};
+use crate::value::mount;
+use crate::yaml::emit::Item;
+
+/// The permissions of a secret or config by default.
+const DEFAULT_MODE: u32 = 0o444;
+
+impl<'w> ServiceWriter<'w, '_> {
+    fn container(&self) -> &'w ContainerSpec {
+        &self.spec.task_template.container_spec
+    }
+
+    /// Adds the command and its environment.
+    pub(super) fn add_process(&mut self, service: &mut Mapping) {
+        let container = self.container();
+        service.add("entrypoint", self.variables.command(&[], &container.command));
+        service.add("command", self.variables.command(&container.command, &container.args));
+        service.text("user", &container.user, "");
+        service.text("working_dir", &container.dir, "");
+        service.text("hostname", &container.hostname, "");
+        // Of several entries with the same name, the last one applies.
+        let mut environment = BTreeMap::new();
+        for entry in container.env.iter().filter(|it| !it.is_empty() && !it.starts_with('=')) {
+            let (name, value) =
+                entry.split_once('=').map_or((&**entry, None), |(name, it)| (name, Some(it)));
+            environment.insert(name, value);
+        }
+        let entries = environment.into_iter().map(|(name, value)| {
+            let value = value.map(|it| self.variables.value(name, it, Context::Environment));
+            (name.to_owned(), value.unwrap_or(Item::Null))
+        });
+        service.add("environment", Item::Map(entries.collect()));
+    }
+
+    /// Adds mounts, secrets and configs.
+    pub(super) fn add_files(&mut self, service: &mut Mapping) {
+        let container = self.container();
+        service
+            .add("volumes", Item::List(container.mounts.iter().map(|it| self.mount(it)).collect()));
+        let secrets = container.secrets.iter().filter_map(|it| Some((&it.name, it.file.as_ref()?)));
+        let secrets = secrets.map(|(name, file)| self.file(FileKind::Secret, name, file));
+        service.add("secrets", Item::List(secrets.collect()));
+        let configs = container.configs.iter().filter_map(|it| Some((&it.name, it.file.as_ref()?)));
+        let configs = configs.map(|(name, file)| self.file(FileKind::Config, name, file));
+        service.add("configs", Item::List(configs.collect()));
+        if let Some(spec) = container.privileges.as_ref().and_then(|it| it.credential_spec.as_ref())
+        {
+            let config = container.configs.iter().find(|it| it.runtime.is_some());
+            let key = config.map(|it| self.objects.file(FileKind::Config, &it.name));
+            let mut credentials = Mapping::default();
+            credentials.optional("config", key.as_deref().map(literal));
+            credentials.text("file", &spec.file, "");
+            credentials.text("registry", &spec.registry, "");
+            service.add("credential_spec", credentials.into_item());
+        }
+    }
+
+    /// Adds the health check, the labels and the settings of the container runtime.
+    pub(super) fn add_runtime(&mut self, service: &mut Mapping) {
+        let container = self.container();
+        service
+            .optional("healthcheck", container.healthcheck.as_ref().map(|it| self.healthcheck(it)));
+        service.add(
+            "labels",
+            self.variables.map(&objects::own_labels(&container.labels), Context::Label),
+        );
+        service.optional("init", container.init.map(Item::Bool));
+        service.add("read_only", Item::Bool(container.read_only));
+        service.add("tty", Item::Bool(container.tty));
+        service.add("stdin_open", Item::Bool(container.open_stdin));
+        service.text("stop_signal", &container.stop_signal, "");
+        service.optional("stop_grace_period", container.stop_grace_period.map(value::duration));
+        service.text("isolation", &container.isolation, "default");
+        service.add("cap_add", capabilities(&container.capability_add));
+        service.add("cap_drop", capabilities(&container.capability_drop));
+        service.add("sysctls", self.variables.map(&container.sysctls, Context::Other));
+        service.add("ulimits", Item::Map(container.ulimits.iter().map(ulimit).collect()));
+        // Docker refuses duplicates.
+        let hosts: IndexSet<&String> = container.hosts.iter().collect();
+        service.add("extra_hosts", Item::List(hosts.iter().map(|it| host(it)).collect()));
+        if let Some(dns) = &container.dns_config {
+            service.add("dns", value::list(&dns.nameservers));
+            service.add("dns_search", value::list(&dns.search));
+        }
+    }
+
+    fn healthcheck(&mut self, check: &HealthConfig) -> Item {
+        let mut mapping = Mapping::default();
+        match check.test.as_slice() {
+            [kind]
+                if kind == "NONE"
+                    && *check
+                        == (HealthConfig {
+                            test: check.test.clone(),
+                            ..HealthConfig::default()
+                        }) =>
+            {
+                mapping.insert("disable", Item::Bool(true));
+            }
+            [kind, script] if kind == "CMD-SHELL" => {
+                mapping.insert("test", self.variables.value("test", script, Context::Healthcheck));
+            }
+            test => mapping.add("test", self.variables.command(&[], test)),
+        }
+        mapping.duration("interval", check.interval);
+        mapping.duration("timeout", check.timeout);
+        mapping.add("retries", number(check.retries));
+        mapping.duration("start_period", check.start_period);
+        mapping.duration("start_interval", check.start_interval);
+        mapping.into_item()
+    }
+
+    fn file(&mut self, kind: FileKind, name: &str, file: &FileTarget) -> Item {
+        let key = self.objects.file(kind, name);
+        if file.name == key && file.uid == "0" && file.gid == "0" && file.mode == DEFAULT_MODE {
+            return literal(&key);
+        }
+        let mut long = Mapping::default();
+        long.insert("source", literal(&key));
+        long.text("target", &file.name, &key);
+        long.text("uid", &file.uid, "0");
+        long.text("gid", &file.gid, "0");
+        long.optional(
+            "mode",
+            (file.mode != DEFAULT_MODE).then(|| Item::Raw(format!("0{:03o}", file.mode))),
+        );
+        long.into_item()
+    }
+
+    fn mount(&mut self, mount: &Mount) -> Item {
+        // The Engine treats a mount without a type as a bind mount.
+        let kind = if mount.kind.is_empty() { "bind" } else { &mount.kind };
+        let is_declared = match kind {
+            "volume" => !mount.source.is_empty(),
+            "cluster" => !mount.source.starts_with("group:"),
+            _ => false,
+        };
+        let source = if is_declared {
+            self.objects.volume(&mount.source, mount.volume_options.as_ref(), self.variables)
+        } else {
+            mount.source.clone()
+        };
+        let options = mount_options(mount);
+        if options.is_empty()
+            && let Some(short) = short_mount(kind, &source, mount)
+        {
+            return literal(&short);
+        }
+        let mut long = Mapping::default();
+        long.insert("type", literal(kind));
+        long.text("source", &source, "");
+        long.insert("target", literal(&mount.target));
+        long.add("read_only", Item::Bool(mount.read_only));
+        // The options have the same key as the type.
+        long.add(if kind == "npipe" { "bind" } else { kind }, options.into_item());
+        long.into_item()
+    }
+}
+
+fn mount_options(mount: &Mount) -> Mapping {
+    let mut options = Mapping::default();
+    if let Some(bind) = &mount.bind_options {
+        options.text("propagation", &bind.propagation, "");
+    }
+    if let Some(volume) = &mount.volume_options {
+        options.add("nocopy", Item::Bool(volume.no_copy));
+        options.text("subpath", &volume.subpath, "");
+    }
+    if let Some(image) = &mount.image_options {
+        options.text("subpath", &image.subpath, "");
+    }
+    options.optional("size", mount.tmpfs_options.as_ref().map(|it| number(it.size_bytes)));
+    options
+}
+
+/// Returns the short syntax of a mount without options, if Docker reads it as the same mount.
+fn short_mount(kind: &str, source: &str, mount: &Mount) -> Option<String> {
+    let separator = if source.is_empty() { "" } else { ":" };
+    let access = if mount.read_only { ":ro" } else { "" };
+    let text = format!("{source}{separator}{}{access}", mount.target);
+    let parsed = mount::read(&text).ok()?;
+    let is_same = parsed.kind.as_str() == kind
+        && parsed.source.as_ref().map_or("", |it| &it.text) == source
+        && parsed.target.text == mount.target
+        && parsed.read_only == mount.read_only;
+    is_same.then_some(text)
+}
+
+fn capabilities(names: &[String]) -> Item {
+    Item::List(names.iter().map(|it| literal(it.strip_prefix("CAP_").unwrap_or(it))).collect())
+}
+
+fn ulimit(limit: &Ulimit) -> (String, Item) {
+    if limit.soft == limit.hard && limit.soft != 0 {
+        return (limit.name.clone(), number(limit.soft));
+    }
+    let mut both = Mapping::default();
+    both.insert("soft", number(limit.soft));
+    both.insert("hard", number(limit.hard));
+    (limit.name.clone(), both.into_item())
+}
+
+/// Converts a line of a hosts file, `ADDRESS NAME`, to `NAME:ADDRESS`.
+fn host(line: &str) -> Item {
+    let (address, name) = line.split_once(' ').unwrap_or((line, ""));
+    literal(&format!("{name}:{address}"))
+}

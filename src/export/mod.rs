@@ -1,0 +1,188 @@
+//! Writes a stack file for the services of a running stack.
+//!
+//! The file is loaded again and compared with the services. Each difference becomes a comment, so there
+//! is no list of unsupported fields to maintain.
+
+mod container;
+mod deploy;
+mod objects;
+mod service;
+mod value;
+mod variables;
+mod verify;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write;
+
+use serde_json::Value;
+
+use crate::cluster::running::Running;
+use crate::cluster::snapshot::Snapshot;
+use crate::export::objects::{AddressPool, Keys, Objects};
+use crate::export::service::ServiceWriter;
+use crate::export::variables::Variables;
+use crate::output::escaped;
+use crate::swarm::convert::NAMESPACE_LABEL;
+use crate::swarm::spec::ServiceSpec;
+use crate::value::release::Release;
+use crate::value::shell;
+use crate::yaml::emit::{self, Item};
+
+/// The start of every exported file.
+pub(crate) const HEADER: &str = "# Exported by swarm-plan";
+
+/// The maximum width of a comment, in characters.
+const COMMENT_WIDTH: usize = 100;
+
+/// Exports the stacks of one swarm.
+pub(crate) struct Exporter {
+    running: Running,
+    pool: AddressPool,
+    /// The release of the Docker CLI that presumably deploys the file.
+    release: Release,
+}
+
+/// The sections of a stack file before they are printed.
+struct Draft {
+    /// The key and the definition of each service, by its name in the swarm.
+    services: BTreeMap<String, (String, Item)>,
+    objects: Vec<(String, Item)>,
+}
+
+impl Exporter {
+    pub(crate) fn new(snapshot: &Snapshot) -> Self {
+        let version = snapshot.info.get("ServerVersion").and_then(Value::as_str);
+        Self {
+            // The services contain only fields that their Engine knows.
+            running: Running { api: None, ..Running::of_snapshot(snapshot) },
+            pool: AddressPool::from_info(&snapshot.info),
+            release: version.and_then(Release::of_version).unwrap_or_default(),
+        }
+    }
+
+    /// Returns the names of the running stacks.
+    pub(crate) fn stacks(&self) -> BTreeSet<&str> {
+        self.specs().filter_map(stack_of).collect()
+    }
+
+    /// Returns the services of a stack, or with `None`, those that belong to no stack.
+    pub(crate) fn services(&self, stack: Option<&str>) -> Vec<&ServiceSpec> {
+        self.specs().filter(|it| stack_of(it) == stack).collect()
+    }
+
+    /// Returns the stack file of a running stack. Unless `show_secrets` is set, passwords become variables.
+    pub(crate) fn export(&self, stack: &str, show_secrets: bool) -> String {
+        let services = self.services(Some(stack));
+        let mut variables =
+            if show_secrets { Variables::disabled() } else { Variables::new(&services) };
+        let mut draft = self.draft(stack, &services, &mut variables);
+        // A password can also appear where nothing marks it as one.
+        if variables.search_everywhere() {
+            draft = self.draft(stack, &services, &mut variables);
+        }
+        let plain = draft.print(&BTreeMap::new());
+        let environment = variables.environment().with_release(self.release);
+        let differences = verify::differences(&plain, stack, &environment, &self.running);
+        let mut text = self.header(stack, &variables);
+        if differences.is_none() {
+            comment(
+                "Docker refuses a value of this file. `swarm-plan check` shows which.",
+                0,
+                &mut text,
+            );
+        }
+        text + &draft.print(&differences.unwrap_or_default())
+    }
+
+    fn specs(&self) -> impl Iterator<Item = &ServiceSpec> {
+        self.running.services.values().map(|it| &it.spec)
+    }
+
+    fn draft(&self, stack: &str, services: &[&ServiceSpec], variables: &mut Variables) -> Draft {
+        let mut objects = Objects::new(stack, &self.running, &self.pool);
+        let mut keys = Keys::default();
+        let mut written = BTreeMap::new();
+        // Services with the stack's prefix come first, because only their own key gives their name.
+        let prefix = format!("{stack}_");
+        let (prefixed, others): (Vec<&ServiceSpec>, Vec<&ServiceSpec>) =
+            services.iter().partition(|it| it.name.starts_with(&prefix));
+        for spec in prefixed.into_iter().chain(others) {
+            let key = keys.allocate(spec.name.strip_prefix(&prefix).unwrap_or(&spec.name));
+            variables.set_service(&key);
+            let item = ServiceWriter { key: &key, spec, objects: &mut objects, variables }.write();
+            written.insert(spec.name.clone(), (key, item));
+        }
+        Draft { services: written, objects: objects.into_sections() }
+    }
+
+    fn header(&self, stack: &str, variables: &Variables) -> String {
+        let name = escaped(&shell::argument(stack)).replace(['\n', '\u{2028}', '\u{2029}'], " ");
+        let mut text = format!(
+            "{HEADER}. To deploy it and keep the images that run now:\n\
+             #   docker stack deploy --resolve-image changed -c FILE {name}\n"
+        );
+        let names = variables.names();
+        if !names.is_empty() {
+            let list = names.join(", ");
+            comment(
+                &format!(
+                    "Set these variables first (`--show-secrets` exports their values): {list}"
+                ),
+                0,
+                &mut text,
+            );
+        }
+        if self.running.unseen.networks {
+            comment(
+                "The manager does not show its networks, so they are external and named by id.",
+                0,
+                &mut text,
+            );
+        }
+        text + "\n"
+    }
+}
+
+impl Draft {
+    /// Prints the file, with the comments of each service above it. `comments` are by name in the swarm.
+    fn print(&self, comments: &BTreeMap<String, Vec<String>>) -> String {
+        let section =
+            |name: &str, item: Item| emit::document(&Item::Map(vec![(name.to_owned(), item)]));
+        let mut text = String::from("services:");
+        for (name, entry) in &self.services {
+            text.push('\n');
+            for line in comments.get(name).into_iter().flatten() {
+                comment(line, 2, &mut text);
+            }
+            let printed = section("services", Item::Map(vec![entry.clone()]));
+            text.push_str(printed.strip_prefix("services:\n").unwrap_or(&printed));
+        }
+        for (name, item) in &self.objects {
+            text.push('\n');
+            text.push_str(&section(name, item.clone()));
+        }
+        text
+    }
+}
+
+fn stack_of(spec: &ServiceSpec) -> Option<&str> {
+    spec.labels.get(NAMESPACE_LABEL).map(String::as_str)
+}
+
+/// Appends a wrapped comment that is indented by `indent` spaces.
+fn comment(text: &str, indent: usize, out: &mut String) {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace().map(escaped) {
+        match lines.last_mut() {
+            Some(line) if indent + line.len() + word.len() + 3 <= COMMENT_WIDTH => {
+                line.push(' ');
+                line.push_str(&word);
+            }
+            _ => lines.push(word.into_owned()),
+        }
+    }
+    for line in lines {
+        // Writing to a string cannot fail.
+        let _ = writeln!(out, "{:indent$}# {line}", "");
+    }
+}

@@ -1,0 +1,208 @@
+//! Declares the networks, volumes, secrets and configs that the exported services use.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use crate::cluster::running::{Running, is_of};
+use crate::cluster::subnet::Subnet;
+use crate::export::value::{Mapping, literal};
+use crate::export::variables::Variables;
+use crate::secret::Context;
+use crate::swarm::convert::NAMESPACE_LABEL;
+use crate::swarm::spec::{IpamConfig, Map, NetworkSpec, VolumeOptions};
+use crate::yaml::emit::Item;
+
+/// The option that the Engine adds to every overlay network.
+const VXLAN_OPTION: &str = "com.docker.network.driver.overlay.vxlanid_list";
+
+/// The subnets that Swarm assigns to networks that do not specify one.
+pub(super) struct AddressPool {
+    ranges: Vec<Subnet>,
+    /// The prefix length of each assigned subnet.
+    prefix: u64,
+}
+
+impl AddressPool {
+    /// Reads the pool from the response to `GET /info`, or uses Docker's default.
+    pub(super) fn from_info(info: &Value) -> Self {
+        let cluster = &info["Swarm"]["Cluster"];
+        let listed = cluster["DefaultAddrPool"].as_array().into_iter().flatten();
+        let mut ranges: Vec<Subnet> = listed.filter_map(|it| Subnet::read(it.as_str()?)).collect();
+        if ranges.is_empty() {
+            ranges.extend(Subnet::read("10.0.0.0/8"));
+        }
+        Self { ranges, prefix: cluster["SubnetSize"].as_u64().filter(|it| *it > 0).unwrap_or(24) }
+    }
+
+    /// Whether Swarm has presumably chosen this subnet. The API does not record who did.
+    fn has_assigned(&self, config: &IpamConfig) -> bool {
+        let subnet = Subnet::read(&config.subnet);
+        !config.gateway.is_empty()
+            && config.subnet.ends_with(&format!("/{}", self.prefix))
+            && subnet.is_some_and(|subnet| self.ranges.iter().any(|it| it.overlaps(subnet)))
+    }
+}
+
+/// Hands out the distinct keys of one section.
+#[derive(Default)]
+pub(super) struct Keys(BTreeSet<String>);
+
+impl Keys {
+    /// Returns a valid, unused key that is as close to `name` as possible.
+    pub(super) fn allocate(&mut self, name: &str) -> String {
+        let is_valid = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
+        let words: Vec<&str> = name.split(|c| !is_valid(c)).filter(|it| !it.is_empty()).collect();
+        let base = if words.is_empty() { "unnamed".to_owned() } else { words.join("_") };
+        let (mut key, mut number) = (base.clone(), 1);
+        while !self.0.insert(key.clone()) {
+            number += 1;
+            key = format!("{base}_{number}");
+        }
+        key
+    }
+}
+
+/// One top-level section, such as `networks`.
+#[derive(Default)]
+struct Section {
+    keys: Keys,
+    /// The keys and definitions for each name in the swarm. Services can define a volume differently.
+    declared: BTreeMap<String, Vec<(String, Option<Item>)>>,
+}
+
+impl Section {
+    /// Returns the key of an object, and declares it if it is new. Without a definition, it is external.
+    fn declare(&mut self, stack: &str, name: &str, definition: Option<Item>) -> String {
+        let known = self.declared.entry(name.to_owned()).or_default();
+        if let Some((key, _)) = known.iter().find(|(_, it)| *it == definition) {
+            return key.clone();
+        }
+        let short = name.strip_prefix(stack).and_then(|it| it.strip_prefix('_'));
+        let key = self.keys.allocate(short.unwrap_or(name).trim_start_matches('.'));
+        known.push((key.clone(), definition));
+        key
+    }
+
+    fn into_entries(self, stack: &str) -> Vec<(String, Item)> {
+        let mut entries = Vec::new();
+        for (name, definitions) in self.declared {
+            for (key, definition) in definitions {
+                let (implied_name, rest) = match definition {
+                    Some(Item::Map(rest)) => (format!("{stack}_{key}"), rest),
+                    _ => (key.clone(), vec![("external".to_owned(), Item::Bool(true))]),
+                };
+                let name = (name != implied_name).then(|| ("name".to_owned(), literal(&name)));
+                entries.push((key, Item::Map(name.into_iter().chain(rest).collect())));
+            }
+        }
+        entries.sort_by(|(a, _), (b, _)| a.cmp(b));
+        entries
+    }
+}
+
+/// The two kinds of files that Swarm stores.
+#[derive(Clone, Copy)]
+pub(super) enum FileKind {
+    Secret,
+    Config,
+}
+
+/// The objects of one stack file. Each method declares an object and returns its key.
+pub(super) struct Objects<'a> {
+    stack: &'a str,
+    running: &'a Running,
+    pool: &'a AddressPool,
+    networks: Section,
+    volumes: Section,
+    secrets: Section,
+    configs: Section,
+}
+
+impl<'a> Objects<'a> {
+    pub(super) fn new(stack: &'a str, running: &'a Running, pool: &'a AddressPool) -> Self {
+        let [networks, volumes, secrets, configs] = std::array::from_fn(|_| Section::default());
+        Self { stack, running, pool, networks, volumes, secrets, configs }
+    }
+
+    /// Declares a network. It is external unless it belongs to the stack.
+    pub(super) fn network(&mut self, name: &str, variables: &mut Variables) -> String {
+        let spec = self.running.networks.get(name).map(|it| &it.spec);
+        let own = spec.filter(|it| is_of(&it.labels, self.stack));
+        let definition = own.map(|it| self.network_definition(it, variables));
+        self.networks.declare(self.stack, name, definition)
+    }
+
+    /// Declares a volume. It is external unless the mount says how to create it.
+    pub(super) fn volume(
+        &mut self,
+        name: &str,
+        options: Option<&VolumeOptions>,
+        variables: &mut Variables,
+    ) -> String {
+        let options = options.filter(|it| !it.labels.is_empty() || it.driver_config.is_some());
+        let definition = options.map(|options| {
+            let mut volume = Mapping::default();
+            if let Some(driver) = &options.driver_config {
+                volume.text("driver", &driver.name, "");
+                if driver.name.is_empty() || !driver.options.is_empty() {
+                    volume.insert("driver_opts", variables.map(&driver.options, Context::Option));
+                }
+            }
+            volume.add("labels", variables.map(&own_labels(&options.labels), Context::Label));
+            volume.into_item()
+        });
+        self.volumes.declare(self.stack, name, definition)
+    }
+
+    /// Declares an external secret or config.
+    pub(super) fn file(&mut self, kind: FileKind, name: &str) -> String {
+        let section = match kind {
+            FileKind::Secret => &mut self.secrets,
+            FileKind::Config => &mut self.configs,
+        };
+        section.declare(self.stack, name, None)
+    }
+
+    /// Returns the top-level sections that are not empty.
+    pub(super) fn into_sections(self) -> Vec<(String, Item)> {
+        let mut networks = self.networks.into_entries(self.stack);
+        networks.retain(|(key, item)| key != "default" || *item != Item::Map(Vec::new()));
+        let sections = [
+            ("networks", networks),
+            ("volumes", self.volumes.into_entries(self.stack)),
+            ("secrets", self.secrets.into_entries(self.stack)),
+            ("configs", self.configs.into_entries(self.stack)),
+        ];
+        let filled = sections.into_iter().filter(|(_, entries)| !entries.is_empty());
+        filled.map(|(name, entries)| (name.to_owned(), Item::Map(entries))).collect()
+    }
+
+    fn network_definition(&self, spec: &NetworkSpec, variables: &mut Variables) -> Item {
+        let mut options = spec.options.clone().unwrap_or_default();
+        options.remove(VXLAN_OPTION);
+        let mut network = Mapping::default();
+        network.text("driver", &spec.driver, "overlay");
+        network.add("driver_opts", variables.map(&options, Context::Option));
+        network.add("attachable", Item::Bool(spec.attachable));
+        network.add("internal", Item::Bool(spec.internal));
+        if let Some(settings) = &spec.ipam {
+            let chosen = settings.config.iter().flatten().filter(|it| !self.pool.has_assigned(it));
+            let subnets =
+                chosen.map(|it| Item::Map(vec![("subnet".to_owned(), literal(&it.subnet))]));
+            let mut ipam = Mapping::default();
+            ipam.text("driver", &settings.driver, "default");
+            ipam.add("config", Item::List(subnets.collect()));
+            network.add("ipam", ipam.into_item());
+        }
+        network.add("labels", variables.map(&own_labels(&spec.labels), Context::Label));
+        network.into_item()
+    }
+}
+
+/// Returns the labels without the one that Docker adds to everything in a stack.
+pub(super) fn own_labels(labels: &Map) -> Map {
+    let mut labels = labels.clone();
+    labels.remove(NAMESPACE_LABEL);
+    labels
+}

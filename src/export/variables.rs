@@ -1,0 +1,183 @@
+//! Replaces the passwords in exported values with variables.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use aho_corasick::{AhoCorasick, MatchKind};
+
+use crate::export::value::{self, escape};
+use crate::secret::{self, Context, Text};
+use crate::stack::environment::Environment;
+use crate::swarm::spec::{Map, ServiceSpec};
+use crate::yaml::emit::Item;
+
+/// Variables that a shell usually sets. A deploy would silently use their values.
+const SHELL_VARIABLES: [&str; 6] = ["HOME", "OLDPWD", "PATH", "PWD", "SHELL", "USER"];
+
+/// A shorter password can be part of another value by chance. In bytes.
+const MIN_SEARCHED: usize = 8;
+
+/// The variables of one stack file. Equal passwords share a variable, and different ones never do.
+pub(super) struct Variables {
+    is_enabled: bool,
+    /// The name of each password's variable.
+    names: BTreeMap<String, String>,
+    /// The names that a new variable must not have.
+    taken: BTreeSet<String>,
+    /// The key of the service that is being written.
+    service: String,
+    /// Finds the known passwords in any value.
+    finder: Option<AhoCorasick>,
+}
+
+impl Variables {
+    pub(super) fn new(services: &[&ServiceSpec]) -> Self {
+        // An entry without a value would take the value of a variable with its name.
+        let entries = services.iter().flat_map(|it| &it.task_template.container_spec.env);
+        let bare = entries.map(String::as_str).filter(|it| !it.contains('='));
+        let taken = bare.chain(SHELL_VARIABLES).map(str::to_owned).collect();
+        Self { is_enabled: true, taken, ..Self::disabled() }
+    }
+
+    /// Leaves all passwords in the file.
+    pub(super) fn disabled() -> Self {
+        let (names, taken) = (BTreeMap::new(), BTreeSet::new());
+        Self { is_enabled: false, names, taken, service: String::new(), finder: None }
+    }
+
+    pub(super) fn set_service(&mut self, key: &str) {
+        key.clone_into(&mut self.service);
+    }
+
+    /// From now on, also replaces the passwords found so far wherever else they appear. Returns whether
+    /// there are any to search for.
+    pub(super) fn search_everywhere(&mut self) -> bool {
+        // A plain word such as `postgres` is also a name.
+        let is_word =
+            |value: &str| value.chars().all(|c| c.is_ascii_lowercase() || "_-".contains(c));
+        let known: Vec<&String> =
+            self.names.keys().filter(|it| it.len() >= MIN_SEARCHED && !is_word(it)).collect();
+        if !known.is_empty() {
+            self.finder =
+                AhoCorasick::builder().match_kind(MatchKind::LeftmostLongest).build(known).ok();
+        }
+        self.finder.is_some()
+    }
+
+    /// Returns the names of the variables, sorted.
+    pub(super) fn names(&self) -> Vec<&str> {
+        let mut names: Vec<&str> = self.names.values().map(String::as_str).collect();
+        names.sort_unstable();
+        names
+    }
+
+    /// Returns the variables with their real values.
+    pub(super) fn environment(&self) -> Environment {
+        self.names.iter().map(|(value, name)| (name.clone(), value.clone())).collect()
+    }
+
+    /// Returns the value of the variable, label or option `name`.
+    pub(super) fn value(&mut self, name: &str, value: &str, context: Context) -> Item {
+        if !self.is_enabled {
+            return value::literal(value);
+        }
+        let escaped = escape(value);
+        let leaks = secret::find(&Text { name: Some(name), value: &escaped, context });
+        let mut ranges: Vec<_> = leaks.iter().map(|it| unescaped(value, &it.range)).collect();
+        if matches!(context, Context::Environment | Context::Label | Context::Option) {
+            ranges.extend(secret::in_variable(name, value));
+        }
+        value::scalar(self.replace(name, value, ranges))
+    }
+
+    /// Returns a mapping of labels or options.
+    pub(super) fn map(&mut self, entries: &Map, context: Context) -> Item {
+        let entry =
+            |(name, value): (&String, &String)| (name.clone(), self.value(name, value, context));
+        Item::Map(entries.iter().map(entry).collect())
+    }
+
+    /// Returns a command line. `before` are the arguments that precede it, such as the entrypoint.
+    pub(super) fn command(&mut self, before: &[String], words: &[String]) -> Item {
+        let mut ranges = vec![Vec::new(); words.len()];
+        for before in [&[], before].into_iter().filter(|_| self.is_enabled) {
+            let escaped: Vec<String> = before.iter().chain(words).map(|it| escape(it)).collect();
+            let escaped: Vec<&str> = escaped.iter().map(String::as_str).collect();
+            for (at, leak) in secret::find_in_words(&escaped) {
+                if let Some(at) = at.checked_sub(before.len()) {
+                    ranges[at].push(unescaped(&words[at], &leak.range));
+                }
+            }
+        }
+        let words = words.iter().zip(ranges).map(|(word, mut ranges)| {
+            if !self.is_enabled {
+                return escape(word);
+            }
+            // An argument with spaces is probably a script.
+            if word.contains(char::is_whitespace) {
+                let text = Text { name: None, value: &escape(word), context: Context::Command };
+                ranges.extend(secret::find(&text).iter().map(|it| unescaped(word, &it.range)));
+            }
+            self.replace("", word, ranges)
+        });
+        value::command(words.collect())
+    }
+
+    /// Escapes `value`, and replaces `ranges` and all other recognizable passwords in it.
+    fn replace(&mut self, name: &str, value: &str, mut ranges: Vec<Range<usize>>) -> String {
+        ranges.extend(secret::shapes(value));
+        ranges.extend(self.finder.iter().flat_map(|it| it.find_iter(value)).map(|it| it.range()));
+        ranges.retain(|it| !it.is_empty() && value.get(it.clone()).is_some());
+        ranges.sort_unstable_by_key(|it| it.start);
+        let (mut text, mut done) = (String::new(), 0);
+        let mut ranges = ranges.into_iter().peekable();
+        while let Some(mut range) = ranges.next() {
+            while let Some(next) = ranges.next_if(|it| it.start < range.end) {
+                range.end = range.end.max(next.end);
+            }
+            let suggestion = match name {
+                "" | "test" => format!("{}_PASSWORD", self.service),
+                _ if range.len() == value.len() => name.to_owned(),
+                _ => format!("{name}_PASSWORD"),
+            };
+            let variable = self.variable(&suggestion, &value[range.clone()]);
+            text.extend([&escape(&value[done..range.start]), "${", &variable, ":?}"]);
+            done = range.end;
+        }
+        text + &escape(&value[done..])
+    }
+
+    /// Returns the variable of a password. A new one is named `suggestion` if that is free.
+    fn variable(&mut self, suggestion: &str, password: &str) -> String {
+        if let Some(name) = self.names.get(password) {
+            return name.clone();
+        }
+        let (plain, service) = (identifier(suggestion), identifier(&self.service));
+        let scoped =
+            if plain.starts_with(&service) { plain.clone() } else { format!("{service}_{plain}") };
+        let mut name = if self.taken.contains(&plain) { scoped.clone() } else { plain };
+        let mut number = 1;
+        while !self.taken.insert(name.clone()) {
+            number += 1;
+            name = format!("{scoped}_{number}");
+        }
+        self.names.insert(password.to_owned(), name.clone());
+        name
+    }
+}
+
+/// Converts a name to a valid variable name in upper case.
+fn identifier(name: &str) -> String {
+    let convert = |c: char| if c.is_ascii_alphanumeric() { c.to_ascii_uppercase() } else { '_' };
+    let prefix = name.starts_with(|c: char| c.is_ascii_digit()).then_some('_');
+    prefix.into_iter().chain(name.chars().map(convert)).collect()
+}
+
+/// Converts a range in `escape(value)` to the range in `value`.
+fn unescaped(value: &str, range: &Range<usize>) -> Range<usize> {
+    let offset = |escaped: usize| {
+        let dollars = value.match_indices('$').enumerate();
+        escaped - dollars.take_while(|(before, (at, _))| at + before + 1 < escaped).count()
+    };
+    offset(range.start)..offset(range.end)
+}

@@ -1,0 +1,80 @@
+//! Loads an exported file as Docker would, and describes how its services differ from the running ones.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+use std::path::Path;
+
+use crate::cluster::running::Running;
+use crate::plan::diff::{self, Change, Object, Outcome};
+use crate::source::{Files, Sources};
+use crate::stack::environment::Environment;
+use crate::stack::{self, Step};
+use crate::swarm::convert::{self, Existing};
+
+/// An exported file refers to no other files.
+struct NoFiles;
+
+impl Files for NoFiles {
+    fn read(&self, _: &Path) -> io::Result<Vec<u8>> {
+        Err(io::ErrorKind::NotFound.into())
+    }
+
+    fn size(&self, _: &Path) -> io::Result<u64> {
+        Err(io::ErrorKind::NotFound.into())
+    }
+}
+
+/// Returns the comments for each service, by its name in the swarm, or `None` if Docker refuses the file.
+/// The comments name keys and never values.
+pub(super) fn differences(
+    text: &str,
+    name: &str,
+    environment: &Environment,
+    running: &Running,
+) -> Option<BTreeMap<String, Vec<String>>> {
+    let mut sources = Sources::default();
+    let files = [sources.add(name, text)];
+    let working_dir = Path::new("/");
+    let input =
+        stack::Input { files: &files, working_dir, environment, interpolate: true, disk: &NoFiles };
+    let stack = stack::load(&mut sources, &input);
+    let (specs, problems) = convert::convert(&convert::Input {
+        stack: &stack,
+        namespace: name,
+        existing: &Existing::default(),
+        disk: &NoFiles,
+        read_data: false,
+    });
+    if stack::verdict(stack.problems.iter().chain(&problems))
+        .is_some_and(|it| it.step <= Step::Services)
+    {
+        return None;
+    }
+    let request =
+        diff::Request { name, stack: &stack, specs: &specs, running, prune: false, cluster: None };
+    let diff = diff::diff(&request);
+    let changes: BTreeMap<&str, &Change> = diff
+        .changes()
+        .filter(|it| it.object == Object::Service)
+        .map(|it| (it.name.as_str(), it))
+        .collect();
+    let comments = running.services_of(name).map(|(service, _)| {
+        let comment = changes.get(service).map_or_else(
+            || Some(format!("A stack file cannot express the name {service}. A deploy creates a second service.")),
+            |change| describe(change),
+        );
+        (service.to_owned(), comment.into_iter().collect())
+    });
+    Some(comments.collect())
+}
+
+fn describe(change: &Change) -> Option<String> {
+    let name = |field: &diff::Field| {
+        if field.is_order { format!("the order of {}", field.name) } else { field.name.clone() }
+    };
+    let keys: BTreeSet<String> = change.fields.iter().map(name).collect();
+    let restarts = change.fields.iter().any(|it| it.outcome >= Outcome::Unknown);
+    let effect = if restarts { "changes this and restarts the tasks" } else { "changes this" };
+    let list = keys.into_iter().collect::<Vec<_>>().join(", ");
+    (!list.is_empty()).then(|| format!("A stack file cannot express: {list}. A deploy {effect}."))
+}

@@ -1,0 +1,175 @@
+//! `export` writes stack files that give the running services again.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+use swarm_plan::cluster::running::Running;
+use swarm_plan::disk::Disk;
+use swarm_plan::plan::diff::{self, Object};
+use swarm_plan::source::Sources;
+use swarm_plan::stack::environment::Environment;
+use swarm_plan::stack::{self, Step};
+use swarm_plan::swarm::convert::{self, Existing};
+use swarm_plan::swarm::spec::Specs;
+use swarm_plan::swarm::validate;
+
+use crate::running::manager::{Manager, expect};
+use crate::support::{expect_file, folders, read, root};
+
+/// Loads an exported file, and returns the keys in which it differs from `original`.
+fn differences(text: &str, name: &str, environment: &Environment, original: &Specs) -> Vec<String> {
+    let mut sources = Sources::default();
+    let files = [sources.add("exported.yml", text)];
+    let input = stack::Input {
+        files: &files,
+        working_dir: &root(),
+        environment,
+        interpolate: true,
+        disk: &Disk,
+    };
+    let stack = stack::load(&mut sources, &input);
+    let existing = Existing::default();
+    let input = convert::Input {
+        stack: &stack,
+        namespace: name,
+        existing: &existing,
+        disk: &Disk,
+        read_data: false,
+    };
+    let (specs, problems) = convert::convert(&input);
+    if let Some(verdict) = stack::verdict(stack.problems.iter().chain(&problems)) {
+        assert!(verdict.step <= Step::Services);
+        return vec![format!("refused: {}", verdict.text)];
+    }
+    let names =
+        |specs: &Specs| specs.services.values().map(|it| it.name.clone()).collect::<BTreeSet<_>>();
+    assert_eq!(names(&specs), names(original), "{text}");
+    let running = Running::of_specs("original", original, &|_| true);
+    let request = diff::Request {
+        name,
+        stack: &stack,
+        specs: &specs,
+        running: &running,
+        prune: false,
+        cluster: None,
+    };
+    let diff = diff::diff(&request);
+    let changes =
+        diff.changes().filter(|it| matches!(it.object, Object::Service | Object::Network));
+    changes.flat_map(|it| &it.fields).map(|it| it.name.clone()).collect()
+}
+
+#[test]
+fn every_accepted_conformance_stack_survives_a_round_trip() {
+    let (mut total, mut commented, mut wrong) = (0, Vec::new(), Vec::new());
+    let manager = Manager::new();
+    for case in folders("fixtures/conformance/stack") {
+        let path = root().join("fixtures/conformance/stack").join(&case).join("expected.json");
+        let recorded: Value = serde_json::from_str(&read(&path).replace("\"@", "\"/@")).unwrap();
+        let Some(service) = recorded["services"].as_object().and_then(|it| it.values().next())
+        else {
+            continue;
+        };
+        let original: Specs = serde_json::from_value(json!({
+            "services": recorded["services"],
+            "networks": recorded["networks"],
+        }))
+        .unwrap();
+        // The client accepts some services that no manager does.
+        if recorded["ok"] != true
+            || original.services.values().any(|it| !validate::service(it).is_empty())
+        {
+            continue;
+        }
+        let name = service["Labels"]["com.docker.stack.namespace"].as_str().unwrap();
+        {
+            let mut state = manager.state();
+            (state.services, state.networks) = (Vec::new(), Vec::new());
+            state.add_specs(
+                &json!({ "services": recorded["services"], "networks": recorded["networks"] }),
+            );
+        }
+        let said = manager.run(&format!("export {name} --show-secrets"));
+        assert_eq!(said.code, 0, "{case}: {said:?}");
+        total += 1;
+        let keys = differences(&said.out, name, &Environment::new(), &original);
+        let comments = said.out.lines().filter_map(|it| it.strip_prefix("  # "));
+        let comments = comments.collect::<Vec<_>>().join(" ");
+        if keys.iter().any(|it| !comments.contains(it.as_str()))
+            || keys.is_empty() != comments.is_empty()
+        {
+            wrong.push(format!("{case}: {keys:?}\n{}", said.out));
+        } else if !keys.is_empty() {
+            commented.push(format!("{case}: {keys:?}"));
+        }
+    }
+    println!("{total} stacks, of which these have a comment: {commented:#?}");
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(total > 600 && commented.len() < 20, "{total} {commented:#?}");
+}
+
+#[test]
+fn writes_a_tidy_file_with_variables_for_passwords() {
+    let manager = Manager::with(&read(&root().join("fixtures/export/stack.yml")));
+    let said = manager.run("export shop");
+    expect(&said, 0, &["not: Zr5cJm9x", "not: Gp8sYv2n", "not: Tk4wHb7e", "not: cannot express"]);
+    expect_file("fixtures/export/exported.txt", &said.out);
+    let variables = [
+        ("DB_PASSWORD", "Zr5cJm9x$Wd3KqL7t"),
+        ("REPORTS_DB_PASSWORD", "Gp8sYv2nFe6RuC4h"),
+        ("CACHE_PASSWORD", "Tk4wHb7eNq2Ms9Xd"),
+    ];
+    let environment =
+        variables.iter().map(|(name, it)| ((*name).to_owned(), (*it).to_owned())).collect();
+    let specs: Value =
+        serde_json::from_str(&manager.folder.run("specs -c stack.yml -s shop --show-secrets").out)
+            .unwrap();
+    let original = json!({ "services": specs["services"], "networks": specs["networks"] });
+    let original = serde_json::from_value(original).unwrap();
+    assert_eq!(differences(&said.out, "shop", &environment, &original), [""; 0]);
+    expect(&manager.run("export shop --show-secrets"), 0, &["Zr5cJm9x$$Wd3KqL7t", "not: :?}"]);
+}
+
+#[test]
+fn names_what_a_stack_file_cannot_express() {
+    let manager = Manager::with("services:\n  web: {image: \"web:1\"}\n");
+    let digest = format!("sha256:{}", "a".repeat(64));
+    let set = |key: &str, value: Value| {
+        manager.state().service("shop_web")["Spec"]["TaskTemplate"]["ContainerSpec"][key] = value;
+    };
+    set("Image", format!("web:1@{digest}").into());
+    expect(&manager.run("export shop"), 0, &["image: web:1", "not: sha256", "not: cannot express"]);
+    set("Image", format!("web:2@{digest}").into());
+    set("Groups", json!(["audio"]));
+    expect(
+        &manager.run("export shop"),
+        0,
+        &["image: web:2@sha256", "cannot express: group_add", "restarts"],
+    );
+    manager.state().service("shop_web")["Spec"]["Name"] = "legacy".into();
+    expect(&manager.run("export shop"), 0, &["cannot express the name legacy"]);
+}
+
+#[test]
+fn writes_all_stacks_and_keeps_other_files() {
+    let manager = Manager::with("services:\n  web: {image: \"web:1\"}\n");
+    manager.deploy("blog", "stack.yml");
+    expect(&manager.run("export"), 2, &["name a stack (blog and shop)"]);
+    expect(&manager.run("export wiki"), 2, &["no stack `wiki`"]);
+    manager.state().service("blog_web")["Spec"]["Labels"]["com.docker.stack.namespace"] =
+        "../blog".into();
+    manager.state().services.push(json!({ "ID": "stray", "Spec": { "Name": "stray" } }));
+    for _ in 0..2 {
+        expect(
+            &manager.run("export -o out"),
+            0,
+            &["out/shop.yml", "out/.._blog.yml", "no stack: stray"],
+        );
+    }
+    assert_eq!(read(&manager.folder.path().join("out/shop.yml")), manager.run("export shop").out);
+    manager.folder.write("shop.yml", "mine");
+    expect(&manager.run("export -o ."), 2, &["shop.yml exists"]);
+    assert_eq!(read(&manager.folder.path().join("shop.yml")), "mine");
+    manager.state().forbidden.push("services");
+    expect(&manager.run("export shop"), 2, &["GET /services"]);
+}
