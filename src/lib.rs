@@ -66,6 +66,9 @@ mod not_checked;
 /// Findings for people and machines.
 pub mod output;
 
+/// Writes a stack file for a running stack.
+mod export;
+
 /// Files and folders of this machine.
 #[expect(clippy::disallowed_methods, reason = "somebody has to read files")]
 pub mod disk;

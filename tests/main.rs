@@ -43,6 +43,7 @@ mod properties;
 mod released;
 mod repositories;
 mod rules;
+mod running;
 mod settings;
 mod shells;
 mod stacks;

@@ -9,6 +9,7 @@ use crate::cli::config;
 use crate::cli::diff;
 use crate::cli::dump;
 use crate::cli::explain;
+use crate::cli::export;
 use crate::cli::init;
 use crate::cli::nodes;
 use crate::cli::plan;
@@ -42,6 +43,8 @@ pub(super) enum Command {
     Watch(watch::Arguments),
     /// List the configs, secrets and networks that nothing needs
     Unused(unused::Arguments),
+    /// Print a stack file for a running stack
+    Export(export::Arguments),
     /// List the ports between nodes, or write firewall rules
     Ports(ports::Arguments),
     /// Export the inventory of a swarm, or check one

@@ -13,6 +13,7 @@ mod dump;
 mod error;
 mod explain;
 mod help;
+mod export;
 mod init;
 mod live;
 mod lsp;
@@ -75,6 +76,7 @@ fn run(arguments: Arguments) -> ExitCode {
         Command::Nodes(args) => nodes::run(&args, global, &mut terminal),
         Command::Watch(args) => watch::run(&args, global, &mut terminal),
         Command::Unused(args) => unused::run(&args, global, &mut terminal),
+        Command::Export(args) => export::run(&args, global, &mut terminal),
         Command::Snapshot(args) => snapshot::run(&args, global, &mut terminal),
         Command::Ports(args) => ports::run(&args, global, &mut terminal),
         Command::Rules(args) => rules::run(&args, &mut terminal),

@@ -4,6 +4,8 @@ use std::path::PathBuf;
 
 use clap::Args;
 
+use crate::engine::{self, ClientOptions, Target};
+
 /// Which engine is asked.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Engine {
@@ -13,6 +15,16 @@ pub(super) struct Engine {
     /// The Docker context of a manager; by default the current one
     #[arg(long, value_name = "NAME")]
     pub context: Option<String>,
+    /// Taken from the command that `watch` runs.
+    #[arg(skip)]
+    pub client: ClientOptions,
+}
+
+impl Engine {
+    /// Resolves the address like the Docker CLI. Fails if the address or the context is invalid.
+    pub(super) fn target(&self) -> Result<Target, engine::Error> {
+        self.client.target(self.host.as_deref(), self.context.as_deref())
+    }
 }
 
 /// A running swarm in the place of an inventory.

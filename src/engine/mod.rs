@@ -5,6 +5,7 @@
 //! because the Docker CLI knows the user's keys.
 
 mod answer;
+mod client_options;
 mod connection;
 mod distribution;
 mod error;
@@ -15,6 +16,7 @@ mod session;
 mod target;
 
 pub(crate) use distribution::{Resolution, Resolver};
+pub(crate) use client_options::ClientOptions;
 pub use error::Error;
 pub(crate) use session::percent_encoded;
 pub use session::{List, Session};

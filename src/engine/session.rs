@@ -1,7 +1,10 @@
 //! A manager that is asked more than once: for single lists, as often as somebody wants to know.
 
+use std::time::Instant;
+
 use serde_json::{Value, json};
 
+use crate::engine::answer::Refused;
 use crate::engine::error::{Error, Kind};
 use crate::engine::http::Http;
 use crate::engine::keep::{CONFIG, Keep, NETWORK, NODE, SECRET, SERVICE, TASK_IN_FULL};
@@ -10,6 +13,8 @@ use crate::engine::{Clock, Engine, Target, negotiate};
 /// A connection to a manager. Nothing but `GET` is sent.
 pub struct Session<'a> {
     engine: Engine<'a>,
+    /// No request continues after this time.
+    deadline: Option<Instant>,
 }
 
 /// What can be asked for.
@@ -37,14 +42,37 @@ impl<'a> Session<'a> {
         let version = negotiate(&mut http)?;
         let mut engine = Engine { http, version, unknown: Vec::new() };
         engine.info()?;
-        Ok(Self { engine })
+        Ok(Self { engine, deadline: None })
+    }
+
+    /// Makes all later requests fail at `deadline`, if that comes before their own time limit.
+    pub(crate) fn set_deadline(&mut self, deadline: Option<Instant>) {
+        self.deadline = deadline;
+    }
+
+    /// Lists the volumes with their `ClusterVolume`. Returns `None` if access is forbidden.
+    pub(crate) fn cluster_volumes(&mut self) -> Result<Option<Vec<Value>>, Error> {
+        static VOLUMES: Keep = Keep::Of(&[("Volumes", Keep::Of(&[("ClusterVolume", Keep::All)]))]);
+        self.engine.http.renew(Clock::start());
+        let (answer, http) = (self.engine.get("/volumes")?, &self.engine.http);
+        match answer.status {
+            200 => {
+                let list = answer.pruned("/volumes", &VOLUMES, http)?;
+                Ok(Some(list["Volumes"].as_array().cloned().unwrap_or_default()))
+            }
+            404 => Ok(Some(Vec::new())),
+            _ => match answer.refused("/volumes", http) {
+                Refused::Forbidden(_) => Ok(None),
+                Refused::Error(error) => Err(error),
+            },
+        }
     }
 
     /// A list, as far as it is needed; none where it may not be seen.
     pub fn ask(&mut self, list: List) -> Result<Option<Vec<Value>>, Error> {
-        self.engine.http.renew(Clock::start());
-        let query =
-            list.filters().map(|it| format!("?filters={}", percent_encoded(&it.to_string())));
+        let end = Clock::start().end;
+        self.engine.http.renew(Clock { end: self.deadline.map_or(end, |it| it.min(end)) });
+        let query = list.filters().map(|it| format!("?filters={}", percent_encoded(&it.to_string())));
         let (name, keep) = list.source();
         self.engine.filtered(name, &query.unwrap_or_default(), keep)
     }

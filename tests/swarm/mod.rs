@@ -22,6 +22,7 @@ mod refusal;
 mod registry;
 mod specs;
 mod stack;
+mod trouble;
 mod unsettled;
 mod unused;
 mod update;

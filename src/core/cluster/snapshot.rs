@@ -64,14 +64,21 @@ impl Snapshot {
         }
     }
 
-    /// Takes their specs from the tasks that are as their service is now, and from those that ended.
+    /// Removes the specs of up-to-date tasks and of ended tasks. A failed task keeps its spec if its
+    /// service was rolled back, to identify the version that failed.
     pub fn keep_old_task_specs(&mut self) {
+        let rolled_back: Vec<String> = (self.services.iter().flatten())
+            .filter(|it| text(it, "/UpdateStatus/State").starts_with("rollback"))
+            .map(|it| text(it, "/ID"))
+            .collect();
         let templates: FxHashMap<String, &Value> = (self.services.iter().flatten())
             .filter_map(|it| Some((text(it, "/ID"), it.pointer("/Spec/TaskTemplate")?)))
             .collect();
         for it in self.tasks.iter_mut().flatten() {
             let ended = ["complete", "shutdown", "failed", "rejected", "remove", "orphaned"];
-            let is_over = ended.contains(&text(it, "/Status/State").as_str());
+            let caused_rollback = !text(it, "/Status/Err").is_empty()
+                && rolled_back.contains(&text(it, "/ServiceID"));
+            let is_over = ended.contains(&text(it, "/Status/State").as_str()) && !caused_rollback;
             let current = templates.get(&text(it, "/ServiceID")).copied();
             let Value::Object(task) = it else { continue };
             let is_current = task.get("Spec").zip(current).is_some_and(|it| is_same(it.0, it.1));

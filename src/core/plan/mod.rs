@@ -6,6 +6,7 @@ mod assumptions;
 mod before;
 mod brief;
 mod capacity;
+mod chance;
 mod crash;
 mod data;
 mod deploy;

@@ -1,7 +1,7 @@
 //! Where the tasks are when nothing moves any more: tasks that are removed leave room for others.
 
 use crate::cluster::Cluster;
-use crate::cluster::running::RunningService;
+use crate::cluster::running::{RunningService, Shortfall};
 use crate::plan::Request;
 use crate::plan::assumptions::Assumptions;
 use crate::plan::deploy::{self, Befores, Deploy};
@@ -179,10 +179,11 @@ fn knows_versions(cluster: &Cluster, service: &str) -> bool {
 fn down(service: &Service, cluster: &Cluster) -> Option<Down> {
     let is_kept = service.change.as_ref().is_some_and(|it| it.replaced == 0);
     let running = cluster.running.as_ref()?.services.get(service.name)?;
-    let tasks = running.tasks.as_ref().filter(|_| is_kept && !service.spec.mode.is_job())?;
-    let (running, all) = tasks.up();
-    let error = tasks.error().map(str::to_owned);
-    (running < all && service.waiting() == 0).then_some(Down { running, tasks: all, error })
+    if !is_kept || service.spec.mode.is_job() || service.waiting() > 0 {
+        return None;
+    }
+    let Shortfall { running, desired, error, .. } = running.shortfall(Some(cluster))?;
+    (desired > 0).then_some(Down { running, tasks: desired, error })
 }
 
 /// Services of which most tasks are what they were, their update having come to a halt.

@@ -1,6 +1,7 @@
 //! The input of a simulation: a cluster, its services, and timed actions.
 
-use crate::cluster::{Cluster, Node, TaskState};
+use crate::cluster::running::Activity;
+use crate::cluster::{Cluster, Node, NodeStatus, TaskState};
 use crate::rollout::clock::millis;
 use crate::rollout::container::Containers;
 use crate::rollout::dead_end::PATIENCE;
@@ -75,10 +76,18 @@ impl<'a> Scenario<'a> {
     ) -> Self {
         let known: FxHashMap<&str, bool> =
             running.iter().map(|it| (it.name.as_str(), it.mode.is_job())).collect();
-        let (tasks, others): (Vec<_>, Vec<_>) =
+        let (mut tasks, others): (Vec<_>, Vec<_>) =
             listed_as(cluster, |name| known.get(name).is_some_and(|is_job| *is_job))
                 .into_iter()
                 .partition(|it| known.contains_key(it.service));
+        // A node that is down never reports that its tasks have stopped.
+        for task in tasks.iter_mut().filter(|it| it.state <= TaskState::Running) {
+            let node = cluster.nodes.get(task.node as usize);
+            let is_node_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
+            if Activity::new(task.state, task.desired, is_node_down) == Activity::Ended {
+                task.state = TaskState::Shutdown;
+            }
+        }
         let is_live = |task: &&Start| {
             task.desired <= TaskState::Complete
                 && (TaskState::Assigned..=TaskState::Running).contains(&task.state)

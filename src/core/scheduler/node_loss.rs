@@ -50,7 +50,17 @@ pub enum Next {
 impl<'a> Standing<'a> {
     /// Prepares the simulation. `cluster` must list the tasks of all services.
     pub fn new(services: &[&'a ServiceSpec], cluster: &'a Cluster, options: &'a Options) -> Self {
-        let mut run = Run::new(services, Bare::of(cluster), options, Choice::ByName);
+        Self::in_order(services, cluster, options, Choice::ByName)
+    }
+
+    /// Like `new`, but `choice` decides the order of the services.
+    pub(crate) fn in_order(
+        services: &[&'a ServiceSpec],
+        cluster: &'a Cluster,
+        options: &'a Options,
+        choice: Choice,
+    ) -> Self {
+        let mut run = Run::new(services, Bare::of(cluster), options, choice);
         let mut tasks = vec![Vec::new(); cluster.nodes.len()];
         for (service, entry) in run.services.iter().enumerate() {
             for (task, old) in entry.old.iter().enumerate().filter(|(_, old)| old.live) {

@@ -21,6 +21,9 @@ pub(super) fn write(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
             let (name, text) = (plan.services[hit.service].name, words::hit(plan, it, hit));
             writeln!(out, "- {}: {}", plain(name), rich(&text))?;
         }
+        if let Some(text) = words::chance(plan) {
+            writeln!(out, "\n{}", plain(&text))?;
+        }
     }
     if !plan.services.is_empty() {
         writeln!(out)?;

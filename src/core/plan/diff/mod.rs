@@ -10,6 +10,7 @@ mod place;
 mod ports;
 mod rename;
 mod reveal;
+mod service_note;
 mod services;
 mod steps;
 mod tasks;
@@ -20,6 +21,8 @@ pub use compare::{Difference, Keyed};
 #[expect(deprecated, reason = "programs know it by this name")]
 pub use note::Note;
 pub(super) use reveal::revealed;
+#[doc(hidden)]
+pub use service_note::ServiceNote;
 
 use std::collections::BTreeMap;
 
@@ -214,6 +217,8 @@ pub struct Change {
     /// Whether it refuses as another service publishes the port.
     pub is_port_taken: bool,
     pub remarks: Vec<Remark>,
+    #[doc(hidden)]
+    pub service_notes: Vec<ServiceNote>,
     #[deprecated(note = "see `Change::remarks`")]
     #[expect(deprecated, reason = "programs know them by this type")]
     pub notes: Vec<Note>,

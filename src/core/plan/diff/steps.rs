@@ -146,6 +146,7 @@ impl Change {
             message: None,
             is_port_taken: false,
             remarks: Vec::new(),
+            service_notes: Vec::new(),
             notes: Vec::new(),
             span: None,
             tasks: None,

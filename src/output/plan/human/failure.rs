@@ -32,6 +32,9 @@ pub(super) fn write_asked(plan: &Plan, page: &mut Page) -> io::Result<()> {
     if it.hits.len() > MOST {
         page.line(2, &format!("and {} more services", it.hits.len() - MOST))?;
     }
+    if let Some(text) = words::chance(plan) {
+        page.line(0, &text)?;
+    }
     rebalance(plan, &[it], page)
 }
 

@@ -43,6 +43,9 @@ struct Hit<'a> {
     after: usize,
     /// When that is, in milliseconds from the loss; null where nothing is replaced.
     back_after_ms: Option<u64>,
+    /// Whether `after` depends on Swarm's random order. Only for `--down` and `--drain`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    varies: Option<bool>,
 }
 
 impl<'a> Failure<'a> {
@@ -54,7 +57,9 @@ impl<'a> Failure<'a> {
             Lost::Managers(..) => "managers",
             Lost::Asked { .. } => "asked",
         };
+        let varying = matches!(it.lost, Lost::Asked { .. }).then(|| plan.left_to_chance());
         let hit = |hit: &plan::Hit| Hit {
+            varies: varying.as_ref().map(|it| it.contains(&hit.service)),
             service: plan.services[hit.service].name,
             before: hit.before,
             at_once: hit.at_once,

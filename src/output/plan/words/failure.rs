@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::output::plan::amount::{count, time};
 use crate::output::plan::words::loss::reason;
-use crate::output::text::{either, listed};
+use crate::output::text::{either, few, listed};
 use crate::plan::{Breach, Failure, Hit, Limit, Lost, Plan};
 
 /// What fails, for a column: `w1`, `zone a`, `m1 + m2`.
@@ -54,6 +54,18 @@ pub(in crate::output::plan) fn hit(plan: &Plan, it: &Failure, hit: &Hit) -> Stri
         0 => text,
         _ => format!("{text}: {}", reasons.into_iter().collect::<Vec<_>>().join("; ")),
     }
+}
+
+/// Says which services can be left pending by `--down` or `--drain`, if Swarm's random order decides.
+pub(in crate::output::plan) fn chance(plan: &Plan) -> Option<String> {
+    let names: Vec<&str> = plan.left_to_chance().iter().map(|it| plan.services[*it].name).collect();
+    let result = match names.as_slice() {
+        [] => return None,
+        [name] => format!("it varies how many tasks of {name} are left pending"),
+        [one, other] => format!("either {one} or {other} can be left pending"),
+        _ => format!("any of {} can be left pending", few(&names)),
+    };
+    Some(format!("Swarm schedules services in random order, so {result}."))
 }
 
 /// What the plan does not hold, in one sentence.

@@ -15,7 +15,7 @@ mod update;
 mod verdict;
 mod why;
 
-pub(super) use failure::{breach, breaches, hit, limit, lost, lost_short};
+pub(super) use failure::{breach, breaches, chance, hit, limit, lost, lost_short};
 pub(super) use fix::{Advice, advice, remedy};
 pub(super) use holder::holders;
 pub(super) use lack::{constraint, lack, lacks, needs};

@@ -1,0 +1,38 @@
+//! Global options of the Docker CLI that change how it reaches an Engine.
+
+use std::path::PathBuf;
+
+use crate::engine::target::Way;
+use crate::engine::{Error, Surroundings, Target};
+
+/// The connection options of a `docker` command, other than `--host` and `--context`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ClientOptions {
+    /// The directory of `--config`, which holds the contexts.
+    pub(crate) config: Option<PathBuf>,
+    /// The options that start with `--tls`, as `--name` or `--name=value`.
+    pub(crate) tls: Vec<String>,
+}
+
+impl ClientOptions {
+    /// Finds the Engine that the Docker CLI uses with these options. Fails if the address or the context
+    /// is invalid.
+    pub(crate) fn target(
+        &self,
+        host: Option<&str>,
+        context: Option<&str>,
+    ) -> Result<Target, Error> {
+        let mut surroundings = Surroundings::of_the_process();
+        if let Some(directory) = &self.config {
+            surroundings.folder.clone_from(directory);
+        }
+        surroundings.tls |=
+            self.tls.iter().any(|it| it == "--tls" || it.starts_with("--tlsverify"));
+        let mut target = Target::find(host, context, &surroundings)?;
+        if let Way::Client(arguments) = &mut target.way {
+            arguments.extend(self.config.iter().map(|it| format!("--config={}", it.display())));
+            arguments.extend(self.tls.iter().cloned());
+        }
+        Ok(target)
+    }
+}
