@@ -1,20 +1,25 @@
-//! A stack as its files say it, held against what runs: which services differ, and in what.
+//! Compares the files of a stack with the running swarm: which services and configs differ, and in what.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
 
 use crate::cluster::running::Running;
 use crate::deploy::side::{self, Side};
 use crate::deploy::{Contents, Inputs};
 use crate::plan::diff::{self, Field, Object, Outcome};
-use crate::source::Span;
+use crate::source::{Sources, Span};
 use crate::stack::Stack;
 use crate::swarm::newer;
 use crate::swarm::spec::Specs;
+use crate::value::image;
 
 /// What the files of a stack say.
 pub(super) struct Declared {
     pub name: String,
     stack: Stack,
+    sources: Sources,
+    /// The absolute paths of the files that the deploy generates.
+    generated: Vec<PathBuf>,
     pub specs: Specs,
 }
 
@@ -24,13 +29,13 @@ pub(super) type Differences = BTreeMap<String, Vec<String>>;
 impl Declared {
     /// None where Docker refuses the files.
     pub(super) fn read(mut inputs: Inputs, running: &Running) -> Option<Self> {
-        let Side { stack, mut specs } = inputs.prepare(Contents::Unread);
+        let Side { stack, mut specs } = inputs.prepare(Contents::Read);
         if side::refusal(&stack).is_some() {
             return None;
         }
         inputs.adapt_to(running, &stack, &mut specs);
         let specs = newer::read(&specs, running.api);
-        Some(Self { name: inputs.name, stack, specs })
+        Some(Self { name: inputs.name, stack, sources: inputs.sources, generated: inputs.deploy.made, specs })
     }
 
     /// The services that are not what the files say. What only the deploy knows is no difference.
@@ -44,7 +49,8 @@ impl Declared {
             cluster: None,
         });
         let differs = |it: &&Field| {
-            it.outcome > Outcome::Ignored && !it.span.is_some_and(|it| self.is_given(it))
+            let is_given = it.span.is_some_and(|it| self.is_given(it));
+            it.outcome > Outcome::Ignored && (!is_given || self.has_other_repository(it))
         };
         let services = diff.changes().filter(|it| it.object == Object::Service);
         let differences = services.filter_map(|it| {
@@ -53,13 +59,40 @@ impl Declared {
             let is_other = it.outcome == Outcome::Create || !keys.is_empty();
             is_other.then(|| (it.name.clone(), keys))
         });
-        differences.collect()
+        let configs = diff.changes().filter(|it| self.has_other_content(it));
+        differences.chain(configs.map(|it| (it.name.clone(), vec!["content".to_owned()]))).collect()
+    }
+
+    /// Whether a change is that of a config whose file differs from its content in the swarm.
+    fn has_other_content(&self, change: &diff::Change) -> bool {
+        let is_refused = |field: &Field| field.path == "Data" && field.outcome == Outcome::Fails;
+        let config = self.stack.configs.iter().find(|it| Some(&it.name.value) == change.key.as_ref());
+        let file = config.and_then(|it| it.file.as_ref());
+        let is_unknown = file.is_some_and(|file| {
+            self.is_given(file.place.span) || self.generated.iter().any(|it| it == Path::new(&file.value))
+        });
+        change.object == Object::Config && !is_unknown && change.fields.iter().any(is_refused)
+    }
+
+    /// Whether the running image is from another repository, and only the tag in the file is a variable.
+    fn has_other_repository(&self, field: &Field) -> bool {
+        let names = || {
+            let span = field.span.filter(|_| field.path == "TaskTemplate.ContainerSpec.Image")?;
+            let written = self.sources.get(span.source).text.get(span.range())?;
+            let (literal, rest) = written.trim_matches(['"', '\'']).split_once('$')?;
+            // Before a slash, the variable can be the port of a registry.
+            let (repository, tag) = literal.rsplit_once(':').filter(|_| !rest.contains('/'))?;
+            let repository = image::read(repository).ok().filter(|_| !tag.contains('/'))?;
+            Some((repository.name(), image::read(field.old.as_ref()?.as_str()?).ok()?.name()))
+        };
+        names().is_some_and(|(written, running)| written != running)
     }
 
     /// The services that run as the files say.
     pub(super) fn same(&self, running: &Running) -> BTreeSet<String> {
         let differences = self.differences(running);
         let names = self.specs.services.values().map(|it| it.name.clone());
+        let names = names.chain(self.specs.configs.iter().map(|it| it.name.clone()));
         names.filter(|it| !differences.contains_key(it)).collect()
     }
 

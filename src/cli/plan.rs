@@ -10,6 +10,7 @@ use crate::cli::live;
 use crate::cli::outcome::Outcome;
 use crate::cli::progress::Bar;
 use crate::cli::project::Projects;
+use crate::cli::running_stacks;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, swarm};
@@ -95,6 +96,10 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let mut projects = Projects::new(global)?;
     let mut deploys = choose::one_swarm(&args.words, &args.stack, &mut projects)?;
+    if deploys.is_empty() && args.live.live {
+        let name = args.stack.name.as_deref();
+        deploys = running_stacks::deploys(name, &args.live.engine, &mut projects, global)?;
+    }
     let Some(first) = deploys.first() else { return Err(choose::none(&args.stack)) };
     let required = first.levels.policy().clone();
     for deploy in &mut deploys {

@@ -10,11 +10,11 @@ use crate::cli::project::{Projects, Reach};
 use crate::cli::swarm_args::Engine;
 use crate::cli::terminal::{self, Terminal};
 use crate::disk::Disk;
-use crate::engine::{List, Session, Surroundings, Target};
+use crate::engine::{List, Session};
 use crate::output::UnusedReport;
 use crate::source::Files;
-use crate::stack::{Step, verdict};
-use crate::unused::{Declared, Swarm, unused};
+use crate::stack::{Object, Step, verdict};
+use crate::unused::{Declared, Swarm, spare_volume_secrets, unused_on};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -31,9 +31,7 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let (declared, stacks) = declared(global)?;
-    let around = Surroundings::of_the_process();
-    let target =
-        Target::find(args.engine.host.as_deref(), args.engine.context.as_deref(), &around)?;
+    let target = args.engine.target()?;
     let mut session = Session::open(&target)?;
     let place = target.to_string();
     // First what can be removed: what is created from now on is not looked for.
@@ -46,14 +44,25 @@ pub(super) fn run(
     let swarm = Swarm { services, tasks, configs, secrets, networks };
     let lists =
         [("configs", &swarm.configs), ("secrets", &swarm.secrets), ("networks", &swarm.networks)];
-    let unknown: Vec<_> = lists.into_iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
+    let mut unknown: Vec<_> = lists.into_iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
     for it in &unknown {
         terminal::complain(&format!("cannot read the {it}: {place} forbids GET /{it}"));
+    }
+    let mut unused = unused_on(&swarm, &nodes, &declared);
+    if unused.iter().any(|it| it.object == Object::Secret) {
+        if let Some(volumes) = session.cluster_volumes()? {
+            spare_volume_secrets(&mut unused, &volumes);
+        } else {
+            terminal::complain(&format!(
+                "secrets are not checked, because cluster volumes can use them: {place} forbids GET /volumes"
+            ));
+            unused.retain(|it| it.object != Object::Secret);
+            unknown.push("secrets");
+        }
     }
     let name = |it: &Value| Some(it.pointer("/Description/Hostname")?.as_str()?.to_owned());
     let mut nodes: Vec<String> = nodes.iter().filter_map(name).collect();
     nodes.sort();
-    let unused = unused(&swarm, &declared);
     let report =
         UnusedReport { source: &place, unused: &unused, unknown: &unknown, nodes: &nodes, stacks };
     match args.format {

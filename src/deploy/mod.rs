@@ -47,6 +47,8 @@ use crate::tools::{Flags, Method};
 pub(crate) struct Deploy {
     /// The stack files, in the order in which they are merged.
     pub files: Vec<PathBuf>,
+    /// The text of the only stack file, if it was exported from a running stack.
+    pub exported: Option<Arc<str>>,
     /// The name of the stack; `None` if it has to be guessed from the directory.
     pub name: Option<String>,
     /// Env files that the user names. Each line must be `NAME=value`.

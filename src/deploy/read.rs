@@ -104,7 +104,11 @@ impl Deploy {
         let mut sources = Sources::default();
         let mut files = Vec::new();
         for path in &self.files {
-            let Some(text) = workspace.text(path, &*workspace.files)? else { continue };
+            let text = match &self.exported {
+                Some(text) => Some(text.to_string()),
+                None => workspace.text(path, &*workspace.files)?,
+            };
+            let Some(text) = text else { continue };
             let name =
                 if is_stdin(path) { "<stdin>".to_owned() } else { path.display().to_string() };
             files.push(sources.add(name, text));

@@ -64,19 +64,33 @@ pub struct Drift {
 impl Drift {
     /// Writes a line for each service and stack that differs.
     pub fn write(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+        self.write_with(&[], width, out)
+    }
+
+    /// Like `write`, and adds the services that are down or belong to no stack, each with a description.
+    pub(crate) fn write_with(
+        &self,
+        troubles: &[(String, String)],
+        width: usize,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
         let page = &mut Page { out, width };
         let differs = self.stacks.iter().filter(|it| it.state != Drifted::No);
         let differs: Vec<&StackDrift> = differs.collect();
         let all = count(self.stacks.len(), "stack");
-        if differs.is_empty() {
+        if differs.is_empty() && troubles.is_empty() {
             page.verdict(Sign::Works, &format!("{all}: the swarm runs what the files say"))?;
             return self.without_networks(page);
         }
         let verb = if differs.len() == 1 { "differs" } else { "differ" };
-        page.verdict(Sign::Risk, &format!("{} of {all} {verb} from the files", differs.len()))?;
+        let verdict = match differs.len() {
+            0 => format!("{all}: no differences from the files, but services need attention"),
+            number => format!("{number} of {all} {verb} from the files"),
+        };
+        page.verdict(Sign::Risk, &verdict)?;
         self.without_networks(page)?;
         page.blank()?;
-        let lines: Vec<(String, String)> = differs.iter().flat_map(|it| lines(it)).collect();
+        let lines: Vec<(String, String)> = differs.iter().flat_map(|it| lines(it)).chain(troubles.iter().cloned()).collect();
         page.items(0, &lines, usize::MAX)?;
         let is_compared = |it: &&&StackDrift| matches!(it.state, Drifted::Services(_));
         let Some(first) = differs.iter().find(is_compared) else { return Ok(()) };

@@ -397,7 +397,7 @@ fn next(it: &Progress) -> String {
 }
 
 /// Masks secrets in an error from Swarm, which can quote a command line.
-fn without_secrets(text: &str) -> String {
+pub(crate) fn without_secrets(text: &str) -> String {
     let hidden = hide::hidden(&json!({ "Err": text }));
     escaped(hidden["Err"].as_str().unwrap_or_default()).into_owned()
 }

@@ -181,3 +181,28 @@ configs:
     assert_eq!((before.len(), &before), (3, &running()), "{exported}");
     swarm.reset();
 }
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn the_diff_of_a_repository_sees_configs_strays_images_and_outages() {
+    let swarm = Swarm::of_the_lab();
+    let project = Project::new(&swarm);
+    let web = "image: \"lab/busybox:${TAG}\", stop_signal: SIGKILL, configs: [site]";
+    let stack = format!("services:\n  web: {{{web}}}\nconfigs:\n  site: {{file: site.conf}}\n");
+    project.folder.write("stack.yml", stack);
+    project.folder.write("site.conf", "one");
+    project.folder.write("Makefile", format!("TAG ?= 1\nexport TAG\ndeploy:\n\t{DEPLOY} repo\n"));
+    project.expect("swarm-plan watch --timeout 2m -- make deploy", 0, &["as the files say"]);
+    let diff = "swarm-plan diff --live --exit-code";
+    project.expect(diff, 0, &["the swarm runs what the files say"]);
+    project.folder.write("site.conf", "two");
+    project.expect(diff, 1, &["repo_site content"]);
+    project.folder.write("site.conf", "one");
+    swarm.set_all("drain");
+    swarm.settled();
+    project.expect(diff, 1, &["0 of 1 task runs: no suitable node"]);
+    project.expect("docker service create -d --no-resolve-image --name stray lab/busybox:1", 0, &[]);
+    project.expect("docker service update -d --no-resolve-image --image lab/crash:1 repo_web", 0, &[]);
+    project.expect(diff, 1, &["stray was created by hand", "repo_web image"]);
+    swarm.reset();
+}

@@ -53,7 +53,7 @@ pub(super) fn undeclared(pairs: &[Pair]) -> Vec<(String, Vec<String>)> {
 }
 
 /// The running swarm; none where its services cannot be seen.
-fn running(pairs: &[Pair]) -> Option<Running> {
+pub(super) fn running(pairs: &[Pair]) -> Option<Running> {
     let snapshot = pairs.iter().find_map(|it| match &it.old {
         Old::Live(snapshot) => Some(snapshot),
         _ => None,

@@ -6,11 +6,12 @@ use termcolor::Buffer;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::compare;
-use crate::cli::diff::drift::{drift, undeclared};
+use crate::cli::diff::drift::{drift, running, undeclared};
 use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
+use crate::cli::troubles::troubles;
 use crate::deploy::{Deploy, Texts, Workspace};
 use crate::output::{Drift, Drifted, Overview, PlanFormat, Reviewed, StackChange};
 
@@ -31,7 +32,8 @@ pub(super) fn run(
         && is_short
         && let Some(drift) = drift(&pairs)?
     {
-        return show_drift(&drift, args, global, terminal);
+        let troubles = running(&pairs).map(|it| troubles(&it)).unwrap_or_default();
+        return show_drift(&drift, &troubles, args, global, terminal);
     }
     let is_swarm = args.is_whole() && format == PlanFormat::Json;
     let undeclared = if is_swarm { undeclared(&pairs) } else { Vec::new() };
@@ -72,6 +74,7 @@ pub(super) fn run(
 /// Shows how the swarm differs from the files. What Docker refuses fails in any case.
 fn show_drift(
     drift: &Drift,
+    troubles: &[(String, String)],
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,
@@ -81,9 +84,10 @@ fn show_drift(
         Drifted::Refused => false,
         _ => !args.exit_code,
     };
-    let clean = drift.stacks.iter().all(|it| is_good(&it.state));
+    let clean = drift.stacks.iter().all(|it| is_good(&it.state))
+        && (troubles.is_empty() || !args.exit_code);
     if !(global.quiet && clean) {
-        drift.write(terminal.room(), terminal.text())?;
+        drift.write_with(troubles, terminal.room(), terminal.text())?;
     }
     Ok(if clean { Outcome::Clean } else { Outcome::Findings })
 }

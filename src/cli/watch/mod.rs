@@ -6,7 +6,7 @@ mod follow;
 mod show;
 
 use rustc_hash::FxHashMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
 
@@ -72,12 +72,13 @@ pub(super) fn run(
     }
     let engine = deploy.engine(&args.engine);
     let name = args.stack.clone().or_else(|| deploy.name.clone());
-    let job = job(args, &deploy, name.as_deref(), global)?;
+    let is_named = name.is_some();
+    let deployed = job(args, &deploy, name.as_deref(), global)?;
     let target = engine.target()?;
     let mut manager = Manager::connect(&target)?;
     let before: FxHashMap<String, u64> =
         manager.services()?.into_iter().map(|it| (it.id, it.version)).collect();
-    let files = if let Some(job) = &job { Files::read(job, &engine, global)? } else { None };
+    let files = if let Some(job) = &deployed { Files::read(job, &engine, global)? } else { None };
     let expected = files.as_ref().map(Files::expected).unwrap_or_default();
     let is_json = args.format == ListFormat::Json;
     if !command::run(&args.command, is_json)? {
@@ -98,25 +99,44 @@ pub(super) fn run(
         return Ok(Outcome::Clean);
     }
     let stacks: BTreeSet<&str> = services.iter().filter_map(|it| it.stack.as_deref()).collect();
-    let name = name.clone().unwrap_or_else(|| stacks.into_iter().collect::<Vec<_>>().join(", "));
+    let name = name.clone().unwrap_or_else(|| stacks.iter().copied().collect::<Vec<_>>().join(", "));
     let mut show = Show::new(&name, expected, args.format, global);
     let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut show, terminal)?;
-    if end == WatchEnd::Converged
-        && let Some(job) = &job
-        && files.is_some()
-    {
-        let quiet = Global { quiet: true, ..global.clone() };
-        if let Some(files) = Files::read(job, &engine, &quiet)? {
-            let differences = files.differences();
-            end = if differences.is_empty() {
-                WatchEnd::AsDeclared { with_networks: files.sees_networks() }
-            } else {
-                WatchEnd::Differs(differences)
-            };
+    if end == WatchEnd::Converged {
+        let mut deploys: Vec<_> = deployed.filter(|_| is_named && files.is_some()).into_iter().collect();
+        // A script does not name its stacks, so they are known only now.
+        for stack in stacks.iter().filter(|_| !is_named && args.files.is_empty()) {
+            deploys.push(job(args, &deploy, Some(stack), global).ok().flatten().unwrap_or_default());
         }
+        if !is_named && deploys.is_empty() {
+            deploys.extend(job(args, &deploy, stacks.first().copied(), global)?);
+        }
+        end = compare(&deploys, &engine, global)?;
     }
     show.end(elapsed, &end, terminal)?;
     Ok(if end.is_good() { Outcome::Clean } else { Outcome::Findings })
+}
+
+/// Compares the running services with the files of all deploys, unless those of one are unknown.
+fn compare(
+    deploys: &[crate::deploy::Deploy],
+    engine: &Engine,
+    global: &Global,
+) -> Result<WatchEnd, Error> {
+    if deploys.is_empty() || deploys.iter().any(|it| it.files.is_empty()) {
+        return Ok(WatchEnd::Converged);
+    }
+    let quiet = Global { quiet: true, ..global.clone() };
+    let (mut differences, mut with_networks) = (BTreeMap::new(), true);
+    for deploy in deploys {
+        let Some(files) = Files::read(deploy, engine, &quiet)? else {
+            return Ok(WatchEnd::Converged);
+        };
+        differences.extend(files.differences());
+        with_networks &= files.sees_networks();
+    }
+    let is_same = differences.is_empty();
+    Ok(if is_same { WatchEnd::AsDeclared { with_networks } } else { WatchEnd::Differs(differences) })
 }
 
 /// The stack files to compare with. None if they are unknown; the output then says so.

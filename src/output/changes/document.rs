@@ -14,6 +14,7 @@ use crate::output::changes::{Introduced, Reviewed, advice, left, words};
 use crate::output::escape::write_json;
 use crate::output::place;
 use crate::output::plan::PlanJson;
+use crate::output::service_note;
 use crate::plan::diff::{self, Object};
 use crate::plan::effect::Unit;
 use crate::source::Span;
@@ -160,6 +161,7 @@ impl<'a> Document<'a> {
             || diff.changes().any(|it| {
                 it.outcome == diff::Outcome::Unknown && !it.is_unread()
                     || it.remarks.iter().any(is_down)
+                    || service_note::doubt(it).is_some()
             });
         let is_doubtful = is_unknown || it.review.shown().next().is_some();
         // A rule about changes may quote the old side, whose secrets its analysis does not know.

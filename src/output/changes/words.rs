@@ -1,6 +1,7 @@
 //! What the facts of a comparison are called.
 
 use crate::output::plan::{count, resumes};
+use crate::output::service_note;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::plan::Plan;
@@ -35,6 +36,7 @@ pub(super) fn verdict(diff: &Diff, plan: Option<&Plan>) -> String {
     if let Some(it) = diff.may_stop().next() {
         parts.push(format!("the deploy might stop at {} {}", it.object.word(), it.name));
     }
+    parts.extend(diff.changes().find_map(service_note::doubt));
     parts.join(", ") + &not_running(diff) + &unless(diff)
 }
 
@@ -47,6 +49,7 @@ fn not_running(diff: &Diff) -> String {
     });
     match found.collect::<Vec<_>>().as_slice() {
         [] => String::new(),
+        [(name, Remark::NotRunning { tasks: 0, .. })] => format!(", but no task of {name} runs"),
         [(name, Remark::NotRunning { running, tasks, .. })] => {
             let verb = if *tasks == 1 { "runs" } else { "run" };
             format!(", but {running} of {} of {name} {verb}", count(*tasks as usize, "task"))
@@ -218,9 +221,7 @@ pub(super) fn note(note: &Remark) -> Option<String> {
         Remark::Stays { tasks: 1 } => "1 task already has this version and stays.".to_owned(),
         Remark::Stays { tasks } => format!("{tasks} tasks already have this version and stay."),
         Remark::NotRunning { running, tasks, error } => {
-            let verb = if *tasks == 1 { "runs" } else { "run" };
-            let why = error.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
-            format!("{running} of {} {verb}{why}", count(*tasks as usize, "task"))
+            service_note::missing_tasks(*running, *tasks, error.as_deref())
         }
         Remark::Unseen => "The swarm did not show whether it exists.".to_owned(),
         Remark::UnseenNetwork => {

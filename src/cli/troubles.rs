@@ -1,0 +1,21 @@
+//! Finds what a comparison of specs misses: services that are down, and services outside of any stack.
+
+use crate::cluster::running::Running;
+use crate::output::{masked_task_error, missing_tasks};
+use crate::swarm::convert::NAMESPACE_LABEL;
+
+/// Returns the name of each such service, and what is wrong with it.
+pub(super) fn troubles(running: &Running) -> Vec<(String, String)> {
+    let mut found = Vec::new();
+    for (name, service) in &running.services {
+        if !service.spec.labels.contains_key(NAMESPACE_LABEL) {
+            found.push((name.clone(), "was created by hand, and no file has it".to_owned()));
+        }
+        if let Some(shortfall) = service.shortfall(None) {
+            let error = shortfall.error.as_deref().map(masked_task_error);
+            let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
+            found.push((name.clone(), text));
+        }
+    }
+    found
+}

@@ -1,0 +1,55 @@
+//! Describes the notes on a service's update, and services that are missing tasks.
+
+use crate::output::plan::count;
+use crate::output::text::few;
+use crate::plan::diff::{Change, ServiceNote};
+
+/// Returns a note as a sentence.
+pub(super) fn sentence(note: &ServiceNote) -> String {
+    let tasks = |number: u64, verb: &str| {
+        let ending = if number == 1 { "s" } else { "" };
+        (number > 0).then(|| format!("{} {verb}{ending}", count(number as usize, "task")))
+    };
+    match note {
+        ServiceNote::GlobalTasks { started, stopped } => {
+            let parts: Vec<String> = tasks(*started, "start").into_iter().chain(tasks(*stopped, "stop")).collect();
+            format!("With the new constraints, {}.", parts.join(" and "))
+        }
+        ServiceNote::GlobalTasksUnknown => {
+            "Tasks start and stop on the nodes that the new constraints add and remove.".to_owned()
+        }
+        ServiceNote::NoNode => "No available node matches its constraints, so no task runs.".to_owned(),
+        ServiceNote::RolledBack => {
+            "Its last update was rolled back. Check that this is not the same version.".to_owned()
+        }
+        ServiceNote::SameVersionRolledBack { error } => {
+            format!("Swarm rolled this version back before: {error}")
+        }
+        ServiceNote::RollbackLost { keys } => format!(
+            "after this deploy, `docker service rollback` cannot restore the previous {}",
+            few(keys)
+        ),
+    }
+}
+
+/// Returns a clause for the verdict if a note gives reason to doubt that the service will run.
+pub(super) fn doubt(change: &Change) -> Option<String> {
+    let name = &change.name;
+    change.service_notes.iter().find_map(|note| match note {
+        ServiceNote::NoNode => Some(format!("no node matches {name}")),
+        ServiceNote::SameVersionRolledBack { .. } => {
+            Some(format!("this version of {name} was rolled back before"))
+        }
+        _ => None,
+    })
+}
+
+/// `0 of 2 tasks run: no suitable node`.
+pub(crate) fn missing_tasks(running: u64, desired: u64, error: Option<&str>) -> String {
+    let reason = error.map(|it| format!(": {it}")).unwrap_or_default();
+    if desired == 0 {
+        return format!("no task runs{reason}");
+    }
+    let verb = if desired == 1 { "runs" } else { "run" };
+    format!("{running} of {} {verb}{reason}", count(desired as usize, "task"))
+}

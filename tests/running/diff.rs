@@ -1,0 +1,81 @@
+//! `diff --live` while services are down, rolled back or changed by hand.
+
+use serde_json::json;
+
+use crate::running::manager::{Manager, expect};
+
+const DIFF: &str = "diff --live -s shop -c stack.yml";
+
+fn stack(service: &str) -> String {
+    format!("services:\n  web: {{{service}}}\n")
+}
+
+fn global(constraint: &str) -> String {
+    stack(&format!("image: \"web:1\", deploy: {{mode: global, placement: {{constraints: [{constraint}]}}}}"))
+}
+
+#[test]
+fn constraints_of_a_global_service_start_and_stop_tasks() {
+    let manager = Manager::with(&global("node.role == manager"));
+    manager.state().task("shop_web.0 n1 running running");
+    manager.folder.write("stack.yml", global("node.role == worker"));
+    expect(&manager.run(DIFF), 0, &["no service restarts", "2 tasks start and 1 task stops"]);
+}
+
+#[test]
+fn reports_a_global_service_without_a_node() {
+    let manager = Manager::with(&global("node.labels.gpu == yes"));
+    for _ in ["running", "new"] {
+        let said = manager.run(DIFF);
+        expect(&said, said.code, &["available node matches its constraints", "not: ✓"]);
+        manager.state().services.clear();
+    }
+}
+
+#[test]
+fn says_that_this_version_was_rolled_back() {
+    let manager = Manager::with(&stack("image: \"web:1\""));
+    manager.state().service("shop_web")["UpdateStatus"] = json!({ "State": "rollback_completed" });
+    manager.state().task("shop_web.1 n1 running running");
+    manager.folder.write("stack.yml", stack("image: \"web:2\""));
+    expect(&manager.run(DIFF), 0, &["last update was rolled back"]);
+    manager.state().task("shop_web.1 n1 failed shutdown")["Spec"]["ContainerSpec"]["Image"] = "web:2".into();
+    expect(&manager.run(DIFF), 0, &["rolled this version back before: task: non-zero exit", "not: ✓"]);
+    manager.folder.write("stack.yml", stack("image: \"web:3\""));
+    expect(&manager.run(DIFF), 0, &["not: rolled"]);
+}
+
+#[test]
+fn describes_a_limit_that_was_set_by_hand() {
+    let manager = Manager::with(&stack("image: \"web:1\""));
+    manager.state().task("shop_web.1 n1 running running");
+    let declared = manager.state().service("shop_web")["Spec"].clone();
+    let mut changed = declared.clone();
+    changed["TaskTemplate"]["Resources"] = json!({ "Limits": { "MemoryBytes": 1 << 26 }, "Reservations": {} });
+    manager.state().service("shop_web")["Spec"] = changed.clone();
+    expect(&manager.run(DIFF), 0, &["limits.memory", "not: default value"]);
+    manager.state().service("shop_web")["Spec"] = declared;
+    manager.state().service("shop_web")["PreviousSpec"] = changed;
+    expect(&manager.run(DIFF), 0, &["cannot restore the previous deploy.resources.limits.memory"]);
+}
+
+#[test]
+fn compares_the_whole_swarm_with_a_repository() {
+    let file = |tag: &str| stack(&format!("image: \"web:{tag}\", configs: [site]")) + "configs:\n  site: {file: site.conf}\n";
+    let manager = Manager::new();
+    manager.folder.write("site.conf", "one");
+    manager.folder.write("stack.yml", file("1"));
+    manager.deploy("shop", "stack.yml");
+    manager.folder.write("stack.yml", file("${TAG}"));
+    manager.folder.write("deploy.sh", "docker stack deploy -c stack.yml shop\n");
+    manager.state().task("shop_web.1 n1 running running");
+    let command = "diff --live --exit-code";
+    expect(&manager.run(command), 0, &["the swarm runs what the files say"]);
+    manager.state().set_last("failed");
+    manager.state().task("shop_web.1 - pending running no suitable node");
+    expect(&manager.run(command), 1, &["0 of 1 task runs: no suitable node", "not: ✓"]);
+    manager.folder.write("site.conf", "two");
+    manager.state().services.push(json!({ "ID": "stray", "Spec": { "Name": "stray" } }));
+    manager.state().service("shop_web")["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] = "other:1".into();
+    expect(&manager.run(command), 1, &["shop_site content", "stray was created by hand", "shop_web image"]);
+}
