@@ -21,6 +21,9 @@ use crate::source::{SourceId, Sources};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
+/// The most nodes that `nodes check` lists below its findings.
+const MAX_NAMED: usize = 20;
+
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
     #[command(subcommand)]
@@ -144,6 +147,13 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
     if !global.quiet || fails || format.is_document() {
         let out = if format == CheckFormat::Human { terminal.text() } else { terminal.out() };
         format.write(report, out)?;
+        // Without the table, this line shows whether the whole file was read.
+        let nodes = ready.cluster.iter().flat_map(|it| &it.nodes);
+        let names: Vec<_> = nodes.map(|it| output::escaped(&it.name.value).into_owned()).collect();
+        if format == CheckFormat::Human && !global.quiet && !names.is_empty() {
+            let line = format!("Nodes: {}", output::shortened(&names, MAX_NAMED, "and"));
+            writeln!(out, "{}", output::wrap_to(&line, 0, 2, report.width))?;
+        }
     }
     Ok(if fails { Outcome::Findings } else { Outcome::Clean })
 }

@@ -3,12 +3,42 @@
 use crate::cluster::{
     Amount, Availability, Cluster, Csi, Generic, Kind, Node, NodeStatus, Platform, Plugin, Problem,
 };
-use crate::source::{Named, Place, Spanned};
+use crate::source::{Named, Place, SourceId, Span, Spanned};
 use crate::value::constraint::Role;
 use crate::yaml::{self, Value};
 use std::collections::BTreeMap;
 
-/// Reads the list of nodes; what is no node is among the problems.
+/// Returns a problem if the text is another output of `docker node`, which lacks labels and resources or is
+/// not machine-readable.
+pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
+    let body = text.trim_start_matches(|c: char| c.is_whitespace() || c == '\u{feff}');
+    let mut lines = body.lines().take(3);
+    let first = lines.clone().next()?.trim_end();
+    let is_table = |line: &str| {
+        let columns = ["HOSTNAME", "STATUS", "AVAILABILITY"];
+        line.split_whitespace().filter(|it| columns.contains(it)).count() > 1
+            && !line.contains(['#', ':'])
+    };
+    let is_row = first.trim_start_matches('[').starts_with("{\"Availability\":");
+    // A copied table can begin with the prompt and the command.
+    let command = if is_row || lines.any(is_table) {
+        "docker node ls"
+    } else if first.starts_with("ID:\t")
+        || (first.starts_with("ID: ") && body.contains("\nJoined at:"))
+    {
+        "docker node inspect --pretty"
+    } else {
+        return None;
+    };
+    let start = text.len() - body.len();
+    let span = Span::new(source, start, start + first.len());
+    Some(Problem::new(Kind::Syntax, span).saying(format!(
+        "the output of `{command}` is not an inventory; run `swarm-plan nodes export -o nodes.yml`, \
+         or `docker node inspect $(docker node ls -q) > nodes.json`"
+    )))
+}
+
+/// Reads the list of nodes, and reports items that are not nodes.
 pub(super) fn nodes(root: &yaml::Node) -> (Cluster, Vec<Problem>) {
     let (mut cluster, mut problems) = (Cluster::default(), Vec::new());
     for item in root.as_list().unwrap_or_default() {

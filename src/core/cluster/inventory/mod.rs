@@ -1,6 +1,7 @@
 //! The inventory: `nodes.yml`, written by hand or by `nodes export`. Docker's own JSON of nodes is
 //! taken in its place.
 
+mod documents;
 mod keys;
 mod node;
 mod object;
@@ -15,6 +16,7 @@ mod tests;
 
 pub use schema::json_schema;
 
+use crate::cluster::inventory::documents::Documents;
 use crate::cluster::inventory::reader::{Reader, Record};
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
@@ -24,14 +26,13 @@ use crate::yaml::{self, Value};
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-/// Reads an inventory. Never fails: what cannot be used is among the problems, in the order of the
-/// text, and the rest is read all the same.
+/// Reads an inventory. Never fails: returns the usable part, and the problems in the order of the text.
 pub fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
-    let document = yaml::parse_json(source, text);
-    let mut reader = Reader::default();
-    for error in &document.errors {
-        reader.problems.push(Problem::new(Kind::Syntax, error.span).saying(error.message()));
+    if let Some(problem) = inspect::unusable_output(source, text) {
+        return (Cluster::default(), vec![problem]);
     }
+    let document = Documents::read(source, text);
+    let mut reader = Reader { text, problems: document.errors.clone() };
     let cluster = if matches!(document.root.value, Value::List(_)) {
         let (cluster, problems) = inspect::nodes(&document.root);
         reader.problems.extend(problems);
@@ -45,21 +46,21 @@ pub fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
     } else {
         root(&mut reader, &document.root)
     };
-    for it in &document.duplicates {
-        let is_node = cluster.nodes.iter().any(|node| {
-            node.name.value == it.key && [it.first, it.again].contains(&node.name.place.span)
-        });
-        let (what, first) = (Twice::Name, it.first);
+    for (key, first, again) in document.duplicates {
+        let is_node = cluster
+            .nodes
+            .iter()
+            .any(|node| node.name.value == key && [first, again].contains(&node.name.place.span));
         let kind = if is_node {
-            Kind::DuplicateNode { what, value: it.key.clone(), first }
+            Kind::DuplicateNode { what: Twice::Name, value: key, first }
         } else {
-            Kind::DuplicateKey { key: it.key.clone(), first }
+            Kind::DuplicateKey { key, first }
         };
-        reader.report(kind, it.again);
+        reader.report(kind, again);
     }
     duplicates(&mut reader, &cluster);
     let mut problems = reader.problems;
-    // What could only be read in part is not judged.
+    // After a syntax error, other problems may be false.
     if !document.errors.is_empty() {
         problems.retain(|it| it.kind == Kind::Syntax);
     }

@@ -8,9 +8,10 @@ use crate::value::{cpus, size};
 use crate::yaml::{self, Map, Node, Value};
 use std::collections::BTreeMap;
 
-/// Collects what cannot be read.
-#[derive(Default)]
-pub(super) struct Reader {
+/// Reads values and collects their problems.
+pub(super) struct Reader<'t> {
+    /// The text of the whole file.
+    pub(super) text: &'t str,
     pub(super) problems: Vec<Problem>,
 }
 
@@ -20,7 +21,7 @@ const MOST_CPUS: f64 = 9e9;
 /// A smaller number of bytes is a mistake: its unit is missing.
 const LEAST_MEMORY: i64 = 64 << 10;
 
-impl Reader {
+impl Reader<'_> {
     pub(super) fn report(&mut self, kind: Kind, span: Span) {
         self.problems.push(Problem::new(kind, span));
     }
@@ -194,8 +195,8 @@ impl Reader {
         number.map(|it| Spanned::new(it, node.place))
     }
 
-    /// Names with a text each, in the order of the file. Numbers and booleans count as the texts
-    /// they are written as, but are reported.
+    /// Reads labels in the order of the file. Numbers, booleans and dates keep their spelling, but are
+    /// reported.
     pub(super) fn labels(&mut self, key: &str, node: Option<&Node>) -> Vec<(Place, String, Label)> {
         let mut labels = Vec::new();
         for entry in self.entries(key, node) {
@@ -206,7 +207,10 @@ impl Reader {
                     continue;
                 }
                 other => {
-                    let (label, text) = (entry.key.text.clone(), plain(other));
+                    // YAML would turn `1.10` into 1.1, and `010` into 8.
+                    let written = self.text.get(entry.node.span().range());
+                    let text = written.map_or_else(|| plain(other), str::to_owned);
+                    let label = entry.key.text.clone();
                     let kind = Kind::LabelNotText { label, text: text.clone() };
                     self.report(kind, entry.node.span());
                     text

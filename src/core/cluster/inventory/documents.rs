@@ -1,0 +1,141 @@
+//! Reads all documents of an inventory file as one tree.
+//!
+//! A loop over `docker node inspect` prints one JSON value per node, and joined YAML files have one document
+//! each. The YAML reader stops after the first document, as Docker does for a stack.
+
+use serde::de::IgnoredAny;
+
+use crate::cluster::{Kind, Problem};
+use crate::source::{Place, SourceId, Span, Written};
+use crate::yaml::{self, Key, Map, Node, Value};
+use rustc_hash::FxHashMap;
+
+/// The top-level keys whose entries add up over documents.
+const COLLECTIONS: [&str; 7] =
+    ["nodes", "secrets", "configs", "volumes", "networks", "services", "tasks"];
+
+/// The merged documents of a file. All spans refer to the whole file.
+#[derive(Default)]
+pub(super) struct Documents {
+    pub root: Node,
+    /// Syntax errors, and documents that cannot be combined.
+    pub errors: Vec<Problem>,
+    /// Keys that are defined twice: the key, its first span and its second span.
+    pub duplicates: Vec<(String, Span, Span)>,
+    /// The span of each merged key, by its top-level key and its own text.
+    keys: FxHashMap<(String, String), Span>,
+}
+
+impl Documents {
+    pub(super) fn read(source: SourceId, text: &str) -> Self {
+        let mut all = Self::default();
+        let mut start = 0;
+        loop {
+            let rest = &text[start..];
+            let json_length = json_length(rest);
+            let document = yaml::parse_json(source, &rest[..json_length.unwrap_or(rest.len())]);
+            let second = document.second_document.map(Span::start);
+            for error in &document.errors {
+                let problem = Problem::new(Kind::Syntax, shifted(error.span, start));
+                all.errors.push(problem.saying(error.message()));
+            }
+            for duplicate in document.duplicates {
+                let (first, again) =
+                    (shifted(duplicate.first, start), shifted(duplicate.again, start));
+                all.duplicates.push((duplicate.key, first, again));
+            }
+            let mut root = document.root;
+            if start > 0 {
+                shift(&mut root, start);
+            }
+            all.add(root);
+            match json_length.or(second) {
+                Some(length) if length > 0 && length < rest.len() => start += length,
+                _ => return all,
+            }
+        }
+    }
+
+    fn add(&mut self, mut root: Node) {
+        // `docker node inspect --format '{{json .}}'` prints a node without a list around it.
+        if root.get("ID").is_some() && root.get("Spec").is_some() {
+            let place = root.place;
+            root = Node::new(Value::List(vec![root]), place);
+        }
+        let mut merged = std::mem::take(&mut self.root);
+        self.merge(None, &mut merged, root);
+        self.root = merged;
+    }
+
+    /// Adds `more` to `base`. Both are the roots of documents, or the values of a top-level `key`.
+    fn merge(&mut self, key: Option<&str>, base: &mut Node, more: Node) {
+        match (&mut base.value, more.value) {
+            (_, Value::Null) => {}
+            (Value::Null, value) => *base = Node::new(value, more.place),
+            (Value::List(items), Value::List(more)) => items.extend(more),
+            (Value::Map(map), Value::Map(more)) => self.merge_maps(key, map, more),
+            _ => {
+                let message = "this has another form than the documents above: a file cannot mix \
+                               lists and mappings";
+                self.errors.push(Problem::new(Kind::Syntax, more.place.span).saying(message));
+            }
+        }
+    }
+
+    fn merge_maps(&mut self, parent: Option<&str>, map: &mut Map, more: Map) {
+        let id = |key: &Key| (parent.unwrap_or_default().to_owned(), key.text.clone());
+        if map.entries.first().is_some_and(|it| !self.keys.contains_key(&id(&it.key))) {
+            self.keys.extend(map.entries.iter().map(|it| (id(&it.key), it.key.span)));
+        }
+        for entry in more.entries {
+            let (name, span) = (entry.key.text.as_str(), entry.key.span);
+            let first = *self.keys.entry(id(&entry.key)).or_insert(span);
+            if first == span {
+                map.entries.push(entry);
+                continue;
+            }
+            let Some(known) = map.entries.iter_mut().find(|it| it.key.span == first) else {
+                continue;
+            };
+            if parent.is_none() && COLLECTIONS.contains(&name) {
+                self.merge(Some(name), &mut known.node, entry.node);
+            } else if parent.is_some() || known.node != entry.node {
+                self.duplicates.push((name.to_owned(), first, span));
+            }
+        }
+    }
+}
+
+/// Returns the offset of the next JSON value, if the text starts with one and another follows.
+fn json_length(text: &str) -> Option<usize> {
+    let skip = |text| str::trim_start_matches(text, |c: char| c.is_whitespace() || c == '\u{feff}');
+    let json = Some(skip(text)).filter(|it| it.starts_with(['[', '{']))?;
+    let mut values = serde_json::Deserializer::from_str(json).into_iter::<IgnoredAny>();
+    values.next()?.ok()?;
+    let next = skip(&json[values.byte_offset()..]);
+    next.starts_with(['[', '{']).then(|| text.len() - next.len())
+}
+
+fn shifted(span: Span, offset: usize) -> Span {
+    Span::new(span.source, span.start() + offset, span.end() + offset)
+}
+
+/// Moves all spans of a tree by `offset` bytes.
+fn shift(node: &mut Node, offset: usize) {
+    let Place { span, via, written } = &mut node.place;
+    (*span, *via) = (shifted(*span, offset), via.map(|it| shifted(it, offset)));
+    if let Written::Verbatim(at) = *written {
+        *written = Written::verbatim(at as usize + offset);
+    }
+    match &mut node.value {
+        Value::List(items) => items.iter_mut().for_each(|it| shift(it, offset)),
+        Value::Map(map) => {
+            for entry in &mut map.entries {
+                entry.key.span = shifted(entry.key.span, offset);
+                entry.key.via = entry.key.via.map(|it| shifted(it, offset));
+                shift(&mut entry.node, offset);
+            }
+        }
+        _ => {}
+    }
+}
