@@ -15,13 +15,63 @@ pub fn resolve_bind(source: &str, home: Option<&str>, working_dir: &str) -> Reso
         (Some(rest), Some(home)) => (format!("{home}{rest}"), false),
         (tilde, _) => (source.to_owned(), tilde.is_some()),
     };
-    let path = if is_windows_absolute(&path) { path } else { resolve(&path, working_dir) };
+    let is_complete = is_absolute(&path) || is_windows_absolute(&path);
+    let path = if is_complete { path } else { resolve(&path, working_dir) };
     Resolved { path, home_missing }
 }
 
-/// The path itself if it begins with `/`, else joined to the directory. No `~` here.
+/// Returns an absolute path unchanged, and joins a relative one to the directory. `~` is not expanded.
+///
+/// The Docker CLI follows the rules of the system that it runs on. They are taken from `working_dir`: those
+/// of Windows if it starts with a drive or a network share, else those of Unix.
 pub fn resolve(path: &str, working_dir: &str) -> String {
-    if is_absolute(path) { path.to_owned() } else { join(working_dir, path) }
+    System::of(working_dir).resolve(path, working_dir)
+}
+
+/// The path rules of the system on which the Docker CLI runs (Go's `path/filepath`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum System {
+    Unix,
+    Windows,
+}
+
+impl System {
+    /// Returns the system that an absolute directory belongs to.
+    fn of(directory: &str) -> Self {
+        let is_windows = !is_absolute(directory) && volume_length(directory) > 0;
+        if is_windows { Self::Windows } else { Self::Unix }
+    }
+
+    /// docker/cli, `absPath` in `cli/compose/loader/loader.go`.
+    fn resolve(self, path: &str, directory: &str) -> String {
+        match self {
+            Self::Unix if is_absolute(path) => path.to_owned(),
+            Self::Unix => join(directory, path),
+            Self::Windows if volume_length(path) > 2 || is_windows_absolute(path) => {
+                path.to_owned()
+            }
+            Self::Windows => {
+                let (volume, rest) = directory.split_at(volume_length(directory));
+                let cleaned = clean(&format!("/{rest}/{path}").replace('\\', "/"));
+                format!("{volume}{cleaned}").replace('/', "\\")
+            }
+        }
+    }
+}
+
+/// Returns the length in bytes of the prefix that `..` cannot remove on Windows: `C:`, `\\host\share`,
+/// `\\?\C:` or `\\?\UNC\host\share`. Returns 0 if there is none.
+fn volume_length(path: &str) -> usize {
+    let bytes = path.as_bytes();
+    match bytes {
+        [letter, b':', ..] if letter.is_ascii_alphabetic() => 2,
+        [a, b, rest @ ..] if is_slash(*a) && is_slash(*b) => {
+            let is_long_share = matches!(rest, [b'?' | b'.', _, b'U', b'N', b'C', b'\\', ..]);
+            let mut separators = (2..bytes.len()).filter(|at| is_slash(bytes[*at]));
+            separators.nth(if is_long_share { 3 } else { 1 }).unwrap_or(bytes.len())
+        }
+        _ => 0,
+    }
 }
 
 /// Whether the path begins with `/`.
