@@ -2,14 +2,22 @@
 //! SHA-256, so that equal ones stay equal and others different.
 
 use crate::secret::{self, Context, Text};
+use crate::value::quote::quote;
 use crate::value::sha256::{digits, hashed, sha256};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use rustc_hash::FxHashMap;
 use serde_json::{Map, Value, json};
 use std::ops::Range;
 
 /// Deeper values than this are not kept: nothing in the Engine API is as deep.
 const DEPTH: usize = 64;
+
+/// The fields that hold a command line.
+const COMMANDS: [&str; 3] = ["Args", "Command", "Test"];
+
+/// Shorter values occur in an error text by chance, in bytes.
+const MIN_SECRET: usize = 4;
 
 /// The same without a secret in it: of an item of a list, or of a `Spec`. What is hidden already
 /// stays as it is.
@@ -27,7 +35,75 @@ pub fn hide(value: &mut Value) {
     walk(value, "", "", DEPTH);
 }
 
-/// Looks at what stands under a key of a parent.
+/// Removes secrets from the error texts of tasks. A task that fails to start often repeats a part of its
+/// service, such as the command or the options of a mount. `replacement` returns the text for one secret.
+#[doc(hidden)]
+pub fn in_task_errors(services: &[Value], tasks: &mut [Value], replacement: fn(&[u8]) -> String) {
+    let services: FxHashMap<&str, &Value> =
+        services.iter().filter_map(|it| Some((it.get("ID")?.as_str()?, it))).collect();
+    let mut secrets_by_service: FxHashMap<&str, Vec<String>> = FxHashMap::default();
+    for task in tasks {
+        let Some(error) = task.pointer("/Status/Err").and_then(Value::as_str) else { continue };
+        let mut secrets = secrets_of(&task["Spec"]);
+        let service = task["ServiceID"].as_str().and_then(|it| services.get_key_value(it));
+        if let Some((id, service)) = service {
+            let known = secrets_by_service.entry(id).or_insert_with(|| secrets_of(service));
+            secrets.extend(known.iter().cloned());
+        }
+        // A password such as `postgres` must not remove the name of the image from the error.
+        let image = service.map(|(_, it)| &it["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"]);
+        let image = image.and_then(Value::as_str).unwrap_or_default();
+        secrets.retain(|it| crate::hidden::is_odd(it) || !image.contains(it.as_str()));
+
+        let mut found = secret::shapes(error);
+        found.extend(secret::suspects(error));
+        let lowercase = error.to_ascii_lowercase();
+        for form in
+            secrets.iter().flat_map(|it| [it.clone(), quote(it).trim_matches('"').to_owned()])
+        {
+            let form = form.to_ascii_lowercase();
+            found.extend(lowercase.match_indices(&form).map(|(at, it)| at..at + it.len()));
+        }
+        let mut error = error.to_owned();
+        replace_with(&mut error, found, replacement);
+        task["Status"]["Err"] = error.into();
+    }
+}
+
+/// Returns the secrets in a service or in the spec of a task.
+fn secrets_of(value: &Value) -> Vec<String> {
+    let mut found = Vec::new();
+    collect(value, "", "", DEPTH, &mut found);
+    found.retain(|it| it.len() >= MIN_SECRET);
+    found
+}
+
+fn collect(value: &Value, key: &str, parent: &str, depth: usize, found: &mut Vec<String>) {
+    let Some(depth) = depth.checked_sub(1) else { return };
+    let mut add = |text: &str, ranges: Vec<Range<usize>>| {
+        found.extend(ranges.into_iter().filter_map(|it| text.get(it)).map(str::to_owned));
+    };
+    match value {
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+        Value::String(text) => add(text, in_scalar(text, key, parent)),
+        Value::Array(items) if key == "Env" => {
+            for (name, value) in items.iter().filter_map(|it| it.as_str()?.split_once('=')) {
+                add(value, secret::in_variable(name, value));
+            }
+        }
+        Value::Array(items) if COMMANDS.contains(&key) => {
+            for (item, ranges) in items.iter().zip(in_words(items)) {
+                add(item.as_str().unwrap_or_default(), ranges);
+            }
+        }
+        Value::Array(items) => items.iter().for_each(|it| collect(it, key, parent, depth, found)),
+        Value::Object(entries) => {
+            entries.iter().for_each(|(name, it)| collect(it, name, key, depth, found));
+        }
+    }
+}
+
+/// Hides the secrets in the value of `key`, which is a field of `parent`.
 fn walk(value: &mut Value, key: &str, parent: &str, depth: usize) {
     let Some(depth) = depth.checked_sub(1) else { return *value = Value::Null };
     match value {
@@ -36,7 +112,7 @@ fn walk(value: &mut Value, key: &str, parent: &str, depth: usize) {
         Value::Array(items) if key == "Env" => {
             items.iter_mut().filter_map(as_text).for_each(variable);
         }
-        Value::Array(items) if ["Args", "Command", "Test"].contains(&key) => words(items),
+        Value::Array(items) if COMMANDS.contains(&key) => words(items),
         Value::Array(items) => items.iter_mut().for_each(|it| walk(it, key, parent, depth)),
         Value::Object(entries) => {
             if ["Spec", "PreviousSpec"].contains(&key) {
@@ -72,13 +148,18 @@ fn variable(text: &mut String) {
     }
 }
 
-/// A command line.
-fn words(items: &mut [Value]) {
+/// Returns the ranges of secrets in each word of a command line.
+fn in_words(items: &[Value]) -> Vec<Vec<Range<usize>>> {
     let texts: Vec<&str> = items.iter().map(|it| it.as_str().unwrap_or_default()).collect();
     let mut found: Vec<Vec<Range<usize>>> = texts.iter().map(|it| secret::shapes(it)).collect();
     for (at, leak) in secret::find_in_words(&texts) {
         found[at].push(leak.range);
     }
+    found
+}
+
+fn words(items: &mut [Value]) {
+    let found = in_words(items);
     for (item, ranges) in items.iter_mut().zip(found) {
         if let Some(text) = as_text(item) {
             replace(text, ranges);
@@ -87,9 +168,15 @@ fn words(items: &mut [Value]) {
 }
 
 fn scalar(text: &mut String, key: &str, parent: &str) {
+    let found = in_scalar(text, key, parent);
+    replace(text, found);
+}
+
+/// Returns the ranges of secrets in a string field.
+fn in_scalar(text: &str, key: &str, parent: &str) -> Vec<Range<usize>> {
     // An id is made by Swarm, a hash by us.
     if key.ends_with("ID") || matches!(key, "Id" | "sha256") {
-        return;
+        return Vec::new();
     }
     let (name, context) = match (key, parent) {
         (_, "Labels") => (Some(key), Context::Label),
@@ -105,11 +192,19 @@ fn scalar(text: &mut String, key: &str, parent: &str) {
     if matches!(key, "Err" | "Message" | "Error") {
         found.extend(secret::suspects(text));
     }
-    replace(text, found);
+    found
 }
 
-/// Puts the hash of what stands there in the place of each range.
-fn replace(text: &mut String, mut ranges: Vec<Range<usize>>) {
+/// Replaces each range with the hash of its content.
+fn replace(text: &mut String, ranges: Vec<Range<usize>>) {
+    replace_with(text, ranges, hashed);
+}
+
+fn replace_with(
+    text: &mut String,
+    mut ranges: Vec<Range<usize>>,
+    replacement: fn(&[u8]) -> String,
+) {
     ranges.sort_unstable_by_key(|it| (it.start, it.end));
     let mut out = String::new();
     let mut done = 0;
@@ -122,7 +217,7 @@ fn replace(text: &mut String, mut ranges: Vec<Range<usize>>) {
         let Some(part) = text.get(range.clone()).filter(|it| !it.is_empty()) else { continue };
         out.push_str(&text[done..range.start]);
         let is_hash = digits(part).is_some();
-        out.push_str(&if is_hash { part.to_owned() } else { hashed(part.as_bytes()) });
+        out.push_str(&if is_hash { part.to_owned() } else { replacement(part.as_bytes()) });
         done = range.end;
     }
     if done > 0 {

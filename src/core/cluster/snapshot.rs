@@ -8,6 +8,7 @@
 
 use crate::cluster::hide;
 use crate::source::read_json;
+use crate::value::sha256::hashed;
 use rustc_hash::FxHashMap;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -95,6 +96,8 @@ impl Snapshot {
             return self;
         }
         self.hashed = true;
+        let services = self.services.as_deref().unwrap_or_default();
+        hide::in_task_errors(services, self.tasks.as_deref_mut().unwrap_or_default(), hashed);
         hide::hide(&mut self.info);
         let lists = [
             &mut self.nodes,
