@@ -7,10 +7,16 @@ inputs:
     description: More arguments of `swarm-plan check`, such as paths or `--nodes nodes.yml`
     default: ""
   fail-on:
-    description: "The mildest severity that makes the job fail: hint, info, warning or error"
+    description: "The lowest severity that makes the job fail: hint, info, warning or error"
     default: ""
+  variables:
+    description: "The variables of the stack, one per line: `NAME=value`, or `NAME` to take the value from the job. swarm-plan sees no other variables of the job"
+    default: ""
+  images:
+    description: Whether to check the images in their registries, as with `--images`
+    default: "false"
   working-directory:
-    description: Where to check
+    description: The directory to check
     default: .
   sarif-file:
     description: Where to write a SARIF report, for `github/codeql-action/upload-sarif`; none by default
@@ -19,35 +25,62 @@ inputs:
     description: "Whether to write the findings, and what a deploy changes, into one comment on the pull request: needs `permissions: {pull-requests: write}`"
     default: "false"
   token:
-    description: What writes the comment
+    description: The token that writes the comment; it is not passed to swarm-plan
     default: ${{ github.token }}
+  install:
+    description: "How to get swarm-plan if this version is not on the PATH: `source` compiles it from the action's repository, `pypi` installs the published wheel"
+    default: source
 runs:
   using: composite
   steps:
     - name: Install swarm-plan
       shell: bash
+      # Outside the checkout, where a pull request could configure Cargo or Python.
+      working-directory: ${{ github.action_path }}
       env:
-        SOURCE: ${{ github.action_path }}
+        INSTALL: ${{ inputs.install }}
         TARGET: ${{ runner.temp }}/swarm-plan
       run: |
-        python=$(command -v python3 || command -v python) || { echo "::error::swarm-plan is installed with Python 3"; exit 2; }
-        version=$(sed -n 's/^version = "\(.*\)"$/\1/p' "$SOURCE/pyproject.toml")
-        "$python" -m pip install --quiet --disable-pip-version-check --upgrade --target "$TARGET" "swarm-plan==$version"
+        python=$(command -v python3 || command -v python) || { echo "::error::the swarm-plan action needs Python 3"; exit 2; }
+        version=$(sed -n 's/^version = "\(.*\)"\r\{0,1\}$/\1/p' Cargo.toml)
+        is_current() { [ "$("$1" --version 2> /dev/null)" = "swarm-plan $version" ]; }
+        if is_current "$TARGET/bin/swarm-plan"; then
+          exit 0
+        elif is_current swarm-plan; then
+          mkdir -p "$TARGET/bin"
+          ln -sf "$(command -v swarm-plan)" "$TARGET/bin/"
+        elif [ "$INSTALL" = pypi ]; then
+          "$python" -m pip install --quiet --disable-pip-version-check --upgrade --target "$TARGET" "swarm-plan==$version"
+        elif [ "$INSTALL" = source ]; then
+          command -v cargo > /dev/null || { echo "::error::compiling swarm-plan needs Rust; install Rust or swarm-plan in an earlier step"; exit 2; }
+          cargo install --quiet --locked --force --path . --root "$TARGET"
+        else
+          echo "::error::the input 'install' must be 'source' or 'pypi'"
+          exit 2
+        fi
     - name: Check stack files
       shell: bash
       working-directory: ${{ inputs.working-directory }}
       env:
-        ARGS: ${{ inputs.args }}
-        FAIL_ON: ${{ inputs.fail-on }}
-        SARIF: ${{ inputs.sarif-file }}
-        TARGET: ${{ runner.temp }}/swarm-plan
+        SWARM_PLAN_ARGS: ${{ inputs.args }}
+        SWARM_PLAN_FAIL_ON: ${{ inputs.fail-on }}
+        SWARM_PLAN_IMAGES: ${{ inputs.images }}
+        SWARM_PLAN_PROGRAM: ${{ runner.temp }}/swarm-plan/bin/swarm-plan
+        SWARM_PLAN_SARIF: ${{ inputs.sarif-file }}
+        SWARM_PLAN_SOURCE: ${{ github.action_path }}
+        SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
       run: |
-        read -r -d '' -a args <<< "$ARGS" || true
-        [ -z "$FAIL_ON" ] || args+=(--fail-on "$FAIL_ON")
+        read -r -d '' -a args <<< "$SWARM_PLAN_ARGS" || true
+        [ -z "$SWARM_PLAN_FAIL_ON" ] || args+=(--fail-on "$SWARM_PLAN_FAIL_ON")
+        [ "$SWARM_PLAN_IMAGES" != true ] || args+=(--images)
+        python=$(command -v python3 || command -v python)
+        check() { "$python" "$SWARM_PLAN_SOURCE/.github/isolated.py" "$SWARM_PLAN_PROGRAM" check "${args[@]}" "$@"; }
         code=0
-        "$TARGET/bin/swarm-plan" check "${args[@]}" --format github || code=$?
-        if [ -n "$SARIF" ] && [ "$code" -lt 2 ]; then
-          "$TARGET/bin/swarm-plan" check "${args[@]}" --format sarif > "$SARIF" || [ $? -eq 1 ]
+        check --format github || code=$?
+        if [ -n "$SWARM_PLAN_SARIF" ] && [ "$code" -lt 2 ]; then
+          # The checkout can have a link with this name.
+          rm -f "$SWARM_PLAN_SARIF"
+          check --format sarif > "$SWARM_PLAN_SARIF" || [ $? -eq 1 ]
         fi
         exit "$code"
     - name: Comment on the pull request
@@ -55,14 +88,17 @@ runs:
       shell: bash
       working-directory: ${{ inputs.working-directory }}
       env:
-        ARGS: ${{ inputs.args }}
-        COMMENT: ${{ inputs.comment }}
-        FOLDER: ${{ inputs.working-directory }}
-        SOURCE: ${{ github.action_path }}
-        TARGET: ${{ runner.temp }}/swarm-plan
+        SWARM_PLAN_ARGS: ${{ inputs.args }}
+        SWARM_PLAN_COMMENT: ${{ inputs.comment }}
+        SWARM_PLAN_FOLDER: ${{ inputs.working-directory }}
+        SWARM_PLAN_IMAGES: ${{ inputs.images }}
+        SWARM_PLAN_PROGRAM: ${{ runner.temp }}/swarm-plan/bin/swarm-plan
+        SWARM_PLAN_SOURCE: ${{ github.action_path }}
+        SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
         TOKEN: ${{ inputs.token }}
       run: |
-        [ "$COMMENT" = true ] && [ -x "$TARGET/bin/swarm-plan" ] || exit 0
-        read -r -d '' -a args <<< "$ARGS" || true
+        [ "$SWARM_PLAN_COMMENT" = true ] && [ -x "$SWARM_PLAN_PROGRAM" ] || exit 0
+        read -r -d '' -a args <<< "$SWARM_PLAN_ARGS" || true
+        [ "$SWARM_PLAN_IMAGES" != true ] || args+=(--images)
         python=$(command -v python3 || command -v python)
-        "$python" "$SOURCE/.github/comment.py" "$TARGET/bin/swarm-plan" "$FOLDER" "${args[@]}"
+        "$python" -B "$SWARM_PLAN_SOURCE/.github/comment.py" "$SWARM_PLAN_PROGRAM" "$SWARM_PLAN_FOLDER" "${args[@]}"

@@ -1,26 +1,50 @@
-# A job for GitLab CI that checks stack files and shows what it finds in merge requests.
+# A job for GitLab CI that checks stack files and shows the findings in merge requests.
 variables:
   # More arguments of `swarm-plan check`, such as paths or `--nodes nodes.yml`.
   SWARM_PLAN_ARGS: ""
-  # An image with `swarm-plan`, or with pip to install it.
-  SWARM_PLAN_IMAGE: python:3.13-slim
+  # The names of the variables of the stack, separated by spaces. swarm-plan sees no other variables of the job.
+  SWARM_PLAN_VARIABLES: ""
+  # "true" checks the images in their registries, as with `--images`.
+  SWARM_PLAN_CHECK_IMAGES: "false"
+  # An image that has Git, and either `swarm-plan` or the tools for the command below.
+  SWARM_PLAN_IMAGE: rust:1
+  # The command that installs swarm-plan if the image lacks it. For a published release and an image with
+  # Python, use: pip install swarm-plan==0.1.0
+  SWARM_PLAN_INSTALL: cargo install --quiet --locked --root .swarm-plan --git https://github.com/OWNER/swarm-plan --tag v0.1.0 swarm-plan
 
+# The job has no `rules`, so it joins the pipelines that the project already has. A rule without `if` would
+# also match merge request events, and start a second pipeline.
 swarm-plan:
   stage: test
   image:
     name: $SWARM_PLAN_IMAGE
     entrypoint: [""]
+  cache:
+    key: swarm-plan-v0.1.0
+    paths: [.swarm-plan]
+    when: always
   before_script:
-    - command -v swarm-plan || pip install --quiet --disable-pip-version-check swarm-plan==0.1.0
+    - export PATH="$PATH:$PWD/.swarm-plan/bin"
+    - command -v swarm-plan || $SWARM_PLAN_INSTALL
+    - |
+      # Runs swarm-plan without the tokens of the job, which a merge request could put into a stack file.
+      isolated() {
+        set -- swarm-plan "$@"
+        for _name in PATH HOME CI_PROJECT_DIR DOCKER_HOST DOCKER_CONTEXT DOCKER_CONFIG DOCKER_CERT_PATH \
+          DOCKER_TLS_VERIFY SSH_AUTH_SOCK SSL_CERT_FILE SSL_CERT_DIR HTTP_PROXY HTTPS_PROXY NO_PROXY \
+          http_proxy https_proxy no_proxy $SWARM_PLAN_VARIABLES; do
+          if _value=$(printenv "$_name"); then set -- "$_name=$_value" "$@"; fi
+        done
+        env -i "$@"
+      }
   script:
-    - swarm-plan check $SWARM_PLAN_ARGS --format gitlab > gl-code-quality-report.json || code=$?
-    - swarm-plan check $SWARM_PLAN_ARGS --format junit > swarm-plan.xml || true
-    - swarm-plan check $SWARM_PLAN_ARGS || true
+    - if [ "$SWARM_PLAN_CHECK_IMAGES" = true ]; then SWARM_PLAN_ARGS="$SWARM_PLAN_ARGS --images"; fi
+    - isolated check $SWARM_PLAN_ARGS --format gitlab > gl-code-quality-report.json || code=$?
+    - isolated check $SWARM_PLAN_ARGS --format junit > swarm-plan.xml || true
+    - isolated check $SWARM_PLAN_ARGS || true
     - exit ${code:-0}
   artifacts:
     when: always
     reports:
       codequality: gl-code-quality-report.json
       junit: swarm-plan.xml
-  rules:
-    - changes: ["**/*.yml", "**/*.yaml", "**/*.env", "**/swarm-plan.toml"]

@@ -9,6 +9,8 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 
 use serde_json::{Value, json};
+use swarm_plan::source::SourceId;
+use swarm_plan::yaml::{self, Node};
 use tempfile::TempDir;
 
 use crate::support::root;
@@ -77,6 +79,14 @@ struct Job {
 
 const STACK: &str = "services: {web: {image: \"nginx:1.26\"}, api: {image: \"shop/api:1\"}}\n";
 
+/// The variables of the job, of which the workflow passes only `TAG` to the stack.
+const VARIABLES: [(&str, &str); 3] =
+    [("SWARM_PLAN_VARIABLES", "TOKEN TAG"), ("TAG", "1.27"), ("DEPLOY_HOST", "internal")];
+
+/// A stack that tries to print the variables of the job.
+const PRYING: &str = "services: {web: {image: \"nginx:$TAG\", \
+                      networks: [\"${TOKEN:-no}-${DEPLOY_HOST:-no}-$TAG\"]}}\n";
+
 impl Job {
     fn new() -> Self {
         let folder = tempfile::tempdir().unwrap();
@@ -107,6 +117,7 @@ impl Job {
     fn run(&self) -> Output {
         let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan"));
         let mut python = Command::new("python3");
+        python.arg("-B").envs(VARIABLES);
         python.arg(root().join(".github/comment.py")).arg(program).arg("infra");
         python
             .current_dir(self.folder.path())
@@ -161,13 +172,13 @@ fn a_fork_that_may_not_write_is_told_in_the_summary() {
     assert!(summary.contains("could not write its comment: GitHub answered 403"), "{summary}");
 }
 
-/// The lines of the README as GitLab runs them.
+/// Runs the lines of the manual as GitLab does.
 #[test]
 fn a_merge_request_gets_a_note() {
     let job = Job::new();
     fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
-    let readme = fs::read_to_string(root().join("README.md")).unwrap();
-    let script = readme.split("```yaml\nscript:\n").nth(1).unwrap().split("```").next().unwrap();
+    let page = fs::read_to_string(root().join("docs/ci.md")).unwrap();
+    let script = page.split("```yaml\nscript:\n").nth(1).unwrap().split("```").next().unwrap();
     let script = script.replace("\n    ", " ").replace("  - ", "");
     let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan")).parent().unwrap();
     let mut shell = Command::new("sh");
@@ -179,4 +190,60 @@ fn a_merge_request_gets_a_note() {
     assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
     let notes = job.comments();
     assert!(notes.len() == 1 && notes[0].contains("1 service restarts"), "{notes:?}");
+}
+
+#[test]
+fn the_comment_sees_only_the_listed_variables() {
+    let job = Job::new();
+    fs::write(job.path("stack.yml"), PRYING).unwrap();
+    job.run();
+    assert!(job.comments()[0].contains("no-no-1.27"), "{:?}", job.comments());
+}
+
+/// Returns the lines of a script in a CI file, which is a string or a list of strings.
+fn script(node: &Node) -> String {
+    let lines = node.as_list().unwrap_or(std::slice::from_ref(node));
+    lines.iter().map(|it| format!("{}\n", it.as_text().unwrap())).collect()
+}
+
+fn ci_file(name: &str) -> Node {
+    yaml::parse(SourceId::default(), &fs::read_to_string(root().join(name)).unwrap()).root
+}
+
+/// Runs a CI script with a stand-in for the program, which records its arguments and variables.
+fn calls(shell: &str, script: &str, variables: &[(&str, &str)]) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    let (program, log) = (folder.path().join("swarm-plan"), folder.path().join("calls"));
+    let create = r#"echo '#!/bin/sh
+{ echo "$*"; env; } >> calls' > swarm-plan; chmod +x swarm-plan"#;
+    let mut command = Command::new(shell);
+    command.args(["-ec", &format!("{create}\n{script}")]).current_dir(folder.path()).env_clear();
+    command.env("PATH", format!("{}:{}", folder.path().display(), std::env::var("PATH").unwrap()));
+    command.env("SWARM_PLAN_PROGRAM", program).env("SWARM_PLAN_SOURCE", root());
+    let done = command.envs(VARIABLES).envs(variables.iter().copied()).output().unwrap();
+    assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
+    fs::read_to_string(log).unwrap()
+}
+
+#[test]
+fn the_action_passes_only_its_inputs() {
+    let action = ci_file("action.yml");
+    let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
+    let inputs = [("SWARM_PLAN_IMAGES", "true"), ("SWARM_PLAN_VARIABLES", "TAG\n NAME=a b=c\n")];
+    let calls = calls("bash", &script(steps[1].get("run").unwrap()), &inputs);
+    assert!(calls.starts_with("check --images --format github\n"), "{calls}");
+    assert!(calls.contains("TAG=1.27\n") && calls.contains("NAME=a b=c\n"), "{calls}");
+    assert!(!calls.contains("DEPLOY_HOST"), "{calls}");
+}
+
+#[test]
+fn the_gitlab_job_passes_only_its_variables_and_starts_no_pipeline() {
+    let file = ci_file(".gitlab/swarm-plan.yml");
+    let job = file.get("swarm-plan").unwrap();
+    assert!(job.get("rules").is_none() && file.get("workflow").is_none());
+    let lines = ["before_script", "script"].map(|it| script(job.get(it).unwrap())).concat();
+    let calls = calls("sh", &lines, &[("SWARM_PLAN_CHECK_IMAGES", "true"), ("CI_JOB_TOKEN", "a")]);
+    assert!(calls.starts_with("check --images --format gitlab\n"), "{calls}");
+    assert!(calls.contains("TAG=1.27\n"), "{calls}");
+    assert!(!calls.contains("DEPLOY_HOST") && !calls.contains("CI_JOB_TOKEN"), "{calls}");
 }
