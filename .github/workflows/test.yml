@@ -1,0 +1,44 @@
+# Runs the tests on the three systems that releases are built for.
+name: test
+on:
+  push:
+    branches: [main]
+  pull_request:
+permissions: {}
+defaults: {run: {shell: bash}}
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {runner: ubuntu-24.04, targets: ""}
+          - {runner: macos-latest, targets: ""}
+          # The integration tests use Unix sockets and file modes.
+          - {runner: windows-latest, targets: --lib}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    permissions: {contents: read}
+    steps:
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false}
+      - name: Run the tests
+        env:
+          TARGETS: ${{ matrix.targets }}
+        run: cargo test --locked --workspace --no-fail-fast ${TARGETS:+"$TARGETS"}
+      - name: Resolve paths on the real file system
+        run: |
+          mkdir -p "$RUNNER_TEMP/shop/stacks" "$RUNNER_TEMP/shop/secrets"
+          echo example > "$RUNNER_TEMP/shop/secrets/key.txt"
+          echo LEVEL=info > "$RUNNER_TEMP/shop/app.env"
+          cat > "$RUNNER_TEMP/shop/stacks/stack.yml" << 'YAML'
+          services:
+            web: {image: "nginx:1.27", env_file: ../app.env, secrets: [key]}
+          secrets:
+            key: {file: ../secrets/key.txt}
+          YAML
+          cargo run --locked -- specs -c "$RUNNER_TEMP/shop/stacks/stack.yml" > "$RUNNER_TEMP/specs.json"
+          grep LEVEL=info "$RUNNER_TEMP/specs.json"
