@@ -1,4 +1,5 @@
-//! Where a command writes. A reader who has seen enough, such as `head`, is no error.
+//! Standard output and standard error. Both pass through `output::redact`. A closed pipe, as after `head`,
+//! is not an error.
 
 use std::io::{self, BufWriter, IsTerminal, Write};
 use std::panic::PanicHookInfo;
@@ -7,6 +8,7 @@ use termcolor::{Ansi, ColorSpec, NoColor, WriteColor};
 
 use crate::cli::args::Color;
 use crate::cli::error::Error;
+use crate::output::redact::{self, Redacted};
 use crate::output::{self, Signs, escaped, wrap_to};
 
 /// Standard output, coloured or not.
@@ -14,18 +16,40 @@ pub(super) struct Terminal {
     out: Signs<Box<dyn WriteColor>>,
     /// Whether it shows only ASCII.
     is_plain: bool,
+    on_close: Option<fn()>,
+}
+
+impl Drop for Terminal {
+    fn drop(&mut self) {
+        // `finish` has already reported errors, unless the command failed.
+        let _ = self.out.flush();
+        self.on_close.inspect(|it| it());
+    }
 }
 
 impl Terminal {
     pub(super) fn new(color: Color) -> Self {
-        let out = BufWriter::new(IgnoreClosedPipe(io::stdout()));
+        Self::with_writer(Redacted::new(IgnoreClosedPipe(io::stdout())), color)
+    }
+
+    /// Like `new`, but nothing is redacted. For output that is used as a file, which stars would corrupt.
+    pub(super) fn verbatim(color: Color) -> Self {
+        Self::with_writer(BufWriter::new(IgnoreClosedPipe(io::stdout())), color)
+    }
+
+    /// Sets a function to call after all output is written.
+    pub(super) fn on_close(&mut self, callback: fn()) {
+        self.on_close = Some(callback);
+    }
+
+    fn with_writer(out: impl Write + 'static, color: Color) -> Self {
         let colored = wants_color(color, io::stdout().is_terminal());
         let links = supports_hyperlinks::on(supports_hyperlinks::Stream::Stdout);
         let out: Box<dyn WriteColor> =
             if colored { Box::new(Colored::new(out, links)) } else { Box::new(NoColor::new(out)) };
         let is_plain =
             io::stdout().is_terminal() && !shows_unicode(|name| std::env::var(name).ok());
-        Self { out: Signs::new(out), is_plain }
+        Self { out: Signs::new(out), is_plain, on_close: None }
     }
 
     /// How many columns there are; the usual number where nobody looks.
@@ -66,7 +90,7 @@ impl Terminal {
 
 /// Standard error, coloured or not.
 pub(super) fn errors(color: Color) -> Box<dyn WriteColor> {
-    let out = IgnoreClosedPipe(io::stderr());
+    let out = Redacted::new(IgnoreClosedPipe(io::stderr()));
     if wants_color(color, io::stderr().is_terminal()) {
         Box::new(Colored::new(out, false))
     } else {
@@ -110,12 +134,12 @@ pub(super) fn tell(text: &str) {
     let _ = writeln!(io::stderr(), "{}", fitted(text));
 }
 
-/// What standard error shows of a text: in a terminal, lines that are broken between words.
+/// Returns a message as standard error shows it: escaped, redacted, and wrapped in a terminal.
 fn fitted(text: &str) -> String {
     let size = terminal_size::terminal_size_of(io::stderr());
     let width = size.map_or(usize::MAX, |it| usize::from(it.0.0).max(1));
     let lines = text.lines().map(|it| wrap_to(&escaped(it), 0, 0, width));
-    lines.collect::<Vec<_>>().join("\n")
+    redact::for_log(&lines.collect::<Vec<_>>().join("\n"))
 }
 
 /// Says that the program itself is wrong, and where. Words that were put together at run time stay

@@ -1,23 +1,30 @@
-//! Puts a text into its file: written beside it and renamed, so that it is whole at every moment. A
-//! link stays a link, and a file that is fixed keeps its mode, its owner and its encoding.
+//! Writes files atomically: to a temporary file in the same directory, which is then renamed. After a full
+//! disk or Ctrl-C, a file is either unchanged or complete, and no temporary file remains.
 
 use std::fs::{self, Metadata};
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::{Arc, LazyLock};
 
-use tempfile::NamedTempFile;
+use signal_hook::consts::{SIGINT, SIGTERM};
+use signal_hook::{flag, low_level};
+use tempfile::{Builder, NamedTempFile};
 
 use crate::cli::error::Error;
-use crate::disk::Disk;
 use crate::disk::decode::decode;
+use crate::disk::{Disk, boundary};
+use crate::output::redact;
 use crate::source::Files;
 
-/// Replaces a file's text by another, if it still is what was read.
+/// Replaces the text of a file, and keeps its mode, owner and encoding. A link stays a link.
+///
+/// Fails if the file no longer contains `read`, or is read-only.
 pub(super) fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
     let path = fs::canonicalize(path)?;
     let metadata = fs::metadata(&path)?;
     if !metadata.is_file() {
-        return Err(io::Error::new(ErrorKind::Unsupported, "it is not a regular file"));
+        return Err(not_regular());
     }
     if metadata.permissions().readonly() {
         return Err(io::Error::new(ErrorKind::PermissionDenied, "the file is read-only"));
@@ -29,38 +36,129 @@ pub(super) fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
             "another program changed it meanwhile; run the command again",
         ));
     }
-    let folder = path.parent().unwrap_or(Path::new("."));
-    let mut beside = NamedTempFile::new_in(folder)?;
-    beside.write_all(&bytes)?;
-    keep_owner(&metadata, beside.path())?;
-    beside.as_file().set_permissions(metadata.permissions())?;
-    beside.as_file().sync_all()?;
-    beside.persist(&path)?;
+    atomically(&path, &bytes, Readers::Owner, |file| {
+        keep_owner(&metadata, file.path())?;
+        file.as_file().set_permissions(metadata.permissions())?;
+        Ok(file.persist(&path).map(drop)?)
+    })
+}
+
+/// Writes a report that only its owner can read, without the values of secret variables. Replaces an
+/// existing file.
+pub(super) fn private(path: &Path, text: &str) -> Result<(), Error> {
+    overwrite(path, redact::without_secrets(text).as_bytes(), Readers::Owner)
+        .map_err(|source| Error::Create { path: path.to_owned(), source })
+}
+
+/// Writes a file with the usual permissions. Replaces an existing file.
+pub(super) fn public(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    overwrite(path, bytes, Readers::All)
+}
+
+/// Creates a file with the usual permissions. Fails with `AlreadyExists` if the path exists.
+pub(super) fn create(path: &Path, text: &str) -> io::Result<()> {
+    // Checked first, so that the result is the same in a read-only directory.
+    if path.symlink_metadata().is_ok() {
+        return Err(ErrorKind::AlreadyExists.into());
+    }
+    atomically(path, text.as_bytes(), Readers::All, |it| {
+        Ok(it.persist_noclobber(path).map(drop)?)
+    })
+}
+
+fn overwrite(path: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
+    let resolved = fs::canonicalize(path);
+    let target = resolved.as_deref().unwrap_or(path);
+    if target.exists() && !target.is_file() {
+        return Err(not_regular());
+    }
+    check_inside(target)?;
+    atomically(target, bytes, readers, |it| Ok(it.persist(target).map(drop)?))
+}
+
+/// Fails if a path leads to a file outside the repository that the command line does not name.
+pub(super) fn check_inside(path: &Path) -> io::Result<()> {
+    if boundary::is_outside(path) {
+        let text =
+            "it is outside the repository; to change it, name its real path on the command line";
+        return Err(io::Error::new(ErrorKind::PermissionDenied, text));
+    }
     Ok(())
 }
 
-/// Writes a file anew, whole at every moment; nobody else may read it.
-pub(super) fn private(path: &Path, text: &str) -> Result<(), Error> {
-    let failed = |source| Error::Create { path: path.to_owned(), source };
-    let there = fs::canonicalize(path);
-    let target = there.as_deref().unwrap_or(path);
-    if target.exists() && !target.is_file() {
-        let text = "it is not a regular file";
-        return Err(failed(io::Error::new(ErrorKind::Unsupported, text)));
-    }
-    let folder = target.parent().filter(|it| !it.as_os_str().is_empty());
-    // Such a file is made for its owner alone.
-    let write = || {
-        let mut beside = NamedTempFile::new_in(folder.unwrap_or(Path::new(".")))?;
-        beside.write_all(text.as_bytes())?;
-        beside.as_file().sync_all()?;
-        beside.persist(target)?;
-        Ok(())
-    };
-    write().map_err(failed)
+fn not_regular() -> io::Error {
+    io::Error::new(ErrorKind::Unsupported, "it is not a regular file")
 }
 
-/// The text in the encoding that the file had.
+/// The users who can read a new file on Unix.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Readers {
+    Owner,
+    /// All users that the umask allows.
+    All,
+}
+
+/// Writes a temporary file next to `path` and passes it to `rename`. On an error, the file is removed.
+fn atomically(
+    path: &Path,
+    bytes: &[u8],
+    readers: Readers,
+    rename: impl FnOnce(NamedTempFile) -> io::Result<()>,
+) -> io::Result<()> {
+    let directory = path.parent().filter(|it| !it.as_os_str().is_empty());
+    let mut options = fs::OpenOptions::new();
+    options.write(true).create_new(true);
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(
+        &mut options,
+        if readers == Readers::All { 0o666 } else { 0o600 },
+    );
+    #[cfg(not(unix))]
+    let _ = readers;
+    uninterrupted(|| {
+        let directory = directory.unwrap_or(Path::new("."));
+        let mut file = Builder::new().make_in(directory, |it| options.open(it))?;
+        // The errors of the inner file do not mention the temporary name.
+        file.as_file_mut().write_all(bytes)?;
+        file.as_file().sync_all()?;
+        rename(file)
+    })
+}
+
+/// The state shared with the signal handlers.
+struct Signals {
+    /// Whether a signal ends the process immediately.
+    is_idle: Arc<AtomicBool>,
+    /// The number of a signal that arrived during a write, or 0.
+    pending: Arc<AtomicUsize>,
+}
+
+/// Runs `work`, and delays Ctrl-C and `SIGTERM` until it is done. Files are written by one thread.
+fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {
+    static SIGNALS: LazyLock<Signals> = LazyLock::new(|| {
+        let signals = Signals { is_idle: Arc::new(AtomicBool::new(true)), pending: Arc::default() };
+        for signal in [SIGINT, SIGTERM] {
+            // Without the handlers, a write is still atomic.
+            let _ = flag::register_conditional_default(signal, signals.is_idle.clone()).and_then(
+                |_| flag::register_usize(signal, signals.pending.clone(), signal as usize),
+            );
+        }
+        // With a handler, a write over the file size limit fails instead of ending the process.
+        #[cfg(unix)]
+        let _ = flag::register(signal_hook::consts::SIGXFSZ, Arc::default());
+        signals
+    });
+    SIGNALS.is_idle.store(false, Ordering::SeqCst);
+    let result = work();
+    SIGNALS.is_idle.store(true, Ordering::SeqCst);
+    let signal = SIGNALS.pending.load(Ordering::SeqCst);
+    if signal != 0 {
+        let _ = low_level::emulate_default_handler(signal as i32);
+    }
+    result
+}
+
+/// Encodes a text like the previous content of its file.
 fn encode(text: &str, before: &[u8]) -> Vec<u8> {
     let wide = |mark: [u8; 2], bytes: fn(u16) -> [u8; 2]| {
         mark.into_iter().chain(text.encode_utf16().flat_map(bytes)).collect()
@@ -97,14 +195,14 @@ mod tests {
     use super::{encode, replace};
 
     #[test]
-    fn a_text_keeps_its_encoding() {
+    fn the_encoding_is_kept() {
         assert_eq!(encode("aä", b"x"), "aä".as_bytes());
         assert_eq!(encode("a", b"\xff\xfex\0"), b"\xff\xfea\0");
         assert_eq!(encode("a", b"\xfe\xff\0x"), b"\xfe\xff\0a");
     }
 
     #[test]
-    fn a_file_that_changed_meanwhile_stays() {
+    fn a_file_that_changed_meanwhile_is_not_replaced() {
         let folder = tempfile::tempdir().expect("a folder");
         let path = folder.path().join("stack.yml");
         std::fs::write(&path, "new").expect("a file");

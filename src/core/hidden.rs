@@ -62,7 +62,7 @@ impl Clues {
     pub fn of(stack: &Stack, environment: &Environment) -> Self {
         let mut spans: Vec<Span> = stack.exposures.iter().map(|it| it.span).collect();
         let misread =
-            !stack.incomplete.is_empty() || stack.problems.iter().any(|it| !is_elsewhere(&it.fact));
+            !stack.incomplete.is_empty() || stack.problems.iter().any(|it| !is_harmless(&it.fact));
         let unread = stack.problems.iter().any(|it| matches!(it.fact, Fact::Interpolation { .. }));
         let mut files = Vec::new();
         for file in &stack.files {
@@ -178,11 +178,12 @@ fn given_in_lines(text: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// Whether a problem is one of what a text refers to, and the text itself reads as it is meant.
-fn is_elsewhere(kind: &Fact) -> bool {
+/// Returns whether the file is still read as its author meant it, despite this problem.
+fn is_harmless(kind: &Fact) -> bool {
     matches!(
         kind,
-        Fact::EnvFileMissing { .. }
+        Fact::DeprecatedKey { .. }
+            | Fact::EnvFileMissing { .. }
             | Fact::ExternalMissing { .. }
             | Fact::FileSize { .. }
             | Fact::FileUnreadable { .. }

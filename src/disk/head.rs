@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use crate::disk::git;
+use crate::disk::{git, read_regular};
 
 /// Is another one once a commit is made or checked out. The same for every folder without a repository.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,10 +19,8 @@ impl Head {
     /// What the repository at `root` has now.
     pub fn of(root: &Path) -> Self {
         let Some(folder) = git::folder(root) else { return Self::default() };
-        let text = fs::read(folder.join("HEAD")).unwrap_or_default();
-        // A second work tree has its branches where the first has them.
-        let common = fs::read_to_string(folder.join("commondir"));
-        let common = common.map_or(folder.clone(), |it| folder.join(it.trim_end()));
+        let text = read_regular(&folder.join("HEAD")).unwrap_or_default();
+        let common = git::common_folder(&folder);
         let branch = str::from_utf8(&text).ok().and_then(|it| it.trim_end().strip_prefix("ref: "));
         let mut files = vec![
             folder.join("logs/HEAD"),

@@ -1,14 +1,16 @@
-//! Files from the disk: regular ones only, so that nothing ever blocks, and none of absurd size.
-//! `/dev/null` is an empty file.
+//! Access to the disk. Only regular files of limited size are read, so that no read blocks. `/dev/null` is
+//! an empty file.
 
 mod ahead;
 pub mod base;
+pub(crate) mod boundary;
 pub mod clock;
 pub mod decode;
 pub mod discover;
 pub mod env_file;
 mod git;
 mod head;
+mod ignores;
 mod path;
 mod remembered;
 pub mod revision;
@@ -38,11 +40,9 @@ const NOTHING: &str = "/dev/null";
 
 impl Files for Disk {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        let size = self.size(path)?;
-        if path == Path::new(NOTHING) {
-            return Ok(Vec::new());
-        }
-        read_all(File::open(path)?, size)
+        let content = read_regular(path)?;
+        boundary::observe(path, &content);
+        Ok(content)
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
@@ -51,7 +51,7 @@ impl Files for Disk {
             return Err(ErrorKind::IsADirectory.into());
         }
         if !metadata.is_file() && path != Path::new(NOTHING) {
-            // A pipe would block until somebody writes to it.
+            // Opening a named pipe blocks until it has a writer.
             return Err(io::Error::new(ErrorKind::Unsupported, "not a regular file"));
         }
         Ok(metadata.len())
@@ -62,8 +62,17 @@ impl Files for Disk {
     }
 
     fn is_ignored(&self, path: &Path) -> bool {
-        git::is_ignored(path)
+        ignores::is_ignored(path)
     }
+}
+
+/// Reads a regular file of at most [`LARGEST`] bytes. Use it directly only for content that is never printed.
+fn read_regular(path: &Path) -> io::Result<Vec<u8>> {
+    let size = Disk.size(path)?;
+    if path == Path::new(NOTHING) {
+        return Ok(Vec::new());
+    }
+    read_all(File::open(path)?, size)
 }
 
 /// Whether a path stands for what another program writes, as a shell makes one of `<(…)`.

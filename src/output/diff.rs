@@ -15,18 +15,36 @@ const CONTEXT: usize = 3;
 
 /// Writes the difference of a file's old and new text.
 pub fn write_diff(name: &str, old: &str, new: &str, out: &mut dyn WriteColor) -> io::Result<()> {
-    let (old, new) = (lines(old), lines(new));
+    write_starred_diff(name, [old, new], [old, new], out)
+}
+
+/// Writes the difference of the old and new `texts`, but prints the lines of their [`starred`] forms. The two
+/// sides can hide different parts of an unchanged line, which must not look like a change.
+pub(crate) fn write_starred_diff(
+    name: &str,
+    texts: [&str; 2],
+    starred: [&str; 2],
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let ([old, new], [old_shown, new_shown]) = (texts.map(lines), starred.map(lines));
     line(out, &bold(), &format!("--- {name}"))?;
     line(out, &bold(), &format!("+++ {name}"))?;
     for hunk in similar::group_diff_ops(steps(&old, &new), CONTEXT) {
         line(out, &color(Color::Cyan), &header(&hunk))?;
         for step in &hunk {
+            let before = old_shown.get(step.old_range()).unwrap_or_default();
+            let after = new_shown.get(step.new_range()).unwrap_or_default();
             if step.tag() == DiffTag::Equal {
-                write_lines(' ', &ColorSpec::new(), &old[step.old_range()], out)?;
-                continue;
+                // A line that either side hides stays hidden.
+                let sides = old[step.old_range()].iter().zip(before.iter().zip(after));
+                let context: Vec<&str> = sides
+                    .map(|(text, (before, after))| if before == text { *after } else { *before })
+                    .collect();
+                write_lines(' ', &ColorSpec::new(), &context, out)?;
+            } else {
+                write_lines('-', &color(Color::Red), before, out)?;
+                write_lines('+', &color(Color::Green), after, out)?;
             }
-            write_lines('-', &color(Color::Red), &old[step.old_range()], out)?;
-            write_lines('+', &color(Color::Green), &new[step.new_range()], out)?;
         }
     }
     Ok(())

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use unicode_width::UnicodeWidthChar;
 
-use crate::output::escape;
+use crate::output::{escape, redact};
 use crate::source::{Source, Span};
 
 /// One line of a text, as it is shown.
@@ -43,6 +43,10 @@ pub(super) fn lines(
     });
     let mut shown: Vec<_> = shown.collect();
     shown.sort_by_key(|it| (it.line, it.index));
+    let whole = places.first().map(|(_, span)| Span::new(span.source, 0, source.text.len()));
+    let whole =
+        whole.filter(|_| redact::is_outside(&source.text)).inspect(|_| redact::note_hidden());
+    let hidden = if whole.is_some() { whole.as_slice() } else { hidden };
     let by_line = shown.chunk_by(|one, other| one.line == other.line);
     by_line.map(|it| line(source, it, hidden, most)).collect()
 }

@@ -6,12 +6,14 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::output::{CheckView, Checked, escaped, place};
+use crate::output::{CheckView, Checked, escaped, place, redact};
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     for stack in report.stacks {
         for it in stack.diagnostics {
-            writeln!(out, "{}", annotation(report, stack, it))?;
+            let command = annotation(report, stack, it);
+            redact::allow_command(&command);
+            writeln!(out, "{command}")?;
         }
     }
     Ok(())

@@ -7,7 +7,7 @@ use aho_corasick::{AhoCorasick, MatchKind};
 use rustc_hash::FxHashSet;
 
 use crate::diagnostic::Diagnostic;
-use crate::output::Checked;
+use crate::output::{Checked, redact};
 use crate::source::{SourceId, Span};
 use crate::suppression::Silenced;
 use crate::value::quote::quote;
@@ -59,10 +59,18 @@ pub fn masked(stack: &Checked, text: &str) -> String {
     text
 }
 
-/// What [`masked`] does, for many texts.
+/// Like [`masked`], but for many values. Also hides the values of env files outside the repository, which
+/// can be too short or too common for [`redact`] to recognize.
 pub(in crate::output) fn veil<'a>(stack: &'a Checked) -> Box<dyn Fn(&str) -> String + 'a> {
     let mask = Mask::of(stack);
+    let texts = stack.sources.all().map(|(_, source)| source.text.as_str());
+    let outside: FxHashSet<&str> =
+        texts.filter(|it| redact::is_outside(it)).flat_map(redact::assigned_values).collect();
     Box::new(move |text| {
+        if outside.contains(text) {
+            redact::note_hidden();
+            return "*".repeat(text.chars().count());
+        }
         let mut text = text.to_owned();
         if let Some(mask) = &mask {
             mask.text(&mut text);

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use crate::cli::args::Global;
+use crate::cli::args::{Color, Global};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::done::Done;
 use crate::cli::error::Error;
@@ -87,6 +87,13 @@ impl Fixes {
         let files = ready.files.clone();
         let mut analyze = |sources: &mut Sources| ready.analyze(sources);
         let fixed = fix::fix(&before, &files, self.most, &mut analyze);
+        // Checked for all files first, so that a stack is never fixed only in part.
+        for (path, file) in paths.iter().zip(&files) {
+            if text(&before, *file) != text(&fixed.sources, *file) {
+                write::check_inside(path)
+                    .map_err(|source| Error::Fix { path: path.clone(), source })?;
+            }
+        }
         let clues = self.clues(&ready, &fixed.analysis.stack);
         if fixed.applied.iter().any(|it| it.safety == Safety::Unsafe) {
             ready.sources = before.clone();
@@ -126,7 +133,11 @@ impl Fixes {
         for (path, file) in paths.iter().zip(files) {
             let (old, new) = (text(before, *file), text(&fixed.sources, *file));
             if deploy::is_stdin(path) {
-                write!(terminal.out(), "{new}")?;
+                // This is the user's own file, which redaction would corrupt.
+                terminal.finish()?;
+                let mut out = Terminal::verbatim(Color::Never);
+                write!(out.out(), "{new}")?;
+                out.finish()?;
             } else if old != new {
                 write::replace(path, old, new)
                     .map_err(|source| Error::Fix { path: path.clone(), source })?;
@@ -160,7 +171,8 @@ impl Fixes {
             let name = shown(Path::new(&before.get(file).name));
             let old = output::starred(before, file, &hidden_before.spans);
             let new = output::starred(&fixed.sources, file, &hidden.spans);
-            output::write_diff(&name, &old, &new, terminal.out())?;
+            let texts = [text(before, file), text(&fixed.sources, file)];
+            output::write_starred_diff(&name, texts, [&old, &new], terminal.out())?;
             self.files.insert(PathBuf::from(name));
         }
         Ok(())

@@ -1,9 +1,12 @@
-//! For how many services fixes are tried out. Each try places the whole stack again, so trying them for
-//! all would grow with the square of a large stack.
+//! Limits on the size of a plan, and on the number of services for which fixes are tried. Each try places the
+//! whole stack again, so trying all would take quadratic time.
+
+use std::collections::BTreeMap;
 
 use crate::cluster::Cluster;
 use crate::plan::Plan;
 use crate::plan::service::Service;
+use crate::swarm::spec::{Mode, Specs};
 
 /// Up to so many services, and so many nodes and tasks, they are tried for all.
 const SMALL: (usize, usize) = (50, 500);
@@ -41,4 +44,30 @@ impl Plan<'_> {
         let stuck = self.updates.iter().filter(|it| it.never_ends()).count();
         (self.pending.len().max(stuck) > most).then_some(most)
     }
+}
+
+/// The largest number of tasks that a command plans. A task takes about 2 KB in the HTML report.
+const MAX_TASKS: u64 = 500_000;
+
+/// Returns a message that names the largest service if a plan would have too many tasks to fit in memory.
+#[doc(hidden)]
+pub fn too_many_tasks(specs: &Specs, cluster: &Cluster) -> Option<String> {
+    let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
+    for task in cluster.tasks.iter().flatten() {
+        *counts.entry(&task.service.value).or_default() += task.count;
+    }
+    for spec in specs.services.values() {
+        let wanted = match &spec.mode {
+            Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
+            Mode::ReplicatedJob(mode) => mode.max_concurrent.unwrap_or(1),
+            Mode::Global(_) | Mode::GlobalJob(_) => cluster.nodes.len() as u64,
+        };
+        let count = counts.entry(&spec.name).or_default();
+        *count = wanted.max(*count);
+    }
+    let total = counts.values().fold(0, |sum: u64, count| sum.saturating_add(*count));
+    let (name, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
+    (total > MAX_TASKS).then(|| {
+        format!("cannot plan more than {MAX_TASKS} tasks, and service `{name}` has {count}")
+    })
 }

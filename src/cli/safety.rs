@@ -1,0 +1,87 @@
+//! Sets up the protection of the output from the command line: see `output::redact` and `disk::boundary`.
+
+use std::env;
+use std::ffi::OsString;
+use std::path::PathBuf;
+use std::sync::LazyLock;
+
+use clap::CommandFactory;
+
+use crate::cli::command::{Arguments, Command};
+use crate::cli::terminal::{self, Terminal};
+use crate::disk::boundary::{self, NamedPaths};
+use crate::disk::shown;
+use crate::output::{redact, shortened};
+
+/// The options that name a stack or its settings, as positional arguments do.
+const PROJECT_OPTIONS: [&str; 2] = ["files", "settings"];
+
+/// Turns the protection on, and returns standard output for the command.
+pub(super) fn start(arguments: &Arguments) -> Terminal {
+    let color = arguments.global.color;
+    let mut terminal = match arguments.command {
+        Command::Lsp { .. } | Command::Completions(_) | Command::Man(_) | Command::Schema(_) => {
+            return Terminal::verbatim(color);
+        }
+        // Their output is deployed. Stars would silently become the password.
+        Command::Config(_) | Command::Specs(_) => Terminal::verbatim(color),
+        _ => Terminal::new(color),
+    };
+    let text = |it: OsString| it.to_string_lossy().into_owned();
+    let variables = env::vars_os().map(|(name, value)| (text(name), text(value)));
+    let words: Vec<_> =
+        env::args_os().chain(env::current_dir().map(Into::into)).map(text).collect();
+    redact::enable(variables, &words.join(" "), || COMMAND_LINE.shows_secrets);
+    boundary::enforce(|| NamedPaths {
+        projects: COMMAND_LINE.paths.projects.clone(),
+        files: COMMAND_LINE.paths.files.clone(),
+    });
+    if !arguments.global.quiet {
+        terminal.on_close(explain_stars);
+    }
+    terminal
+}
+
+/// Explains why the output has stars in place of the content of some files.
+fn explain_stars() {
+    let mut files: Vec<_> = redact::hidden_files().iter().map(|it| shown(it)).collect();
+    files.sort_unstable();
+    if !files.is_empty() {
+        terminal::complain(&format!(
+            "content from outside the repository is shown as stars: {}; to see it, name the file \
+             on the command line, or add `--show-secrets`",
+            shortened(&files, 3, "and")
+        ));
+    }
+}
+
+/// The parts of the command line that all commands have in common.
+#[derive(Default)]
+struct CommandLine {
+    paths: NamedPaths,
+    shows_secrets: bool,
+}
+
+/// Most runs never need it, so the arguments are parsed again on first use.
+static COMMAND_LINE: LazyLock<CommandLine> = LazyLock::new(|| {
+    let mut found = CommandLine::default();
+    let mut root = Arguments::command();
+    let Ok(matches) = root.try_get_matches_from_mut(env::args_os()) else { return found };
+    let mut level = Some((&root, &matches));
+    while let Some((command, matches)) = level {
+        for argument in command.get_arguments() {
+            let id = argument.get_id().as_str();
+            if id == "show_secrets" {
+                found.shows_secrets |= matches.get_flag(id);
+            } else if argument.is_positional() || PROJECT_OPTIONS.contains(&id) {
+                let values = matches.try_get_raw(id).ok().flatten();
+                found.paths.projects.extend(values.into_iter().flatten().map(PathBuf::from));
+            } else if let Ok(Some(paths)) = matches.try_get_many::<PathBuf>(id) {
+                found.paths.files.extend(paths.cloned());
+            }
+        }
+        let next = matches.subcommand();
+        level = next.and_then(|(name, matches)| Some((command.find_subcommand(name)?, matches)));
+    }
+    found
+});

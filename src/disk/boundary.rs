@@ -1,0 +1,100 @@
+//! The boundary between the repository and the rest of the machine.
+//!
+//! A pull request can name any file: in `env_file`, in the settings, or through a link. Such a file is read,
+//! because Docker would read it, but its content is not printed and `--fix` does not change it. Every read
+//! passes through [`observe`], so no command has to remember the rule. Only the command-line program sets a
+//! boundary.
+
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+use std::{env, fs};
+
+use crate::disk::decode::decode;
+use crate::disk::{absolute, clean, git};
+use crate::output::redact;
+
+/// The paths on the command line.
+#[derive(Debug, Default)]
+pub(crate) struct NamedPaths {
+    /// Stack files, directories and settings. The files around them are trusted too.
+    pub projects: Vec<PathBuf>,
+    /// Other files, such as inventories and env files.
+    pub files: Vec<PathBuf>,
+}
+
+struct Boundary {
+    /// The canonical root of the repository.
+    root: PathBuf,
+    named: fn() -> NamedPaths,
+    /// The canonical files and directories that the command line allows in addition.
+    allowed: OnceLock<Vec<PathBuf>>,
+}
+
+static BOUNDARY: OnceLock<Boundary> = OnceLock::new();
+
+/// Sets the boundary to the repository of the current directory. Without one, uses the checkout of a CI job
+/// or the repository of the first named stack. If there is none of these, no file is outside.
+pub(crate) fn enforce(named: fn() -> NamedPaths) {
+    let repository = |path: &Path| Some(git::root_of(&clean(&absolute(path).ok()?))?.to_owned());
+    let checkout = || ["GITHUB_WORKSPACE", "CI_PROJECT_DIR"].into_iter().find_map(env::var_os);
+    let root = repository(Path::new("."))
+        .or_else(|| checkout().map(PathBuf::from))
+        .or_else(|| repository(named().projects.first()?));
+    if let Some(root) = root.and_then(|it| fs::canonicalize(it).ok()) {
+        BOUNDARY.get_or_init(|| Boundary { root, named, allowed: OnceLock::new() });
+    }
+}
+
+/// Returns whether an existing file is outside the repository and not named on the command line. Links are
+/// followed. `.git` counts as outside, because CI systems store their token there.
+pub(crate) fn is_outside(path: &Path) -> bool {
+    let Some(boundary) = BOUNDARY.get() else { return false };
+    let Ok(path) = fs::canonicalize(path) else { return false };
+    !contains(&boundary.root, &path) && !boundary.allowed().iter().any(|it| contains(it, &path))
+}
+
+/// Keeps the content of a file out of the output if the file is outside the repository.
+pub(super) fn observe(path: &Path, content: &[u8]) {
+    if is_outside(path) {
+        let lossy = |_| String::from_utf8_lossy(content).into_owned();
+        redact::add_outside_file(path, decode(content.to_vec()).unwrap_or_else(lossy));
+    }
+}
+
+/// Returns whether `path` is `top`, or is below it and not in a Git directory.
+fn contains(top: &Path, path: &Path) -> bool {
+    path.strip_prefix(top).is_ok_and(|it| !it.iter().any(|it| it.eq_ignore_ascii_case(".git")))
+}
+
+impl Boundary {
+    fn allowed(&self) -> &[PathBuf] {
+        self.allowed.get_or_init(|| {
+            let NamedPaths { projects, files } = (self.named)();
+            let projects = projects.iter().filter_map(|it| self.resolve(it)).map(surroundings);
+            let mut allowed: Vec<_> =
+                projects.chain(files.iter().filter_map(|it| self.resolve(it))).collect();
+            allowed.sort_unstable();
+            allowed.dedup();
+            allowed
+        })
+    }
+
+    /// Returns the canonical form of a named path, or `None` if the path leads through a link in the
+    /// repository. The repository chooses the target of such a link, not the user.
+    fn resolve(&self, named: &Path) -> Option<PathBuf> {
+        let path = absolute(named).ok()?;
+        let is_link_in_repository = |part: &Path| {
+            let directory = part.parent().and_then(|it| fs::canonicalize(it).ok());
+            part.is_symlink() && directory.is_some_and(|it| it.starts_with(&self.root))
+        };
+        if path.ancestors().any(is_link_in_repository) { None } else { fs::canonicalize(path).ok() }
+    }
+}
+
+/// Returns the repository that contains a path, or else the directory of a file or the directory itself.
+fn surroundings(mut path: PathBuf) -> PathBuf {
+    if !path.is_dir() {
+        path.pop();
+    }
+    git::root_of(&path).unwrap_or(&path).to_owned()
+}

@@ -1,0 +1,106 @@
+//! The rules of `.gitignore` and `.ignore` files.
+//!
+//! The `ignore` crate can read these files itself, but it opens whatever has the name. A named pipe, or a
+//! link to a device, would then block the program or fill its memory. Here only regular files are read.
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, PoisonError, RwLock};
+
+use ignore::gitignore::{Gitignore, GitignoreBuilder};
+use ignore::{Match, WalkBuilder};
+use rustc_hash::FxHashMap;
+
+use crate::disk::{absolute, clean, git, read_regular};
+
+/// Returns a walker that skips ignored files and `.git`, and includes other hidden files.
+pub(super) fn walker(directory: &Path) -> WalkBuilder {
+    let cache = Cache::default();
+    let top = absolute(directory).map(|it| clean(&it)).unwrap_or_default();
+    let global = GitignoreBuilder::new(git::root_of(&top).unwrap_or(&top)).build_global().0;
+    let start = directory.to_owned();
+    let mut walk = WalkBuilder::new(directory);
+    walk.standard_filters(false).follow_links(false).filter_entry(move |entry| {
+        let Ok(below) = entry.path().strip_prefix(&start) else { return true };
+        let is_directory = entry.file_type().is_some_and(|it| it.is_dir());
+        entry.file_name() != ".git" && !cache.excludes(&top.join(below), is_directory, &global)
+    });
+    walk
+}
+
+/// Returns whether the repository around a file ignores it. The nearest matching `.gitignore` decides.
+pub(super) fn is_ignored(path: &Path) -> bool {
+    let Some(root) = path.parent().and_then(git::root_of) else { return false };
+    let directories = path.ancestors().skip(1).take_while(|it| it.starts_with(root));
+    let lists = directories.map(|it| (it, it.join(".gitignore")));
+    let mut verdicts =
+        lists.chain(exclude_file(root).map(|it| (root, it))).map(|(directory, list)| {
+            verdict(&read(directory, &list).matched_path_or_any_parents(path, false))
+        });
+    verdicts.find_map(|it| it).unwrap_or(false)
+}
+
+/// Reads a list of patterns that are relative to `directory`. Like Git, skips what it cannot read.
+fn read(directory: &Path, list: &Path) -> Gitignore {
+    let Ok(bytes) = read_regular(list) else { return Gitignore::empty() };
+    let mut builder = GitignoreBuilder::new(directory);
+    for line in String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').lines() {
+        let _ = builder.add_line(None, line);
+    }
+    builder.build().unwrap_or_else(|_| Gitignore::empty())
+}
+
+/// Returns the path of `info/exclude`, which all work trees of a repository share.
+fn exclude_file(root: &Path) -> Option<PathBuf> {
+    Some(git::common_folder(&git::folder(root)?).join("info/exclude"))
+}
+
+/// Returns whether a match ignores the path, or `None` if no pattern matched.
+fn verdict<T>(found: &Match<T>) -> Option<bool> {
+    (!found.is_none()).then(|| found.is_ignore())
+}
+
+/// The non-empty lists that apply in a directory, nearest first.
+#[derive(Clone, Default)]
+struct Lists {
+    /// From `.ignore` files, which take precedence.
+    own: Vec<Arc<Gitignore>>,
+    /// From `.gitignore` files up to the root of the repository, and from `info/exclude`.
+    git: Vec<Arc<Gitignore>>,
+}
+
+/// The lists of each directory, by its absolute path.
+#[derive(Default)]
+struct Cache(RwLock<FxHashMap<OsString, Arc<Lists>>>);
+
+impl Cache {
+    fn excludes(&self, path: &Path, is_directory: bool, global: &Gitignore) -> bool {
+        let lists = path.parent().map(|it| self.lists(it)).unwrap_or_default();
+        let mut lists = lists.own.iter().chain(&lists.git).map(|it| &**it).chain([global]);
+        lists.find_map(|it| verdict(&it.matched(path, is_directory))).unwrap_or(false)
+    }
+
+    fn lists(&self, directory: &Path) -> Arc<Lists> {
+        let key = directory.as_os_str();
+        if let Some(lists) = self.0.read().unwrap_or_else(PoisonError::into_inner).get(key) {
+            return lists.clone();
+        }
+        let inherited = directory.parent().map(|it| self.lists(it)).unwrap_or_default();
+        let mut lists = Arc::unwrap_or_clone(inherited);
+        let add = |lists: &mut Vec<Arc<Gitignore>>, file: &Path| {
+            let list = read(directory, file);
+            if !list.is_empty() {
+                lists.insert(0, Arc::new(list));
+            }
+        };
+        if let Some(exclude) = exclude_file(directory) {
+            lists.git.clear();
+            add(&mut lists.git, &exclude);
+        }
+        add(&mut lists.git, &directory.join(".gitignore"));
+        add(&mut lists.own, &directory.join(".ignore"));
+        let lists = Arc::new(lists);
+        self.0.write().unwrap_or_else(PoisonError::into_inner).insert(key.into(), lists.clone());
+        lists
+    }
+}

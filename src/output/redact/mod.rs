@@ -1,0 +1,206 @@
+//! The last step before output leaves the program: removes secrets, the content of files outside the
+//! repository, and workflow commands.
+//!
+//! Inputs are registered where they are read, and [`Redacted`] filters the finished text of every command
+//! and format. A new message or format therefore cannot leak them. The state belongs to the process, like
+//! standard output itself. Nothing is registered until the command-line program calls [`enable`], so the
+//! library and the language server are not affected.
+
+mod commands;
+mod filter;
+mod words;
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, OnceLock, PoisonError};
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::output::redact::filter::Filter;
+use crate::secret;
+use crate::source::Sources;
+use crate::stack::environment::Environment;
+
+/// Output is filtered when it is flushed, or at the end of a line after this many bytes.
+const BUFFER: usize = 1 << 18;
+
+#[derive(Debug, Default)]
+struct State {
+    filter: Filter,
+    /// The values of each variable that were already examined.
+    variables: FxHashMap<String, FxHashSet<String>>,
+    /// The content of files outside the repository, and the path of each.
+    outside: BTreeMap<String, PathBuf>,
+    /// The workflow commands that the program itself prints.
+    commands: FxHashSet<String>,
+    /// Whether any output was hidden so far.
+    has_hidden: bool,
+}
+
+static STATE: OnceLock<Mutex<State>> = OnceLock::new();
+
+/// Returns whether the user passed `--show-secrets`. Called only if there is something to hide.
+static SHOWS_SECRETS: OnceLock<fn() -> bool> = OnceLock::new();
+
+fn with_state<T>(work: impl FnOnce(&mut State) -> T) -> Option<T> {
+    Some(work(&mut STATE.get()?.lock().unwrap_or_else(PoisonError::into_inner)))
+}
+
+fn shows_secrets() -> bool {
+    SHOWS_SECRETS.get().is_some_and(|it| it())
+}
+
+/// Turns redaction on. Of the process's `variables`, only unmistakable secrets are hidden from the start,
+/// because there is no stack yet to show which words are public. `arguments` are public.
+pub(crate) fn enable(
+    variables: impl Iterator<Item = (String, String)>,
+    arguments: &str,
+    shows_secrets: fn() -> bool,
+) {
+    let mut state = State::default();
+    for (name, value) in variables {
+        for secret in secrets(&name, &value).filter(|it| filter::is_unique(it)) {
+            state.filter.add_value(secret, true);
+        }
+    }
+    state.filter.add_public(arguments);
+    SHOWS_SECRETS.get_or_init(|| shows_secrets);
+    STATE.get_or_init(|| Mutex::new(state));
+}
+
+/// Returns the parts of a variable's value that are secret.
+fn secrets<'v>(name: &str, value: &'v str) -> impl Iterator<Item = &'v str> + use<'v> {
+    let mut found: Vec<_> = if name == "DOCKER_AUTH_CONFIG" {
+        let fields = value.split('"').collect::<Vec<_>>();
+        let is_secret = |key| ["auth", "password", "identitytoken", "registrytoken"].contains(&key);
+        fields.windows(3).filter(|it| is_secret(it[0])).map(|it| it[2]).collect()
+    } else {
+        Vec::new()
+    };
+    found.extend(secret::in_variable(name, value).into_iter().map(|it| &value[it]));
+    found.into_iter()
+}
+
+/// Registers a stack before it is loaded: its secret variables are hidden from now on, and the words of its
+/// name and its files are public.
+pub(crate) fn add_stack(name: &str, environment: &Environment, sources: &Sources) {
+    with_state(|state| {
+        for (variable, value) in environment.iter() {
+            if state.variables.get(variable).is_some_and(|it| it.contains(value)) {
+                continue;
+            }
+            state.variables.entry(variable.clone()).or_default().insert(value.clone());
+            secrets(variable, value).for_each(|it| state.filter.add_secret(it));
+        }
+        state.filter.add_public(name);
+        for (_, source) in sources.all() {
+            state.filter.add_public(&source.name);
+            if !state.outside.contains_key(&source.text) {
+                state.filter.add_public(&source.text);
+            }
+        }
+    });
+}
+
+/// Hides the content of a file outside the repository.
+pub(crate) fn add_outside_file(path: &Path, text: String) {
+    with_state(|state| {
+        if text.is_empty() || state.outside.contains_key(&text) {
+            return;
+        }
+        state.filter.add_words(&text);
+        assigned_values(&text).for_each(|it| state.filter.add_value(it, false));
+        state.filter.add_public(&path.to_string_lossy());
+        state.outside.insert(text, path.to_owned());
+    });
+}
+
+/// Returns the values of the `NAME=value` lines in a text.
+pub(super) fn assigned_values(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().filter_map(|it| Some(it.split_once('=')?.1)).filter(|it| !it.is_empty())
+}
+
+/// Returns whether a text is the content of a file outside the repository, which must not be quoted.
+pub(super) fn is_outside(text: &str) -> bool {
+    with_state(|it| it.outside.contains_key(text)) == Some(true) && !shows_secrets()
+}
+
+/// Records that a format left out content for which [`is_outside`] is true.
+pub(super) fn note_hidden() {
+    with_state(|it| it.has_hidden = true);
+}
+
+/// Returns the files outside the repository that were read, or nothing if no output was hidden.
+pub(crate) fn hidden_files() -> Vec<PathBuf> {
+    let paths = with_state(|it| it.outside.values().filter(|_| it.has_hidden).cloned().collect());
+    paths.unwrap_or_default()
+}
+
+/// Lets one line through as a workflow command.
+pub(super) fn allow_command(line: &str) {
+    with_state(|it| it.commands.insert(line.to_owned()));
+}
+
+/// Returns a text without secrets and without the content of files outside the repository.
+pub(crate) fn without_secrets(text: &str) -> Cow<'_, str> {
+    match with_state(|it| it.filter.apply(text)) {
+        Some(Cow::Owned(hidden)) if !shows_secrets() => {
+            note_hidden();
+            Cow::Owned(hidden)
+        }
+        _ => Cow::Borrowed(text),
+    }
+}
+
+/// Like [`without_secrets`], but also escapes workflow commands, for text that can end up in a log.
+pub(crate) fn for_log(text: &str) -> String {
+    let is_allowed = |line: &str| with_state(|it| it.commands.contains(line)) == Some(true);
+    without_secrets(&commands::defused(text, is_allowed)).into_owned()
+}
+
+/// A buffered writer that applies [`for_log`]. It flushes when it is dropped.
+pub(crate) struct Redacted<W: Write> {
+    out: W,
+    buffer: Vec<u8>,
+}
+
+impl<W: Write> Redacted<W> {
+    pub(crate) fn new(out: W) -> Self {
+        Self { out, buffer: Vec::new() }
+    }
+
+    fn write_buffer(&mut self, length: usize) -> io::Result<()> {
+        let text = for_log(&String::from_utf8_lossy(&self.buffer[..length]));
+        self.buffer.drain(..length);
+        self.out.write_all(text.as_bytes())
+    }
+}
+
+impl<W: Write> Write for Redacted<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let before = self.buffer.len();
+        self.buffer.extend_from_slice(bytes);
+        if self.buffer.len() > BUFFER
+            && let Some(end) = memchr::memrchr(b'\n', bytes)
+        {
+            self.write_buffer(before + end + 1)?;
+        }
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        if !self.buffer.is_empty() {
+            self.write_buffer(self.buffer.len())?;
+        }
+        self.out.flush()
+    }
+}
+
+impl<W: Write> Drop for Redacted<W> {
+    fn drop(&mut self) {
+        // Callers that need the error flush first.
+        let _ = self.flush();
+    }
+}
