@@ -3,7 +3,7 @@
 use std::fs;
 use std::process::Stdio;
 
-use super::{Repository, STACK};
+use super::{NODES, Repository, STACK};
 
 fn names(repository: &Repository) -> Vec<String> {
     let entries = fs::read_dir(repository.path("")).unwrap();
@@ -123,5 +123,18 @@ fn a_preview_shows_only_the_lines_that_a_fix_changes() {
         let mut changed = out.lines().skip(2).filter(|it| it.starts_with(['-', '+'])).peekable();
         assert!(changed.peek().is_some() && out.contains(fix), "{out}");
         assert!(changed.all(|it| !it.contains("secrets")), "{out}");
+    }
+}
+
+#[test]
+fn millions_of_replicas_are_refused_by_name() {
+    let repository = Repository::new();
+    repository.write("nodes.yml", NODES);
+    for replicas in ["4000000", "9223372036854775807"] {
+        repository.write("stack.yml", STACK.replace("2}", &format!("{replicas}}}")));
+        for command in ["plan", "diff --git HEAD -n nodes.yml"] {
+            let said = repository.run(command);
+            assert!(said.code == 2 && said.err.contains("`shop_web`"), "{command}: {said:?}");
+        }
     }
 }

@@ -143,7 +143,9 @@ fn a_secret_in_any_position_appears_in_no_format() {
             let one = dice.index(formats.len());
             let chosen =
                 if number("ALL_FORMATS").is_some() { formats } else { &formats[one..=one] };
-            chosen.iter().for_each(|it| assert_hidden(it, &token));
+            for arguments in chosen {
+                assert_hidden(arguments, &token);
+            }
         }
         accepted.push(edit.clone());
         repository.write("stack.yml", replaced(&accepted));
