@@ -13,9 +13,13 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
+from isolated import environment
+
 MOST = 65_000  # GitHub takes 65,536 characters.
 API = os.environ.get("GITHUB_API_URL", "https://api.github.com")
 REPOSITORY = os.environ.get("GITHUB_REPOSITORY", "")
+# Removed from the environment, so that no other program inherits it.
+TOKEN = os.environ.pop("TOKEN", "")
 
 
 def tell(text):
@@ -43,7 +47,7 @@ def base(pull):
 
 def report(program, *args):
     """What swarm-plan writes for a comment; none where it cannot do its work, which it says in the log."""
-    done = subprocess.run([program, *args, "--format", "markdown"], stdout=subprocess.PIPE)
+    done = subprocess.run([program, *args, "--format", "markdown"], stdout=subprocess.PIPE, env=environment())
     return done.stdout.decode() if done.returncode < 2 else None
 
 
@@ -60,7 +64,7 @@ def fitting(parts):
 
 def call(method, path, body=None):
     """Asks GitHub's API."""
-    headers = {"Accept": "application/vnd.github+json", "Authorization": f"Bearer {os.environ['TOKEN']}"}
+    headers = {"Accept": "application/vnd.github+json", "Authorization": f"Bearer {TOKEN}"}
     data = None if body is None else json.dumps({"body": body}).encode()
     request = urllib.request.Request(f"{API}/repos/{REPOSITORY}/{path}", data, headers, method=method)
     with urllib.request.urlopen(request, timeout=30) as answer:
@@ -87,7 +91,8 @@ def main():
         return tell("swarm-plan writes its comment only in workflows `on: pull_request`.")
     parts = [report(program, "check", *args)]
     commit = base(pull)
-    parts.append(report(program, "diff", "--git", commit) if commit else None)
+    images = [it for it in args if it == "--images"]
+    parts.append(report(program, "diff", "--git", commit, *images) if commit else None)
     parts = [it for it in parts if it]
     if not parts:
         return tell("swarm-plan has nothing to write into its comment; the job's log says why.")

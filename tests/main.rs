@@ -44,6 +44,7 @@ mod released;
 mod repositories;
 mod rules;
 mod running;
+mod safety;
 mod settings;
 mod shells;
 mod stacks;

@@ -122,7 +122,7 @@ fn pages(command: &Command, folder: &Path) -> Result<(), Error> {
         man.render(&mut text)?;
         exit_codes(&mut text)?;
         fs::create_dir_all(folder)?;
-        fs::write(&path, text)
+        crate::cli::write::public(&path, &text)
     };
     write().map_err(|source| Error::Create { path: path.clone(), source })?;
     let mut shown = command.get_subcommands().filter(|it| !it.is_hide_set());

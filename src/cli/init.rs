@@ -4,8 +4,7 @@
 use clap::Args;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
-use std::fs::OpenOptions;
-use std::io::{self, ErrorKind, Write};
+use std::io::ErrorKind;
 use std::path::Path;
 use std::path::PathBuf;
 
@@ -19,6 +18,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal::Terminal;
 use crate::deploy;
+use crate::cli::write;
 use crate::output::escaped;
 use crate::project::name_of;
 use crate::project::{Origin, Project};
@@ -58,7 +58,7 @@ pub(super) fn run(
     let settings = settings.replace(GIVEN, &given(project));
     for (name, text) in [("swarm-plan.toml", settings.as_str()), ("nodes.yml", NODES)] {
         let path = args.folder.join(name);
-        match create(&path, text) {
+        match write::create(&path, text) {
             Ok(()) => writeln!(out, "wrote {}", shown(&path))?,
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {
                 writeln!(out, "kept {}", shown(&path))?;
@@ -110,10 +110,4 @@ fn given(project: &Project) -> String {
     } else {
         format!("given = {}\n", list(&names.iter().map(|it| json!(it)).collect::<Vec<_>>()))
     }
-}
-
-/// Creates a file that is not there, whoever else tries the same.
-fn create(path: &Path, text: &str) -> io::Result<()> {
-    let mut file = OpenOptions::new().write(true).create_new(true).open(path)?;
-    file.write_all(text.as_bytes())
 }

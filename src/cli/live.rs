@@ -9,7 +9,7 @@ use crate::cli::terminal;
 use crate::cluster::snapshot::Snapshot;
 use crate::cluster::{Cluster, Kind, Problem, inventory};
 use crate::deploy::Swarm;
-use crate::engine::{self, Surroundings, Target};
+use crate::engine;
 use crate::source::SourceId;
 
 /// The running swarm, if `--live` asks for it.
@@ -33,15 +33,9 @@ pub(super) fn asked_for(
     Ok(None)
 }
 
-/// The manager that the options name.
-pub(super) fn target(args: &Engine) -> Result<Target, Error> {
-    let around = Surroundings::of_the_process();
-    Ok(Target::find(args.host.as_deref(), args.context.as_deref(), &around)?)
-}
-
 /// Asks a swarm, and says what it does not show.
 pub(super) fn snapshot(args: &Engine, global: &Global) -> Result<Snapshot, Error> {
-    let target = target(args)?;
+    let target = args.target()?;
     let found = engine::read(&target)?;
     for it in found.unknown.iter().filter(|_| !global.quiet) {
         let (list, status) = (it.list, it.status);

@@ -27,6 +27,7 @@ mod project;
 mod refusal;
 mod rules;
 mod running_stacks;
+mod safety;
 mod schema;
 mod snapshot;
 mod specs;
@@ -45,7 +46,6 @@ use std::process::ExitCode;
 use clap::CommandFactory;
 
 use crate::cli::command::{Arguments, Command};
-use crate::cli::terminal::Terminal;
 
 pub use crate::disk::Disk;
 pub use error::Error;
@@ -67,7 +67,7 @@ pub fn main() -> ExitCode {
 }
 
 fn run(arguments: Arguments) -> ExitCode {
-    let mut terminal = Terminal::new(arguments.global.color);
+    let mut terminal = safety::start(&arguments);
     let global = &arguments.global;
     let done = match arguments.command {
         Command::Check(args) => check::run(&args, global, &mut terminal),

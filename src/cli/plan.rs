@@ -108,7 +108,7 @@ pub(super) fn run(
     let mut cluster =
         swarm::nodes(&deploys, &args.stack, &args.live, &mut projects, global)?.cluster;
     let manager = match cluster.running.as_deref().filter(|_| args.live.live) {
-        Some(running) => Some((live::target(&args.live.engine)?, running.clone())),
+        Some(running) => Some((args.live.engine.target()?, running.clone())),
         None => None,
     };
     images::enable(&mut deploys, args.deploy.images, manager, global.quiet);
@@ -124,6 +124,9 @@ pub(super) fn run(
     let (together, is_accepted) = swarm::prepare(deploys, cluster, &args.stack)?;
     if together.members.is_empty() {
         return Ok(Outcome::Findings);
+    }
+    if let Some(message) = plan::too_many_tasks(&together.specs, &together.cluster) {
+        return Err(Error::usage(message));
     }
     policy.min_available = together.min_available();
     let title = swarm::title(&together);

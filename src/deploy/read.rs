@@ -9,6 +9,7 @@ use crate::deploy::{Deploy, Error, Inputs, variables};
 use crate::disk::decode::decode;
 use crate::disk::{self, Disk};
 use crate::engine::may_hide_objects;
+use crate::output::redact;
 use crate::project::WithMade;
 use crate::source::{Files, Sources};
 use crate::stack::environment::Environment;
@@ -116,6 +117,7 @@ impl Deploy {
         let (cluster, inventory) = self.read_nodes(workspace, &mut sources)?.unzip();
         let existing = self.existing_in(cluster.as_ref());
         let release = self.levels.docker(cluster.as_ref());
+        redact::add_stack(&name, &environment, &sources);
         let inputs = Inputs {
             sources,
             files,

@@ -4,10 +4,10 @@ use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc;
 
-use ignore::{DirEntry, WalkBuilder, WalkState};
+use ignore::{DirEntry, WalkState};
 
-use crate::disk::Disk;
 use crate::disk::decode::decode;
+use crate::disk::{Disk, ignores};
 use crate::source::{Files, SourceId};
 use crate::yaml::{self, Document, Node};
 
@@ -34,7 +34,7 @@ pub enum Kind {
 /// passed over.
 pub fn discover(folder: &Path) -> Found {
     let (send, receive) = mpsc::channel();
-    let walk = WalkBuilder::new(folder).require_git(false).follow_links(false).build_parallel();
+    let walk = ignores::walker(folder).hidden(true).build_parallel();
     walk.run(|| {
         let send = send.clone();
         Box::new(move |entry| {

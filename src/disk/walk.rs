@@ -5,9 +5,10 @@ use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::sync::mpsc;
 
+use ignore::WalkState;
 use ignore::gitignore::Gitignore;
-use ignore::{WalkBuilder, WalkState};
 
+use crate::disk::ignores;
 use crate::source::without_number;
 
 /// Names what is passed over, in a repository or not.
@@ -18,10 +19,7 @@ const IGNORE: &str = ".ignore";
 /// over; so are names that are no text.
 pub fn files(folder: &Path) -> (Vec<String>, Vec<String>) {
     let (send, receive) = mpsc::channel();
-    let mut walk = WalkBuilder::new(folder);
-    walk.require_git(false).follow_links(false).hidden(false);
-    walk.filter_entry(|it| it.file_name() != ".git");
-    walk.build_parallel().run(|| {
+    ignores::walker(folder).build_parallel().run(|| {
         let send = send.clone();
         Box::new(move |entry| {
             let seen = match entry {

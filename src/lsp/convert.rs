@@ -130,6 +130,12 @@ impl Lines {
 pub(super) fn path_of(uri: &Uri) -> PathBuf {
     let Some(rest) = uri.0.strip_prefix("file:") else { return PathBuf::from(&uri.0) };
     let rest = match rest.strip_prefix("//") {
+        // On Windows, `file://server/share/…` is a network path.
+        Some(host)
+            if cfg!(windows) && !host.starts_with('/') && !host.starts_with("localhost/") =>
+        {
+            rest
+        }
         // A host's name, as in `file://localhost/…`, says nothing here.
         Some(rest) => rest.find('/').map_or("/", |at| &rest[at..]),
         None => rest,
@@ -148,6 +154,7 @@ pub(super) fn uri_of(path: &Path) -> Uri {
     }
     let mut text = String::from("file://");
     let path = if cfg!(windows) { format!("/{}", path.replace('\\', "/")) } else { path.into() };
+    let path = path.strip_prefix("///").filter(|_| cfg!(windows)).unwrap_or(&path);
     for byte in path.bytes() {
         if byte.is_ascii_alphanumeric() || b"-._~/".contains(&byte) {
             text.push(char::from(byte));

@@ -11,10 +11,11 @@ use crate::cli::{plan as planning, refusal, terminal};
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
 use crate::deploy::compare::{self, OldState, Options};
-use crate::deploy::{Deploy, Inputs, Workspace};
+use crate::deploy::{Contents, Deploy, Inputs, Workspace};
 use crate::disk::shown;
 use crate::not_checked::NotChecked;
 use crate::output::{Review, Reviewed};
+use crate::plan;
 
 /// Compares a stack and passes the result to `show`. Returns `None` after reporting that Docker
 /// refuses the new side.
@@ -28,6 +29,12 @@ pub(super) fn compare<T>(
     let inputs = new.read()?;
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
+    }
+    if let Some(cluster) = &inputs.cluster {
+        let specs = inputs.prepare_with(&mut inputs.sources.clone(), Contents::Unread).specs;
+        if let Some(message) = plan::too_many_tasks(&specs, cluster) {
+            return Err(Error::usage(message));
+        }
     }
     let old = old_state(old, &inputs, args, global)?;
     let required = inputs.deploy.levels.policy();

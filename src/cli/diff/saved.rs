@@ -1,27 +1,21 @@
 //! Saved changes: written to a file, and compared with what a deploy would change now.
 
 use std::collections::BTreeSet;
-use std::io::Write;
 use std::path::Path;
 
 use serde_json::Value;
-use tempfile::NamedTempFile;
 use termcolor::NoColor;
 
 use crate::cli::error::Error;
 use crate::cli::error::shown;
+use crate::cli::write;
 use crate::deploy;
-use crate::output::{PlanFormat, Reviewed, View};
+use crate::output::{PlanFormat, Reviewed, View, redact};
 use crate::source::read_json;
 
 /// Writes the document, whole at every moment.
 pub(super) fn save(path: &Path, comparison: &Reviewed) -> Result<(), Error> {
-    let failed = |source| Error::Create { path: path.to_owned(), source };
-    let folder = path.parent().filter(|it| !it.as_os_str().is_empty());
-    let mut beside = NamedTempFile::new_in(folder.unwrap_or(Path::new("."))).map_err(failed)?;
-    beside.write_all(document(comparison)?.as_bytes()).map_err(failed)?;
-    beside.persist(path).map_err(|it| failed(it.error))?;
-    Ok(())
+    write::private(path, &document(comparison)?)
 }
 
 /// What is no more as it was saved, in words; empty where everything is.
@@ -78,5 +72,5 @@ fn facts_of(steps: &Value) -> Value {
 fn document(comparison: &Reviewed) -> Result<String, Error> {
     let mut text = NoColor::new(Vec::new());
     comparison.show(PlanFormat::Json, View::default(), &mut text)?;
-    Ok(String::from_utf8_lossy(text.get_ref()).into_owned())
+    Ok(redact::without_secrets(&String::from_utf8_lossy(text.get_ref())).into_owned())
 }

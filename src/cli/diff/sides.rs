@@ -79,7 +79,7 @@ pub(super) fn sides(
     }
     let old = swarm(&mut deploys, args, global)?;
     if let Old::Live(snapshot) = &old {
-        let manager = (live::target(&args.live.engine)?, Running::of_snapshot(snapshot));
+        let manager = (args.live.engine.target()?, Running::of_snapshot(snapshot));
         images::enable(&mut deploys, args.deploy.images, Some(manager), global.quiet);
     }
     neighbors::introduce(&mut deploys, false, &Workspace::disk());

@@ -132,7 +132,8 @@ impl<'a> Manager<'a> {
         if existing.is_empty() {
             return Ok(Answers::default());
         }
-        let tasks = self.session.need(List::TasksOf(&existing))?;
+        let mut tasks = self.session.need(List::TasksOf(&existing))?;
+        crate::cluster::hide::in_task_errors(&values, &mut tasks, |_| "***".to_owned());
         let current = self.session.need(List::CurrentTasksOf(&existing))?;
         Ok(Answers {
             services,

@@ -46,6 +46,8 @@ pub use brief::brief;
 pub use capacity::{Capacity, Limit};
 pub use crash::Crash;
 pub use deploy::refusal;
+#[doc(hidden)]
+pub use effort::too_many_tasks;
 pub use failure::{Failure, Hit, Lost, Move, Outcome};
 pub use fix::{Fix, Remedy};
 pub use job::Job;

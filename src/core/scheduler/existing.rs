@@ -11,7 +11,7 @@ use crate::swarm::spec::{Mode, ServiceSpec};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of tasks in one schedule. Additional tasks are not simulated.
-pub(super) const MAX_TASKS: u64 = 4_000_000;
+pub(super) const MAX_TASKS: u64 = 1_000_000;
 
 /// A task that exists before the deploy.
 #[derive(Clone, Debug)]

@@ -237,9 +237,11 @@ impl<'a> Work<'_, 'a> {
         let is_told = |it: &&diff::Remark| !matches!(it, diff::Remark::UsedBy { .. });
         let reason = self.comparison.review.image_reasons.get(&it.name);
         let reason = reason.filter(|_| it.object == Object::Service).map(|it| self.veil.text(it));
-        let told = it.remarks.iter().filter(is_told).filter_map(note).chain(reason.clone()).collect();
+        let more = it.service_notes.iter().map(|it| self.veil.text(&service_note::sentence(it)));
+        let more = more.chain(reason);
+        let told = it.remarks.iter().filter(is_told).filter_map(note).chain(more.clone()).collect();
         let advice = advice::advice(self.comparison.diff, it);
-        let notes = it.remarks.iter().filter_map(note).chain(reason).chain(advice.clone()).collect();
+        let notes = it.remarks.iter().filter_map(note).chain(more).chain(advice.clone()).collect();
         Change {
             object: it.object.word(),
             name: &it.name,
