@@ -15,6 +15,8 @@ pub(super) enum Kind {
     Document,
     /// A program in another language, `package.json` included.
     Code,
+    /// TOML or JSON that only a deploy tool gives meaning to.
+    Data,
 }
 
 /// Folders with copies of others' files.
@@ -60,7 +62,7 @@ pub(super) fn kind(path: &str) -> Option<Kind> {
         Some(("", _)) | None => (name, ""),
         Some(it) => it,
     };
-    let kind = match ending {
+    let kind = match ending.to_ascii_lowercase().as_str() {
         "yml" | "yaml" => Kind::Yaml,
         "sh" | "bash" | "zsh" | "ksh" | "fish" | "ps1" | "bat" | "cmd" => Kind::Shell,
         "mk" | "make" => Kind::Make,
@@ -74,6 +76,8 @@ pub(super) fn kind(path: &str) -> Option<Kind> {
         {
             Kind::Code
         }
+        "toml" => Kind::Data,
+        "json" if path.contains("template") || path.contains("portainer") => Kind::Data,
         "" => match name.to_ascii_lowercase().as_str() {
             "makefile" | "gnumakefile" => Kind::Make,
             "justfile" | ".justfile" => Kind::Just,

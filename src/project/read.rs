@@ -9,13 +9,11 @@ use crate::disk::discover;
 use crate::project::deployment::{LeftOut, Reason};
 use crate::project::kind::{Kind, kind};
 use crate::project::path;
-use crate::project::script::{self, Script};
+use crate::project::script::budget::MAX_SCRIPT;
+use crate::project::script::{self, Script, read_script};
 use crate::project::stack_file::StackFile;
 use crate::project::tree::Tree;
 use crate::tools::{DOKPLOY_NETWORK, Tool};
-
-/// Larger files hold no deploy commands and are no stacks.
-const SIZE: u64 = 1 << 20;
 
 const THREADS: usize = 4;
 
@@ -71,10 +69,14 @@ enum Found {
 }
 
 fn one(tree: &Tree, path: &str, kind: Kind) -> Option<(String, Found)> {
-    if tree.texts.size(&tree.path(path)).is_ok_and(|it| it > SIZE) {
+    // A large file is read only if its name shows that it is a script, so that it can be reported.
+    let is_script = matches!(kind, Kind::Make | Kind::Just)
+        || kind == Kind::Shell && path::name(path).contains('.');
+    if !is_script && tree.texts.size(&tree.path(path)).is_ok_and(|it| it > MAX_SCRIPT as u64) {
         return None;
     }
-    let text = tree.text(path)?;
+    let exact = (kind == Kind::Yaml).then(|| tree.text(path)).flatten();
+    let text = exact.or_else(|| read_script(tree, path))?;
     if kind == Kind::Yaml
         && let Some(stack_file) = (!tree.is_asked(path))
             .then(|| StackFile::glance(&text))
@@ -84,14 +86,14 @@ fn one(tree: &Tree, path: &str, kind: Kind) -> Option<(String, Found)> {
         return Some((path.to_owned(), Found::StackFile(stack_file, sign(&text))));
     }
     let mentions_deploy = script::mentions_deploy(&text)
-        || kind == Kind::Yaml && script::lists(path, &text)
+        || script::lists(path, kind, &text)
         // What Compose starts is no stack, and what it renders may be one.
-        || kind != Kind::Document && memmem::find(text.as_bytes(), b"compose").is_some();
+        || !matches!(kind, Kind::Document | Kind::Data) && memmem::find(text.as_bytes(), b"compose").is_some();
     let may_start = match kind {
         Kind::Yaml => path.starts_with('.'),
         Kind::Document => path::name(path).to_lowercase().starts_with("readme"),
         Kind::Shell | Kind::Make | Kind::Just => true,
-        Kind::Terraform | Kind::Code => false,
+        Kind::Terraform | Kind::Code | Kind::Data => false,
     };
     if !mentions_deploy && may_start {
         let script = Script { path: path.to_owned(), kind, text };

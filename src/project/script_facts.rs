@@ -1,10 +1,13 @@
 //! What the texts of a repository say about its stacks.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
+use crate::project::path;
 use crate::project::placeholder;
+use crate::project::script::budget::{Budget, SEARCH};
 use crate::project::shell::{FileEdit, Output, Source, State};
-use crate::tools::Method;
+use crate::tools::{Login, Method};
 
 /// In the order of the texts.
 #[derive(Debug, Default)]
@@ -22,6 +25,9 @@ pub(super) struct ScriptFacts {
     pub(super) edits: Vec<FileEdit>,
     /// The paths of the scripts that exceeded the budget. They can deploy more than was found.
     pub(super) over_budget: Vec<String>,
+    /// The logins so far in the file that is being read.
+    pub(super) logins: Vec<Login>,
+    pub(super) budget: Rc<Budget>,
 }
 
 /// A text that deploys, and where its lines stand.
@@ -76,6 +82,11 @@ impl Place {
         Self { path: path.to_owned(), is_document: false, text: text.to_owned(), lines }
     }
 
+    /// Returns the place of an entry in a list of stacks. The line counts from one.
+    pub(super) fn line_of(path: &str, line: usize) -> Self {
+        Self { path: path.to_owned(), lines: vec![line], ..Self::default() }
+    }
+
     /// The line of the file where the command at a byte offset names its deploy.
     fn line(&self, at: usize) -> usize {
         let at = at.min(self.text.len());
@@ -88,7 +99,11 @@ impl Place {
 }
 
 impl ScriptFacts {
-    pub(super) fn made(&mut self, place: &Place, file: Source, from: Output) {
+    pub(super) fn made(&mut self, place: &Place, file: Source, mut from: Output) {
+        if !self.budget.spend(256 + file.path.len() + from.size()) {
+            return;
+        }
+        from.processing.saved_as.push(path::name(&file.path).to_owned());
         if file.path == placeholder::variable("GITHUB_ENV", None) {
             let lines =
                 from.text.iter().flat_map(|it| it.lines()).filter_map(|it| it.split_once('='));
@@ -99,6 +114,7 @@ impl ScriptFacts {
         }
     }
 
+    /// Records a deploy whose command starts at the byte offset `at`, unless the budget is exceeded.
     pub(super) fn deploy(
         &mut self,
         place: &Place,
@@ -106,7 +122,21 @@ impl ScriptFacts {
         state: &State,
         name: Option<String>,
         files: Vec<Wanted>,
-    ) {
+        mut method: Method,
+    ) -> Option<&mut Deploy> {
+        let file_costs = files.iter().map(|file| match file {
+            Wanted::File(Source { path, .. }) | Wanted::Exact(path) => SEARCH / 4 + 64 * path.len(),
+            Wanted::Printed(output) => SEARCH / 4 + 64 * output.size(),
+        });
+        let cost = SEARCH / 2 + state.size() / 2 + at / 16 + 64 * self.logins.len();
+        if !self.budget.spend(cost + file_costs.sum::<usize>()) {
+            return None;
+        }
+        // The values in a document are examples.
+        if !place.is_document {
+            method.variables = state.known_values();
+        }
+        method.logins.clone_from(&self.logins);
         self.deploys.push(Deploy {
             path: place.path.clone(),
             line: place.line(at),
@@ -114,10 +144,11 @@ impl ScriptFacts {
             name,
             files,
             env_files: state.env_files.clone(),
-            given: state.given.clone(),
+            given: BTreeSet::clone(&state.given),
             others: state.others,
-            method: Method::default(),
+            method,
             partial: None,
         });
+        self.deploys.last_mut()
     }
 }

@@ -42,6 +42,13 @@ pub(crate) struct Flags {
 }
 
 impl Flags {
+    /// The defaults of `docker stack deploy`.
+    pub(crate) const DOCKER: Self = Self {
+        prune: Some(false),
+        resolve_image: Some(ResolveImage::Always),
+        with_registry_auth: Some(false),
+    };
+
     /// Returns these flags, with the unknown ones taken from `other`.
     pub(crate) fn or(self, other: Self) -> Self {
         Self {

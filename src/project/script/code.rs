@@ -1,6 +1,7 @@
 //! Programs in other languages: the commands that stand in their strings and lists.
 
 use crate::project::placeholder;
+use crate::project::script::budget::Budget;
 use crate::project::script::{Script, mentions_deploy, start};
 use crate::project::script_facts::{Place, ScriptFacts};
 use crate::project::shell::{Runner, State, is_name};
@@ -13,11 +14,12 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     let lines: Vec<&str> = script.text.lines().collect();
     let state = constants(&script.path, &lines);
     let mut at = 0;
-    while at < lines.len() {
-        let (code, used) = match block(&lines[at..]).or_else(|| command(&lines[at..])) {
-            Some(it) => it,
-            None => (String::new(), 1),
-        };
+    while at < lines.len() && !facts.budget.is_exceeded() {
+        let (code, used) =
+            match block(&lines[at..], &facts.budget).or_else(|| command(&lines[at..])) {
+                Some(it) => it,
+                None => (String::new(), 1),
+            };
         if !code.is_empty() {
             let count = code.split('\n').count();
             let numbers = (0..count).map(|it| at + 1 + if count > 1 { it } else { 0 });
@@ -51,7 +53,7 @@ fn constants(path: &str, lines: &[&str]) -> State {
 }
 
 /// A string of several lines: between `'''`, `"""`, or in a here-document.
-fn block(lines: &[&str]) -> Option<(String, usize)> {
+fn block(lines: &[&str], budget: &Budget) -> Option<(String, usize)> {
     let first = lines[0];
     let quote = ["'''", "\"\"\""].into_iter().find(|it| first.matches(it).count() == 1);
     let here = first
@@ -64,6 +66,7 @@ fn block(lines: &[&str]) -> Option<(String, usize)> {
         .iter()
         .skip(1)
         .take(400)
+        .take_while(|it| budget.spend(it.len()))
         .position(|it| if quote.is_some() { it.contains(end) } else { it.trim() == end })?;
     let start = quote.map_or("", |it| first.split_once(it).map_or("", |it| it.1));
     let inner = [start].into_iter().chain(lines[1..=length].iter().copied());
@@ -112,7 +115,8 @@ fn gathered(lines: &[&str]) -> (String, usize) {
 
 /// A list of words: `["docker", "stack", "deploy", "-c", file, name]`.
 fn listed(lines: &[&str]) -> (String, usize) {
-    let start = lines[0].find("stack").map_or(0, |it| it - 1);
+    let before = lines[0].split("stack").next().unwrap_or_default();
+    let start = before.char_indices().next_back().map_or(0, |it| it.0);
     let (mut words, mut word, mut quote, mut depth) = (Vec::new(), String::new(), None, 0_i32);
     let mut used = 0;
     'lines: for line in lines.iter().take(30) {

@@ -1,16 +1,17 @@
 //! Texts for people: the commands in their code blocks.
 
 use crate::project::placeholder;
+use crate::project::script::text::Dialect;
 use crate::project::script::{Script, mentions_deploy, start, starts};
 use crate::project::script_facts::{Place, ScriptFacts};
-use crate::project::shell::Runner;
+use crate::project::shell::{Runner, State};
 use crate::project::world::World;
 
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let mut state = start(&script.path);
     let folders = state.folders.clone();
-    for block in blocks(&script.text) {
-        let text: String = block.iter().map(|it| it.1.clone() + "\n").collect();
+    for (dialect, block) in blocks(&script.text) {
+        let text = dialect.translate(block.iter().map(|it| it.1.clone() + "\n").collect());
         let lines = block.iter().map(|it| it.0).collect();
         if !mentions_deploy(&text)
             && !starts(world, &text)
@@ -23,7 +24,10 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
             Place { path: script.path.clone(), is_document: true, text: text.clone(), lines };
         state.folders.clone_from(&folders);
         let after = Runner::new(world, &place, facts).script(state.clone(), &text);
-        state.given.extend(after.iter().flat_map(|it| it.given.clone()));
+        if !facts.budget.spend(after.iter().map(State::size).sum::<usize>() / 4) {
+            return;
+        }
+        state.given.extend(after.iter().flat_map(|it| it.given.iter().cloned()));
         if let Some(it) = after.first() {
             state.env_files.clone_from(&it.env_files);
             state.others |= it.others;
@@ -31,9 +35,13 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     }
 }
 
-/// Fenced and indented blocks, and code within a line; each line with its number.
-fn blocks(text: &str) -> Vec<Vec<(usize, String)>> {
-    let mut blocks: Vec<Vec<(usize, String)>> = Vec::new();
+/// Lines of code with their numbers.
+type Block = (Dialect, Vec<(usize, String)>);
+
+/// Returns the fenced and indented blocks, and the inline code that mentions a deploy.
+fn blocks(text: &str) -> Vec<Block> {
+    let mut blocks: Vec<Block> = Vec::new();
+    let mut dialect = Dialect::Posix;
     let (mut fence, mut is_open): (Option<&str>, bool) = (None, false);
     for (at, line) in text.lines().enumerate() {
         let trimmed = line.trim_start();
@@ -41,6 +49,7 @@ fn blocks(text: &str) -> Vec<Vec<(usize, String)>> {
         // ```code``` in one line is no fence.
         if let Some(mark) = mark.filter(|it| !trimmed[3..].contains(*it)) {
             fence = if fence.is_some() { None } else { Some(mark) };
+            dialect = Dialect::from_name(trimmed[3..].trim());
             is_open = false;
             continue;
         }
@@ -53,8 +62,8 @@ fn blocks(text: &str) -> Vec<Vec<(usize, String)>> {
         let Some(code) = code else { continue };
         let entry = (at + 1, placeholders(code));
         match blocks.last_mut() {
-            Some(block) if is_open => block.push(entry),
-            _ => blocks.push(vec![entry]),
+            Some((_, block)) if is_open => block.push(entry),
+            _ => blocks.push((dialect, vec![entry])),
         }
         is_open = fence.is_some() || line.starts_with("    ") || line.starts_with('\t');
     }
@@ -67,7 +76,7 @@ fn placeholders(line: &str) -> String {
     while let Some(start) = rest.find(['<', '[']) {
         let close = if rest[start..].starts_with('<') { '>' } else { ']' };
         let inner = &rest[start + 1..];
-        let end = inner.find(close).filter(|end| {
+        let end = inner.bytes().take(100).position(|it| char::from(it) == close).filter(|end| {
             let name = &inner[..*end];
             name.starts_with(|it: char| it.is_alphabetic())
                 && name.chars().all(|it| it.is_alphanumeric() || " _-./|".contains(it))

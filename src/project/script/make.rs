@@ -1,26 +1,42 @@
 //! Makefiles: each rule's commands, once for each of its targets.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use crate::project::path;
 use crate::project::placeholder;
-use crate::project::script::{Script, start};
+use crate::project::script::budget::{Budget, COMMAND, MAX_VALUE, SEARCH};
+use crate::project::script::{Script, read_script, start, starts};
 use crate::project::script_facts::{Place, ScriptFacts};
 use crate::project::shell::{Runner, State, is_name};
 use crate::project::world::{Among, World};
 
-/// How deep variables may lead to each other, and how many targets of a rule are tried.
+/// The maximum depth of variables that refer to each other.
 const DEPTH: usize = 12;
+
+/// The maximum number of targets of one rule, and of words of one `foreach`.
 const TARGETS: usize = 300;
 
 #[derive(Default)]
 struct Makefile {
-    variables: BTreeMap<String, String>,
+    global: Variables,
+    /// The target-specific variables, by target.
+    specific: BTreeMap<String, Variables>,
     rules: Vec<Rule>,
-    /// What programs see.
-    exported: Vec<String>,
     exports_all: bool,
     env_files: Vec<String>,
+}
+
+#[derive(Default)]
+struct Variables {
+    /// The unexpanded values.
+    values: BTreeMap<String, String>,
+    /// The variables that are marked `export`.
+    exported: BTreeSet<String>,
+    /// The variables that are set with `?=`, which expects them from the environment.
+    defaulted: BTreeSet<String>,
+    /// The variables that are set within a conditional, which is not evaluated.
+    conditional: BTreeSet<String>,
 }
 
 struct Rule {
@@ -31,36 +47,42 @@ struct Rule {
 }
 
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
-    let make = read(&script.text);
-    let mut state = start(&script.path);
-    state.given.extend(make.exported.iter().cloned());
-    if make.exports_all {
-        state.given.extend(make.variables.keys().cloned());
-    }
-    let mut scope =
-        Scope { world, make: &make, automatic: BTreeMap::new(), state, asked: Vec::new() };
+    let budget = facts.budget.clone();
+    let make = read(&script.text, &budget);
+    let mut scope = Scope {
+        world,
+        budget: &budget,
+        make: &make,
+        specific: Vec::new(),
+        automatic: BTreeMap::new(),
+        state: start(&script.path),
+        included: Some(BTreeSet::new()),
+        is_exact: true,
+        asked: Vec::new(),
+    };
     scope.include();
     let base = scope.state.clone();
+    // Target-specific variables also apply to the prerequisites of the target.
+    let mut inherited: BTreeMap<&str, Vec<&Variables>> = BTreeMap::new();
     for rule in &make.rules {
+        for variables in rule.targets.split_whitespace().filter_map(|it| make.specific.get(it)) {
+            for need in rule.needs.split_whitespace().take_while(|_| budget.spend(64)) {
+                inherited.entry(need).or_default().push(variables);
+            }
+        }
+    }
+    for rule in make.rules.iter().filter(|it| !it.commands.is_empty()) {
         let targets = scope.expand(&rule.targets, 0);
         for target in targets.split_whitespace().take(TARGETS) {
-            let stem = placeholder::variable("*", None);
-            let target = target.replace('%', &stem);
-            let needs = scope.expand(&rule.needs, 0).replace('%', &stem);
-            let first = needs.split_whitespace().next().unwrap_or_default().to_owned();
-            scope.automatic = [("@", target), ("*", stem), ("<", first), ("^", needs)]
-                .map(|(name, it)| (name.to_owned(), it))
-                .into();
-            for (line, command) in &rule.commands {
-                scope.state.clone_from(&base);
-                let text =
-                    scope.expand(command.trim_start().trim_start_matches(['@', '-', '+']), 0);
-                let mut state = std::mem::take(&mut scope.state);
-                state.given.extend(scope.asked.drain(..));
-                let count = text.split('\n').count();
-                let lines = (*line..*line + count).collect();
-                let place = Place { path: script.path.clone(), is_document: false, text, lines };
-                Runner::new(world, &place, facts).script(state, &place.text);
+            let parents = inherited
+                .get(target)
+                .map_or(vec![None], |all| all.iter().copied().map(Some).collect());
+            for parent in parents {
+                if !budget.spend(COMMAND) {
+                    return;
+                }
+                scope.specific = make.specific.get(target).into_iter().chain(parent).collect();
+                scope.run(rule, target, &base, &script.path, facts);
             }
         }
     }
@@ -68,28 +90,44 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
 
 struct Scope<'s, 't> {
     world: &'s World<'t>,
+    budget: &'s Rc<Budget>,
     make: &'s Makefile,
-    /// `$@` and its like.
+    /// The target-specific variables that apply, the strongest first.
+    specific: Vec<&'s Variables>,
+    /// `$@` and the other automatic variables.
     automatic: BTreeMap<String, String>,
     state: State,
-    /// Variables that nothing sets: they come from the command line or the environment.
+    /// The variables that included env files set, or `None` if one of these files is missing.
+    included: Option<BTreeSet<String>>,
+    /// Cleared when an expansion uses a value that is only approximated.
+    is_exact: bool,
+    /// Variables that nothing sets. They come from the command line or the environment.
     asked: Vec<String>,
 }
 
-impl Scope<'_, '_> {
-    /// Files of variables that the Makefile includes.
+impl<'s> Scope<'s, '_> {
+    /// Reads the env files that the Makefile includes.
     fn include(&mut self) {
-        for file in &self.make.env_files {
+        for file in
+            self.make.env_files.iter().filter(|it| self.budget.spend(SEARCH + 64 * it.len()))
+        {
             let found = self.world.find(&self.state.folders, file, Among::Files);
             let Some(it) = found.first() else {
                 self.state.others |= self.make.exports_all;
+                self.included = None;
                 continue;
             };
-            let text = self.world.tree.text(&it.path).unwrap_or_default();
-            for (name, value) in text.lines().filter_map(|it| it.split_once('=')) {
+            let text =
+                read_script(self.world.tree, &it.path).filter(|it| self.budget.spend(4 * it.len()));
+            for (name, value) in
+                text.iter().flat_map(|it| it.lines()).filter_map(|it| it.split_once('='))
+            {
                 let name = name.trim_start_matches("export ").trim();
                 if is_name(name) {
                     self.state.variables.insert(name.to_owned(), value.trim().to_owned());
+                    if let Some(included) = &mut self.included {
+                        included.insert(name.to_owned());
+                    }
                 }
             }
             if self.make.exports_all && !self.state.env_files.contains(&it.path) {
@@ -98,9 +136,89 @@ impl Scope<'_, '_> {
         }
     }
 
+    /// Returns the variables that apply, the strongest first.
+    fn layers(&self) -> Vec<&'s Variables> {
+        self.specific.iter().copied().chain([&self.make.global]).collect()
+    }
+
+    /// Follows the commands of a rule for one of its targets.
+    fn run(
+        &mut self,
+        rule: &Rule,
+        target: &str,
+        base: &State,
+        path: &str,
+        facts: &mut ScriptFacts,
+    ) {
+        let stem = placeholder::variable("*", None);
+        let target = target.replace('%', &stem);
+        let needs = self.expand(&rule.needs, 0).replace('%', &stem);
+        let first = needs.split_whitespace().next().unwrap_or_default().to_owned();
+        self.automatic = [("@", target), ("*", stem), ("<", first), ("^", needs)]
+            .map(|(name, it)| (name.to_owned(), it))
+            .into();
+        for (line, command) in &rule.commands {
+            self.state.clone_from(base);
+            let text = self.expand(command.trim_start().trim_start_matches(['@', '-', '+']), 0);
+            // Only Docker and the scripts that run it need the environment.
+            if text.contains("stack") || text.contains("compose") || starts(self.world, &text) {
+                self.export();
+            }
+            let mut state = std::mem::take(&mut self.state);
+            state.given.extend(self.asked.drain(..));
+            let lines = (*line..*line + text.split('\n').count()).collect();
+            let place = Place { path: path.to_owned(), is_document: false, text, lines };
+            Runner::new(self.world, &place, facts).script(state, &place.text);
+        }
+    }
+
+    /// Adds the variables that Make passes to a recipe to the state.
+    fn export(&mut self) {
+        let layers = self.layers();
+        let exported = layers.iter().flat_map(|layer| {
+            layer.exported.iter().chain(layer.values.keys().filter(|_| self.make.exports_all))
+        });
+        let exported: BTreeSet<&String> = exported.collect();
+        let defaulted = layers.iter().flat_map(|it| &it.defaulted).cloned();
+        if !self
+            .budget
+            .spend(self.state.size() / 4 + 64 * (exported.len() + defaulted.clone().count()))
+        {
+            return;
+        }
+        self.state.given.extend(defaulted);
+        let asked = self.asked.len();
+        for name in exported {
+            let is_specific = self.specific.iter().any(|it| it.values.contains_key(name));
+            let is_included = self.included.as_ref().is_none_or(|it| it.contains(name));
+            let is_conditional = layers.iter().any(|it| it.conditional.contains(name));
+            let is_set = layers.iter().any(|it| it.values.contains_key(name));
+            if is_conditional || !is_set || is_included && !is_specific {
+                self.state.given.insert(name.clone());
+                continue;
+            }
+            self.is_exact = true;
+            let value = self.value(name, 0);
+            self.state.export(name, &value);
+            if !self.is_exact {
+                self.state.set_literal(name, None);
+            }
+        }
+        self.asked.truncate(asked);
+    }
+
     fn expand(&mut self, text: &str, depth: usize) -> String {
+        if !self.budget.spend(64 + 8 * text.len()) {
+            return placeholder::unknown();
+        }
         let (mut done, mut rest) = (String::with_capacity(text.len()), text);
         while let Some(at) = rest.find('$') {
+            if done.len() > MAX_VALUE {
+                self.budget.exceed();
+            }
+            if self.budget.is_exceeded() {
+                return placeholder::unknown();
+            }
             done.push_str(&rest[..at]);
             rest = &rest[at + 1..];
             let Some(first) = rest.chars().next() else { break };
@@ -119,11 +237,12 @@ impl Scope<'_, '_> {
             let end = closing(rest, first, close);
             let inner = &rest[1..end];
             rest = rest.get(end + 1..).unwrap_or_default();
-            let value = if depth > DEPTH || done.len() > 100_000 {
+            let value = if depth > DEPTH {
                 placeholder::unknown()
             } else {
                 self.reference(inner, depth + 1)
             };
+            self.budget.allocate(value.len());
             done.push_str(&value);
         }
         done + rest
@@ -143,7 +262,7 @@ impl Scope<'_, '_> {
             } else {
                 (format!("%{from}"), format!("%{to}"))
             };
-            return each(&value, |it| substitute(it, &from, &to));
+            return each(&value, &|it| substitute(it, &from, &to), self.budget);
         }
         let name = self.expand(inner, depth);
         self.value(&name, depth)
@@ -151,12 +270,17 @@ impl Scope<'_, '_> {
 
     fn value(&mut self, name: &str, depth: usize) -> String {
         if let Some(it) = self.automatic.get(name) {
+            self.budget.spend(64 + it.len());
             return it.clone();
         }
-        if let Some(it) = self.make.variables.get(name) {
+        let layers = self.layers();
+        self.is_exact &= layers.iter().all(|it| !it.conditional.contains(name))
+            && self.included.as_ref().is_some_and(|it| !it.contains(name));
+        if let Some(it) = layers.iter().find_map(|it| it.values.get(name)) {
             return if depth > DEPTH { placeholder::unknown() } else { self.expand(it, depth + 1) };
         }
         if let Some(it) = self.state.variables.get(name) {
+            self.budget.spend(it.len());
             return it.clone();
         }
         match name {
@@ -172,38 +296,53 @@ impl Scope<'_, '_> {
     }
 
     fn function(&mut self, function: &str, words: &str, depth: usize) -> String {
+        self.is_exact &=
+            matches!(function, "addsuffix" | "addprefix" | "patsubst" | "subst" | "notdir");
+        let budget: &Budget = self.budget;
+        let each = |list: &str, change: &dyn Fn(&str) -> String| each(list, change, budget);
         let parts: Vec<&str> = words.splitn(3, ',').collect();
         let mut part = |at: usize| parts.get(at).map_or(String::new(), |it| self.expand(it, depth));
         match (function, parts.len()) {
             ("wildcard", _) => {
                 let pattern = self.expand(words, depth);
-                let found = pattern.split_whitespace().flat_map(|one| {
+                let found = pattern.split_whitespace().take_while(|it| {
+                    budget.spend(SEARCH + 64 * it.len() + self.world.tree.files.len())
+                });
+                let found = found.flat_map(|one| {
                     let folder = self.state.folders.first().map_or("", |it| it);
                     self.world.matching(&path::join(folder, one), Among::Files)
                 });
-                found.map(|it| path::rooted(&it.path)).collect::<Vec<_>>().join(" ")
+                found
+                    .take_while(|it| budget.spend(64 + it.path.len()))
+                    .map(|it| path::rooted(&it.path))
+                    .collect::<Vec<_>>()
+                    .join(" ")
             }
             ("addsuffix", 2) => {
                 let (more, list) = (part(0), part(1));
-                each(&list, |it| format!("{it}{more}"))
+                each(&list, &|it| format!("{it}{more}"))
             }
             ("addprefix", 2) => {
                 let (more, list) = (part(0), part(1));
-                each(&list, |it| format!("{more}{it}"))
+                each(&list, &|it| format!("{more}{it}"))
             }
             ("patsubst", 3) => {
                 let (from, to, list) = (part(0), part(1), part(2));
-                each(&list, |it| substitute(it, &from, &to))
+                each(&list, &|it| substitute(it, &from, &to))
             }
             ("subst", 3) => {
                 let (from, to, list) = (part(0), part(1), part(2));
-                if from.is_empty() { list } else { list.replace(&from, &to) }
+                if from.is_empty() { list } else { budget.replace(&list, &from, &to) }
             }
             ("foreach", 3) => {
                 let (name, list) = (part(0), part(1));
                 let before = self.automatic.get(name.trim()).cloned();
                 let mut found = Vec::new();
-                for it in list.split_whitespace().take(TARGETS) {
+                for it in list
+                    .split_whitespace()
+                    .take(TARGETS)
+                    .take_while(|it| budget.spend(64 + name.len() + it.len()))
+                {
                     self.automatic.insert(name.trim().to_owned(), it.to_owned());
                     found.push(self.expand(parts[2], depth));
                 }
@@ -213,18 +352,20 @@ impl Scope<'_, '_> {
                 };
                 found.join(" ")
             }
-            ("notdir", _) => each(&self.expand(words, depth), |it| path::name(it).to_owned()),
-            ("dir", _) => each(&self.expand(words, depth), |it| format!("{}/", path::folder(it))),
-            ("basename", _) => each(&self.expand(words, depth), |word| {
+            ("notdir", _) => each(&self.expand(words, depth), &|it| path::name(it).to_owned()),
+            ("dir", _) => each(&self.expand(words, depth), &|it| format!("{}/", path::folder(it))),
+            ("basename", _) => each(&self.expand(words, depth), &|word| {
                 word.rsplit_once('.').map_or(word, |it| it.0).to_owned()
             }),
             ("sort" | "strip" | "abspath" | "realpath", _) => self.expand(words, depth),
             ("shell", _) => {
                 let script = self.expand(words, depth);
-                let (place, mut facts) = (Place::default(), ScriptFacts::default());
+                let place = Place::default();
+                let mut facts =
+                    ScriptFacts { budget: self.budget.clone(), ..ScriptFacts::default() };
                 let printed =
                     Runner::new(self.world, &place, &mut facts).printed(&self.state, &script);
-                printed.text.map_or_else(placeholder::unknown, |it| each(&it, str::to_owned))
+                printed.text.map_or_else(placeholder::unknown, |it| each(&it, &str::to_owned))
             }
             ("or", _) => part(0),
             ("if", _) => part(1),
@@ -233,8 +374,10 @@ impl Scope<'_, '_> {
     }
 }
 
-fn each(list: &str, change: impl Fn(&str) -> String) -> String {
-    list.split_whitespace().map(change).collect::<Vec<_>>().join(" ")
+/// Changes each word of a list.
+fn each(list: &str, change: &dyn Fn(&str) -> String, budget: &Budget) -> String {
+    let changed = list.split_whitespace().map(change).take_while(|it| budget.spend(32 + it.len()));
+    changed.collect::<Vec<_>>().join(" ")
 }
 
 /// `%.yml` becomes `%`, as in `$(patsubst …)`.
@@ -262,18 +405,20 @@ fn closing(text: &str, open: char, close: char) -> usize {
     text.len()
 }
 
-fn read(text: &str) -> Makefile {
+fn read(text: &str, budget: &Budget) -> Makefile {
     let mut make = Makefile::default();
-    let mut is_defining = false;
+    let (mut is_defining, mut conditionals) = (false, 0_usize);
     for (line, text) in joined(text) {
         if let Some(command) = text.strip_prefix('\t') {
-            if let Some(rule) = make.rules.last_mut() {
+            if let Some(rule) = make.rules.last_mut().filter(|_| !is_defining) {
                 rule.commands.push((line, command.to_owned()));
+            } else if !is_defining {
+                make.global.define(command, conditionals > 0, None, budget);
             }
             continue;
         }
-        let text = text.trim_end();
-        let word = text.split_whitespace().next().unwrap_or_default();
+        let text = text.trim();
+        let word = text.split([' ', '\t', '(']).next().unwrap_or_default();
         if is_defining || word == "define" {
             is_defining = word != "endef";
             continue;
@@ -283,59 +428,87 @@ fn read(text: &str) -> Makefile {
                 let files = text.split_whitespace().skip(1).filter(|it| it.contains("env"));
                 make.env_files.extend(files.map(str::to_owned));
             }
-            "export" => export(text, &mut make),
-            "" | "ifeq" | "ifneq" | "ifdef" | "ifndef" | "else" | "endif" | "unexport" => {}
+            "ifeq" | "ifneq" | "ifdef" | "ifndef" => conditionals += 1,
+            "endif" => conditionals = conditionals.saturating_sub(1),
+            "" | "else" | "unexport" => {}
             _ if word.starts_with('#') => {}
-            _ => {
-                if assign(text, &mut make).is_none() {
-                    rule(line, text, &mut make);
-                }
+            _ if text == "export" || text.starts_with(".EXPORT_ALL_VARIABLES") => {
+                make.exports_all = true;
             }
+            // `export $(shell sed 's/=.*//' .env)`
+            "export" if text["export".len()..].trim_start().starts_with('$') => {
+                make.exports_all = true;
+            }
+            _ if make.global.define(text, conditionals > 0, None, budget) => {}
+            _ => rule(line, text, conditionals > 0, &mut make, budget),
         }
     }
     make
 }
 
-fn export(text: &str, make: &mut Makefile) {
-    let rest = text["export".len()..].trim();
-    if rest.is_empty() || rest.contains("shell") {
-        make.exports_all = true;
-    } else if let Some(name) = assign(rest, make) {
-        make.exported.push(name);
-    } else {
-        make.exported.extend(rest.split_whitespace().map(str::to_owned));
+impl Variables {
+    /// Reads an assignment or an `export`, and returns whether the text is one. `outer` has the global
+    /// variables if these are specific to a target.
+    fn define(
+        &mut self,
+        text: &str,
+        is_conditional: bool,
+        outer: Option<&Self>,
+        budget: &Budget,
+    ) -> bool {
+        let text =
+            text.split(" #").next().unwrap_or_default().trim().trim_start_matches("override ");
+        let exported = text.strip_prefix("export").filter(|it| it.starts_with([' ', '\t']));
+        let Some((left, value)) = exported.unwrap_or(text).split_once('=') else {
+            self.exported
+                .extend(exported.into_iter().flat_map(str::split_whitespace).map(str::to_owned));
+            return exported.is_some();
+        };
+        let name = left.trim_end_matches([':', '?', '+', '!']).trim();
+        if name.is_empty() || name.contains([' ', ':', '\t', '$']) {
+            return false;
+        }
+        let old = self.values.get(name).or_else(|| outer?.values.get(name));
+        let value = match (left.chars().last(), old) {
+            (Some('?'), Some(old)) if !is_conditional => old.clone(),
+            (Some('+'), Some(old)) => format!("{old} {}", value.trim()),
+            (Some('!'), _) => format!("$(shell {})", value.trim()),
+            // `:=` is expanded immediately, so it can refer to the previous value.
+            (Some(':'), Some(old)) => [format!("$({name})"), format!("${{{name}}}")]
+                .iter()
+                .fold(value.trim().to_owned(), |value, reference| {
+                    budget.replace(&value, reference, old)
+                }),
+            _ => value.trim().to_owned(),
+        };
+        if budget.allocate(value.len()) {
+            self.values.insert(name.to_owned(), value);
+        }
+        for (names, applies) in [
+            (&mut self.exported, exported.is_some()),
+            (&mut self.defaulted, left.ends_with('?')),
+            (&mut self.conditional, is_conditional),
+        ] {
+            names.extend(applies.then(|| name.to_owned()));
+        }
+        true
     }
 }
 
-/// `NAME = value` in all its forms; the name where it is one.
-fn assign(text: &str, make: &mut Makefile) -> Option<String> {
-    let at = text.find('=')?;
-    let (left, value) = (&text[..at], text[at + 1..].trim());
-    let name = left.trim_end_matches([':', '?', '+', '!', ' ', '\t']).trim();
-    if name.is_empty() || name.contains([' ', ':', '\t', '$']) {
-        return None;
-    }
-    let value = value.split(" #").next().unwrap_or_default().trim_end();
-    if left.ends_with('+') {
-        let old = make.variables.entry(name.to_owned()).or_default();
-        *old = format!("{old} {value}");
-    } else {
-        let value =
-            if left.ends_with('!') { format!("$(shell {value})") } else { value.to_owned() };
-        make.variables.insert(name.to_owned(), value);
-    }
-    // Whoever writes `?=` expects it from the environment, which programs see as well.
-    if left.ends_with('?') {
-        make.exported.push(name.to_owned());
-    }
-    Some(name.to_owned())
-}
-
-fn rule(line: usize, text: &str, make: &mut Makefile) {
+/// Reads a rule, or a target-specific variable.
+fn rule(line: usize, text: &str, is_conditional: bool, make: &mut Makefile, budget: &Budget) {
     let Some((targets, rest)) = text.split_once(':') else { return };
     let (needs, command) = rest.split_once(';').map_or((rest, None), |it| (it.0, Some(it.1)));
-    let commands = command.map(|it| (line, it.to_owned())).into_iter().collect();
     let needs = needs.trim_start_matches(':').split('#').next().unwrap_or_default();
+    if needs.split('$').next().is_some_and(|it| it.contains('=')) {
+        for target in targets.split_whitespace().take_while(|_| budget.spend(COMMAND + rest.len()))
+        {
+            let variables = make.specific.entry(target.to_owned()).or_default();
+            variables.define(rest, is_conditional, Some(&make.global), budget);
+        }
+        return;
+    }
+    let commands = command.map(|it| (line, it.to_owned())).into_iter().collect();
     make.rules.push(Rule { targets: targets.to_owned(), needs: needs.to_owned(), commands });
 }
 

@@ -1,22 +1,34 @@
-//! Finds the commands in all kinds of files and hands them to the shell's reader.
+//! Finds the deploys in scripts, workflows, documents and the files of deploy tools.
 
+mod ansible;
+mod batch;
+pub(super) mod budget;
 mod code;
+mod doco_cd;
 mod document;
-mod gitops;
+mod just;
+mod komodo;
 mod make;
+mod portainer;
+mod powershell;
 mod scope;
+mod swarm_cd;
 mod terraform;
+mod text;
 mod yaml;
 
 use memchr::memmem;
+
+pub(super) use text::read_script;
 
 use crate::project::kind::Kind;
 use crate::project::path;
 use crate::project::script_facts::{Place, ScriptFacts};
 use crate::project::shell::{Runner, State};
 use crate::project::world::World;
+use crate::yaml::{Node, Value};
 
-/// A file that may say what is deployed.
+/// A file that can contain deploys.
 #[derive(Clone, Debug)]
 pub(super) struct Script {
     pub(super) path: String,
@@ -24,7 +36,17 @@ pub(super) struct Script {
     pub(super) text: String,
 }
 
-/// Whether a text mentions a deploy: `stack deploy`, also as a list of words.
+/// Reads the file in which a tool lists its stacks.
+struct ToolReader {
+    /// Returns whether a file belongs to the tool, given its path and its text.
+    recognizes: fn(&str, &str) -> bool,
+    find_deploys: fn(&World, &Script, &mut ScriptFacts),
+}
+
+const TOOL_READERS: [ToolReader; 4] =
+    [doco_cd::READER, komodo::READER, portainer::READER, swarm_cd::READER];
+
+/// Returns whether a text contains `stack deploy`, also as a list of words.
 pub(super) fn mentions_deploy(text: &str) -> bool {
     let bytes = text.as_bytes();
     let after = |at: usize| {
@@ -36,40 +58,83 @@ pub(super) fn mentions_deploy(text: &str) -> bool {
         || memmem::find_iter(bytes, b"docker deploy").next().is_some()
 }
 
-/// Whether a text starts a script of the repository that deploys.
+/// Returns whether a text names a script of the repository that deploys.
 fn starts(world: &World, text: &str) -> bool {
     world.scripts.keys().any(|it| text.contains(path::name(it)))
 }
 
-/// Whether a list or an action names the file of a stack.
-pub(super) fn lists(path: &str, text: &str) -> bool {
-    gitops::is_list(path)
-        || yaml::KEYS.iter().any(|it| memmem::find(text.as_bytes(), it.as_bytes()).is_some())
+/// Returns whether a file can name stack files without a command, as those of tools and actions do.
+pub(super) fn lists(path: &str, kind: Kind, text: &str) -> bool {
+    let has = |word: &&str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
+    let has_action = || has(&"uses:") && yaml::ACTIONS.iter().any(has);
+    kind == Kind::Yaml && (yaml::KEYS.iter().any(has) || has_action())
+        || tool_reader(path, kind, text).is_some()
 }
 
-/// Listens to one file.
+fn tool_reader(path: &str, kind: Kind, text: &str) -> Option<&'static ToolReader> {
+    let readers: &[ToolReader] =
+        if matches!(kind, Kind::Yaml | Kind::Data | Kind::Code) { &TOOL_READERS } else { &[] };
+    readers.iter().find(|it| (it.recognizes)(path, text))
+}
+
+/// Adds the deploys of one file to `facts`, within the budget of one script.
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
-    match script.kind {
-        Kind::Yaml if gitops::is_list(&script.path) => gitops::find_deploys(world, script, facts),
-        Kind::Yaml => yaml::find_deploys(world, script, facts),
-        Kind::Make => make::find_deploys(world, script, facts),
-        Kind::Document => document::find_deploys(world, script, facts),
-        Kind::Shell => {
-            let place = Place::whole(&script.path, &script.text);
-            Runner::new(world, &place, facts).script(start(&script.path), &script.text);
+    facts.budget.renew();
+    if script.text.len() > budget::MAX_SCRIPT {
+        facts.budget.exceed();
+    } else if let Some(reader) = tool_reader(&script.path, script.kind, &script.text) {
+        (reader.find_deploys)(world, script, facts);
+    } else {
+        match script.kind {
+            Kind::Yaml => yaml::find_deploys(world, script, facts),
+            Kind::Make => make::find_deploys(world, script, facts),
+            Kind::Just => just::find_deploys(world, script, facts),
+            Kind::Document => document::find_deploys(world, script, facts),
+            Kind::Shell => {
+                let place = Place::whole(&script.path, &script.text);
+                Runner::new(world, &place, facts).script(start(&script.path), &script.text);
+            }
+            Kind::Terraform => terraform::find_deploys(world, script, facts),
+            Kind::Code => code::find_deploys(world, script, facts),
+            Kind::Data => {}
         }
-        Kind::Terraform => terraform::find_deploys(world, script, facts),
-        Kind::Just | Kind::Code => code::find_deploys(world, script, facts),
+    }
+    facts.logins.clear();
+    let can_deploy = || {
+        let text = &script.text;
+        mentions_deploy(text) || starts(world, text) || lists(&script.path, script.kind, text)
+    };
+    if facts.budget.is_exceeded() && can_deploy() {
+        facts.over_budget.push(script.path.clone());
     }
 }
 
-/// Where a script begins: in its own folder, or in one that this lies in.
+/// Returns the state in which a script starts: in its own directory, or in one above it.
 fn start(path: &str) -> State {
     let mut state = State::default();
     state.folders = path::ancestors(path::folder(path));
     let own = path::rooted(path);
-    for it in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {
-        state.variables.insert(it.to_owned(), own.clone());
+    for name in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {
+        state.variables.insert(name.to_owned(), own.clone());
     }
     state
+}
+
+/// Returns a string, an integer or a boolean as text. Other numbers lose their spelling, as `1.10` does.
+fn scalar(node: &Node) -> Option<String> {
+    match &node.value {
+        Value::Text(text) => Some(text.clone()),
+        Value::Int(number) => Some(number.to_string()),
+        Value::Bool(flag) => Some(flag.to_string()),
+        _ => None,
+    }
+}
+
+/// Parses a boolean as Ansible and actions spell it.
+fn flag(text: &str) -> Option<bool> {
+    match text.to_ascii_lowercase().as_str() {
+        "true" | "yes" | "on" | "1" => Some(true),
+        "false" | "no" | "off" | "0" => Some(false),
+        _ => None,
+    }
 }

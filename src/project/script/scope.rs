@@ -1,34 +1,96 @@
-//! What the surroundings of a command in YAML say: variables, folders, and values that take turns.
+//! The context of a command in YAML: variables, directories, and the values of matrices and loops.
+
+use std::rc::Rc;
 
 use crate::project::path;
 use crate::project::placeholder;
+use crate::project::script::budget::Budget;
+use crate::project::script::scalar;
+use crate::project::script::text::Dialect;
 use crate::project::shell::State;
-use crate::yaml::{Node, Value};
+use crate::project::world::World;
+use crate::yaml::{Entry, Map, Node, Value};
 
-/// How many values of a matrix or a loop are tried.
+/// The maximum number of combinations of the values of matrices and loops.
 const TURNS: usize = 300;
 
-/// What the surroundings of a command say.
+/// The maximum number of directories in which a command can run.
+const MAX_DIRECTORIES: usize = 64;
+
+/// The context of a command.
 #[derive(Clone, Default)]
 pub(super) struct Scope {
     pub(super) state: State,
-    /// Values of a matrix or of a loop, of which each has its turn.
-    pub(super) choices: Vec<(String, Vec<String>)>,
+    /// The variables of matrices and loops, each with its values.
+    pub(super) choices: Vec<Rc<(String, Vec<String>)>>,
+    /// The language of the commands.
+    pub(super) dialect: Dialect,
+    /// Whether variables have the values that the file gives them, as in a Taskfile or a playbook. The
+    /// settings of a CI service can override those of a pipeline.
+    pub(super) has_final_values: bool,
 }
 
-/// What an entry of a mapping says about the commands beside and below it.
-pub(super) fn surround(key: &str, node: &Node, scope: &mut Scope) {
+impl Scope {
+    /// Applies the entries of a mapping that affect the commands next to and below them.
+    pub(super) fn enter(&mut self, map: &Map, world: &World, budget: &Budget) {
+        // `env` can use `vars`, and takes precedence over `dotenv`.
+        let rank = |entry: &&Entry| {
+            ["vars", "dotenv"].iter().position(|it| *it == entry.key.text).unwrap_or(2)
+        };
+        let mut entries: Vec<&Entry> = map.entries.iter().collect();
+        entries.sort_by_key(rank);
+        for entry in entries {
+            let is_copied = ["vars", "dotenv", "env", "environment", "variables", "secrets"]
+                .contains(&&*entry.key.text);
+            if !budget.spend(32 + if is_copied { self.state.size() / 4 } else { 0 }) {
+                return;
+            }
+            if entry.key.text == "dotenv" && self.has_final_values {
+                self.read_dotenv(&entry.node, world, budget);
+            } else {
+                surround(&entry.key.text, &entry.node, self, budget);
+            }
+        }
+    }
+
+    /// Reads the `dotenv` of Task. The first file takes precedence, and missing ones are skipped.
+    fn read_dotenv(&mut self, list: &Node, world: &World, budget: &Budget) {
+        for file in list.as_list().unwrap_or_default().iter().rev().filter_map(Node::as_text) {
+            let file = self.state.resolve(&expressions(file), budget);
+            let file = placeholder::settled(&file).unwrap_or_default();
+            let mut candidates = self.state.folders.iter().map(|it| path::join(it, &file));
+            match candidates.find(|it| world.tree.has(it)) {
+                Some(file) => self.state.read_env_file(world, &file, true, budget),
+                None => self.state.others = true,
+            }
+        }
+    }
+
+    fn set_variable(&mut self, entry: &Entry, budget: &Budget) {
+        let name = &entry.key.text;
+        if self.has_final_values {
+            let value = scalar(&entry.node).unwrap_or_default();
+            self.state.export(name, &self.state.resolve(&expressions(&value), budget));
+            // Filters and functions are not evaluated.
+            if value.contains("{{") && value.contains(['|', '(']) {
+                self.state.set_literal(name, None);
+            }
+        } else {
+            self.state.given.insert(name.clone());
+            if let Some(value) = entry.node.as_text() {
+                self.state.variables.insert(name.clone(), expressions(value));
+            }
+        }
+    }
+}
+
+fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
     match key {
         "env" | "environment" | "variables" | "secrets" => {
             let names = |text: &str| text.split('=').next().unwrap_or_default().trim().to_owned();
             match &node.value {
                 Value::Map(map) => {
-                    for it in &map.entries {
-                        scope.state.given.insert(it.key.text.clone());
-                        if let Some(value) = it.node.as_text() {
-                            scope.state.variables.insert(it.key.text.clone(), expressions(value));
-                        }
-                    }
+                    map.entries.iter().for_each(|it| scope.set_variable(it, budget));
                 }
                 Value::List(items) => {
                     scope.state.given.extend(items.iter().filter_map(Node::as_text).map(names));
@@ -48,15 +110,28 @@ pub(super) fn surround(key: &str, node: &Node, scope: &mut Scope) {
             if let Some(it) = node.as_text() {
                 let folder = expressions(it);
                 let before = scope.state.folders.clone();
-                scope.state.folders =
-                    before.iter().map(|it| path::join(it, &folder)).chain(before.clone()).collect();
+                scope.state.folders = before
+                    .iter()
+                    .map(|it| path::join(it, &folder))
+                    .chain(before.clone())
+                    .take(MAX_DIRECTORIES)
+                    .collect();
             }
         }
         "args" | "defaults" | "run" => {
             for it in node.as_map().map_or(&[][..], |it| &it.entries) {
-                if matches!(it.key.text.as_str(), "chdir" | "working-directory" | "run") {
-                    surround(&it.key.text, &it.node, scope);
+                if matches!(it.key.text.as_str(), "chdir" | "working-directory" | "run" | "shell") {
+                    surround(&it.key.text, &it.node, scope, budget);
                 }
+            }
+        }
+        "runs-on" if node.as_text().is_some_and(|it| it.starts_with("windows")) => {
+            scope.dialect = Dialect::PowerShell;
+        }
+        // In a playbook, `shell` is a command.
+        "shell" => {
+            if let Some(shell) = node.as_text().filter(|it| !it.contains(' ')) {
+                scope.dialect = Dialect::from_name(shell);
             }
         }
         "strategy" => {
@@ -74,33 +149,23 @@ fn choose(name: String, node: &Node, scope: &mut Scope) {
     let values: Vec<String> =
         node.as_list().unwrap_or_default().iter().filter_map(scalar).collect();
     if !values.is_empty() {
-        scope.choices.push((name, values));
+        scope.choices.push(Rc::new((name, values)));
     }
 }
 
-fn scalar(node: &Node) -> Option<String> {
-    match &node.value {
-        Value::Text(it) => Some(it.clone()),
-        Value::Int(it) => Some(it.to_string()),
-        Value::Bool(it) => Some(it.to_string()),
-        _ => None,
-    }
-}
-
-/// A state for each combination of choices.
-pub(super) fn turns(scope: &Scope) -> Vec<State> {
+/// Returns a state for each combination of choices.
+pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
     let mut states = vec![scope.state.clone()];
-    for (name, values) in &scope.choices {
-        let mut next = Vec::new();
-        for state in &states {
-            for value in values {
-                let mut state = state.clone();
-                state.variables.insert(name.clone(), value.clone());
-                next.push(state);
-            }
-        }
-        next.truncate(TURNS);
-        states = next;
+    for (name, values) in scope.choices.iter().map(Rc::as_ref) {
+        let pairs = states.iter().flat_map(|state| values.iter().map(move |value| (state, value)));
+        let pairs =
+            pairs.take(TURNS).take_while(|(state, value)| budget.spend(state.size() + value.len()));
+        let next = pairs.map(|(state, value)| {
+            let mut state = state.clone();
+            state.variables.insert(name.clone(), value.clone());
+            state
+        });
+        states = next.collect();
     }
     states
 }
@@ -115,7 +180,7 @@ pub(super) fn expressions(text: &str) -> String {
         let name = inner.split('|').next().unwrap_or_default().trim();
         let name = name.trim_start_matches("env.").trim_start_matches('.');
         done.push_str(&match name {
-            "github.workspace" | "playbook_dir" => path::rooted(""),
+            "github.workspace" | "playbook_dir" | "ROOT_DIR" => path::rooted(""),
             _ => placeholder::variable(name, None),
         });
         rest = &rest[end + 2..];

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::project::path;
-use crate::project::script::{Script, code};
+use crate::project::script::{Script, code, read_script};
 use crate::project::script_facts::ScriptFacts;
 use crate::project::world::World;
 
@@ -13,14 +13,17 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     for file in &world.tree.files {
         let is_near = path::folder(file) == folder;
         if is_near && matches!(file.rsplit_once('.'), Some((_, "tf" | "tfvars"))) {
-            read(&world.tree.text(file).unwrap_or_default(), &mut values);
+            read(&read_script(world.tree, file).unwrap_or_default(), &mut values);
         }
     }
     let mut text = script.text.replace("${path.module}", &path::rooted(folder));
     text = text.replace("${path.root}", &path::rooted(folder));
     for (name, value) in &values {
         for kind in ["var", "local"] {
-            text = text.replace(&format!("${{{kind}.{name}}}"), value);
+            let reference = format!("${{{kind}.{name}}}");
+            if facts.budget.spend(text.len() / 16) && text.contains(&reference) {
+                text = facts.budget.replace(&text, &reference, value);
+            }
         }
     }
     code::find_deploys(world, &Script { text, ..script.clone() }, facts);

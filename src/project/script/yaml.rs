@@ -3,14 +3,27 @@
 use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
 
+use crate::project::path;
 use crate::project::placeholder;
-use crate::project::script::scope::{Scope, expressions, surround, turns};
-use crate::project::script::{Script, mentions_deploy, start, starts};
+use crate::project::script::scope::{Scope, expressions, turns};
+use crate::project::script::{
+    Script, ansible, flag, mentions_deploy, portainer, read_script, scalar, start, starts,
+};
 use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::shell::{Runner, Source};
+use crate::project::shell::{Runner, State};
 use crate::project::world::World;
 use crate::source::SourceId;
+use crate::tools::{Flags, Login, Method, ResolveImage, Tool};
 use crate::yaml::{self, Map, Node, Value};
+
+/// Parts of the names of actions that deploy a stack.
+pub(super) const ACTIONS: [&str; 4] = ["portainer", "stack-deploy", "swarm-deploy", "deploy-stack"];
+
+/// The maximum number of callers for which a reusable workflow is read.
+const MAX_CALLERS: usize = 64;
+
+/// The keys that hold the name of a stack.
+const NAMES: [&str; 5] = ["stack_name", "stack-name", "stackName", "stack", "name"];
 
 /// Keys under which lists and actions name the file of a stack.
 pub(super) const KEYS: [&str; 12] = [
@@ -31,12 +44,16 @@ pub(super) const KEYS: [&str; 12] = [
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let document = yaml::parse(SourceId::default(), &script.text);
     let lines = Lines::new(&script.text);
-    let mut reader = Reader { world, path: &script.path, lines, facts };
+    let mut reader = Reader { world, path: &script.path, lines, route: Vec::new(), facts };
     let mut state = start(&script.path);
     if is_workflow(&script.path) {
         state.folders = vec![String::new()];
     }
-    reader.node(&document.root, &Scope { state, ..Scope::default() }, "");
+    let is_taskfile = path::name(&script.path).to_ascii_lowercase().starts_with("taskfile");
+    let has_final_values = is_taskfile || document.root.as_list().is_some();
+    for state in reader.with_inputs(&document.root, &state) {
+        reader.node(&document.root, &Scope { state, has_final_values, ..Scope::default() }, "");
+    }
 }
 
 fn is_workflow(path: &str) -> bool {
@@ -47,13 +64,74 @@ struct Reader<'r, 't> {
     world: &'r World<'t>,
     path: &'r str,
     lines: Lines<'r>,
+    /// The indexes of the items and entries that lead to the current node.
+    route: Vec<usize>,
     facts: &'r mut ScriptFacts,
 }
 
 impl Reader<'_, '_> {
+    /// Returns a state for each workflow that calls this one, with the inputs that it passes.
+    fn with_inputs(&self, root: &Node, state: &State) -> Vec<State> {
+        let Some(call) = root.get("on").and_then(|it| it.get("workflow_call")) else {
+            return vec![state.clone()];
+        };
+        let mut state = state.clone();
+        for input in
+            call.get("inputs").and_then(Node::as_map).into_iter().flat_map(|it| &it.entries)
+        {
+            let name = format!("inputs.{}", input.key.text);
+            let default = input.node.get("default").and_then(scalar).map(|it| expressions(&it));
+            let value = placeholder::variable(&name, default.as_deref());
+            state.variables.insert(name, value);
+        }
+        let (directory, own) = (path::folder(self.path), format!("./{}", self.path));
+        let siblings = self
+            .world
+            .below(directory, false)
+            .filter(|it| matches!(it.rsplit_once('.'), Some((_, "yml" | "yaml"))));
+        let texts =
+            siblings.filter_map(|it| read_script(self.world.tree, &path::join(directory, it)));
+        let texts = texts.take_while(|it| self.facts.budget.spend(256 + it.len()));
+        let mut states = Vec::new();
+        for text in texts.filter(|it| it.contains(&own)) {
+            let caller = yaml::parse(SourceId::default(), &text).root;
+            let jobs =
+                caller.get("jobs").and_then(Node::as_map).into_iter().flat_map(|it| &it.entries);
+            let calls = jobs.filter(|it| it.node.get("uses").and_then(Node::as_text) == Some(&own));
+            for job in calls.take(MAX_CALLERS - states.len()) {
+                let mut state = state.clone();
+                for input in job
+                    .node
+                    .get("with")
+                    .and_then(Node::as_map)
+                    .into_iter()
+                    .flat_map(|it| &it.entries)
+                {
+                    let value = scalar(&input.node)
+                        .map_or_else(placeholder::unknown, |it| expressions(&it));
+                    state.variables.insert(format!("inputs.{}", input.key.text), value);
+                }
+                states.push(state);
+            }
+        }
+        if states.is_empty() { vec![state] } else { states }
+    }
+
+    /// Reads the item or entry at `index` of the current node.
+    fn child(&mut self, index: usize, node: &Node, scope: &Scope, key: &str) {
+        self.route.push(index);
+        self.node(node, scope, key);
+        self.route.pop();
+    }
+
     fn node(&mut self, node: &Node, scope: &Scope, key: &str) {
+        if !self.facts.budget.spend(64 + node.as_text().map_or(0, str::len)) {
+            return;
+        }
         match &node.value {
-            Value::Text(text) if mentions_deploy(text) || self.starts(text) => {
+            Value::Text(text)
+                if mentions_deploy(text) || prepares_deploy(text) || self.starts(text) =>
+            {
                 self.script(&[node], scope);
             }
             Value::List(items) => {
@@ -66,8 +144,8 @@ impl Reader<'_, '_> {
                     return;
                 }
                 let mut scope = scope.clone();
-                for it in items {
-                    self.node(it, &scope, key);
+                for (index, item) in items.iter().enumerate() {
+                    self.child(index, item, &scope, key);
                     for (name, value) in self.facts.handed_on.drain(..) {
                         scope.state.given.insert(name.clone());
                         scope.state.variables.insert(name, value);
@@ -81,11 +159,16 @@ impl Reader<'_, '_> {
 
     fn map(&mut self, map: &Map, outer: &Scope, name: &str) {
         let mut scope = outer.clone();
-        for it in &map.entries {
-            surround(&it.key.text, &it.node, &mut scope);
+        scope.enter(map, self.world, &self.facts.budget);
+        if let Some(index) = map.entries.iter().position(|it| it.key.text.ends_with("docker_stack"))
+        {
+            self.module(index, &map.entries[index].node, &scope);
+            return;
         }
-        if let Some(it) = map.entries.iter().find(|it| it.key.text.ends_with("docker_stack")) {
-            self.module(&it.node, &scope);
+        let action = map.get("uses").and_then(Node::as_text).unwrap_or_default().to_lowercase();
+        if let Some(inputs) = map.get("with")
+            && self.action(&action, inputs, &scope)
+        {
             return;
         }
         self.listed(map, &scope, name);
@@ -94,14 +177,14 @@ impl Reader<'_, '_> {
         if let [Some(before), Some(script)] = parts {
             self.script(&before.iter().chain(script).collect::<Vec<_>>(), &scope);
         }
-        for it in &map.entries {
+        for (index, it) in map.entries.iter().enumerate() {
             if parts[0].is_some()
                 && parts[1].is_some()
                 && matches!(it.key.text.as_str(), "before_script" | "script")
             {
                 continue;
             }
-            self.node(&it.node, &scope, &it.key.text);
+            self.child(index, &it.node, &scope, &it.key.text);
         }
     }
 
@@ -112,23 +195,30 @@ impl Reader<'_, '_> {
         for it in nodes {
             flat(it, &mut all);
         }
-        if !all
-            .iter()
-            .any(|it| mentions_deploy(it.1) || it.1.contains("docker") || self.starts(it.1))
-        {
+        if !all.iter().any(|it| {
+            mentions_deploy(it.1)
+                || it.1.contains("docker")
+                || prepares_deploy(it.1)
+                || self.starts(it.1)
+        }) {
             return;
         }
         for (node, it) in all {
             let first = self.lines.of(node.span().start());
-            let is_block = self.lines.text[node.span().start()..].starts_with(['|', '>']);
+            let is_block = self
+                .lines
+                .text
+                .get(node.span().start()..)
+                .is_some_and(|it| it.starts_with(['|', '>']));
             for (at, line) in it.lines().enumerate() {
                 text.push_str(&expressions(line));
                 text.push('\n');
                 lines.push(first + at + usize::from(is_block));
             }
         }
+        let text = scope.dialect.translate(text);
         let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
-        for state in turns(scope) {
+        for state in turns(scope, &self.facts.budget) {
             Runner::new(self.world, &place, self.facts).script(state, &place.text);
         }
     }
@@ -152,43 +242,74 @@ impl Reader<'_, '_> {
         let Some(first) = items.first().filter(|_| mentions_deploy(&text)) else { return };
         let lines = vec![self.lines.of(first.span().start())];
         let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
-        for state in turns(scope) {
+        for state in turns(scope, &self.facts.budget) {
             Runner::new(self.world, &place, self.facts).script(state, &place.text);
         }
     }
 
-    /// Ansible's `docker_stack`.
-    fn module(&mut self, node: &Node, scope: &Scope) {
-        let text = |key: &str| node.get(key).and_then(Node::as_text).map(expressions);
-        if text("state").as_deref() == Some("absent") {
-            return;
-        }
-        let Some(compose) = node.get("compose") else { return };
-        let files: Vec<String> = match &compose.value {
-            Value::List(items) => items.iter().filter_map(Node::as_text).map(expressions).collect(),
-            Value::Text(it) => vec![expressions(it)],
-            _ => return,
-        };
-        if !files.is_empty() {
-            self.entry(node, scope, text("name").as_deref(), &files);
+    /// Reads the arguments of `docker_stack`, which are the entry at `index` of the current task.
+    fn module(&mut self, index: usize, arguments: &Node, scope: &Scope) {
+        let route = [&self.route[..], &[index]].concat();
+        let place = Place::line_of(self.path, self.lines.of(arguments.span().start()));
+        for state in turns(scope, &self.facts.budget) {
+            let Some(task) =
+                ansible::task(arguments, self.path, &route, &state, &self.facts.budget)
+            else {
+                continue;
+            };
+            if let Some(deploy) =
+                self.facts.deploy(&place, 0, &state, task.name, task.files, task.method)
+            {
+                deploy.partial = task.partial;
+            }
         }
     }
 
-    /// An entry of a list that a tool reads, or the inputs of an action.
+    /// Reads the inputs of an action. Returns whether the action deploys a stack.
+    fn action(&mut self, action: &str, inputs: &Node, scope: &Scope) -> bool {
+        let node = |names: &[&str]| names.iter().find_map(|it| inputs.get(it));
+        let input = |names: &[&str]| node(names).and_then(scalar).map(|it| expressions(&it));
+        if action.starts_with("docker/login-action") {
+            let known = |text: String| placeholder::is_known(&text).then_some(text);
+            let registry = input(&["registry"]).map_or_else(|| Some("docker.io".to_owned()), known);
+            self.facts.logins.push(Login { registry, user: input(&["username"]).and_then(known) });
+        }
+        let is_portainer = action.contains("portainer");
+        if !is_portainer && !["stack", "swarm"].iter().any(|it| action.contains(it)) {
+            return false;
+        }
+        let is_file = |it: &String| it.contains(".y") || !placeholder::is_known(it);
+        let Some(files) = input(&["file"]).filter(is_file).or_else(|| input(&KEYS)) else {
+            return false;
+        };
+        let switch = |names: &[&str]| input(names).and_then(|it| flag(&it));
+        if switch(&["standalone"]) == Some(true) {
+            return true;
+        }
+        let flags = Flags {
+            prune: switch(&["prune", "prune-stack", "prune_stack"]),
+            resolve_image: input(&["resolve_image"]).as_deref().and_then(ResolveImage::from_name),
+            with_registry_auth: switch(&["registry_auth", "with_registry_auth"]),
+        };
+        let method =
+            Method { tool: is_portainer.then_some(Tool::Portainer), flags, ..Method::default() };
+        let mut scope = scope.clone();
+        let mut keys = inputs.as_map().into_iter().flat_map(|it| &it.entries);
+        scope.state.others |= is_portainer || keys.any(|it| it.key.text.contains("env"));
+        let name = input(&NAMES).map(|name| {
+            if is_portainer && placeholder::is_known(&name) {
+                portainer::stack_name(&name)
+            } else {
+                name
+            }
+        });
+        self.entry(node(&KEYS).unwrap_or(inputs), &scope, name.as_deref(), &files, &method);
+        true
+    }
+
+    /// Reads an entry of a list of stacks, in a format that no known tool defines.
     fn listed(&mut self, map: &Map, scope: &Scope, name: &str) {
         let has = |it: &str| map.get(it).is_some();
-        // `uses: …/stack-deploy-action` with `file` and `name`.
-        let action = map.get("uses").and_then(Node::as_text).unwrap_or_default().to_lowercase();
-        if let Some(inputs) =
-            map.get("with").filter(|_| ["stack", "swarm"].iter().any(|it| action.contains(it)))
-        {
-            let text = |it: &str| inputs.get(it).and_then(Node::as_text).map(expressions);
-            if let Some(file) = text("file").filter(|it| it.contains(".y")) {
-                let mut scope = scope.clone();
-                scope.state.others |= inputs.get("env_file").is_some();
-                self.entry(inputs, &scope, text("name").as_deref(), &[file]);
-            }
-        }
         let is_swarm =
             has("repo") || has("branch") || has("stack_name") || has("stack-name") || has("stack");
         for entry in &map.entries {
@@ -201,38 +322,40 @@ impl Reader<'_, '_> {
                 continue;
             }
             let Some(file) = entry.node.as_text().map(expressions) else { continue };
-            let named = ["stack_name", "stack-name", "stackName", "stack", "name"];
             let named =
-                named.iter().find_map(|it| map.get(it)).and_then(Node::as_text).map(expressions);
+                NAMES.iter().find_map(|it| map.get(it)).and_then(Node::as_text).map(expressions);
             let named =
                 named.or_else(|| (has("repo") && !name.is_empty()).then(|| name.to_owned()));
             let mut scope = scope.clone();
             scope.state.others |= map.entries.iter().any(|it| it.key.text.contains("env"));
-            let files: Vec<String> = file
-                .split([',', '\n', ' '])
-                .filter(|it| !it.is_empty())
-                .map(str::to_owned)
-                .collect();
-            self.entry(&entry.node, &scope, named.as_deref(), &files);
+            self.entry(&entry.node, &scope, named.as_deref(), &file, &Method::default());
         }
     }
 
-    fn entry(&mut self, node: &Node, scope: &Scope, name: Option<&str>, files: &[String]) {
-        let place = Place {
-            path: self.path.to_owned(),
-            lines: vec![self.lines.of(node.span().start())],
-            ..Place::default()
-        };
-        for state in turns(scope) {
-            let value =
-                |it: &str| placeholder::resolve(it, |name| state.variables.get(name).cloned());
-            let files = files
-                .iter()
-                .map(|it| Wanted::File(Source { path: value(it), folders: state.folders.clone() }));
-            let files = files.collect();
-            self.facts.deploy(&place, 0, &state, name.map(value), files);
+    /// Records a deploy of `files`, which are separated by commas or whitespace.
+    fn entry(
+        &mut self,
+        node: &Node,
+        scope: &Scope,
+        name: Option<&str>,
+        files: &str,
+        method: &Method,
+    ) {
+        let place = Place::line_of(self.path, self.lines.of(node.span().start()));
+        for state in turns(scope, &self.facts.budget) {
+            let files = state.resolve(files, &self.facts.budget);
+            let files = files.split([',', '\n', ' ']).filter(|it| !it.is_empty());
+            let files = files.map(|it| Wanted::File(state.source(it))).collect();
+            let name = name.map(|it| state.resolve(it, &self.facts.budget));
+            self.facts.deploy(&place, 0, &state, name, files, method.clone());
         }
     }
+}
+
+/// Returns whether a command can log in, or render or edit a stack file, for a deploy in a later step.
+fn prepares_deploy(text: &str) -> bool {
+    ["docker login", "sed -i", "yq -i"].iter().any(|it| text.contains(it))
+        || text.contains("compose ") && text.contains(" config")
 }
 
 /// The texts of a list, also of lists within it, as anchors bring them.

@@ -2,7 +2,8 @@
 
 use crate::project::path;
 use crate::project::placeholder;
-use crate::project::shell::run::Runner;
+use crate::project::shell::environment::MAX_PATH;
+use crate::project::shell::run::{NESTING, Runner};
 use crate::project::shell::state::{Flow, Output, State};
 use crate::project::world::has_glob;
 
@@ -37,7 +38,12 @@ impl Runner<'_, '_> {
                 }
             }
             "shift" => shift(&mut state),
-            "eval" => return Some(self.nested(vec![state], &words.join(" "))),
+            "eval" => {
+                if !words.iter().all(|it| placeholder::is_known(it)) {
+                    state.forget_literals();
+                }
+                return Some(self.nested(vec![state], &words.join(" ")));
+            }
             "echo" | "printf" => {
                 let words: Vec<&str> = words
                     .iter()
@@ -113,7 +119,7 @@ impl Runner<'_, '_> {
     }
 
     fn enter(&mut self, state: &mut State, wanted: &str) {
-        if wanted.is_empty() || wanted == "-" {
+        if wanted.is_empty() || wanted == "-" || wanted.len() > MAX_PATH {
             return;
         }
         let known = placeholder::settled(wanted);
@@ -150,14 +156,22 @@ impl Runner<'_, '_> {
         mark: &str,
     ) -> Vec<State> {
         let mut states = vec![state.clone()];
+        self.nesting += 1;
         for it in found.iter().take(300) {
+            if self.nesting >= NESTING {
+                self.facts.budget.exceed();
+            }
+            if self.facts.budget.is_exceeded() {
+                break;
+            }
             let command: Vec<String> = if words.iter().any(|word| word.contains(mark)) {
-                words.iter().map(|word| word.replace(mark, it)).collect()
+                words.iter().map(|word| self.facts.budget.replace(word, mark, it)).collect()
             } else {
                 words.iter().chain([it]).cloned().collect()
             };
             states = states.into_iter().flat_map(|it| self.program(it, &command)).take(8).collect();
         }
+        self.nesting -= 1;
         states
     }
 }
@@ -171,7 +185,7 @@ fn set(state: &mut State, words: &[String]) {
     for (at, it) in words.iter().enumerate() {
         let is_option = |sign: char| it.starts_with(sign);
         let names = words.get(at + 1).is_some_and(|it| it == "allexport");
-        let is_short = it.len() < 8 && it[1..].contains('a');
+        let is_short = it.len() < 8 && it.contains('a');
         if is_option('-') && (is_short || names) {
             state.exports_all = true;
         } else if is_option('+') && (is_short || names) {

@@ -4,7 +4,6 @@ use crate::project::placeholder::{self, Part};
 use crate::project::shell::command::{Command, Simple};
 use crate::project::shell::run::Runner;
 use crate::project::shell::state::State;
-use crate::project::world::Among;
 
 impl Runner<'_, '_> {
     /// Whether a condition holds, where every value in it is known.
@@ -23,7 +22,7 @@ impl Runner<'_, '_> {
             ["-z", a] if placeholder::is_known(a) && !a.is_empty() => Some(false),
             ["-n", a] if placeholder::is_known(a) && !a.is_empty() => Some(true),
             ["-f" | "-e" | "-r" | "-s", path] => {
-                let is_there = !self.world.find(&state.folders, path, Among::Files).is_empty();
+                let is_there = !self.find(state, path).is_empty();
                 is_there.then_some(true)
             }
             _ => None,

@@ -2,15 +2,21 @@
 
 use crate::project::path;
 use crate::project::placeholder::{self, Part};
+use crate::project::script::budget::SEARCH;
 use crate::project::script_facts::Wanted;
+use crate::project::shell::FileEdit;
 use crate::project::shell::filter::filtered;
 use crate::project::shell::run::Runner;
 use crate::project::shell::state::{Output, Source, State};
-use crate::project::world::Among;
+use crate::tools::compose::Pipeline;
+use crate::tools::{Flags, Login, Method, ResolveImage, Tool};
 
 /// The names under which Compose looks for its file, the first that is there.
 const DEFAULTS: [&str; 4] =
     ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
+
+/// Interpreters that are commonly used to edit a stack file.
+const EDITORS: [&str; 5] = ["python", "perl", "ruby", "node", "awk"];
 
 impl Runner<'_, '_> {
     /// The states after a command of Docker, however it is wrapped; none for other programs.
@@ -28,11 +34,14 @@ impl Runner<'_, '_> {
             state.output = Output { sources, ..Output::default() };
             return Some(vec![state]);
         }
-        let at = words.iter().position(|word| {
-            let name = path::name(word);
-            name == "docker-compose" || name == "compose"
-        })?;
-        Some(vec![self.compose(state, &words[at + 1..])])
+        if let Some(at) = subcommand(words, &["docker"], &["login"]) {
+            self.facts.logins.push(login(&words[at..]));
+            return Some(vec![state.clone()]);
+        }
+        let is_standalone =
+            |word: &str| path::name(word).trim_end_matches(".exe") == "docker-compose";
+        let at = words.iter().position(|it| is_standalone(it) || path::name(it) == "compose")?;
+        Some(vec![self.compose(state, &words[at + 1..], is_standalone(&words[at]))])
     }
 
     fn deploy(&mut self, state: &State, words: &[String]) -> State {
@@ -48,15 +57,26 @@ impl Runner<'_, '_> {
                 _ => Wanted::File(state.source(it)),
             })
             .collect();
-        let name = positional(words);
+        let name = stack_name(words);
         if !files.is_empty() {
-            self.facts.deploy(self.place, self.at, state, name, files);
+            let mut flags = deploy_flags(words);
+            // An unknown word that is neither a file nor the name can contain any flag.
+            let unknown = words.iter().filter(|it| !placeholder::is_known(it)).count();
+            let paths = options(words, &["-c", "--compose-file"]);
+            if unknown <= paths.iter().chain(&name).filter(|it| !placeholder::is_known(it)).count()
+            {
+                flags = flags.or(Flags::DOCKER);
+            }
+            // A document does not show that no tool deploys the stack.
+            let tool = (!self.place.is_document).then_some(Tool::Docker);
+            let method = Method { tool, flags, ..Method::default() };
+            self.facts.deploy(self.place, self.at, state, name, files, method);
         }
         state.clone()
     }
 
     /// `docker compose … config` prints a stack; `up` and others start one without a swarm.
-    fn compose(&mut self, state: &State, words: &[String]) -> State {
+    fn compose(&mut self, state: &State, words: &[String], is_standalone: bool) -> State {
         let mut state = state.clone();
         let command = words.iter().position(|word| {
             matches!(
@@ -90,6 +110,7 @@ impl Runner<'_, '_> {
             return state;
         }
         let mut printed = Output { sources, ..Output::default() };
+        printed.processing.compose = Some(Box::new(self.pipeline(&state, words, is_standalone)));
         let named = options(before, &["--env-file"]);
         let folder = options(before, &["--project-directory"]).pop();
         let folder = folder.unwrap_or_else(|| {
@@ -98,7 +119,7 @@ impl Runner<'_, '_> {
         let beside = path::join(&folder, ".env");
         let all = if named.is_empty() { vec![beside.clone()] } else { named.clone() };
         for it in all {
-            let found = self.world.find(&state.folders, &it, Among::Files);
+            let found = self.find(&state, &it);
             let is_near = |path: &str| {
                 !named.is_empty() || state.folders.iter().any(|at| path::join(at, &beside) == path)
             };
@@ -113,6 +134,54 @@ impl Runner<'_, '_> {
             self.facts.made(self.place, state.source(&target), printed);
         }
         state
+    }
+
+    /// Returns the options of `docker compose config` that affect its output.
+    fn pipeline(&self, state: &State, words: &[String], is_standalone: bool) -> Pipeline {
+        let has = |option: &str| words.iter().any(|it| it.starts_with(option));
+        let settled = |value: String| placeholder::settled(&value).unwrap_or_default().into_owned();
+        let directory = options(words, &["--project-directory"]).pop().map(settled);
+        let directory = directory.filter(|it| !it.is_empty()).and_then(|directory| {
+            let mut candidates = state.folders.iter().map(|it| path::join(it, &directory));
+            candidates.find(|it| self.world.has_folder(it))
+        });
+        // The variable is exported with a value that is not known.
+        let variable = "COMPOSE_PROJECT_NAME";
+        let is_hidden = state.given.contains(variable) && state.known_value(variable).is_none();
+        let from_variable = is_hidden.then(|| state.value(variable));
+        let mut pipeline = Pipeline::default();
+        pipeline.project_name =
+            options(words, &["-p", "--project-name"]).pop().or(from_variable).map(settled);
+        pipeline.project_directory = directory;
+        pipeline.profiles = options(words, &["--profile"]).into_iter().map(settled).collect();
+        pipeline.normalizes = !has("--no-normalize");
+        pipeline.has_unknown_format = is_standalone;
+        // These options change the forms of all values.
+        if has("--no-interpolate") || has("--format") {
+            pipeline.add_filter(&[], |_| None);
+        }
+        pipeline
+    }
+
+    /// Records a command that can edit the YAML files among its arguments.
+    fn record_edits(&mut self, program: &str, words: &[String]) {
+        let is_in_place = |it: &String| it.starts_with("-i") || it.starts_with("--in");
+        let is_yaml = |it: &String| matches!(it.rsplit_once('.'), Some((_, "yml" | "yaml")));
+        let edits = match program {
+            "sed" | "yq" => words.iter().any(is_in_place),
+            _ => program.contains('.') || EDITORS.iter().any(|it| program.starts_with(it)),
+        };
+        if !edits {
+            return;
+        }
+        let arguments = words.iter().filter(|it| !is_yaml(it) && !is_in_place(it)).cloned();
+        let command: Vec<String> = [program.to_owned()].into_iter().chain(arguments).collect();
+        for file in words.iter().filter(|it| is_yaml(it)) {
+            if self.facts.budget.spend(command.iter().map(|it| SEARCH / 4 + it.len()).sum()) {
+                let file_name = path::name(file).to_owned();
+                self.facts.edits.push(FileEdit { file_name, words: command.clone() });
+            }
+        }
     }
 
     /// The files that Compose takes where none is named.
@@ -156,7 +225,12 @@ impl Runner<'_, '_> {
             return;
         }
         let mut printed = std::mem::take(&mut state.input);
-        let known = printed.text.as_ref().and_then(|it| filtered(program, words, it));
+        self.record_edits(program, words);
+        if printed.text.is_some() && matches!(program, "sed" | "grep" | "egrep") {
+            self.facts.budget.spend(words.iter().map(|it| SEARCH / 2 + 256 * it.len()).sum());
+        }
+        let text = printed.text.as_ref().filter(|it| self.facts.budget.spend(16 * it.len()));
+        let known = text.and_then(|it| filtered(program, words, it));
         if let Some(text) = known.filter(|_| program != "tee") {
             state.output = Output { text: Some(text), ..printed };
             return;
@@ -176,6 +250,14 @@ impl Runner<'_, '_> {
         let target = options(words, &["-o", "--output", "--out", "-out"]).pop();
         let named = files.iter().filter(is_file).filter(|it| Some(**it) != target.as_ref());
         let sources: Vec<Source> = named.map(|it| state.source(it)).collect();
+        if !matches!(program, "cat" | "tee") {
+            let arguments =
+                words.iter().filter(|it| !matches!(it.rsplit_once('.'), Some((_, "yml" | "yaml"))));
+            printed
+                .processing
+                .filters
+                .push([program.to_owned()].into_iter().chain(arguments.cloned()).collect());
+        }
         if program == "tee" || target.is_some() {
             let targets = if program == "tee" {
                 files.iter().map(|it| (*it).clone()).collect()
@@ -231,18 +313,61 @@ pub(in crate::project) fn options(words: &[String], names: &[&str]) -> Vec<Strin
     found
 }
 
-/// The name of the stack: the only word that belongs to no option.
-fn positional(words: &[String]) -> Option<String> {
-    let mut rest = words.iter();
+/// Returns the flags among the arguments of `docker stack deploy`. Those that are absent are `None`.
+pub(in crate::project) fn deploy_flags(words: &[String]) -> Flags {
+    let words: Vec<String> = words
+        .iter()
+        .map(|it| placeholder::settled(it).map_or_else(|| it.clone(), Into::into))
+        .collect();
+    let switch = |name: &str| {
+        match words.iter().rev().find_map(|it| it.strip_prefix(name))? {
+            "=false" | "=False" | "=FALSE" | "=f" | "=F" | "=0" => Some(false),
+            // An unknown value can be true.
+            _ => Some(true),
+        }
+    };
+    let resolve_image = options(&words, &["--resolve-image"]).pop();
+    Flags {
+        prune: switch("--prune"),
+        resolve_image: resolve_image.as_deref().and_then(ResolveImage::from_name),
+        with_registry_auth: switch("--with-registry-auth"),
+    }
+}
+
+fn login(words: &[String]) -> Login {
+    let known = |word: &String| placeholder::settled(word).map(Into::into);
+    let registry = positionals(words, &["-u", "--username", "-p", "--password"]).pop();
+    Login {
+        registry: registry.map_or_else(|| Some("docker.io".to_owned()), known),
+        user: options(words, &["-u", "--username"]).last().and_then(known),
+    }
+}
+
+/// Returns the name of the stack. Other words without an option can be variables that hold flags.
+fn stack_name(words: &[String]) -> Option<String> {
+    let with_value = [
+        "-c",
+        "--compose-file",
+        "--resolve-image",
+        "--orchestrator",
+        "--namespace",
+        "--kubeconfig",
+        "--bundle-file",
+    ];
+    let mut names = positionals(words, &with_value);
+    names.retain(|word| placeholder::settled(word).is_none_or(|it| !it.starts_with('-')));
+    names.iter().find(|it| placeholder::is_known(it)).or(names.last()).map(|it| (*it).clone())
+}
+
+/// Returns the words that belong to no option. `with_value` lists the options that take a value.
+fn positionals<'w>(words: &'w [String], with_value: &[&str]) -> Vec<&'w String> {
+    let (mut found, mut rest) = (Vec::new(), words.iter());
     while let Some(word) = rest.next() {
-        match word.as_str() {
-            "-c" | "--compose-file" | "--resolve-image" | "--orchestrator" | "--namespace"
-            | "--kubeconfig" | "--bundle-file" => {
-                rest.next();
-            }
-            it if it.starts_with('-') => {}
-            _ => return Some(word.clone()),
+        if with_value.contains(&word.as_str()) {
+            rest.next();
+        } else if !word.starts_with('-') {
+            found.push(word);
         }
     }
-    None
+    found
 }

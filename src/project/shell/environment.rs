@@ -1,12 +1,17 @@
 //! Variables that a script sets, exports, and reads from files.
 
 use crate::project::placeholder;
-use crate::project::shell::run::Runner;
+use crate::project::script::budget::{Budget, SEARCH};
+use crate::project::script::read_script;
+use crate::project::shell::run::{Runner, distinct};
 use crate::project::shell::state::{Flow, State};
-use crate::project::world::Among;
+use crate::project::world::{Among, Match, World};
+
+/// The longest path that is looked up, in bytes.
+pub(super) const MAX_PATH: usize = 1024;
 
 impl Runner<'_, '_> {
-    /// `NAME=value`, `NAME+=value` or `NAME=(a b)`; false where the word is none.
+    /// Runs `NAME=value`, `NAME+=value` or `NAME=(a b)`. Returns the name, or `None` for any other word.
     pub(super) fn assign(&mut self, state: &mut State, word: &str) -> Option<String> {
         let end = word.find('=')?;
         let (left, right) = (&word[..end], &word[end + 1..]);
@@ -19,15 +24,17 @@ impl Runner<'_, '_> {
         if !is_name(name) {
             return None;
         }
+        let literal = literal(right).filter(|_| !adds && key.is_none());
         if !self.relevant.contains(name) {
             if state.exports_all {
-                state.given.insert(name.to_owned());
+                state.give(name);
             }
+            state.set_literal(name, literal);
             return Some(name.to_owned());
         }
         if let Some(key) = key {
             let (key, value) = (self.string(state, key), self.string(state, right));
-            entry(state, name, &key, value);
+            entry(state, name, &key, value, &self.facts.budget);
             return Some(name.to_owned());
         }
         let value = if let Some(list) = right.strip_prefix('(') {
@@ -41,14 +48,18 @@ impl Runner<'_, '_> {
             Some(old) if adds => format!("{old}{value}"),
             _ => value,
         };
-        state.set(name, value);
+        if self.facts.budget.allocate(value.len()) {
+            state.set(name, value);
+            state.set_literal(name, literal);
+        }
         Some(name.to_owned())
     }
 
     /// The value of a variable. One that the script never sets comes from outside.
     pub(super) fn read(&mut self, state: &State, name: &str) -> String {
         if let Some(value) = state.variables.get(name) {
-            return value.clone();
+            let fits = self.facts.budget.spend(4 * value.len());
+            return if fits { value.clone() } else { placeholder::unknown() };
         }
         if name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
             self.asked.insert(name.to_owned());
@@ -77,11 +88,14 @@ impl Runner<'_, '_> {
             if length == 0 {
                 break;
             }
+            if self.facts.budget.is_exceeded() {
+                break;
+            }
             let (word, after) = rest.split_at(length);
             rest = after;
             if let Some((key, value)) = word.strip_prefix('[').and_then(|it| it.split_once("]=")) {
                 let (key, value) = (self.string(state, key), self.string(state, value));
-                entry(state, name, &key, value.clone());
+                entry(state, name, &key, value.clone(), &self.facts.budget);
                 elements.push(value);
             } else {
                 for it in self.fields(state, word) {
@@ -97,7 +111,7 @@ impl Runner<'_, '_> {
         let mut states = Vec::new();
         for word in words.iter().filter(|it| !it.starts_with('-')) {
             if let Some(name) = self.assign(&mut state, word) {
-                state.given.insert(name);
+                state.give(&name);
                 continue;
             }
             for it in self.fields(&mut state, word) {
@@ -106,66 +120,60 @@ impl Runner<'_, '_> {
                         states.push((*path).to_owned());
                     }
                     [placeholder::Part::Known(name)] => {
-                        let name = name.split('=').next().unwrap_or_default();
-                        if is_name(name) {
-                            state.given.insert(name.to_owned());
+                        let assigned = name.split_once('=').map(|it| it.0);
+                        if is_name(assigned.unwrap_or(name)) {
+                            state.give(assigned.unwrap_or(name));
                         }
+                        state.set_literal(assigned.unwrap_or_default(), None);
                     }
-                    // `export $(something)`: nobody can say what.
-                    [placeholder::Part::Variable("", _)] => state.others = true,
-                    _ => {}
+                    // `export $(command)` can set any variable.
+                    [placeholder::Part::Variable("", _)] => {
+                        state.others = true;
+                        state.forget_literals();
+                    }
+                    _ => state.forget_literals(),
                 }
             }
         }
         let mut ways = vec![state];
         for path in states {
-            ways = ways.into_iter().flat_map(|it| self.env_file(it, &path, true)).collect();
+            ways =
+                distinct(ways.into_iter().flat_map(|it| self.env_file(it, &path, true)).collect());
         }
         ways
     }
 
-    /// Reads a file of `NAME=value` lines: one way for each file that an unknown name may mean.
-    pub(super) fn env_file(&mut self, state: State, path: &str, exports: bool) -> Vec<State> {
-        let found = self.world.find(&state.folders, path, Among::Files);
+    /// Reads a file of `NAME=value` lines. Returns a state for each file that the path can refer to.
+    pub(super) fn env_file(&mut self, mut state: State, path: &str, exports: bool) -> Vec<State> {
+        let found = self.find(&state, path);
         if found.is_empty() {
-            let others = state.others || exports;
-            return vec![State { others, ..state }];
+            state.others |= exports;
+            state.forget_literals();
+            return vec![state];
         }
         let all = found.into_iter().take(16).map(|file| {
-            let mut state = state.bound(&file.values);
-            let text = self.world.tree.text(&file.path).unwrap_or_default();
-            let is_encrypted = text.contains("ENC[AES256") || text.is_empty();
-            for line in text.lines() {
-                let line = line.trim();
-                let is_exported = line.starts_with("export ");
-                let line = line.trim_start_matches("export ").trim_start();
-                let Some((name, value)) = line.split_once('=') else { continue };
-                if !is_name(name) {
-                    continue;
-                }
-                let value = value.trim().trim_matches(['"', '\'']);
-                let is_known = !is_encrypted && !value.contains(['$', '`']);
-                let value =
-                    if is_known { value.to_owned() } else { placeholder::variable(name, None) };
-                state.variables.insert(name.to_owned(), value);
-                if exports || is_exported {
-                    state.given.insert(name.to_owned());
-                }
-            }
-            if exports && !is_encrypted && !state.env_files.contains(&file.path) {
-                state.env_files.push(file.path);
-            }
+            let mut state = state.bound(&file.values, &self.facts.budget);
+            state.read_env_file(self.world, &file.path, exports, &self.facts.budget);
             state
         });
         all.collect()
     }
 
+    /// Returns the files of the tree that a path can refer to.
+    pub(super) fn find(&self, state: &State, path: &str) -> Vec<Match> {
+        let cost = if placeholder::is_known(path) { SEARCH / 8 } else { SEARCH };
+        if path.len() > MAX_PATH || !self.facts.budget.spend(cost + 64 * path.len()) {
+            return Vec::new();
+        }
+        self.world.find(&state.folders, path, Among::Files)
+    }
+
     /// `source FILE`: an env file, or a script with functions.
     pub(super) fn source(&mut self, state: State, path: &str) -> Vec<State> {
         let exports = state.exports_all;
-        let found = self.world.find(&state.folders, path, Among::Files);
+        let found = self.find(&state, path);
         let script = found.first().filter(|it| it.values.is_empty() && is_script(&it.path));
-        let text = script.and_then(|it| self.world.tree.text(&it.path));
+        let text = script.and_then(|it| read_script(self.world.tree, &it.path));
         let Some(text) = text else { return self.env_file(state, path, exports) };
         let mut states = self.nested(vec![state], &text);
         for it in &mut states {
@@ -175,9 +183,55 @@ impl Runner<'_, '_> {
     }
 }
 
-/// An element of an array with keys: a variable of its own.
-fn entry(state: &mut State, name: &str, key: &str, value: String) {
+impl State {
+    /// Sets the variables of an env file of the tree.
+    pub(in crate::project) fn read_env_file(
+        &mut self,
+        world: &World,
+        path: &str,
+        exports: bool,
+        budget: &Budget,
+    ) {
+        let text = read_script(world.tree, path).unwrap_or_default();
+        if !budget.spend(4 * text.len()) {
+            return;
+        }
+        let is_encrypted = text.contains("ENC[AES256") || text.is_empty();
+        for line in text.lines().map(str::trim) {
+            let is_exported = line.starts_with("export ");
+            let line = line.trim_start_matches("export ").trim_start();
+            let Some((name, value)) = line.split_once('=').filter(|it| is_name(it.0)) else {
+                continue;
+            };
+            let value = value.trim().trim_matches(['"', '\'']);
+            let is_known = !is_encrypted && !value.contains(['$', '`']);
+            let value = if is_known { value.to_owned() } else { placeholder::variable(name, None) };
+            self.variables.insert(name.to_owned(), value);
+            // The exact value is read from the file, together with the stack.
+            self.set_literal(name, None);
+            if exports || is_exported {
+                self.give(name);
+            }
+        }
+        if exports && !is_encrypted && self.env_files.iter().all(|it| it != path) {
+            self.env_files.push(path.to_owned());
+        }
+    }
+}
+
+/// Returns the value of a word that contains no expansion.
+fn literal(word: &str) -> Option<&str> {
+    let unquoted = ['"', '\''].into_iter().find_map(|it| word.strip_prefix(it)?.strip_suffix(it));
+    let is_plain = |it: &&str| !it.contains(['$', '`', '\\', '"', '\'', '(', '~']);
+    Some(unquoted.unwrap_or(word)).filter(|it| is_plain(it) && placeholder::is_known(it))
+}
+
+/// Sets an element of an associative array, which is stored as a variable of its own.
+fn entry(state: &mut State, name: &str, key: &str, value: String, budget: &Budget) {
     let keys = state.variables.entry(format!("!{name}")).or_default();
+    if !budget.allocate(keys.len() + key.len() + value.len()) {
+        return;
+    }
     if !keys.split(' ').any(|it| it == key) {
         format!("{keys} {key}").trim().clone_into(keys);
     }
@@ -186,7 +240,8 @@ fn entry(state: &mut State, name: &str, key: &str, value: String) {
 
 fn is_script(path: &str) -> bool {
     let name = crate::project::path::name(path);
-    !name.contains("env") && (name.contains(".sh") || name.contains(".bash") || !name.contains('.'))
+    !name.contains("env")
+        && ([".sh", ".bash", ".ps1"].iter().any(|it| name.contains(it)) || !name.contains('.'))
 }
 
 pub(in crate::project) fn is_name(name: &str) -> bool {

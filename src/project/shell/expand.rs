@@ -1,9 +1,13 @@
 //! What the words of a script become: variables, substitutions, fields.
 
 use crate::project::placeholder::{self, Part};
+use crate::project::script::budget::MAX_VALUE;
 use crate::project::shell::quote;
-use crate::project::shell::run::Runner;
+use crate::project::shell::run::{NESTING, Runner};
 use crate::project::shell::state::{Output, State};
+
+/// The longest word in which braces are expanded, in bytes.
+const MAX_BRACES: usize = 2048;
 
 /// Words under construction.
 #[derive(Default)]
@@ -44,7 +48,7 @@ impl Runner<'_, '_> {
     /// The words that a word of the script becomes.
     pub(super) fn fields(&mut self, state: &mut State, word: &str) -> Vec<String> {
         let mut fields = Fields::default();
-        let word = &placeholder::resolve(word, |it| state.variables.get(it).cloned());
+        let word = &state.resolve(word, &self.facts.budget);
         for it in braces(word) {
             self.expand(state, &it, false, &mut fields);
             fields.end();
@@ -55,12 +59,19 @@ impl Runner<'_, '_> {
     /// The same as one string, as in an assignment.
     pub(super) fn string(&mut self, state: &mut State, word: &str) -> String {
         let mut fields = Fields::default();
-        let word = &placeholder::resolve(word, |it| state.variables.get(it).cloned());
+        let word = &state.resolve(word, &self.facts.budget);
         self.expand(state, word, true, &mut fields);
         fields.current
     }
 
     fn expand(&mut self, state: &mut State, word: &str, is_quoted: bool, out: &mut Fields) {
+        if self.nesting >= NESTING {
+            self.facts.budget.exceed();
+        }
+        if !self.facts.budget.spend(32 + 16 * word.len()) {
+            return;
+        }
+        self.nesting += 1;
         let mut rest = word;
         while let Some(first) = rest.chars().next() {
             let length = quote::step(rest).max(first.len_utf8());
@@ -83,6 +94,7 @@ impl Runner<'_, '_> {
                     let length = 1 + quote::bracket(&rest[1..]);
                     let inner = rest[1..length].strip_suffix(')').unwrap_or(&rest[1..length]);
                     let printed = self.printed(state, inner);
+                    self.facts.budget.spend(printed.size());
                     self.streams.push(printed);
                     out.push(&placeholder::stream(self.streams.len() - 1));
                     rest = &rest[length..];
@@ -90,6 +102,7 @@ impl Runner<'_, '_> {
                 _ => out.push(piece),
             }
         }
+        self.nesting -= 1;
     }
 
     /// What stands between double quotes: apostrophes are plain there.
@@ -148,16 +161,27 @@ impl Runner<'_, '_> {
             }
             self.read(state, &after[..skipped])
         };
+        if value.len() > MAX_VALUE || out.current.len() > MAX_VALUE {
+            self.facts.budget.exceed();
+        }
+        if !self.facts.budget.spend(value.len()) {
+            return skipped;
+        }
         if is_quoted {
             out.push(&value);
         } else {
+            let count = out.done.len();
             out.split(&value);
+            self.facts.budget.spend(32 * (out.done.len() - count));
         }
         skipped
     }
 
     /// `${name}` with all that may follow the name.
     fn parameter(&mut self, state: &mut State, text: &str) -> String {
+        if self.facts.budget.is_exceeded() {
+            return placeholder::unknown();
+        }
         if let Some(name) = text.strip_prefix('!') {
             let keys = name.strip_suffix("[@]").or_else(|| name.strip_suffix("[*]"));
             return keys.map_or_else(placeholder::unknown, |it| state.value(&format!("!{it}")));
@@ -178,7 +202,8 @@ impl Runner<'_, '_> {
         if name.is_empty() {
             return placeholder::unknown();
         }
-        let set = state.variables.get(&name).cloned();
+        let set =
+            state.variables.get(&name).filter(|it| self.facts.budget.spend(it.len())).cloned();
         if let Some(word) = rest.strip_prefix(":-").or_else(|| rest.strip_prefix('-')) {
             return self.or_default(state, &name, set, word);
         }
@@ -214,7 +239,7 @@ impl Runner<'_, '_> {
                 let (from, to) = (self.string(state, from), self.string(state, to));
                 match (from.is_empty(), doubled) {
                     (true, _) => value,
-                    (_, true) => value.replace(&from, &to),
+                    (_, true) => self.facts.budget.replace(&value, &from, &to),
                     _ => value.replacen(&from, &to, 1),
                 }
             }
@@ -253,6 +278,9 @@ impl Runner<'_, '_> {
 
     /// What a script within the script prints.
     pub(in crate::project) fn printed(&mut self, state: &State, script: &str) -> Output {
+        if !self.facts.budget.spend(state.copied_size(state.addresses())) {
+            return Output::default();
+        }
         let inner = State { output: Output::default(), ..state.clone() };
         let states = self.nested(vec![inner], script);
         states.into_iter().next().map(|it| it.output).unwrap_or_default()
@@ -294,7 +322,7 @@ fn cut(value: &str, pattern: &str, is_longest: bool, at_end: bool) -> String {
 /// A word for each of its alternatives in braces: `{a,b}.yml`.
 fn braces(word: &str) -> Vec<String> {
     let mut found = vec![word.to_owned()];
-    if !word.contains('{') {
+    if word.len() > MAX_BRACES || !word.contains('{') {
         return found;
     }
     // Each turn resolves one pair of braces in every word.
@@ -302,7 +330,7 @@ fn braces(word: &str) -> Vec<String> {
         let mut next = Vec::new();
         for it in &found {
             match brace(it) {
-                Some((start, end)) if found.len() < 200 => {
+                Some((start, end)) if next.len() < 1000 => {
                     let choices = it[start + 1..end].split(',');
                     next.extend(
                         choices.map(|one| format!("{}{one}{}", &it[..start], &it[end + 1..])),

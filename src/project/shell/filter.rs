@@ -1,21 +1,51 @@
-//! Programs that change a text on its way, as far as their effect is known: `sed`, `tr`, `cut`.
+//! The effect of small programs on a text that is piped through them, such as `sed`, `grep` and `cut`.
 
-use regex::RegexBuilder;
+use regex::{Regex, RegexBuilder};
 
-/// The text after the program has changed it; none if the effect of the program is not known.
+use crate::project::script::budget::MAX_VALUE;
+
+/// The maximum number of commands in one `sed` script.
+const MAX_COMMANDS: usize = 32;
+
+/// Returns what a program prints for an input, or `None` if that is not known.
 pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<String> {
+    let (options, arguments): (Vec<&str>, Vec<&str>) =
+        words.iter().map(String::as_str).partition(|it| it.starts_with('-'));
+    // The letters of the short options. A long option yields a dash.
+    let letters: String = options.iter().map(|it| &it[1..]).collect();
     match program {
         "cat" | "sort" | "tee" | "uniq" | "xargs" => Some(text.to_owned()),
-        "sed" => {
-            let is_extended = words.iter().any(|it| matches!(it.as_str(), "-E" | "-r"));
-            let scripts = words.iter().filter(|it| !it.starts_with('-'));
-            let mut text = text.to_owned();
-            for script in scripts {
-                for one in script.split(';').map(str::trim).filter(|it| !it.is_empty()) {
-                    text = substituted(one, is_extended, &text)?;
-                }
-            }
-            Some(text)
+        "sed" if letters.chars().all(|it| "Ere".contains(it)) => {
+            sed(&arguments.join("\n"), letters.contains(['E', 'r']), text)
+        }
+        "grep" | "egrep"
+            if letters.contains('v') && letters.chars().all(|it| "vEe".contains(it)) =>
+        {
+            let is_extended = program == "egrep" || letters.contains('E');
+            let count = if letters.contains('e') { MAX_COMMANDS } else { 1 };
+            let patterns = arguments.iter().map(|it| regex(it, is_extended));
+            let patterns: Vec<Regex> =
+                (arguments.len() <= count).then(|| patterns.collect::<Option<_>>())??;
+            Some(keep_lines(text, |_, line| !patterns.iter().any(|it| it.is_match(line))))
+        }
+        "tail" => {
+            let first: usize =
+                words.concat().trim_start_matches("-n").strip_prefix('+')?.parse().ok()?;
+            Some(keep_lines(text, |number, _| number >= first))
+        }
+        // `yq 'del(.name)'` deletes a top-level key.
+        "yq" => {
+            let script =
+                arguments.into_iter().filter(|it| !matches!(*it, "e" | "eval")).collect::<Vec<_>>();
+            let [script] = script[..] else { return None };
+            let key = script.trim().strip_prefix("del(.")?.strip_suffix(')')?;
+            let is_scalar = matches!(key, "name" | "version");
+            is_scalar.then(|| keep_lines(text, |_, line| line.split(':').next() != Some(key)))
+        }
+        "tr" if options == ["-d"] => {
+            let [characters] = arguments[..] else { return None };
+            let is_plain = characters.len() < 16 && !characters.contains(['\\', '[', '-']);
+            is_plain.then(|| text.replace(|it| characters.contains(it), ""))
         }
         "tr" => {
             let [from, to] = words else { return None };
@@ -37,24 +67,94 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
     }
 }
 
-/// `s/from/to/g`, line by line.
-fn substituted(script: &str, is_extended: bool, text: &str) -> Option<String> {
-    let rest = script.strip_prefix('s')?;
-    let sign = rest.chars().next()?;
-    let parts: Vec<&str> = rest[sign.len_utf8()..].split(sign).collect();
-    let [from, to, flags] = parts.as_slice() else { return None };
-    let pattern = if is_extended { (*from).to_owned() } else { extended(from) };
-    let pattern = RegexBuilder::new(&pattern).size_limit(1 << 18).build().ok()?;
-    let mut replacement = to.replace('$', "$$").replace('&', "${0}");
-    for at in 1..10 {
-        replacement = replacement.replace(&format!("\\{at}"), &format!("${{{at}}}"));
-    }
-    let limit = usize::from(!flags.contains('g'));
-    let lines = text.lines().map(|it| pattern.replacen(it, limit, replacement.as_str()));
-    Some(lines.collect::<Vec<_>>().join("\n"))
+/// Returns the lines for which `keep` holds, given the number of a line, counted from one, and its text.
+fn keep_lines(text: &str, keep: impl Fn(usize, &str) -> bool) -> String {
+    let kept = text.lines().enumerate().filter(|(index, line)| keep(index + 1, line));
+    kept.map(|(_, line)| line).collect::<Vec<_>>().join("\n")
 }
 
-/// A basic pattern in the extended form: there, brackets count without a backslash.
+fn regex(pattern: &str, is_extended: bool) -> Option<Regex> {
+    let pattern = if is_extended { pattern.to_owned() } else { extended(pattern) };
+    let pattern = Some(pattern).filter(|it| it.len() < 1024)?;
+    RegexBuilder::new(&pattern).size_limit(1 << 18).build().ok()
+}
+
+/// Splits a text at the first delimiter that is not escaped.
+fn split_at_delimiter(text: &str, delimiter: char) -> Option<(&str, &str)> {
+    let mut is_escaped = false;
+    text.split_once(|character| {
+        let is_delimiter = character == delimiter && !is_escaped;
+        is_escaped = character == '\\' && !is_escaped;
+        is_delimiter
+    })
+}
+
+/// Runs a script of the commands `d` and `s`, each with an optional line number or pattern as its address.
+fn sed(mut script: &str, is_extended: bool, text: &str) -> Option<String> {
+    let mut text = text.to_owned();
+    for _ in 0..MAX_COMMANDS {
+        script = script.trim_start_matches([';', '\n', ' ']);
+        if script.is_empty() {
+            return Some(text);
+        }
+        let command = script.trim_start_matches(|it: char| it.is_ascii_digit());
+        let number: Option<usize> = script[..script.len() - command.len()].parse().ok();
+        let (pattern, command) = match command.strip_prefix('/') {
+            Some(rest) => {
+                let (pattern, command) = split_at_delimiter(rest, '/')?;
+                (Some(regex(pattern, is_extended)?), command.trim_start())
+            }
+            None => (None, command.trim_start()),
+        };
+        let applies = |line_number: usize, line: &str| {
+            number.is_none_or(|it| it == line_number)
+                && pattern.as_ref().is_none_or(|it| it.is_match(line))
+        };
+        if let Some(rest) = command.strip_prefix('d') {
+            (text, script) = (keep_lines(&text, |number, line| !applies(number, line)), rest);
+        } else {
+            (text, script) = substitute(command.strip_prefix('s')?, is_extended, &text, applies)?;
+        }
+    }
+    None
+}
+
+/// Runs `/from/to/g` on the lines to which it applies. Returns the result and the rest of the script.
+fn substitute<'s>(
+    script: &'s str,
+    is_extended: bool,
+    text: &str,
+    applies: impl Fn(usize, &str) -> bool,
+) -> Option<(String, &'s str)> {
+    let delimiter = script.chars().next()?;
+    let (from, rest) = split_at_delimiter(&script[delimiter.len_utf8()..], delimiter)?;
+    let (to, rest) = split_at_delimiter(rest, delimiter)?;
+    let pattern = regex(from, is_extended)?;
+    let mut replacement = to.replace('$', "$$").replace('&', "${0}").replace("\\/", "/");
+    for group in 1..10 {
+        replacement = replacement.replace(&format!("\\{group}"), &format!("${{{group}}}"));
+    }
+    let is_global = rest.starts_with('g');
+    let mut result = Vec::new();
+    let mut size = 0;
+    for (index, line) in text.lines().enumerate() {
+        // Each byte can be a match, and each byte of the replacement can repeat one.
+        if size + (line.len() + 1).saturating_mul(to.len() + 1) > MAX_VALUE {
+            return None;
+        }
+        let count = usize::from(!is_global);
+        let line = if applies(index + 1, line) {
+            pattern.replacen(line, count, &replacement)
+        } else {
+            line.into()
+        };
+        size += line.len() + 1;
+        result.push(line);
+    }
+    Some((result.join("\n"), &rest[usize::from(is_global)..]))
+}
+
+/// Converts a basic regular expression to an extended one, in which brackets need no backslash.
 fn extended(pattern: &str) -> String {
     let (mut done, mut rest) = (String::new(), pattern.chars());
     while let Some(it) = rest.next() {
@@ -76,11 +176,15 @@ mod tests {
     use super::filtered;
 
     #[test]
-    fn names_are_made_of_lists_as_sed_tr_and_cut_do() {
+    fn filters_match_the_real_programs() {
         for (program, words, text, want) in [
             ("sed", vec!["s/\\.yml$//"], "a.yml\nb.yml", Some("a\nb")),
             ("sed", vec!["-E", "s|:| -c x/|g"], "a:b:c", Some("a -c x/b -c x/c")),
             ("sed", vec!["-n", "p"], "a", None),
+            ("sed", vec!["-e", "/^a/d", "-e", "/c/s/\"//g"], "a\n\"b\"\n\"c\"", Some("\"b\"\nc")),
+            ("sed", vec!["/a/,/b/d"], "a", None),
+            ("grep", vec!["-v", "^a"], "a\nba", Some("ba")),
+            ("tail", vec!["-n", "+2"], "a\nb", Some("b")),
             ("tr", vec![",", " "], "a,b", Some("a b")),
             ("cut", vec!["-d.", "-f1"], "a.yml\nb.yml", Some("a\nb")),
         ] {

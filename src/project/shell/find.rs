@@ -3,6 +3,7 @@
 use regex::Regex;
 
 use crate::project::path;
+use crate::project::script::budget::SEARCH;
 use crate::project::shell::run::Runner;
 use crate::project::shell::state::State;
 
@@ -12,6 +13,11 @@ impl Runner<'_, '_> {
         let folder = words.first().filter(|it| !it.starts_with('-')).map_or(".", |it| it);
         let folder = folder.trim_end_matches('/');
         let wants_folders = words.windows(2).any(|it| it[0] == "-type" && it[1] == "d");
+        let size: usize = words.iter().map(String::len).sum();
+        let cost = words.len() * (SEARCH / 4 + self.world.tree.files.len()) + 64 * size;
+        if !self.facts.budget.spend(cost) {
+            return Vec::new();
+        }
         let conditions = Conditions::new(folder, words);
         for at in &state.folders {
             let top = path::join(at, folder);

@@ -18,6 +18,7 @@ mod run;
 mod state;
 mod turns;
 
+pub(super) use docker::deploy_flags;
 pub(super) use environment::is_name;
 pub(super) use processing::{FileEdit, Processing};
 pub(super) use relevant::used;

@@ -152,7 +152,8 @@ impl Parser<'_> {
     /// What `&&` and `||` add to a command.
     fn chain(&mut self, first: Command, commands: &mut Vec<Command>) {
         let mut last = first;
-        loop {
+        // Each condition wraps the commands before it, so a long chain is split.
+        for _ in 0..DEPTH {
             self.blanks();
             let rest = self.rest();
             let (both, either) = (rest.starts_with("&&"), rest.starts_with("||"));

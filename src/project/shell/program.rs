@@ -2,11 +2,11 @@
 
 use crate::project::path;
 use crate::project::placeholder::{self, Part};
+use crate::project::script::budget::COMMAND;
 use crate::project::script_facts::Place;
 use crate::project::shell::command::Simple;
-use crate::project::shell::run::Runner;
-use crate::project::shell::state::{Output, State};
-use crate::project::world::Among;
+use crate::project::shell::run::{Runner, distinct};
+use crate::project::shell::state::{Output, Shared, State};
 
 /// How deep scripts are followed that start each other.
 const CALLS: usize = 4;
@@ -40,29 +40,33 @@ impl Runner<'_, '_> {
             }
             return vec![state];
         }
-        // `NAME=value program` gives the variable to the program alone.
-        let mut inner = state.clone();
-        for it in before {
-            if let Some(name) = self.assign(&mut inner, it) {
-                inner.given.insert(name);
-            }
-        }
         if matches!(rest[0].as_str(), "export" | "declare" | "typeset" | "readonly" | "local") {
             let exports = rest[0] == "export"
                 || rest.iter().any(|it| it.starts_with('-') && it.contains('x'));
             if exports {
                 return self.export(state, &rest[1..]);
             }
-            for it in &rest[1..] {
-                self.assign(&mut state, it);
+            for word in &rest[1..] {
+                // The value of a local variable ends with its function.
+                if let Some(name) = self.assign(&mut state, word) {
+                    state.set_literal(&name, None);
+                }
             }
             return vec![state];
         }
+        // `NAME=value program` gives the variable to the program alone.
+        let mut inner = state.clone();
+        for word in before {
+            if let Some(name) = self.assign(&mut inner, word) {
+                inner.give(&name);
+            }
+        }
+        self.facts.budget.spend(inner.copied_size(state.addresses()) / 4);
         let mut words = Vec::new();
         for it in rest {
             words.extend(self.fields(&mut inner, it));
         }
-        if words.is_empty() {
+        if words.is_empty() || self.facts.budget.is_exceeded() {
             return vec![state];
         }
         let saved = std::mem::take(&mut inner.output);
@@ -79,6 +83,7 @@ impl Runner<'_, '_> {
             if has_own {
                 outcome.given.clone_from(&state.given);
                 outcome.variables.clone_from(&state.variables);
+                outcome.literals.clone_from(&state.literals);
             }
             outcome.input.clone_from(&state.input);
             outcome
@@ -88,7 +93,11 @@ impl Runner<'_, '_> {
 
     /// Runs a program; what it prints is the output of the states.
     pub(super) fn program(&mut self, mut state: State, words: &[String]) -> Vec<State> {
-        let program = path::name(&words[0]).to_owned();
+        let size: usize = words.iter().map(String::len).sum();
+        let Some(first) = words.first().filter(|_| self.facts.budget.spend(COMMAND + size)) else {
+            return vec![state];
+        };
+        let program = path::name(first).to_owned();
         if self.functions.contains_key(&words[0]) {
             return self.call(state, &words[0], &words[1..]);
         }
@@ -100,13 +109,26 @@ impl Runner<'_, '_> {
         if !files.is_empty() && words.iter().any(|it| path::name(it).starts_with("docker")) {
             let mut ways = vec![state.clone()];
             for it in &files {
-                ways = ways.into_iter().flat_map(|way| self.env_file(way, it, true)).collect();
+                ways = distinct(
+                    ways.into_iter().flat_map(|way| self.env_file(way, it, true)).collect(),
+                );
             }
             let words: Vec<String> =
                 words.iter().filter(|it| content(it).is_none()).cloned().collect();
             return ways.into_iter().flat_map(|it| self.program(it, &words)).collect();
         }
         state.others |= FILLERS.contains(&program.as_str());
+        if matches!(program.as_str(), "read" | "unset" | "getopts" | "mapfile") {
+            for name in words {
+                state.set_literal(name, None);
+            }
+        }
+        // A program in front of Docker, such as `sudo` or `env`, can change the variables.
+        if !matches!(program.as_str(), "docker" | "docker.exe" | "exec" | "time" | "command")
+            && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
+        {
+            state.forget_literals();
+        }
         if let Some(states) = self.docker(&state, words) {
             return states;
         }
@@ -133,7 +155,7 @@ impl Runner<'_, '_> {
         {
             return false;
         }
-        let found = self.world.find(&state.folders, &words[at], Among::Files);
+        let found = self.find(state, &words[at]);
         let Some((path, text)) =
             found.first().and_then(|it| self.world.scripts.get_key_value(&it.path))
         else {
@@ -143,6 +165,9 @@ impl Runner<'_, '_> {
             return path == &self.place.path;
         }
         if !self.facts.calls.insert(format!("{path} {}", words[at + 1..].join(" "))) {
+            return true;
+        }
+        if !self.facts.budget.spend(state.size() + text.len()) {
             return true;
         }
         let place = Place::whole(path, text);
@@ -157,6 +182,7 @@ impl Runner<'_, '_> {
         inner.variables.insert("@".to_owned(), words[at + 1..].join(" "));
         let mut runner = Runner::new(self.world, &place, self.facts);
         runner.calls = self.calls + 1;
+        runner.nesting = self.nesting;
         runner.script(inner, text);
         true
     }
@@ -170,7 +196,7 @@ impl Runner<'_, '_> {
         at: usize,
     ) -> Vec<State> {
         if program == "ssh" || words.iter().any(|it| it == "ssh") {
-            state.given.clear();
+            state.given = Shared::default();
             state.env_files.clear();
             state.others = false;
         }

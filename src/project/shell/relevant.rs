@@ -9,9 +9,12 @@ const MARKS: [&str; 16] = [
     "mv ", "for ", "case ", "eval", "find ", "> ",
 ];
 
+/// The maximum number of assignments that are considered in one line.
+const MAX_PER_LINE: usize = 16;
+
 /// Adds the names that matter in a text.
 pub(super) fn add(text: &str, names: &mut BTreeSet<String>) {
-    let mut functions = Vec::new();
+    let mut functions = BTreeSet::new();
     let mut assignments: Vec<(&str, &str)> = Vec::new();
     let mut is_open = false;
     for line in text.lines() {
@@ -20,7 +23,7 @@ pub(super) fn add(text: &str, names: &mut BTreeSet<String>) {
             continue;
         }
         if let Some((name, _)) = trimmed.split_once("()") {
-            functions.push(name.trim_start_matches("function ").trim());
+            functions.insert(name.trim_start_matches("function ").trim());
         }
         let first = trimmed.split_whitespace().next().unwrap_or_default();
         let is_marked = MARKS.iter().any(|it| trimmed.contains(it)) || functions.contains(&first);
@@ -28,10 +31,10 @@ pub(super) fn add(text: &str, names: &mut BTreeSet<String>) {
             names.extend(used(trimmed));
         }
         is_open = (is_marked || is_open) && trimmed.ends_with('\\');
-        for (at, _) in trimmed.match_indices('=') {
-            let start = trimmed[..at]
-                .rfind(|it: char| !(it.is_ascii_alphanumeric() || it == '_' || it == '+'));
-            let name = trimmed[start.map_or(0, |it| it + 1).min(at)..at].trim_end_matches('+');
+        for (at, _) in trimmed.match_indices('=').take(MAX_PER_LINE) {
+            let left = trimmed[..at].trim_end_matches('+');
+            let before = left.trim_end_matches(|it: char| it.is_ascii_alphanumeric() || it == '_');
+            let name = &left[before.len()..];
             if !name.is_empty() && assignments.len() < 5000 {
                 assignments.push((name, &trimmed[at + 1..]));
             }

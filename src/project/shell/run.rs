@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::project::placeholder;
+use crate::project::script::budget::COMMAND;
 use crate::project::script_facts::{Place, ScriptFacts};
 use crate::project::shell::command::{Command, Redirect};
 use crate::project::shell::parse;
@@ -12,10 +13,14 @@ use crate::project::shell::relevant;
 use crate::project::shell::state::{Flow, Output, State};
 use crate::project::world::{World, has_glob};
 
-/// How many ways through a script are followed, and how many commands.
+/// The maximum number of paths through a script that are followed.
 const WAYS: usize = 16;
-const STEPS: usize = 20_000;
+
+/// The maximum depth of function calls and nested scripts.
 const DEPTH: usize = 24;
+
+/// The maximum depth of the compound commands and expansions that are running, including those of callers.
+pub(super) const NESTING: usize = 120;
 
 pub(in crate::project) struct Runner<'w, 't> {
     pub(super) world: &'w World<'t>,
@@ -29,7 +34,8 @@ pub(in crate::project) struct Runner<'w, 't> {
     pub(super) at: usize,
     /// How many scripts within words of the script are open.
     inner: usize,
-    steps: usize,
+    /// The number of command lists and expansions that are running.
+    pub(super) nesting: usize,
     depth: usize,
     /// Variables that have a part in a deploy.
     pub(super) relevant: BTreeSet<String>,
@@ -56,7 +62,7 @@ impl<'w, 't> Runner<'w, 't> {
             streams: Vec::new(),
             at: 0,
             inner: 0,
-            steps: 0,
+            nesting: 0,
             depth: 0,
             relevant: BTreeSet::new(),
             asked: BTreeSet::new(),
@@ -67,6 +73,9 @@ impl<'w, 't> Runner<'w, 't> {
 
     /// Runs a whole script, then what it defines and never calls.
     pub(in crate::project) fn script(&mut self, state: State, text: &str) -> Vec<State> {
+        if !self.facts.budget.spend(COMMAND + 8 * text.len()) {
+            return vec![state];
+        }
         relevant::add(text, &mut self.relevant);
         let commands = parse::parse(text);
         let first = self.facts.deploys.len();
@@ -83,7 +92,9 @@ impl<'w, 't> Runner<'w, 't> {
             }
         }
         for it in &mut self.facts.deploys[first..] {
-            it.given.extend(self.asked.iter().cloned());
+            if self.facts.budget.spend(64 * self.asked.len()) {
+                it.given.extend(self.asked.iter().cloned());
+            }
             it.others |= self.has_more;
         }
         states
@@ -91,7 +102,7 @@ impl<'w, 't> Runner<'w, 't> {
 
     /// A script that stands within a word of the script.
     pub(super) fn nested(&mut self, states: Vec<State>, text: &str) -> Vec<State> {
-        if self.depth >= DEPTH {
+        if self.depth >= DEPTH || !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return states;
         }
         self.depth += 1;
@@ -104,21 +115,36 @@ impl<'w, 't> Runner<'w, 't> {
     }
 
     pub(super) fn list(&mut self, mut states: Vec<State>, commands: &[Command]) -> Vec<State> {
+        if self.nesting >= NESTING {
+            self.facts.budget.exceed();
+        }
+        self.nesting += 1;
         for command in commands {
+            if !self.facts.budget.spend(states.len()) {
+                break;
+            }
+            let others = states.len().saturating_sub(1);
             let mut next = Vec::with_capacity(states.len());
             for state in states {
-                if state.flow != Flow::On || self.steps > STEPS {
+                // Each state is compared with the others.
+                let comparisons =
+                    others * (state.variables.len() + state.given.len() + state.literals.len());
+                if !self.facts.budget.spend(comparisons) || state.flow != Flow::On {
                     next.push(state);
                     continue;
                 }
-                self.steps += 1;
                 if let (0, Command::Simple(it)) = (self.inner, command) {
                     self.at = it.at;
                 }
-                next.extend(self.command(state, command));
+                let before = state.addresses();
+                for after in self.command(state, command) {
+                    self.facts.budget.spend(COMMAND + after.copied_size(before) / 4);
+                    next.push(after);
+                }
             }
             states = distinct(next);
         }
+        self.nesting -= 1;
         states
     }
 
@@ -174,6 +200,7 @@ impl<'w, 't> Runner<'w, 't> {
                 Redirect::To(word) => made = Some(self.string(&mut state, word)),
                 Redirect::Other => {}
                 Redirect::Here { text, .. } => {
+                    self.facts.budget.spend(text.len());
                     state.input = Output { text: Some(text.clone()), ..Output::default() };
                 }
             }
@@ -222,6 +249,7 @@ impl<'w, 't> Runner<'w, 't> {
     ) -> Vec<State> {
         let (mut ways, mut done) = (vec![state], Vec::new());
         for (head, body) in arms {
+            self.facts.budget.spend(ways.iter().map(|it| it.copied_size(it.addresses())).sum());
             let (mut taken, mut passed) = (Vec::new(), Vec::new());
             for mut it in ways {
                 match self.holds(&mut it, head) {
@@ -229,7 +257,7 @@ impl<'w, 't> Runner<'w, 't> {
                     Some(false) => passed.push(it),
                     None => {
                         let values = self.condition(&mut it, head);
-                        taken.push(it.bound(&values));
+                        taken.push(it.bound(&values, &self.facts.budget));
                         passed.push(it);
                     }
                 }
@@ -257,6 +285,9 @@ impl<'w, 't> Runner<'w, 't> {
         for (patterns, body) in arms {
             for pattern in patterns {
                 let pattern = self.string(&mut state, pattern);
+                if !self.facts.budget.spend(word.len() + state.copied_size(state.addresses())) {
+                    return vec![state];
+                }
                 let mut way = state.clone();
                 if placeholder::is_known(&word) && !has_glob(&pattern) {
                     if pattern != word {
@@ -267,7 +298,7 @@ impl<'w, 't> Runner<'w, 't> {
                     placeholder::parts(&word).as_slice()
                     && !has_glob(&pattern)
                 {
-                    way = way.bound(&[((*name).to_owned(), pattern)]);
+                    way = way.bound(&[((*name).to_owned(), pattern)], &self.facts.budget);
                 }
                 done.extend(self.list(vec![way], body));
             }
@@ -313,16 +344,22 @@ fn is_position(name: &str) -> bool {
     name == "@" || name.bytes().all(|it| it.is_ascii_digit()) && name != "0"
 }
 
-/// Each way once, and no more than can be followed.
+/// Joins equivalent states, and drops those beyond the limit.
 pub(super) fn distinct(states: Vec<State>) -> Vec<State> {
     if states.len() < 2 {
         return states;
     }
-    let mut found: Vec<State> = Vec::with_capacity(states.len());
-    for it in states {
-        if found.len() < WAYS && !found.contains(&it) {
-            found.push(it);
+    let mut kept: Vec<State> = Vec::with_capacity(states.len());
+    for state in states {
+        if let Some(same) = kept.iter_mut().find(|it| it.is_equivalent(&state)) {
+            same.intersect_literals(&state);
+        } else if kept.len() < WAYS {
+            kept.push(state);
+        } else {
+            for other in &mut kept {
+                other.intersect_literals(&state);
+            }
         }
     }
-    found
+    kept
 }

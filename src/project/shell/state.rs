@@ -4,15 +4,29 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
+use crate::project::path;
 use crate::project::placeholder;
+use crate::project::script::budget::Budget;
 use crate::project::shell::Processing;
 
-/// One way through a script: where nobody can say which branch is taken, there are several.
-#[derive(Clone, Debug, Default, PartialEq)]
+/// The longest value that is recorded as known, in bytes.
+const MAX_LITERAL: usize = 4096;
+
+/// The longest value that replaces an unknown one after a condition or a match, in bytes.
+const MAX_BOUND: usize = 256;
+
+/// The memory that an entry of a collection takes in addition to its text, in bytes.
+const ENTRY: usize = 48;
+
+/// One path through a script. If a condition cannot be decided, there is a state for each branch.
+#[derive(Clone, Debug, Default)]
 pub(in crate::project) struct State {
-    pub(in crate::project) variables: Variables,
-    /// What programs see: variables that are exported, or that the surroundings give.
-    pub(in crate::project) given: BTreeSet<String>,
+    /// The variables that can affect a deploy command. Their values can contain placeholders.
+    pub(in crate::project) variables: Shared<BTreeMap<String, String>>,
+    /// The variables that programs see, because they are exported or come from outside.
+    pub(in crate::project) given: Shared<BTreeSet<String>>,
+    /// The variables whose exact values are written in the script.
+    pub(super) literals: Shared<BTreeMap<String, Rc<str>>>,
     /// Whether the surroundings may give others.
     pub(in crate::project) others: bool,
     /// Files that were read into the environment.
@@ -26,20 +40,27 @@ pub(in crate::project) struct State {
     pub(super) flow: Flow,
 }
 
-/// Variables by name. Ways through a script share them until one changes them.
+/// A collection that states share until one of them changes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::project) struct Variables(Rc<BTreeMap<String, String>>);
+pub(in crate::project) struct Shared<T: Eq>(Rc<T>);
 
-impl Deref for Variables {
-    type Target = BTreeMap<String, String>;
+impl<T: Eq> Shared<T> {
+    /// Returns a number that changes when the collection is copied.
+    fn address(&self) -> usize {
+        Rc::as_ptr(&self.0).addr()
+    }
+}
 
-    fn deref(&self) -> &Self::Target {
+impl<T: Eq> Deref for Shared<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
         &self.0
     }
 }
 
-impl DerefMut for Variables {
-    fn deref_mut(&mut self) -> &mut Self::Target {
+impl<T: Clone + Eq> DerefMut for Shared<T> {
+    fn deref_mut(&mut self) -> &mut T {
         Rc::make_mut(&mut self.0)
     }
 }
@@ -87,22 +108,117 @@ impl State {
         self.variables.get(name).cloned().unwrap_or_else(|| placeholder::variable(name, None))
     }
 
+    /// Returns a text with the variables of this state in place of their placeholders.
+    pub(in crate::project) fn resolve(&self, text: &str, budget: &Budget) -> String {
+        placeholder::resolve(text, |name| {
+            self.variables.get(name).filter(|it| budget.spend(it.len())).cloned()
+        })
+    }
+
     pub(super) fn set(&mut self, name: &str, value: String) {
         if self.exports_all {
-            self.given.insert(name.to_owned());
+            self.give(name);
         }
+        self.set_literal(name, None);
         self.variables.insert(name.to_owned(), value);
     }
 
-    /// A file as it is named from here.
-    pub(super) fn source(&self, path: &str) -> Source {
+    /// Makes a variable visible to programs.
+    pub(super) fn give(&mut self, name: &str) {
+        if !self.given.contains(name) {
+            self.given.insert(name.to_owned());
+        }
+    }
+
+    /// Sets and exports a variable. An empty value counts as unknown, because it is usually overridden.
+    pub(in crate::project) fn export(&mut self, name: &str, value: &str) {
+        let known =
+            if value.is_empty() { placeholder::variable(name, None) } else { value.to_owned() };
+        self.variables.insert(name.to_owned(), known);
+        self.give(name);
+        // The absolute path of the repository is not known.
+        let literal = placeholder::settled(value).filter(|it| !it.contains(&path::rooted("")));
+        self.set_literal(name, literal.as_deref());
+    }
+
+    /// Records the exact value of a variable, or that it is not known.
+    pub(in crate::project) fn set_literal(&mut self, name: &str, value: Option<&str>) {
+        match value.filter(|it| (1..=MAX_LITERAL).contains(&it.len())) {
+            Some(value) => drop(self.literals.insert(name.to_owned(), value.into())),
+            None if self.literals.contains_key(name) => drop(self.literals.remove(name)),
+            None => {}
+        }
+    }
+
+    /// Forgets all exact values, after a command that can set any variable.
+    pub(super) fn forget_literals(&mut self) {
+        self.literals = Shared::default();
+    }
+
+    /// Returns the exact value that programs see for a variable.
+    pub(in crate::project) fn known_value(&self, name: &str) -> Option<&str> {
+        self.literals.get(name).filter(|_| self.given.contains(name)).map(|it| &**it)
+    }
+
+    /// Returns all variables that have a [`Self::known_value`].
+    pub(in crate::project) fn known_values(&self) -> BTreeMap<String, String> {
+        let exported = self.literals.iter().filter(|(name, _)| self.given.contains(*name));
+        exported.map(|(name, value)| (name.clone(), value.to_string())).collect()
+    }
+
+    /// Returns whether two states differ at most in their literals, which do not affect any command.
+    pub(super) fn is_equivalent(&self, other: &Self) -> bool {
+        (self.flow, self.others, self.exports_all) == (other.flow, other.others, other.exports_all)
+            && self.variables == other.variables
+            && self.given == other.given
+            && (&self.env_files, &self.folders) == (&other.env_files, &other.folders)
+            && (&self.input, &self.output) == (&other.input, &other.output)
+    }
+
+    /// Keeps only the literals that another state has too.
+    pub(super) fn intersect_literals(&mut self, other: &Self) {
+        if self.literals != other.literals {
+            self.literals.retain(|name, value| other.literals.get(name) == Some(value));
+        }
+    }
+
+    /// Returns numbers that change when a shared part of the state is copied.
+    pub(super) fn addresses(&self) -> [usize; 3] {
+        [self.variables.address(), self.given.address(), self.literals.address()]
+    }
+
+    /// Returns the approximate number of bytes of the parts that were copied since [`Self::addresses`].
+    pub(super) fn copied_size(&self, before: [usize; 3]) -> usize {
+        let text = |name: &String| ENTRY + name.len();
+        let sizes: [&dyn Fn() -> usize; 3] = [
+            &|| self.variables.iter().map(|(name, value)| text(name) + value.len()).sum(),
+            &|| self.given.iter().map(text).sum(),
+            &|| self.literals.keys().map(text).sum(),
+        ];
+        let now = self.addresses();
+        let copied: usize = (0..3).filter(|it| now[*it] != before[*it]).map(|it| sizes[it]()).sum();
+        copied
+            + list_size(&self.folders)
+            + list_size(&self.env_files)
+            + self.input.size()
+            + self.output.size()
+    }
+
+    /// Returns the approximate number of bytes of the whole state.
+    pub(in crate::project) fn size(&self) -> usize {
+        self.copied_size([0; 3])
+    }
+
+    /// Returns a file as it is named from here.
+    pub(in crate::project) fn source(&self, path: &str) -> Source {
         Source { path: path.to_owned(), folders: self.folders.clone() }
     }
 
-    /// The same way, once some unknown values are known.
-    pub(super) fn bound(&self, values: &[(String, String)]) -> Self {
+    /// Returns the same state with values for some unknown variables.
+    pub(super) fn bound(&self, values: &[(String, String)], budget: &Budget) -> Self {
         let mut state = self.clone();
-        if values.is_empty() {
+        let is_long = values.iter().any(|(_, value)| value.len() > MAX_BOUND);
+        if values.is_empty() || is_long || !budget.spend(self.size()) {
             return state;
         }
         for it in state.variables.values_mut() {
@@ -117,7 +233,20 @@ impl State {
     }
 }
 
+fn list_size(texts: &[String]) -> usize {
+    texts.iter().map(|it| ENTRY + it.len()).sum()
+}
+
 impl Output {
+    /// Returns the approximate number of bytes.
+    pub(in crate::project) fn size(&self) -> usize {
+        let sources = self.sources.iter().map(|it| ENTRY + it.path.len() + list_size(&it.folders));
+        let filters = self.processing.filters.iter().map(|it| list_size(it));
+        self.text.as_ref().map_or(0, String::len)
+            + sources.chain(filters).sum::<usize>()
+            + list_size(&self.env_files)
+    }
+
     pub(super) fn is_empty(&self) -> bool {
         *self == Self::default()
     }

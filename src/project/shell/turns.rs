@@ -2,7 +2,10 @@
 
 use crate::project::path;
 use crate::project::placeholder;
+use crate::project::script::budget::SEARCH;
+use crate::project::script::read_script;
 use crate::project::shell::command::{Command, Simple};
+use crate::project::shell::environment::MAX_PATH;
 use crate::project::shell::run::{Runner, distinct};
 use crate::project::shell::state::{Flow, State};
 use crate::project::world::{Among, has_glob};
@@ -34,6 +37,9 @@ impl Runner<'_, '_> {
     ) -> Vec<State> {
         let mut states = vec![state];
         for value in values {
+            if !self.facts.budget.spend(64 + value.len()) {
+                break;
+            }
             for it in &mut states {
                 it.set(name, value.clone());
             }
@@ -70,6 +76,10 @@ impl Runner<'_, '_> {
         let wants_folders = word.ends_with('/');
         for folder in &state.folders {
             let pattern = path::join(folder, word);
+            let cost = SEARCH + 64 * pattern.len() + self.world.tree.files.len();
+            if pattern.len() > MAX_PATH || !self.facts.budget.spend(cost) {
+                break;
+            }
             let mut found = Vec::new();
             if !wants_folders {
                 found = self.world.matching(&pattern, Among::Files);
@@ -82,6 +92,7 @@ impl Runner<'_, '_> {
             if found.is_empty() {
                 continue;
             }
+            self.facts.budget.spend(128 * found.len());
             // Each comes back as seen from where the script stands.
             let steps = word.split('/').filter(|it| !it.is_empty() && *it != ".").count();
             let up: String = word.split_inclusive('/').take_while(|it| *it == "../").collect();
@@ -100,8 +111,8 @@ impl Runner<'_, '_> {
 
     /// The text of a file that a script reads.
     pub(super) fn text(&self, state: &State, path: &str) -> Option<String> {
-        let found = self.world.find(&state.folders, path, Among::Files);
-        self.world.tree.text(&found.first()?.path)
+        let text = read_script(self.world.tree, &self.find(state, path).first()?.path)?;
+        self.facts.budget.spend(8 * text.len()).then_some(text)
     }
 
     /// `while read name; do …; done < file`

@@ -1,0 +1,77 @@
+//! The tasks of Ansible that use the module `docker_stack`.
+
+use crate::project::path;
+use crate::project::placeholder;
+use crate::project::script::budget::Budget;
+use crate::project::script::scope::expressions;
+use crate::project::script::{flag, scalar};
+use crate::project::script_facts::Wanted;
+use crate::project::shell::State;
+use crate::tools::{Flags, InlineMapping, InlineMappings, Method, ResolveImage, Tool};
+use crate::yaml::{Node, Value};
+
+/// The stack that one task deploys.
+pub(super) struct Task {
+    pub(super) name: Option<String>,
+    pub(super) files: Vec<Wanted>,
+    pub(super) method: Method,
+    /// Why only a part of the stack is known.
+    pub(super) partial: Option<String>,
+}
+
+/// Reads the arguments of the module. `route` has the indexes that lead to them from the root of `playbook`.
+pub(super) fn task(
+    arguments: &Node,
+    playbook: &str,
+    route: &[usize],
+    state: &State,
+    budget: &Budget,
+) -> Option<Task> {
+    let text = |node: &Node| scalar(node).map(|it| state.resolve(&expressions(&it), budget));
+    let argument = |key: &str| arguments.get(key).and_then(text);
+    if argument("state").as_deref() == Some("absent") {
+        return None;
+    }
+    let entries = &arguments.as_map()?.entries;
+    let index = entries.iter().position(|it| it.key.text == "compose")?;
+    let compose = &entries[index].node;
+    let items = compose.as_list().unwrap_or(std::slice::from_ref(compose));
+    let (mut files, mut mappings) = (Vec::new(), Vec::new());
+    for (position, item) in items.iter().enumerate() {
+        if item.as_map().is_some() {
+            let within = compose.as_list().map(|_| position);
+            let path = route.iter().copied().chain([index]).chain(within).collect();
+            mappings.push(InlineMapping { position, path });
+            files.push(Wanted::Exact(playbook.to_owned()));
+        } else {
+            files.extend(text(item).map(|it| Wanted::File(state.source(&it))));
+        }
+    }
+    let option = |key: &str| argument(key).map_or(Some(false), |it| flag(&it));
+    let resolve_image = argument("resolve_image").filter(|it| placeholder::is_known(it));
+    let inline = InlineMappings { playbook: path::name(playbook).to_owned(), mappings };
+    let method = Method {
+        flags: Flags {
+            prune: option("prune"),
+            resolve_image: resolve_image.as_deref().and_then(ResolveImage::from_name),
+            with_registry_auth: option("with_registry_auth"),
+        },
+        inline: Some(inline).filter(|it| !it.mappings.is_empty()),
+        ..Method::with_tool(Tool::Ansible)
+    };
+    let is_templated = items.iter().any(|it| it.as_map().is_some() && has_expression(it));
+    let partial =
+        is_templated.then(|| format!("Ansible fills in parts of the stack in `{playbook}`"));
+    Some(Task { name: argument("name"), files, method, partial })
+}
+
+fn has_expression(node: &Node) -> bool {
+    match &node.value {
+        Value::Text(text) => text.contains("{{") || text.contains("{%"),
+        Value::List(items) => items.iter().any(has_expression),
+        Value::Map(map) => {
+            map.entries.iter().any(|it| it.key.text.contains("{{") || has_expression(&it.node))
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,80 @@
+//! Limits the time and memory that reading scripts can take.
+//!
+//! Work is counted, not timed, so that the same input gives the same result on every machine. One unit is
+//! about one byte that is copied.
+
+use std::cell::Cell;
+
+/// The units for one script, including the scripts that it runs.
+const PER_SCRIPT: usize = 32 << 20;
+
+/// The units for all scripts of a repository.
+const TOTAL: usize = 8 * PER_SCRIPT;
+
+/// The units that are left for a script after the total is used up. They suffice for a typical script.
+const MINIMUM: usize = 128 << 10;
+
+/// The maximum size of a script in bytes.
+pub(in crate::project) const MAX_SCRIPT: usize = 1 << 20;
+
+/// The maximum size of a value, such as that of a variable, in bytes.
+pub(in crate::project) const MAX_VALUE: usize = 256 << 10;
+
+/// The cost of one command, without its arguments.
+pub(in crate::project) const COMMAND: usize = 256;
+
+/// The cost of compiling a pattern and of searching the files with it.
+pub(in crate::project) const SEARCH: usize = 16 * COMMAND;
+
+/// The work that is left for the script that is being read.
+#[derive(Debug)]
+pub(in crate::project) struct Budget {
+    /// `None` once the budget is exceeded.
+    left: Cell<Option<usize>>,
+    spent_in_total: Cell<usize>,
+}
+
+impl Default for Budget {
+    fn default() -> Self {
+        Self { left: Cell::new(Some(PER_SCRIPT)), spent_in_total: Cell::new(0) }
+    }
+}
+
+impl Budget {
+    /// Starts the budget of the next script.
+    pub(super) fn renew(&self) {
+        let left = TOTAL.saturating_sub(self.spent_in_total.get());
+        self.left.set(Some(left.clamp(MINIMUM, PER_SCRIPT)));
+    }
+
+    /// Takes `units` from the budget. Returns false if it is exceeded, in which case the work must not be done.
+    pub(in crate::project) fn spend(&self, units: usize) -> bool {
+        let Some(left) = self.left.get() else { return false };
+        self.spent_in_total.set(self.spent_in_total.get() + units.min(left));
+        self.left.set(left.checked_sub(units));
+        !self.is_exceeded()
+    }
+
+    /// Like [`Self::spend`], for a value of `size` bytes that is about to be built.
+    pub(in crate::project) fn allocate(&self, size: usize) -> bool {
+        if size > MAX_VALUE {
+            self.exceed();
+        }
+        self.spend(size)
+    }
+
+    /// Gives up on the script.
+    pub(in crate::project) fn exceed(&self) {
+        self.left.set(None);
+    }
+
+    pub(in crate::project) fn is_exceeded(&self) -> bool {
+        self.left.get().is_none()
+    }
+
+    /// Like [`str::replace`], but returns the empty string if the result exceeds the budget.
+    pub(in crate::project) fn replace(&self, text: &str, from: &str, to: &str) -> String {
+        let size = text.matches(from).count().saturating_mul(to.len()).saturating_add(text.len());
+        if self.allocate(size) { text.replace(from, to) } else { String::new() }
+    }
+}

@@ -1,0 +1,414 @@
+//! Translates PowerShell into the POSIX shell, as far as deploy commands need it.
+//!
+//! Conditions are not evaluated, so every branch is followed.
+
+/// The maximum depth of nested brackets.
+const MAX_DEPTH: usize = 24;
+
+/// A value that is not known.
+const UNKNOWN: &str = "$(unknown)";
+
+/// Returns a shell script with the same commands on the same lines.
+pub(super) fn translate(script: &str) -> String {
+    let mut lexer = Lexer { rest: script, line: 0, depth: 0 };
+    let mut writer = Writer::default();
+    while !lexer.rest.is_empty() {
+        writer.statements(&lexer.tokens());
+    }
+    writer.script
+}
+
+#[derive(Debug)]
+struct Token {
+    kind: Kind,
+    /// Counted from zero.
+    line: usize,
+}
+
+#[derive(Debug)]
+enum Kind {
+    /// A word in the syntax of the shell.
+    Word(String),
+    /// The start of an assignment in the syntax of the shell, such as `export TAG=` or `files+=`.
+    Assignment(String),
+    /// `(…)`, `@(…)` or `$(…)`.
+    Parentheses(Vec<Token>),
+    Block(Vec<Token>),
+    Comma,
+    Pipe,
+    /// A line break, `;`, `&&` or `||`.
+    End,
+}
+
+impl Token {
+    fn word(&self) -> Option<&str> {
+        if let Kind::Word(word) = &self.kind { Some(word) } else { None }
+    }
+
+    fn is(&self, keyword: &str) -> bool {
+        self.word().is_some_and(|it| it.eq_ignore_ascii_case(keyword))
+    }
+}
+
+struct Lexer<'t> {
+    rest: &'t str,
+    line: usize,
+    depth: usize,
+}
+
+impl<'t> Lexer<'t> {
+    fn advance(&mut self, length: usize) -> &'t str {
+        let (taken, rest) = self.rest.split_at(length.min(self.rest.len()));
+        self.line += taken.matches('\n').count();
+        self.rest = rest;
+        taken
+    }
+
+    fn eat(&mut self, prefix: &str) -> bool {
+        let start = self.rest.get(..prefix.len());
+        let is_there = start.is_some_and(|it| it.eq_ignore_ascii_case(prefix));
+        if is_there {
+            self.advance(prefix.len());
+        }
+        is_there
+    }
+
+    fn next(&mut self) -> Option<char> {
+        let character = self.rest.chars().next()?;
+        self.advance(character.len_utf8());
+        Some(character)
+    }
+
+    fn skip_past(&mut self, end: &str) {
+        self.advance(self.rest.find(end).map_or(self.rest.len(), |it| it + end.len()));
+    }
+
+    fn take_while(&mut self, keep: impl Fn(char) -> bool) -> &'t str {
+        self.advance(self.rest.find(|it| !keep(it)).unwrap_or(self.rest.len()))
+    }
+
+    /// Reads tokens up to and including a closing bracket, or to the end.
+    fn tokens(&mut self) -> Vec<Token> {
+        let mut tokens: Vec<Token> = Vec::new();
+        if self.depth >= MAX_DEPTH {
+            return tokens;
+        }
+        self.depth += 1;
+        loop {
+            self.take_while(|it| it != '\n' && it.is_whitespace());
+            let line = self.line;
+            let kind = if self.rest.is_empty() || self.eat(")") || self.eat("}") {
+                break;
+            } else if self.eat("`\n") {
+                continue;
+            } else if self.eat("<#") {
+                self.skip_past("#>");
+                continue;
+            } else if self.eat("#") {
+                self.take_while(|it| it != '\n');
+                continue;
+            } else if self.eat("\n") || self.eat(";") || self.eat("&&") || self.eat("||") {
+                // A line continues after a pipe or a comma.
+                if matches!(tokens.last().map(|it| &it.kind), Some(Kind::Pipe | Kind::Comma)) {
+                    continue;
+                }
+                Kind::End
+            } else if self.eat("|") {
+                Kind::Pipe
+            } else if self.eat(",") {
+                Kind::Comma
+            } else if self.eat("(") || self.eat("@(") || self.eat("$(") {
+                Kind::Parentheses(self.tokens())
+            } else if self.eat("{") || self.eat("@{") {
+                Kind::Block(self.tokens())
+            } else if self.eat("@\"\n") {
+                self.skip_past("\n\"@");
+                Kind::Word(UNKNOWN.to_owned())
+            } else if self.eat("@'\n") {
+                self.skip_past("\n'@");
+                Kind::Word(UNKNOWN.to_owned())
+            } else if self.eat("[") {
+                // A type or an attribute.
+                self.take_while(|it| !matches!(it, ']' | '\n'));
+                self.take_while(|it| it == ']');
+                continue;
+            } else if self.eat("&") {
+                continue;
+            } else {
+                self.assignment().unwrap_or_else(|| Kind::Word(self.word()))
+            };
+            tokens.push(Token { kind, line });
+        }
+        self.depth -= 1;
+        tokens
+    }
+
+    fn assignment(&mut self) -> Option<Kind> {
+        let mut ahead = Lexer { ..*self };
+        if !ahead.eat("$") {
+            return None;
+        }
+        let (name, is_exported) = ahead.name();
+        ahead.take_while(|it| it == ' ');
+        let operator = ["=", "+="].into_iter().find(|it| ahead.eat(it))?;
+        *self = ahead;
+        let export = if is_exported { "export " } else { "" };
+        Some(Kind::Assignment(format!("{export}{name}{operator}")))
+    }
+
+    /// Reads the name of a variable, and returns whether it is in the environment. Other names are
+    /// case-insensitive, and are returned in lower case.
+    fn name(&mut self) -> (String, bool) {
+        let is_braced = self.eat("{");
+        let is_exported = self.eat("env:");
+        let _ = self.eat("script:") || self.eat("global:");
+        let name = self.take_while(|it| it.is_ascii_alphanumeric() || it == '_');
+        if is_braced {
+            self.eat("}");
+        }
+        (if is_exported { name.to_owned() } else { name.to_ascii_lowercase() }, is_exported)
+    }
+
+    fn word(&mut self) -> String {
+        // Splatting passes the elements of an array, as a variable without quotes does in the shell.
+        let mut word = if self.eat("@") { self.variable(false) } else { String::new() };
+        let mut quote = None;
+        loop {
+            let ends = |it: char| it.is_whitespace() || "(){};|,&".contains(it);
+            if quote.is_none() && (self.rest.starts_with(ends) || self.rest.starts_with("`\n")) {
+                return word;
+            }
+            let Some(character) = self.next() else { break };
+            match (quote, character) {
+                (None, '"' | '\'') => {
+                    quote = Some(character);
+                    word.push('"');
+                }
+                (Some(open), _) if open == character => {
+                    quote = None;
+                    word.push('"');
+                }
+                (None | Some('"'), '$') => word.push_str(&self.variable(quote.is_some())),
+                (None | Some('"'), '`') => push_literal(&mut word, self.next().unwrap_or(' ')),
+                (None, '>') if self.eat("&1") => word.push_str(">&1"),
+                _ => push_literal(&mut word, character),
+            }
+        }
+        if quote.is_some() { word + "\"" } else { word }
+    }
+
+    /// Reads the variable or subexpression after `$`. In a string, a dot does not access a property.
+    fn variable(&mut self, is_quoted: bool) -> String {
+        if self.eat("(") {
+            return value(&self.tokens()).join(" ");
+        }
+        let (name, _) = self.name();
+        let name = match name.as_str() {
+            "" => return "\\$".to_owned(),
+            "psscriptroot" => return "$(dirname $0)".to_owned(),
+            "pwd" => "PWD",
+            "args" => "@",
+            name => name,
+        };
+        if is_quoted || !self.eat(".") {
+            return format!("${{{name}}}");
+        }
+        match self
+            .take_while(|it| it.is_ascii_alphanumeric() || it == '.')
+            .to_ascii_lowercase()
+            .as_str()
+        {
+            "fullname" | "path" => format!("${{{name}}}"),
+            "name" => format!("$(basename ${{{name}}})"),
+            "basename" => format!("$(basename ${{{name}%.*}})"),
+            "directoryname" => format!("$(dirname ${{{name}}})"),
+            "mycommand.path" | "mycommand.definition" => "$0".to_owned(),
+            _ => UNKNOWN.to_owned(),
+        }
+    }
+}
+
+fn push_literal(word: &mut String, character: char) {
+    match character {
+        '\\' => word.push('/'),
+        '\n' => word.push('_'),
+        '$' | '`' | '"' => word.extend(['\\', character]),
+        _ => word.push(character),
+    }
+}
+
+/// Translates the arguments of a command.
+fn arguments(tokens: &[Token]) -> Vec<String> {
+    let mut words: Vec<String> = Vec::new();
+    for token in tokens {
+        match &token.kind {
+            Kind::Word(word) => words.push(word.clone()),
+            Kind::Parentheses(inner) => words.extend(value(inner)),
+            Kind::Pipe => words.push("|".to_owned()),
+            Kind::Assignment(_) | Kind::Block(_) | Kind::Comma | Kind::End => {}
+        }
+    }
+    words
+}
+
+/// Translates an expression into the words of its elements.
+fn value(tokens: &[Token]) -> Vec<String> {
+    let tokens = tokens.split(|it| matches!(it.kind, Kind::Pipe)).next().unwrap_or_default();
+    let words = arguments(tokens);
+    let Some(first) =
+        tokens.first().and_then(Token::word).filter(|it| it.starts_with(char::is_alphabetic))
+    else {
+        let has_operator = words.iter().any(|it| it.starts_with('-'));
+        let is_sum = words.iter().any(|it| it == "+");
+        return match tokens
+            .iter()
+            .any(|it| matches!(it.kind, Kind::Parentheses(_) | Kind::Block(_)))
+        {
+            true => words.into_iter().filter(|it| it != "+").collect(),
+            false if has_operator => vec![UNKNOWN.to_owned()],
+            false if is_sum => vec![words.into_iter().filter(|it| it != "+").collect()],
+            false => words,
+        };
+    };
+    let has = |option: &str| words.iter().any(|it| it.eq_ignore_ascii_case(option));
+    let paths: Vec<&str> =
+        words[1..].iter().map(String::as_str).filter(|it| !it.starts_with('-')).collect();
+    vec![match (first.to_ascii_lowercase().as_str(), &paths[..]) {
+        ("join-path" | "resolve-path", _) => paths.join("/"),
+        ("split-path", [path]) if has("-leaf") => format!("$(basename {path})"),
+        ("split-path", [path]) => format!("$(dirname {path})"),
+        ("get-location", _) => "${PWD}".to_owned(),
+        ("get-childitem" | "gci" | "dir" | "ls", _) => {
+            let mut pattern = paths.join(if has("-recurse") { "/**/" } else { "/" });
+            if !pattern.contains('*') {
+                pattern.push_str(if paths.is_empty() { "*" } else { "/*" });
+            }
+            if has("-directory") { pattern + "/" } else { pattern }
+        }
+        _ => UNKNOWN.to_owned(),
+    }]
+}
+
+#[derive(Default)]
+struct Writer {
+    script: String,
+    /// The line at the end of `script`, counted from zero.
+    line: usize,
+}
+
+impl Writer {
+    fn write(&mut self, line: usize, command: &str) {
+        self.script.push_str(&"\n".repeat(line.saturating_sub(self.line)));
+        self.line = self.line.max(line);
+        self.script.extend([command, " ; "]);
+    }
+
+    fn statements(&mut self, mut tokens: &[Token]) {
+        while let [first, rest @ ..] = tokens {
+            let keyword = first.word().unwrap_or_default().to_ascii_lowercase();
+            let is_compound = matches!(
+                keyword.as_str(),
+                "if" | "elseif"
+                    | "else"
+                    | "foreach"
+                    | "for"
+                    | "while"
+                    | "function"
+                    | "switch"
+                    | "try"
+                    | "catch"
+                    | "finally"
+            );
+            // The block of a compound statement can start on the next line.
+            let end = tokens.iter().position(|token| match token.kind {
+                Kind::Block(_) => true,
+                Kind::End => !is_compound,
+                _ => false,
+            });
+            let (head, after) = tokens.split_at(end.unwrap_or(tokens.len()));
+            match after.first().map(|it| &it.kind) {
+                Some(Kind::Block(block)) => self.compound(first.line, &keyword, head, block),
+                _ if keyword == "param" => self.parameters(rest.first()),
+                _ => self.simple(head),
+            }
+            tokens = after.get(1..).unwrap_or_default();
+        }
+    }
+
+    fn compound(&mut self, line: usize, keyword: &str, head: &[Token], block: &[Token]) {
+        let inner = head.iter().find_map(|token| match &token.kind {
+            Kind::Parentheses(inner) => Some(&inner[..]),
+            _ => None,
+        });
+        let is_piped_loop = head.last().is_some_and(|it| it.is("foreach-object") || it.is("%"));
+        let each = |name: &str, list: &[Token]| {
+            let name = name.trim_matches(['$', '{', '}']);
+            (format!("for {name} in {} ; do true", value(list).join(" ")), "done")
+        };
+        let (start, end) = match (keyword, inner) {
+            ("foreach", Some([name, _, list @ ..])) => each(name.word().unwrap_or("_"), list),
+            _ if is_piped_loop => each("_", head),
+            ("function", _) => {
+                let name = head.get(1).and_then(Token::word).unwrap_or("unnamed");
+                (format!("function {name} {{ true"), "}")
+            }
+            ("try" | "finally", _) => ("{ true".to_owned(), "}"),
+            _ => ("if unknown ; then true".to_owned(), "fi"),
+        };
+        self.write(line, &start);
+        if keyword == "function" {
+            self.parameters(head.get(2));
+        }
+        self.statements(block);
+        self.write(line, end);
+    }
+
+    /// Translates a list of parameters, which take the arguments in order.
+    fn parameters(&mut self, list: Option<&Token>) {
+        let Some(Token { kind: Kind::Parentheses(list), line }) = list else { return };
+        for (index, parameter) in list.split(|it| matches!(it.kind, Kind::Comma)).enumerate() {
+            let start = parameter.iter().position(|it| !matches!(it.kind, Kind::End));
+            let Some((first, default)) = start.and_then(|it| parameter[it..].split_first()) else {
+                continue;
+            };
+            let (Kind::Word(name) | Kind::Assignment(name)) = &first.kind else { continue };
+            let name = name.trim_matches(['$', '{', '}', '=']);
+            let default = value(default).join(" ");
+            self.write(*line, &format!("{name}=${{{}:-{default}}}", index + 1));
+        }
+    }
+
+    fn simple(&mut self, tokens: &[Token]) {
+        let Some((first, rest)) = tokens.split_first() else { return };
+        if let Kind::Assignment(start) = &first.kind {
+            // The command can be a deploy whose output is kept.
+            if rest.iter().any(|it| it.is("docker")) {
+                self.simple(&rest[rest.iter().position(|it| it.is("docker")).unwrap_or(0)..]);
+            }
+            let is_array = matches!(rest.first().map(|it| &it.kind), Some(Kind::Parentheses(_)));
+            let value = match &value(rest)[..] {
+                [single] if !is_array && !single.contains('*') => single.clone(),
+                elements => format!("({})", elements.join(" ")),
+            };
+            self.write(first.line, &format!("{start}{value}"));
+            return;
+        }
+        let mut words = arguments(tokens);
+        for (index, word) in words.iter_mut().enumerate() {
+            let replacement = match word.to_ascii_lowercase().trim_end_matches(".exe") {
+                "docker" => "docker",
+                "set-location" | "push-location" | "sl" | "chdir" if index == 0 => "cd",
+                "get-content" | "gc" | "type" if index == 0 => "cat",
+                "write-host" | "write-output" | "write-error" | "write-warning" if index == 0 => {
+                    "echo"
+                }
+                "throw" if index == 0 => "exit",
+                "out-file" | "set-content" => "tee",
+                "-path" | "-literalpath" | "-filepath" => "",
+                _ => continue,
+            };
+            replacement.clone_into(word);
+        }
+        self.write(first.line, &words.join(" "));
+    }
+}
