@@ -31,6 +31,13 @@ for path in fixtures.rglob("*.yml"):
         value = re.sub(r"^\s*(- )?([\w.-]+:\s)?\s*|\s+#.*$", "", line).strip("\"'")
         seeds["interpolation"].add(value)
 
+for target, patterns in {
+    "shell": ["*.sh", "*.ps1", "*.bat", "deploy"],
+    "make": ["Makefile", "*.mk", "*.just"],
+}.items():
+    paths = [path for pattern in patterns for path in fixtures.rglob(pattern) if path.is_file()]
+    seeds[target].update(path.read_text(errors="replace") for path in paths)
+
 for target, texts in seeds.items():
     folder = here / "corpus" / target
     folder.mkdir(parents=True, exist_ok=True)
@@ -43,4 +50,5 @@ for target, texts in seeds.items():
 counts = collections.Counter(re.findall(r"[A-Za-z_]{3,24}", "\n".join(seeds["analyze"])))
 words = [word for word, count in counts.most_common(600) if count > 2]
 words += ["<<: *", "${", ":-", ":?", "&a ", "*a", "!!", "---\\x0a", "{{.", "\\x0a=====\\x0a", "\\x1b"]
+words += ["docker stack deploy -c ", "$(", "$(foreach ", "$(shell ", "eval ", "xargs ", "export ", "%~dp0"]
 (here / "words.dict").write_text("".join(f'"{word}"\n' for word in words))

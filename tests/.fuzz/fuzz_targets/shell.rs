@@ -1,0 +1,11 @@
+//! The reader of shell scripts, and the translations of PowerShell and batch files.
+
+#![no_main]
+
+mod repository;
+
+libfuzzer_sys::fuzz_target!(|script: &str| {
+    for name in ["deploy.sh", "deploy.ps1", "deploy.bat"] {
+        repository::search(name, script);
+    }
+});

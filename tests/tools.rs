@@ -1,0 +1,354 @@
+//! Stacks that scripts and deploy tools deploy, each with its own flags, variables and names.
+
+use std::fs;
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+use crate::support::{Folder, read, root};
+
+const WEB: &str = "services:\n  web:\n    image: example/web:${TAG:-1}\n    deploy: {replicas: 2, placement: {}}\n";
+const MAILER: &str = "  mailer:\n    image: example/mailer:2\n";
+const DEPLOY: &str = "docker stack deploy -c compose.yaml shop";
+const PLAYBOOK: &str = "- hosts: all\n  tasks:\n    - docker_stack:\n        name: shop\n";
+const KOMODO: &str = "[[stack]]\nname = \"shop\"\n[stack.config]\nswarm = \"live\"\n";
+const SWARM_CD: &str = "shop:\n  repo: shop\n  compose_file: compose.yaml\n";
+const FILTER: &str = r#"sed -e '/^name:/d' -e '/published:/s/"//g'"#;
+
+fn repository(files: &[(&str, &str)]) -> Folder {
+    let folder = Folder::with(&[]);
+    for (name, text) in files {
+        fs::create_dir_all(folder.path().join(name).parent().unwrap()).unwrap();
+        folder.write(name, text);
+    }
+    for command in ["init -q", "add -A", "-c user.name=a -c user.email=a@example.org commit -qm a"]
+    {
+        let status =
+            Command::new("git").args(command.split(' ')).current_dir(folder.path()).status();
+        assert!(status.unwrap().success());
+    }
+    folder
+}
+
+/// Returns the JSON of `diff` against the last commit.
+fn diff(folder: &Folder) -> String {
+    let output = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
+        .args(["diff", "--git", "HEAD", "--format", "json"])
+        .current_dir(folder.path())
+        .env_clear()
+        .env("PATH", std::env::var_os("PATH").unwrap())
+        .output();
+    serde_json::from_slice::<Value>(&output.unwrap().stdout).unwrap().to_string()
+}
+
+/// Returns the name, the files and the tool of each stack.
+fn stacks(folder: &Folder) -> Value {
+    let report = folder.json("check");
+    let stacks = report["stacks"].as_array().unwrap().iter();
+    stacks.map(|it| json!([it["name"], it["files"], it["deployed_with"]])).collect()
+}
+
+/// Returns the rules that report a finding of this severity.
+fn findings(folder: &Folder, severity: &str) -> Vec<String> {
+    let report = folder.json("check");
+    let findings = report["findings"].as_array().unwrap().iter();
+    findings
+        .filter(|it| it["severity"] == severity)
+        .map(|it| it["rule"].as_str().unwrap().to_owned())
+        .collect()
+}
+
+#[test]
+fn scripts_are_read_in_any_encoding() {
+    let script = "docker stack deploy \\\r\n -c compose.yaml shop # caf\u{e9}\r\n";
+    let utf16: Vec<u8> = script.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let windows_1252 = script.chars().map(|it| it as u8).collect();
+    let folder = repository(&[("compose.yaml", WEB)]);
+    for bytes in [
+        format!("\u{feff}{script}").into_bytes(),
+        [&[0xff, 0xfe], &utf16[..]].concat(),
+        utf16,
+        windows_1252,
+    ] {
+        folder.write("deploy.sh", bytes);
+        assert_eq!(stacks(&folder), json!([["shop", ["compose.yaml"], "docker"]]));
+    }
+}
+
+#[test]
+fn loops_and_variables_are_followed_in_each_language() {
+    for name in ["loop.ps1", "loop.bat", "loop.mk", "loop.just"] {
+        let script = read(&root().join("fixtures/tools/scripts").join(name));
+        let folder = repository(&[("stacks/a.yml", WEB), ("stacks/b.yml", WEB), (name, &script)]);
+        let expected =
+            json!([["a", ["stacks/a.yml"], "docker"], ["b", ["stacks/b.yml"], "docker"]]);
+        assert_eq!(stacks(&folder), expected, "{name}");
+    }
+}
+
+#[test]
+fn windows_scripts_have_their_own_paths_and_continuations() {
+    for (name, script) in [
+        (
+            "deploy.ps1",
+            "docker stack deploy `\r\n -c \"$PSScriptRoot\\ops\\a.yml\" -c .\\ops\\b.yml shop\r\n",
+        ),
+        (
+            "deploy.cmd",
+            "set Dir=ops\r\ndocker stack deploy ^\r\n -c %DIR%\\a.yml -c ops\\b.yml shop\r\n",
+        ),
+    ] {
+        let folder = repository(&[("ops/a.yml", WEB), ("ops/b.yml", WEB), (name, script)]);
+        assert_eq!(
+            stacks(&folder),
+            json!([["shop", ["ops/a.yml", "ops/b.yml"], "docker"]]),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn scripts_that_grow_without_limit_are_abandoned() {
+    let words = "w ".repeat(200);
+    let foreach = "$(foreach a,$(L),$(foreach b,$(L),$(foreach c,$(L),$(foreach d,$(L),$a))))";
+    for (name, script) in [
+        ("deploy.sh", format!("A=a\nfor i in {words}; do A=$A$A; done\n{DEPLOY} $A\n")),
+        ("deploy.sh", format!("f() {{ f; f; f; }}\nf\n{DEPLOY}\n")),
+        ("Makefile", format!("L = {words}\nall:\n\techo {foreach}\n\t{DEPLOY}\n")),
+        ("Makefile", format!("A := a\n{}all:\n\t{DEPLOY}\n", "A := $(A)$(A)\n".repeat(60))),
+    ] {
+        let folder = repository(&[("compose.yaml", WEB), (name, &script)]);
+        assert_eq!(stacks(&folder)[0][1], json!(["compose.yaml"]), "{script}");
+        assert_ne!(stacks(&folder)[0][0], "shop", "{script}");
+    }
+}
+
+#[test]
+fn a_service_is_deleted_only_if_the_deploy_prunes() {
+    for (name, text, prunes) in [
+        ("deploy.sh", format!("{DEPLOY} --prune"), true),
+        ("deploy.sh", format!("{DEPLOY} --prune=false\ndocker system prune"), false),
+        (
+            "site.yml",
+            format!("{PLAYBOOK}        prune: yes\n        compose: [compose.yaml]\n"),
+            true,
+        ),
+        ("site.yml", format!("{PLAYBOOK}        compose: [compose.yaml]\n"), false),
+        (".doco-cd.yml", "name: shop\n".to_owned(), true),
+        (".doco-cd.yml", "name: shop\nremove_orphans: false\n".to_owned(), false),
+        ("komodo.toml", format!("{KOMODO}extra_args = [\"--prune\"]\n"), true),
+        ("swarm-plan.toml", "deployed-with = \"dokploy\"\n".to_owned(), true),
+    ] {
+        let folder = repository(&[("compose.yaml", &format!("{WEB}{MAILER}")), (name, &text)]);
+        folder.write("compose.yaml", WEB);
+        assert_eq!(diff(&folder).contains(r#""outcome":"delete""#), prunes, "{text}");
+    }
+}
+
+#[test]
+fn exported_values_are_read_at_both_revisions() {
+    for (name, text) in [
+        ("deploy.sh", format!("export TAG=1.4\n{DEPLOY}\n")),
+        ("deploy.ps1", format!("$env:TAG = '1.4'\n{DEPLOY}\n")),
+        ("Makefile", format!("a: export TAG = 1.4\na:\n\t{DEPLOY}\nb: export TAG = 2\n")),
+        ("justfile", format!("export TAG := \"1.4\"\na:\n    {DEPLOY}\n")),
+        ("Taskfile.yml", format!("env: {{TAG: '1.4'}}\ntasks:\n  a:\n    cmds: [{DEPLOY}]\n")),
+        (".doco-cd.yml", "name: shop\nenvironment: {TAG: '1.4'}\n".to_owned()),
+        ("komodo.toml", format!("{KOMODO}environment = \"TAG = 1.4\"\n")),
+    ] {
+        let folder = repository(&[("compose.yaml", WEB), (name, &text)]);
+        folder.write(name, text.replace("1.4", "1.5"));
+        let diff = diff(&folder);
+        assert!(diff.contains("example/web:1.4") && diff.contains("example/web:1.5"), "{text}");
+    }
+}
+
+#[test]
+fn a_value_that_depends_on_a_branch_is_not_known() {
+    let script = format!("export TAG=1.4\nif [ -n \"$1\" ]; then TAG=$1; fi\n{DEPLOY}\n");
+    let folder = repository(&[("compose.yaml", WEB), ("deploy.sh", &script)]);
+    assert!(!folder.run("specs").out.contains("web:1.4"));
+}
+
+#[test]
+fn configs_are_named_after_their_content() {
+    let stack = format!("{WEB}    configs: [app]\nconfigs:\n  app: {{file: a.conf}}\n");
+    for (name, text, expected) in [
+        (".doco-cd.yml", "name: shop\n", "\"shop_a.conf_ca978112\""),
+        ("stacks.yaml", SWARM_CD, "\"shop-app-0cc175b9\""),
+    ] {
+        let folder = repository(&[("compose.yaml", &stack), ("a.conf", "a"), (name, text)]);
+        assert!(folder.run("specs").out.contains(expected), "{name}");
+    }
+}
+
+#[test]
+fn labels_of_a_tool_are_not_changes() {
+    let folder = repository(&[
+        ("compose.yaml", WEB),
+        (".doco-cd.yml", "name: shop\nenvironment: {TAG: 1}\n"),
+    ]);
+    let specs: Value = serde_json::from_str(&folder.run("specs").out).unwrap();
+    for (label, code) in [("cd.doco.deployment.name", 0), ("team", 1)] {
+        let mut spec = specs["services"]["web"].clone();
+        spec["Labels"][label] = "a".into();
+        let mut network = specs["networks"]["shop_default"].clone();
+        network["Id"] = "shop_default".into();
+        let snapshot = json!({
+            "schema": "swarm-plan/snapshot/1", "source": "ssh://manager.example.org", "hashed": true,
+            "info": {"ServerVersion": "28.5.1", "Swarm": {"LocalNodeState": "active", "ControlAvailable": true}},
+            "services": [{"ID": "a", "Version": {"Index": 1}, "Spec": spec}],
+            "networks": [network], "configs": [], "secrets": [],
+        });
+        folder.write("swarm.json", snapshot.to_string());
+        let said = folder.run("diff --snapshot swarm.json --exit-code");
+        assert_eq!(said.code, code, "{said:?}");
+    }
+}
+
+#[test]
+fn dokploy_supplies_its_network_and_env_file_and_misreads_modes() {
+    let extra = "    networks: [dokploy-network]\n    env_file: .env\n    secrets: [{source: key, mode: 0440}]\n";
+    let folder = repository(&[(
+        "compose.yaml",
+        &format!("{WEB}{extra}secrets:\n  key: {{external: true}}\n"),
+    )]);
+    assert_eq!(stacks(&folder)[0][2], "dokploy");
+    assert_eq!(findings(&folder, "error"), [""; 0]);
+    assert!(findings(&folder, "warning").contains(&"file-mode-decimal".to_owned()));
+}
+
+#[test]
+fn files_of_tools_name_their_stacks() {
+    let templates = r#"{"templates": [{"type": 2, "name": "Shop", "repository": {"stackfile": "shop/compose.yaml"}}]}"#;
+    let workflow = "jobs:\n  a:\n    steps:\n      - uses: example/portainer-deploy@v1\n        with: {name: shop, file: shop/compose.yaml}\n";
+    for (name, text, tool) in [
+        (".doco-cd.yml", "auto_discovery: {enabled: true}\ndestroy: {enabled: false}\n", "doco-cd"),
+        ("komodo.toml", &format!("{KOMODO}run_directory = \"shop\"\n"), "komodo"),
+        ("templates.json", templates, "portainer"),
+        (".github/workflows/deploy.yml", workflow, "portainer"),
+    ] {
+        let folder = repository(&[("shop/compose.yaml", WEB), (name, text)]);
+        assert_eq!(stacks(&folder), json!([["shop", ["shop/compose.yaml"], tool]]), "{name}");
+    }
+}
+
+#[test]
+fn templates_and_inline_mappings_are_part_of_the_stack() {
+    let template = "services:\n  web:\n{{- if .Values.on }}\n    image: example/web:{{ .Values.tag }}\n{{- end }}\n";
+    let list = format!("{SWARM_CD}  values_file: values.yaml\n");
+    let playbook = format!(
+        "{PLAYBOOK}        compose:\n          - compose.yaml\n          - services: {{web: {{image: 'example/web:7'}}}}\n"
+    );
+    for files in [
+        &[
+            ("compose.yaml", template),
+            ("values.yaml", "on: true\ntag: 7\n"),
+            ("stacks.yaml", &list),
+        ][..],
+        &[("compose.yaml", WEB), ("site.yml", &playbook)],
+    ] {
+        let folder = repository(files);
+        assert_eq!(findings(&folder, "error"), [""; 0]);
+        assert!(folder.run("specs").out.contains("example/web:7"));
+    }
+}
+
+/// A filter, a line of the service `web`, the top-level entries, and whether Docker accepts the output.
+const PIPELINE_ROWS: [(&str, &str, &str, bool); 21] = [
+    ("cat", "", "", false),
+    ("sed '/^name:/d'", "ports: ['8080:80']", "", false),
+    (FILTER, "ports: ['8080:80']", "name: shop", true),
+    (FILTER, "ports: ['127.0.0.1:8080:80']", "", false),
+    (FILTER, "depends_on: [db]", "", false),
+    (FILTER, "links: [db]", "", false),
+    (FILTER, "deploy: {resources: {limits: {cpus: '0.5'}}}", "", false),
+    (FILTER, "secrets: [{source: key, mode: 0400}]", "secrets: {key: {external: true}}", false),
+    (FILTER, "volumes: [{type: tmpfs, target: /t, tmpfs: {size: 1000}}]", "", false),
+    (FILTER, "profiles: [on]", "", false),
+    (FILTER, "configs: [app]", "configs: {app: {content: a}}", false),
+    (FILTER, "devices: ['/dev/fuse:/dev/fuse']", "", false),
+    (FILTER, "volumes: ['/srv:/srv:z']", "", false),
+    (FILTER, "profiles: [off]", "", true),
+    (FILTER, "", "include: [other.yaml]", true),
+    (FILTER, "extends: {file: other.yaml, service: other}", "", true),
+    (FILTER, "depends_on: !reset []", "", true),
+    (FILTER, "dns: !override [10.0.0.1]", "", true),
+    (FILTER, "env_file: [web.env, {path: none.env, required: false}]", "", true),
+    (FILTER, "environment: {A: $$B, C: '${D:+e}', F: true}", "", true),
+    (
+        FILTER,
+        "extra_hosts: ['a:10.0.0.1']\n    stop_grace_period: 90s\n    volumes: ['/srv:/srv']\n    deploy: {resources: {limits: {memory: 1g}}}",
+        "",
+        true,
+    ),
+];
+
+fn pipeline(filter: &str, line: &str, top: &str) -> Folder {
+    let stack = format!(
+        "{top}\nservices:\n  db:\n    image: example/db:1\n  web:\n    image: example/web:1\n    {line}\n"
+    );
+    repository(&[
+        ("compose.yaml", &stack),
+        ("other.yaml", "services:\n  other:\n    image: example/other:1\n"),
+        ("web.env", "export A=\"b c\"\n"),
+        (
+            "deploy.sh",
+            &format!(
+                "docker compose --profile on config | {filter} | docker stack deploy -c - shop\n"
+            ),
+        ),
+    ])
+}
+
+#[test]
+fn the_pipeline_is_judged_by_the_output_of_compose() {
+    for (filter, line, top, is_accepted) in PIPELINE_ROWS {
+        let errors = findings(&pipeline(filter, line, top), "error");
+        assert_eq!(errors.is_empty(), is_accepted, "{line} {top}: {errors:?}");
+    }
+}
+
+#[test]
+#[ignore = "needs docker-compose and docker"]
+fn the_pipeline_agrees_with_real_compose() {
+    for (filter, line, top, _) in PIPELINE_ROWS {
+        let folder = pipeline(filter, line, top);
+        let run = |script: &str| {
+            Command::new("sh").args(["-c", script]).current_dir(folder.path()).output().unwrap()
+        };
+        let printed = run("docker-compose --profile on config > printed.txt");
+        assert!(printed.status.success(), "{printed:?}");
+        let docker = run(&format!("{filter} < printed.txt | docker stack config -c -"));
+        assert_eq!(
+            findings(&folder, "error").is_empty(),
+            docker.status.success(),
+            "{line} {top}: {docker:?}"
+        );
+    }
+}
+
+#[test]
+fn compose_merges_the_files_and_names_the_volumes() {
+    let script = format!(
+        "docker compose -f app/a.yml -f app/b.yml config | {FILTER} | docker stack deploy -c - shop"
+    );
+    let base = format!(
+        "{WEB}    environment: [DEBUG=1]\n    volumes: ['data:/data']\nvolumes: {{data: }}\n"
+    );
+    let later = "services:\n  web:\n    environment: !override {REGION: north}\n";
+    let specs = repository(&[("app/a.yml", &base), ("app/b.yml", later), ("deploy.sh", &script)])
+        .run("specs")
+        .out;
+    assert!(
+        specs.contains("app_data") && specs.contains("REGION=north") && !specs.contains("DEBUG"),
+        "{specs}"
+    );
+}
+
+#[test]
+fn an_unknown_filter_gives_no_error() {
+    let folder = pipeline("./repair", "depends_on: [db]", "");
+    assert_eq!(findings(&folder, "error"), [""; 0]);
+    assert!(findings(&folder, "info").contains(&"compose-output-refused".to_owned()));
+}
