@@ -51,6 +51,7 @@ mod stacks;
 mod support;
 mod suppression;
 mod swarm;
+mod tools;
 mod unused;
 mod watch;
 mod wording;

@@ -184,7 +184,7 @@ fn documentation_says_why_and_what_to_do() {
 
 /// Only names begin with a capital.
 fn begins_small(text: &str) -> bool {
-    let names = ["Caddy", "Docker", "Elasticsearch", "Swarm", "Traefik"];
+    let names = ["Caddy", "Compose", "Docker", "Elasticsearch", "Swarm", "Traefik"];
     let word = text.split(' ').next().unwrap();
     // `CPU`, `PostgreSQL`.
     let is_name = word.chars().skip(1).any(char::is_uppercase) || names.contains(&word);

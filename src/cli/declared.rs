@@ -35,7 +35,13 @@ impl Declared {
         }
         inputs.adapt_to(running, &stack, &mut specs);
         let specs = newer::read(&specs, running.api);
-        Some(Self { name: inputs.name, stack, sources: inputs.sources, generated: inputs.deploy.made, specs })
+        Some(Self {
+            name: inputs.name,
+            stack,
+            sources: inputs.sources,
+            generated: inputs.deploy.made,
+            specs,
+        })
     }
 
     /// The services that are not what the files say. What only the deploy knows is no difference.
@@ -66,10 +72,12 @@ impl Declared {
     /// Whether a change is that of a config whose file differs from its content in the swarm.
     fn has_other_content(&self, change: &diff::Change) -> bool {
         let is_refused = |field: &Field| field.path == "Data" && field.outcome == Outcome::Fails;
-        let config = self.stack.configs.iter().find(|it| Some(&it.name.value) == change.key.as_ref());
+        let config =
+            self.stack.configs.iter().find(|it| Some(&it.name.value) == change.key.as_ref());
         let file = config.and_then(|it| it.file.as_ref());
         let is_unknown = file.is_some_and(|file| {
-            self.is_given(file.place.span) || self.generated.iter().any(|it| it == Path::new(&file.value))
+            self.is_given(file.place.span)
+                || self.generated.iter().any(|it| it == Path::new(&file.value))
         });
         change.object == Object::Config && !is_unknown && change.fields.iter().any(is_refused)
     }

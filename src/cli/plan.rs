@@ -6,7 +6,6 @@ use clap::{Args, ValueEnum};
 
 use crate::cli::args::{self, DeployWords, Global, Stack};
 use crate::cli::error::Error;
-use crate::cli::live;
 use crate::cli::outcome::Outcome;
 use crate::cli::progress::Bar;
 use crate::cli::project::Projects;
@@ -15,8 +14,8 @@ use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, swarm};
 use crate::cluster::Cluster;
-use crate::not_checked::NotChecked;
 use crate::images;
+use crate::not_checked::NotChecked;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView};
 use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
 use crate::rules;

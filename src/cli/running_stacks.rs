@@ -37,13 +37,20 @@ pub(super) fn deploys(
     if deploys.is_empty() {
         let name = name.map(|it| format!(" `{it}`")).unwrap_or_default();
         let source = &snapshot.source;
-        return Err(Error::usage(format!("no stack files found, and {source} shows no stack{name}")));
+        return Err(Error::usage(format!(
+            "no stack files found, and {source} shows no stack{name}"
+        )));
     }
     if !global.quiet {
-        terminal::tell("no stack files found; using the running stacks, as `swarm-plan export` prints them");
+        terminal::tell(
+            "no stack files found; using the running stacks, as `swarm-plan export` prints them",
+        );
         let standalone: Vec<&str> = exporter.services(None).iter().map(|it| &*it.name).collect();
         if name.is_none() && !standalone.is_empty() {
-            terminal::tell(&format!("not checked, because they belong to no stack: {}", few(&standalone)));
+            terminal::tell(&format!(
+                "not checked, because they belong to no stack: {}",
+                few(&standalone)
+            ));
         }
     }
     Ok(deploys)

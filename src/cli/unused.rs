@@ -44,7 +44,8 @@ pub(super) fn run(
     let swarm = Swarm { services, tasks, configs, secrets, networks };
     let lists =
         [("configs", &swarm.configs), ("secrets", &swarm.secrets), ("networks", &swarm.networks)];
-    let mut unknown: Vec<_> = lists.into_iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
+    let mut unknown: Vec<_> =
+        lists.into_iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
     for it in &unknown {
         terminal::complain(&format!("cannot read the {it}: {place} forbids GET /{it}"));
     }

@@ -23,8 +23,8 @@ use crate::plan::diff::{self, Object, Outcome};
 use crate::plan::{self, Assumptions, Policy, WhatIf};
 use crate::source::Sources;
 use crate::stack::{Stack, Verdict};
-use crate::swarm::{self, newer};
 use crate::swarm::spec::Specs;
+use crate::swarm::{self, newer};
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
 pub(crate) const MAX_PLACED_IN_EDITOR: usize = 200_000;

@@ -73,7 +73,11 @@ impl<'a> Resolver<'a> {
     }
 
     /// Looks up a valid image reference. `login` is the value of the header `X-Registry-Auth`.
-    pub(crate) fn resolve(&mut self, image: &str, login: Option<&str>) -> Result<Resolution, Error> {
+    pub(crate) fn resolve(
+        &mut self,
+        image: &str,
+        login: Option<&str>,
+    ) -> Result<Resolution, Error> {
         let Engine { http, version, .. } = &mut self.engine;
         http.renew(Clock::start());
         let header = login.map(|it| format!("X-Registry-Auth: {it}\r\n")).unwrap_or_default();

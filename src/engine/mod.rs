@@ -15,8 +15,8 @@ mod keep;
 mod session;
 mod target;
 
-pub(crate) use distribution::{Resolution, Resolver};
 pub(crate) use client_options::ClientOptions;
+pub(crate) use distribution::{Resolution, Resolver};
 pub use error::Error;
 pub(crate) use session::percent_encoded;
 pub use session::{List, Session};

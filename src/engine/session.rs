@@ -72,7 +72,8 @@ impl<'a> Session<'a> {
     pub fn ask(&mut self, list: List) -> Result<Option<Vec<Value>>, Error> {
         let end = Clock::start().end;
         self.engine.http.renew(Clock { end: self.deadline.map_or(end, |it| it.min(end)) });
-        let query = list.filters().map(|it| format!("?filters={}", percent_encoded(&it.to_string())));
+        let query =
+            list.filters().map(|it| format!("?filters={}", percent_encoded(&it.to_string())));
         let (name, keep) = list.source();
         self.engine.filtered(name, &query.unwrap_or_default(), keep)
     }

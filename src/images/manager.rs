@@ -20,22 +20,27 @@ static WITH_LOGIN: Results = Results::new();
 static SLOW_REGISTRIES: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
 
 /// Returns the manager's answer for each image that `--resolve-image` selects.
-pub(super) fn ask(target: &Target, running: &Running, request: Request) -> BTreeMap<String, ImageFacts> {
+pub(super) fn ask(
+    target: &Target,
+    running: &Running,
+    request: Request,
+) -> BTreeMap<String, ImageFacts> {
     let services = request.stack.services.iter();
     let selected = services.filter(|it| is_resolved(it, request.name, request.flags, running));
     let names = selected.filter_map(|it| name(it)).map(str::to_owned).collect();
     let sends_login = request.flags.with_registry_auth == Some(true);
     let results = if sends_login { &WITH_LOGIN } else { &WITHOUT_LOGIN };
     let workers = Resolver::max_connections(target);
-    let mut answers = results.get(names, workers, request.quiet, |resolver: &mut Option<Resolver>, name| {
-        if resolver.is_none() {
-            *resolver = Resolver::open(target).ok();
-        }
-        match (resolver, image::read(name)) {
-            (Some(resolver), Ok(image)) => resolve(resolver, &image, sends_login),
-            _ => ImageFacts::unknown("cannot connect to the manager"),
-        }
-    });
+    let mut answers =
+        results.get(names, workers, request.quiet, |resolver: &mut Option<Resolver>, name| {
+            if resolver.is_none() {
+                *resolver = Resolver::open(target).ok();
+            }
+            match (resolver, image::read(name)) {
+                (Some(resolver), Ok(image)) => resolve(resolver, &image, sends_login),
+                _ => ImageFacts::unknown("cannot connect to the manager"),
+            }
+        });
     // A service that runs such an image without a digest has it from another source.
     for service in running.services.values() {
         let written = service.spec.labels.get(IMAGE_LABEL);
@@ -64,9 +69,9 @@ fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFa
             ImageFacts { digest: Some(digest), platforms, ..only(Access::Readable) }
         }
         // The deploy can run on another machine, with another login.
-        Ok(Resolution::Denied) if sends_login => {
-            ImageFacts::unknown("this machine has no login that the registry accepts; run `docker login`")
-        }
+        Ok(Resolution::Denied) if sends_login => ImageFacts::unknown(
+            "this machine has no login that the registry accepts; run `docker login`",
+        ),
         Ok(Resolution::Missing | Resolution::Denied) if resolver.has_locally(&reference) => {
             ImageFacts::unknown("the manager has the image, but cannot find it in the registry")
         }
@@ -76,9 +81,9 @@ fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFa
             slow().insert(image.domain.clone());
             ImageFacts::unknown(TOO_SLOW)
         }
-        Ok(Resolution::Failed(status)) => {
-            ImageFacts::unknown(format!("the manager answered GET /distribution with status {status}"))
-        }
+        Ok(Resolution::Failed(status)) => ImageFacts::unknown(format!(
+            "the manager answered GET /distribution with status {status}"
+        )),
         Err(_) => ImageFacts::unknown("the manager gave no valid answer to GET /distribution"),
     }
 }

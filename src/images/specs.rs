@@ -42,7 +42,11 @@ pub(crate) fn apply(stack: &Stack, name: &str, flags: Flags, running: &Running, 
 
 /// Returns why the image of a service changes although the stack file names the same one, by the
 /// name of the service in the swarm.
-pub(crate) fn explain(stack: &Stack, running: &Running, specs: &Specs) -> BTreeMap<String, &'static str> {
+pub(crate) fn explain(
+    stack: &Stack,
+    running: &Running,
+    specs: &Specs,
+) -> BTreeMap<String, &'static str> {
     let reasons = stack.services.iter().filter_map(|service| {
         let new = specs.services.get(&service.name.value)?;
         let old = &running.services.get(&new.name)?.spec;

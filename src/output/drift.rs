@@ -90,7 +90,8 @@ impl Drift {
         page.verdict(Sign::Risk, &verdict)?;
         self.without_networks(page)?;
         page.blank()?;
-        let lines: Vec<(String, String)> = differs.iter().flat_map(|it| lines(it)).chain(troubles.iter().cloned()).collect();
+        let lines: Vec<(String, String)> =
+            differs.iter().flat_map(|it| lines(it)).chain(troubles.iter().cloned()).collect();
         page.items(0, &lines, usize::MAX)?;
         let is_compared = |it: &&&StackDrift| matches!(it.state, Drifted::Services(_));
         let Some(first) = differs.iter().find(is_compared) else { return Ok(()) };

@@ -48,8 +48,6 @@ pub(crate) use check::CheckExtras;
 pub use check::{About, Again, CheckFormat, CheckView, Show};
 pub(crate) use diff::write_starred_diff;
 pub use diff::{starred, write_diff};
-pub(crate) use service_note::missing_tasks;
-pub(crate) use watch::without_secrets as masked_task_error;
 pub use drift::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 pub use escape::escaped;
 pub use fingerprint::Prints;
@@ -59,9 +57,11 @@ pub use plan::{PlanFormat, PlanSection, PlanView, write_nodes};
 pub use ports::{Clients, Firewall, Peers, PortsFormat, PortsView};
 #[expect(deprecated, reason = "programs know them by these names")]
 pub use report::{Format, Report};
+pub(crate) use service_note::missing_tasks;
 pub use signs::{Sign, Signs};
 pub(crate) use text::{few, shortened, wrap_to};
 pub use unused::UnusedReport;
+pub(crate) use watch::without_secrets as masked_task_error;
 pub use watch::{WatchEnd, WatchView};
 
 /// A path for machines: from a folder where it lies below, with `/`.

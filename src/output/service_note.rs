@@ -12,13 +12,16 @@ pub(super) fn sentence(note: &ServiceNote) -> String {
     };
     match note {
         ServiceNote::GlobalTasks { started, stopped } => {
-            let parts: Vec<String> = tasks(*started, "start").into_iter().chain(tasks(*stopped, "stop")).collect();
+            let parts: Vec<String> =
+                tasks(*started, "start").into_iter().chain(tasks(*stopped, "stop")).collect();
             format!("With the new constraints, {}.", parts.join(" and "))
         }
         ServiceNote::GlobalTasksUnknown => {
             "Tasks start and stop on the nodes that the new constraints add and remove.".to_owned()
         }
-        ServiceNote::NoNode => "No available node matches its constraints, so no task runs.".to_owned(),
+        ServiceNote::NoNode => {
+            "No available node matches its constraints, so no task runs.".to_owned()
+        }
         ServiceNote::RolledBack => {
             "Its last update was rolled back. Check that this is not the same version.".to_owned()
         }

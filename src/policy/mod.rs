@@ -158,10 +158,10 @@ fn path_of(error: &ValidationError) -> Vec<String> {
     match error.kind() {
         ValidationErrorKind::AdditionalProperties { unexpected }
         | ValidationErrorKind::UnevaluatedProperties { unexpected } => {
-            path.extend(unexpected.first().cloned())
+            path.extend(unexpected.first().cloned());
         }
         ValidationErrorKind::PropertyNames { error } => {
-            path.extend(error.instance().as_str().map(str::to_owned))
+            path.extend(error.instance().as_str().map(str::to_owned));
         }
         _ => {}
     }

@@ -14,6 +14,7 @@ use crate::project::settings::{NAME, SettingsCache, SettingsFile, Unreadable, is
 use crate::project::{DeployFacts, Deployment, LeftOut, Origin, Reason, Tree, discover};
 use crate::settings::StackSetting;
 use crate::source::Files;
+use crate::stack::environment::Environment;
 
 /// The stacks of a repository, and of what its settings list.
 #[derive(Debug, Default)]
@@ -170,6 +171,13 @@ impl Project {
         let indexes = stack.files.first().and_then(|it| self.by_file.get(it));
         let index = indexes.into_iter().flatten().find(|it| self.stacks.get(**it) == Some(stack));
         index.and_then(|it| self.facts.get(*it)).cloned().unwrap_or_default()
+    }
+
+    /// Returns `environment` as the tool that deploys `stack` changes it.
+    #[doc(hidden)]
+    pub fn tool_environment(&self, stack: &Deployment, environment: Environment) -> Environment {
+        let name = stack.name.as_deref().unwrap_or_default();
+        self.facts(stack).method.environment(environment, &self.root, name)
     }
 
     /// Whether the stacks of all folders were looked for.

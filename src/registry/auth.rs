@@ -29,7 +29,10 @@ impl Challenge {
         }
         let mut parameters = parameters(rest);
         let realm = parameters.remove("realm").filter(|_| scheme.eq_ignore_ascii_case("bearer"))?;
-        Some(Self::Bearer { realm: resolve(registry, &realm), service: parameters.remove("service") })
+        Some(Self::Bearer {
+            realm: resolve(registry, &realm),
+            service: parameters.remove("service"),
+        })
     }
 
     /// Returns the value of the header `Authorization` for pulling from a repository.

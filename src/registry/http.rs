@@ -65,7 +65,11 @@ struct Host {
 
 impl Transport {
     pub(super) fn new(docker_directory: &Path) -> Self {
-        Self { docker_directory: docker_directory.to_owned(), insecure: InsecureRegistries::new(docker_directory), hosts: Mutex::default() }
+        Self {
+            docker_directory: docker_directory.to_owned(),
+            insecure: InsecureRegistries::new(docker_directory),
+            hosts: Mutex::default(),
+        }
     }
 
     /// Sends a request with HTTPS. A registry on loopback, or one that Docker treats as insecure,
@@ -112,7 +116,9 @@ impl Transport {
             match (response.status, &response.location) {
                 (301..=303 | 307 | 308, Some(location)) => url = resolve(&url, location)?,
                 // The challenge of another host must not be answered with the registry's login.
-                (status @ (401 | 403), _) if has_left_origin => return Err(Failure::Status(status)),
+                (status @ (401 | 403), _) if has_left_origin => {
+                    return Err(Failure::Status(status));
+                }
                 _ => return Ok(response),
             }
             if (url.scheme().cloned(), url.authority().cloned()) != origin {
@@ -141,7 +147,11 @@ impl Transport {
                     .new_agent()
             };
             let agents = tls::configs(&self.docker_directory, authority).into_iter().map(agent);
-            Arc::new(Host { agents: agents.collect(), scheme: OnceLock::new(), outage: OnceLock::new() })
+            Arc::new(Host {
+                agents: agents.collect(),
+                scheme: OnceLock::new(),
+                outage: OnceLock::new(),
+            })
         });
         Arc::clone(host)
     }

@@ -24,7 +24,8 @@ impl InsecureRegistries {
     /// Returns whether a registry, such as `10.0.0.5:5000`, is listed.
     pub(super) fn contains(&self, authority: &str) -> bool {
         self.0.iter().any(|entry| {
-            entry.trim_start_matches("http://") == authority || in_range(entry, authority) == Some(true)
+            entry.trim_start_matches("http://") == authority
+                || in_range(entry, authority) == Some(true)
         })
     }
 }

@@ -61,9 +61,8 @@ pub(crate) struct Logins {
 impl Logins {
     /// Reads Docker's configuration. Like Docker, it ignores a configuration that is not valid.
     pub(super) fn new(docker_directory: &Path) -> Self {
-        let parse = |text: Option<String>| {
-            serde_json::from_str(text?.trim_start_matches('\u{feff}')).ok()
-        };
+        let parse =
+            |text: Option<String>| serde_json::from_str(text?.trim_start_matches('\u{feff}')).ok();
         let file = fs::read_to_string(docker_directory.join("config.json")).ok();
         Self {
             variable: parse(env::var("DOCKER_AUTH_CONFIG").ok()).unwrap_or_default(),

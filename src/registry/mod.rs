@@ -90,4 +90,3 @@ impl Client {
         ImageFacts { digest: Some(digest), ..facts }
     }
 }
-

@@ -13,10 +13,14 @@ use ureq::tls::{Certificate, ClientCert, PrivateKey, RootCerts, TlsConfig};
 /// Returns the TLS settings to try for a host and port: first with its own CAs, if it has any,
 /// then with those of the system.
 pub(super) fn configs(docker_directory: &Path, authority: &str) -> Vec<TlsConfig> {
-    #[expect(deprecated, reason = "ring has no post-quantum key exchange, which no registry requires")]
+    #[expect(
+        deprecated,
+        reason = "ring has no post-quantum key exchange, which no registry requires"
+    )]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let directories = [docker_directory, Path::new("/etc/docker")];
-    let entries = directories.iter().flat_map(|it| fs::read_dir(it.join("certs.d").join(authority)));
+    let entries =
+        directories.iter().flat_map(|it| fs::read_dir(it.join("certs.d").join(authority)));
     let mut files: Vec<PathBuf> = entries.flatten().flatten().map(|it| it.path()).collect();
     files.sort();
     let with_extension = |wanted: &'static str| {

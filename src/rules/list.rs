@@ -54,6 +54,7 @@ pub(super) const LIST: &[Entry] = &[
     folder!(compose::command_in_one_word),
     refusal!("command-syntax"),
     refusal!("compose-only-key"),
+    entry!(compose::compose_output_refused),
     entry!(storage::config_as_bind),
     entry!(swarm::config_content_changed),
     refusal!("config-empty"),

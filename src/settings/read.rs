@@ -27,7 +27,12 @@ pub fn parse(source: SourceId, text: &str) -> (Settings, Vec<Mistake>) {
 
 /// The same, with the keys that [`Settings`] has no fields for.
 pub(super) fn parse_all(source: SourceId, text: &str) -> (Settings, Additions, Vec<Mistake>) {
-    let mut reader = Reader { source, additions: Additions::default(), mistakes: Vec::new(), policy_ids: Vec::new() };
+    let mut reader = Reader {
+        source,
+        additions: Additions::default(),
+        mistakes: Vec::new(),
+        policy_ids: Vec::new(),
+    };
     let (table, errors) = DeTable::parse_recoverable(text);
     // After an error in the grammar the rest may be half-read: one mistake is enough.
     for error in errors.into_iter().take(1) {

@@ -26,7 +26,8 @@ fn main() {
     let home = tempfile::tempdir().unwrap();
     let service = |number| format!("  s{number}: {{image: '{}/s{number}:1'}}", server.address);
     let services: Vec<_> = (0..50).map(service).collect();
-    std::fs::write(home.path().join("stack.yml"), format!("services:\n{}\n", services.join("\n"))).unwrap();
+    std::fs::write(home.path().join("stack.yml"), format!("services:\n{}\n", services.join("\n")))
+        .unwrap();
     for (cache, expected) in [("empty", 200), ("full", 50)] {
         let (before, start) = (server.requests().len(), Instant::now());
         let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));

@@ -32,13 +32,20 @@ fn with_tokens() -> Server {
     Server::start(None, move |request| {
         let authorization = request.header("authorization");
         if request.path.starts_with("/token") {
-            let is_user = authorization == format!("Basic {AUTH}") || request.body.contains(PASSWORD);
-            return Response::json(200, &json!({ "token": if is_user { "user" } else { "guest" } }));
+            let is_user =
+                authorization == format!("Basic {AUTH}") || request.body.contains(PASSWORD);
+            return Response::json(
+                200,
+                &json!({ "token": if is_user { "user" } else { "guest" } }),
+            );
         }
         match (authorization, request.path.contains("private")) {
             ("Bearer user", _) | ("Bearer guest", false) => images.answer(request),
             _ => {
-                let challenge = format!(r#"Bearer realm="http://{}/token",service="test""#, request.header("host"));
+                let challenge = format!(
+                    r#"Bearer realm="http://{}/token",service="test""#,
+                    request.header("host")
+                );
                 Response::new(401, "").with("WWW-Authenticate", &challenge)
             }
         }
@@ -68,7 +75,8 @@ fn sends_nothing_without_the_option() {
 fn reads_each_image_once_and_then_only_asks_for_its_digest() {
     let registry = public(None);
     let project = project(&registry, "web:1");
-    project.write("other.yml", &format!("services: {{a: {{image: '{}/web:1'}}}}", registry.address));
+    project
+        .write("other.yml", &format!("services: {{a: {{image: '{}/web:1'}}}}", registry.address));
     project.run(&format!("{CHECK} stack.yml other.yml")).exits(0).says(READ);
     project.run(&format!("{CHECK} stack.yml")).exits(0).says(READ);
     let methods: Vec<_> = registry.requests().into_iter().map(|it| it.method).collect();
@@ -87,9 +95,14 @@ fn tasks_are_placed_by_platform() {
     let registry = public(None);
     let project = project(&registry, "arm:1");
     project.write("nodes.yml", "nodes:\n  m1: {role: manager, arch: x86_64}\n");
-    project.run("check --images -n nodes.yml").exits(1).says("is for `linux/arm64`, but").lacks("unplaceable");
+    project
+        .run("check --images -n nodes.yml")
+        .exits(1)
+        .says("is for `linux/arm64`, but")
+        .lacks("unplaceable");
     project.run("plan -c stack.yml -n nodes.yml --images").exits(1);
-    project.write("nodes.yml", "nodes:\n  m1: {role: manager, arch: x86_64}\n  w1: {arch: aarch64}\n");
+    project
+        .write("nodes.yml", "nodes:\n  m1: {role: manager, arch: x86_64}\n  w1: {arch: aarch64}\n");
     let run = project.run("plan -c stack.yml -n nodes.yml --images --format json").exits(0);
     let plan: serde_json::Value = serde_json::from_str(&run.stdout).unwrap();
     assert_eq!(plan["placement"][0]["node"], "w1");
@@ -98,12 +111,17 @@ fn tasks_are_placed_by_platform() {
 #[test]
 fn only_a_private_image_needs_the_login_to_be_forwarded() {
     let registry = with_tokens();
-    for (image, flag, is_reported) in
-        [("private:1", "", true), ("private:1", " --with-registry-auth", false), ("web:1", "", false)]
-    {
+    for (image, flag, is_reported) in [
+        ("private:1", "", true),
+        ("private:1", " --with-registry-auth", false),
+        ("web:1", "", false),
+    ] {
         let project = project(&registry, image);
         project.write(".docker/config.json", &auths(&registry));
-        project.write("deploy.sh", &format!("#!/bin/sh\ndocker stack deploy{flag} -c stack.yml shop\n"));
+        project.write(
+            "deploy.sh",
+            &format!("#!/bin/sh\ndocker stack deploy{flag} -c stack.yml shop\n"),
+        );
         let run = project.run(CHECK).exits(0).says(READ).lacks(PASSWORD).lacks(AUTH);
         assert_eq!(run.text.contains("registry-login-not-forwarded"), is_reported, "{}", run.text);
     }
@@ -126,13 +144,24 @@ fn a_credential_helper_supplies_a_password_or_an_identity_token() {
     for (user, is_valid) in [("ci", true), ("<token>", true), ("\"", false)] {
         let mut project = project(&registry, "private:1");
         let answer = format!(r#"{{"Username": "{user}", "Secret": "{PASSWORD}"}}"#);
-        let script = format!("#!/bin/sh\nread server\n[ \"$1 $server\" = 'get {}' ] && echo '{answer}'\n", registry.address);
+        let script = format!(
+            "#!/bin/sh\nread server\n[ \"$1 $server\" = 'get {}' ] && echo '{answer}'\n",
+            registry.address
+        );
         project.write("bin/docker-credential-test", &script);
         let bin = project.directory.path().join("bin");
-        std::fs::set_permissions(bin.join("docker-credential-test"), PermissionsExt::from_mode(0o755)).unwrap();
+        std::fs::set_permissions(
+            bin.join("docker-credential-test"),
+            PermissionsExt::from_mode(0o755),
+        )
+        .unwrap();
         project.set("PATH", bin.to_str().unwrap());
         project.write(".docker/config.json", r#"{"credsStore": "test"}"#);
-        project.run(CHECK).exits(0).says(if is_valid { READ } else { "credential helper" }).lacks(PASSWORD);
+        project
+            .run(CHECK)
+            .exits(0)
+            .says(if is_valid { READ } else { "credential helper" })
+            .lacks(PASSWORD);
     }
 }
 
@@ -154,7 +183,8 @@ fn the_password_does_not_follow_a_redirect() {
     let project = project(&registry, "web:1");
     project.write(".docker/config.json", &auths(&registry));
     project.run(CHECK).exits(0).says(READ);
-    let sent: Vec<_> = storage.requests().iter().map(|it| it.header("authorization").to_owned()).collect();
+    let sent: Vec<_> =
+        storage.requests().iter().map(|it| it.header("authorization").to_owned()).collect();
     assert_eq!(sent, [""]);
 }
 
@@ -165,7 +195,12 @@ fn a_failing_registry_leaves_the_image_unchecked() {
         (|_| Response::new(503, ""), "status 503"),
         (|_| Response::new(404, "<h1>Not found</h1>"), "status 404"),
         (|_| Response::new(200, "<h1>Welcome</h1>"), "is not valid"),
-        (|_| loop { std::thread::park() }, "did not answer in time"),
+        (
+            |_| loop {
+                std::thread::park()
+            },
+            "did not answer in time",
+        ),
     ];
     for (answer, reason) in answers {
         let registry = Server::start(None, answer);
@@ -179,7 +214,8 @@ fn a_private_ca_is_trusted_only_if_it_is_configured() {
     let openssl = |arguments: &str| {
         let common = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2";
         let mut command = Command::new("openssl");
-        let output = command.current_dir(&keys).args(common.split(' ').chain(arguments.split(' '))).output();
+        let output =
+            command.current_dir(&keys).args(common.split(' ').chain(arguments.split(' '))).output();
         assert!(output.unwrap().status.success());
     };
     openssl("-subj /CN=authority -keyout ca.key -out ca.crt");
@@ -191,7 +227,8 @@ fn a_private_ca_is_trusted_only_if_it_is_configured() {
     let path = |name: &str| keys.path().join(name);
     let chain = vec![CertificateDer::from_pem_file(path("server.crt")).unwrap()];
     let key = PrivateKeyDer::from_pem_file(path("server.key")).unwrap();
-    let builder = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()));
+    let builder =
+        ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()));
     let builder = builder.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
     let registry = public(Some(Arc::new(builder.with_single_cert(chain, key).unwrap())));
 

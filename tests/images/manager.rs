@@ -13,7 +13,8 @@ const DIFF: &str = "diff --live -c stack.yml shop --exit-code";
 /// Starts a manager whose service `shop_web` runs the image with the digest of `content`.
 fn deployed(content: Option<&str>, distribution: fn(&Request) -> Response) -> (Server, Project) {
     let mut project = Project::new(&format!("services: {{web: {{image: '{IMAGE}'}}}}"));
-    let specs: Value = serde_json::from_str(&project.run("specs -c stack.yml -s shop").stdout).unwrap();
+    let specs: Value =
+        serde_json::from_str(&project.run("specs -c stack.yml -s shop").stdout).unwrap();
     let mut spec = specs["services"]["web"].clone();
     if let Some(content) = content {
         let pinned = format!("{IMAGE}@{}", hashed(content.as_bytes()));
@@ -44,7 +45,10 @@ fn deployed(content: Option<&str>, distribution: fn(&Request) -> Response) -> (S
 }
 
 fn current(_: &Request) -> Response {
-    Response::json(200, &json!({ "Descriptor": { "digest": hashed(b"current") }, "Platforms": null }))
+    Response::json(
+        200,
+        &json!({ "Descriptor": { "digest": hashed(b"current") }, "Platforms": null }),
+    )
 }
 
 fn error(status: u16, message: &str) -> Response {
@@ -69,13 +73,20 @@ fn unselected_images_are_not_looked_up() {
 
 #[test]
 fn a_private_image_keeps_its_digest_only_with_the_login() {
-    let (_, project) = deployed(Some("current"), |request| match request.header("x-registry-auth") {
-        "" => error(500, "Head \"http://127.0.0.1:1/v2/web/manifests/1\": no basic auth credentials"),
-        _ => current(request),
-    });
+    let (_, project) =
+        deployed(Some("current"), |request| match request.header("x-registry-auth") {
+            "" => error(
+                500,
+                "Head \"http://127.0.0.1:1/v2/web/manifests/1\": no basic auth credentials",
+            ),
+            _ => current(request),
+        });
     let with_flag = format!("{DIFF} --with-registry-auth");
     project.run(&with_flag).exits(0).says("Not checked").says("docker login");
-    project.write(".docker/config.json", r#"{"auths": {"127.0.0.1:1": {"auth": "Y2k6SG4za1E5dno="}}}"#);
+    project.write(
+        ".docker/config.json",
+        r#"{"auths": {"127.0.0.1:1": {"auth": "Y2k6SG4za1E5dno="}}}"#,
+    );
     project.run(&with_flag).exits(0).lacks("Not checked");
     project.run(DIFF).exits(1).says("removes its digest");
 }
@@ -94,6 +105,11 @@ fn a_failed_lookup_makes_no_claim() {
         |_| error(500, "dial tcp: connect: connection refused"),
     ];
     for answer in answers {
-        deployed(Some("old"), answer).1.run(DIFF).exits(0).says("Not checked").says("/distribution");
+        deployed(Some("old"), answer)
+            .1
+            .run(DIFF)
+            .exits(0)
+            .says("Not checked")
+            .says("/distribution");
     }
 }

@@ -22,9 +22,8 @@ impl Images {
             [] => None,
         };
         match content {
-            Some(content) => {
-                Response::new(200, &content).with("Docker-Content-Digest", &hashed(content.as_bytes()))
-            }
+            Some(content) => Response::new(200, &content)
+                .with("Docker-Content-Digest", &hashed(content.as_bytes())),
             None => Response::json(404, &json!({ "errors": [{ "code": "MANIFEST_UNKNOWN" }] })),
         }
     }

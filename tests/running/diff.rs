@@ -11,7 +11,9 @@ fn stack(service: &str) -> String {
 }
 
 fn global(constraint: &str) -> String {
-    stack(&format!("image: \"web:1\", deploy: {{mode: global, placement: {{constraints: [{constraint}]}}}}"))
+    stack(&format!(
+        "image: \"web:1\", deploy: {{mode: global, placement: {{constraints: [{constraint}]}}}}"
+    ))
 }
 
 #[test]
@@ -39,8 +41,13 @@ fn says_that_this_version_was_rolled_back() {
     manager.state().task("shop_web.1 n1 running running");
     manager.folder.write("stack.yml", stack("image: \"web:2\""));
     expect(&manager.run(DIFF), 0, &["last update was rolled back"]);
-    manager.state().task("shop_web.1 n1 failed shutdown")["Spec"]["ContainerSpec"]["Image"] = "web:2".into();
-    expect(&manager.run(DIFF), 0, &["rolled this version back before: task: non-zero exit", "not: ✓"]);
+    manager.state().task("shop_web.1 n1 failed shutdown")["Spec"]["ContainerSpec"]["Image"] =
+        "web:2".into();
+    expect(
+        &manager.run(DIFF),
+        0,
+        &["rolled this version back before: task: non-zero exit", "not: ✓"],
+    );
     manager.folder.write("stack.yml", stack("image: \"web:3\""));
     expect(&manager.run(DIFF), 0, &["not: rolled"]);
 }
@@ -51,7 +58,8 @@ fn describes_a_limit_that_was_set_by_hand() {
     manager.state().task("shop_web.1 n1 running running");
     let declared = manager.state().service("shop_web")["Spec"].clone();
     let mut changed = declared.clone();
-    changed["TaskTemplate"]["Resources"] = json!({ "Limits": { "MemoryBytes": 1 << 26 }, "Reservations": {} });
+    changed["TaskTemplate"]["Resources"] =
+        json!({ "Limits": { "MemoryBytes": 1 << 26 }, "Reservations": {} });
     manager.state().service("shop_web")["Spec"] = changed.clone();
     expect(&manager.run(DIFF), 0, &["limits.memory", "not: default value"]);
     manager.state().service("shop_web")["Spec"] = declared;
@@ -61,7 +69,10 @@ fn describes_a_limit_that_was_set_by_hand() {
 
 #[test]
 fn compares_the_whole_swarm_with_a_repository() {
-    let file = |tag: &str| stack(&format!("image: \"web:{tag}\", configs: [site]")) + "configs:\n  site: {file: site.conf}\n";
+    let file = |tag: &str| {
+        stack(&format!("image: \"web:{tag}\", configs: [site]"))
+            + "configs:\n  site: {file: site.conf}\n"
+    };
     let manager = Manager::new();
     manager.folder.write("site.conf", "one");
     manager.folder.write("stack.yml", file("1"));
@@ -76,6 +87,11 @@ fn compares_the_whole_swarm_with_a_repository() {
     expect(&manager.run(command), 1, &["0 of 1 task runs: no suitable node", "not: ✓"]);
     manager.folder.write("site.conf", "two");
     manager.state().services.push(json!({ "ID": "stray", "Spec": { "Name": "stray" } }));
-    manager.state().service("shop_web")["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] = "other:1".into();
-    expect(&manager.run(command), 1, &["shop_site content", "stray was created by hand", "shop_web image"]);
+    manager.state().service("shop_web")["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] =
+        "other:1".into();
+    expect(
+        &manager.run(command),
+        1,
+        &["shop_site content", "stray was created by hand", "shop_web image"],
+    );
 }

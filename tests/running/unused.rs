@@ -10,7 +10,8 @@ fn spares_the_secrets_of_cluster_volumes() {
     let secret = |name: &str| json!({ "ID": format!("id{name}"), "Spec": { "Name": name } });
     manager.state().secrets = ["account", "key", "retired"].map(secret).into();
     let spec = json!({ "Secrets": [{ "Secret": "idaccount" }, { "Secret": "key" }] });
-    manager.state().volumes = vec![json!({ "Name": "cache" }), json!({ "ClusterVolume": { "Spec": spec } })];
+    manager.state().volumes =
+        vec![json!({ "Name": "cache" }), json!({ "ClusterVolume": { "Spec": spec } })];
     expect(&manager.run("unused"), 0, &["1 secret is unused", "docker secret rm retired"]);
     manager.state().forbidden.push("volumes");
     expect(&manager.run("unused"), 0, &["forbids GET /volumes", "not: secret rm"]);

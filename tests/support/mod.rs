@@ -18,6 +18,7 @@ use swarm_plan::diagnostic::{Diagnostic, Safety};
 use swarm_plan::fix::{self, Fixed};
 use swarm_plan::found::Found;
 use swarm_plan::output::{CheckFormat, CheckView, Checked};
+use swarm_plan::project::{Project, Tree};
 use swarm_plan::rule::{Check, Options, Preset};
 use swarm_plan::rules;
 use swarm_plan::settings::{self, Levels};
@@ -248,7 +249,7 @@ impl Case {
         let request = Request {
             files: &files,
             working_dir: Path::new(FOLDER),
-            environment: &self.environment,
+            environment: &self.deployed_environment(),
             disk: self,
             levels: &levels,
             stack_name: self.name.as_deref().unwrap_or("shop"),
@@ -258,6 +259,18 @@ impl Case {
         };
         let neighbors = Arc::new(Neighbors(self.blog.iter().map(|it| self.neighbor(it)).collect()));
         work(sources, &files, &mut |sources| analysis::analyze_among(sources, &request, &neighbors))
+    }
+
+    /// Returns the environment as the script `deploy.sh` changes it, if there is one.
+    fn deployed_environment(&self) -> Environment {
+        if !self.beside.contains_key(&Path::new(FOLDER).join("deploy.sh")) {
+            return self.environment.clone();
+        }
+        let mut disk = self.clone();
+        disk.beside.insert(Path::new(FOLDER).join("stack.yml"), self.files[0].1.clone().into());
+        let tree = Tree::new(FOLDER.into(), vec!["deploy.sh".into(), "stack.yml".into()], &disk);
+        let project = Project::open(&tree, None).unwrap();
+        project.tool_environment(&project.stacks[0], self.environment.clone())
     }
 
     fn neighbor(&self, text: &str) -> Neighbor {

@@ -201,8 +201,16 @@ fn the_diff_of_a_repository_sees_configs_strays_images_and_outages() {
     swarm.set_all("drain");
     swarm.settled();
     project.expect(diff, 1, &["0 of 1 task runs: no suitable node"]);
-    project.expect("docker service create -d --no-resolve-image --name stray lab/busybox:1", 0, &[]);
-    project.expect("docker service update -d --no-resolve-image --image lab/crash:1 repo_web", 0, &[]);
+    project.expect(
+        "docker service create -d --no-resolve-image --name stray lab/busybox:1",
+        0,
+        &[],
+    );
+    project.expect(
+        "docker service update -d --no-resolve-image --image lab/crash:1 repo_web",
+        0,
+        &[],
+    );
     project.expect(diff, 1, &["stray was created by hand", "repo_web image"]);
     swarm.reset();
 }

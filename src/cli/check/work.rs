@@ -9,8 +9,8 @@ use rustc_hash::FxHashSet;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::choice::Choice;
-use crate::cli::check::fix::Fixes;
 use crate::cli::check::deleted::staged_deletions;
+use crate::cli::check::fix::Fixes;
 use crate::cli::check::{concerned, left_out, powerless};
 use crate::cli::choose::{self, below};
 use crate::cli::error::Error;
@@ -76,7 +76,8 @@ pub(super) fn work(args: &Arguments, global: &Global) -> Result<Work, Error> {
     if work.deploys.is_empty() && work.failed {
         return Err(Error::Told);
     }
-    let only_reads = !args.changed && args.paths.is_empty() && Fixes::wanted(args, global).is_none();
+    let only_reads =
+        !args.changed && args.paths.is_empty() && Fixes::wanted(args, global).is_none();
     if work.deploys.is_empty() && args.live.live && only_reads {
         let name = args.stack.name.as_deref();
         work.deploys = running_stacks::deploys(name, &args.live.engine, &mut projects, global)?;

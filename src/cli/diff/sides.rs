@@ -8,12 +8,12 @@ use crate::cli::diff::arguments::Arguments;
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{choose, live};
-use crate::images;
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::{self, Deploy, Swarm, Texts, Workspace, neighbors};
 use crate::disk::shown;
+use crate::images;
 
 /// One stack, before and after.
 pub(super) struct Pair {

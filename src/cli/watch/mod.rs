@@ -99,14 +99,17 @@ pub(super) fn run(
         return Ok(Outcome::Clean);
     }
     let stacks: BTreeSet<&str> = services.iter().filter_map(|it| it.stack.as_deref()).collect();
-    let name = name.clone().unwrap_or_else(|| stacks.iter().copied().collect::<Vec<_>>().join(", "));
+    let name =
+        name.clone().unwrap_or_else(|| stacks.iter().copied().collect::<Vec<_>>().join(", "));
     let mut show = Show::new(&name, expected, args.format, global);
     let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut show, terminal)?;
     if end == WatchEnd::Converged {
-        let mut deploys: Vec<_> = deployed.filter(|_| is_named && files.is_some()).into_iter().collect();
+        let mut deploys: Vec<_> =
+            deployed.filter(|_| is_named && files.is_some()).into_iter().collect();
         // A script does not name its stacks, so they are known only now.
         for stack in stacks.iter().filter(|_| !is_named && args.files.is_empty()) {
-            deploys.push(job(args, &deploy, Some(stack), global).ok().flatten().unwrap_or_default());
+            deploys
+                .push(job(args, &deploy, Some(stack), global).ok().flatten().unwrap_or_default());
         }
         if !is_named && deploys.is_empty() {
             deploys.extend(job(args, &deploy, stacks.first().copied(), global)?);
@@ -136,7 +139,11 @@ fn compare(
         with_networks &= files.sees_networks();
     }
     let is_same = differences.is_empty();
-    Ok(if is_same { WatchEnd::AsDeclared { with_networks } } else { WatchEnd::Differs(differences) })
+    Ok(if is_same {
+        WatchEnd::AsDeclared { with_networks }
+    } else {
+        WatchEnd::Differs(differences)
+    })
 }
 
 /// The stack files to compare with. None if they are unknown; the output then says so.

@@ -136,8 +136,11 @@ fn remark(it: &Reviewed) -> Option<&'static str> {
             "Docker refuses the old version, so it never ran and all services count as new.",
         );
     }
-    let mut running = it.diff.specs.services.values().filter_map(|spec| it.diff.running.services.get(&spec.name));
-    let lacks_digest = running.any(|old| !old.id.is_empty() && !old.spec.task_template.container_spec.image.contains('@'));
+    let mut running =
+        it.diff.specs.services.values().filter_map(|spec| it.diff.running.services.get(&spec.name));
+    let lacks_digest = running.any(|old| {
+        !old.id.is_empty() && !old.spec.task_template.container_spec.image.contains('@')
+    });
     (it.diff.is_empty() && it.diff.succeeds() && it.diff.tags > 0).then_some(if lacks_digest {
         "Services without a digest still restart if the registry answers, because the deploy adds it."
     } else {

@@ -59,6 +59,19 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for reference in service.secrets.iter().chain(&service.configs) {
         let Some(mode) = &reference.mode else { continue };
         let written = found.text(mode.span());
+        // Only a deploy tool can have made a number with a leading zero decimal.
+        if let Some(digits) = written.strip_prefix('0')
+            && mode.value > 7
+            && digits.parse() == Ok(mode.value)
+        {
+            let octal = format!("0o{digits}");
+            let patch = found.site(mode.span()).and_then(|it| it.write(&octal));
+            found
+                .report(mode, format!("Dokploy reads the mode `{written}` as `0{:o}`", mode.value))
+                .help(format!("write `{octal}`"))
+                .note("Dokploy rewrites the file as YAML 1.2, in which a leading zero has no meaning.")
+                .fix(Patch::safe(patch, "add the prefix `0o`"));
+        }
         if mode.place.is_interpolated() || !MODES.contains(&written) {
             continue;
         }

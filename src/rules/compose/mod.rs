@@ -1,6 +1,7 @@
 //! Docker refuses the file, or ignores or changes a part of it.
 
 pub(super) mod command_in_one_word;
+pub(super) mod compose_output_refused;
 pub(super) mod config_not_versioned;
 pub(super) mod config_target_root;
 pub(super) mod empty_stack;

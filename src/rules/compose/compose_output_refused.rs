@@ -1,0 +1,110 @@
+//! Docker refuses the output of `docker compose config`.
+//!
+//! ## Why
+//!
+//! `docker compose config` prints some values in forms that `docker stack deploy` does not accept,
+//! even if it accepts the file as written. The output always has a top-level `name`, so the pipeline
+//! never works without a filter.
+//!
+//! ## Example
+//!
+//! ```sh deploy.sh
+//! docker compose -f stack.yml config | sed '/^name:/d' | docker stack deploy -c - shop
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     ports: ["8080:80"]
+//! ```
+//!
+//! ## Fix
+//!
+//! Repair the output before Docker reads it, or deploy the file without Compose:
+//!
+//! ```sh deploy.sh good
+//! docker compose -f stack.yml config | sed -e '/^name:/d' -e '/published:/s/"//g' |
+//!   docker stack deploy -c - shop
+//! ```
+//!
+//! For an exact answer, pipe the real output to `swarm-plan check -`.
+//!
+//! ## Source
+//!
+//! Compose 5.5.1, with its output given to `docker stack config` of Docker CLI 28.2.2.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::stack::Stack;
+use crate::stack::loader::{ComposeForm, Likelihood};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "compose-output-refused",
+    summary: "Docker refuses the output of `docker compose config`",
+    group: Group::Compose,
+    severity: Severity::Error,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+fn check(stack: &Stack, found: &mut Findings) {
+    let outputs = &stack.tool.compose_output;
+    for output in outputs.iter().filter(|it| it.likelihood != Likelihood::Unknown) {
+        let (form, help) = describe(output.form);
+        let finding =
+            found.report(output.span, format!("Compose prints {form}, which Docker refuses"));
+        finding
+            .help(help)
+            .note("The deploy passes the output of `docker compose config` to Docker.");
+        if output.likelihood == Likelihood::Likely {
+            finding
+                .at_most(Severity::Warning)
+                .note("For an exact answer, pipe that output to `swarm-plan check -`.");
+        }
+    }
+    if let Some(output) = outputs.iter().find(|it| it.likelihood == Likelihood::Unknown) {
+        found
+            .report(output.span, "cannot tell whether Docker accepts the output of Compose")
+            .at_most(Severity::Info)
+            .help("check the real output by piping it to `swarm-plan check -`")
+            .note("The version of Compose or the effect of a filter is not known.");
+    }
+}
+
+/// Returns a description of the form, and how to repair it.
+fn describe(form: ComposeForm) -> (&'static str, &'static str) {
+    match form {
+        ComposeForm::Name => {
+            ("a top-level `name`", "add the filter `sed '/^name:/d'` to the deploy")
+        }
+        ComposeForm::Published => (
+            "`published` as a string",
+            r#"add the filter `sed '/published:/s/"//g'` to the deploy"#,
+        ),
+        ComposeForm::HostIp => {
+            ("the address of this port as `host_ip`", "remove the address, which Swarm ignores")
+        }
+        ComposeForm::DependsOn => {
+            ("`depends_on` as a mapping", "remove `depends_on` and `links`, which Swarm ignores")
+        }
+        ComposeForm::Cpus => (
+            "`cpus` as a number",
+            r#"add the filter `sed -E 's/cpus: ([0-9.]+)/cpus: "\1"/'` to the deploy"#,
+        ),
+        ComposeForm::Mode => {
+            ("this `mode` as a string", r#"add the filter `sed '/mode:/s/"//g'` to the deploy"#)
+        }
+        ComposeForm::TmpfsSize => {
+            ("this `size` as a string", r#"add the filter `sed '/size:/s/"//g'` to the deploy"#)
+        }
+        ComposeForm::Profiles => {
+            ("the `profiles` of an active service", "remove `profiles` from this service")
+        }
+        ComposeForm::Devices => ("`devices` as mappings", "remove `devices`, which Swarm ignores"),
+        ComposeForm::Selinux => {
+            ("this option as `selinux`", "remove the option `z` or `Z`, which Swarm ignores")
+        }
+    }
+}
