@@ -268,7 +268,7 @@ const PIPELINE_ROWS: [(&str, &str, &str, bool); 21] = [
     (FILTER, "profiles: [on]", "", false),
     (FILTER, "configs: [app]", "configs: {app: {content: a}}", false),
     (FILTER, "devices: ['/dev/fuse:/dev/fuse']", "", false),
-    (FILTER, "volumes: ['/srv:/srv:z']", "", false),
+    (FILTER, "volumes: ['/srv:/srv:z']", "", true),
     (FILTER, "profiles: [off]", "", true),
     (FILTER, "", "include: [other.yaml]", true),
     (FILTER, "extends: {file: other.yaml, service: other}", "", true),

@@ -58,8 +58,6 @@ pub enum ComposeForm {
     Profiles,
     /// The entries of `devices` as mappings.
     Devices,
-    /// The option `z` or `Z` of a bind mount as `selinux`.
-    Selinux,
 }
 
 /// How sure it is that a form reaches Docker unchanged.

@@ -103,8 +103,5 @@ fn describe(form: ComposeForm) -> (&'static str, &'static str) {
             ("the `profiles` of an active service", "remove `profiles` from this service")
         }
         ComposeForm::Devices => ("`devices` as mappings", "remove `devices`, which Swarm ignores"),
-        ComposeForm::Selinux => {
-            ("this option as `selinux`", "remove the option `z` or `Z`, which Swarm ignores")
-        }
     }
 }

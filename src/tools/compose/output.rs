@@ -191,19 +191,6 @@ impl<'a> Printer<'a> {
                     size.value = Value::Int(bytes);
                 }
             }
-            let text = mount.as_text().filter(|it| it.starts_with(['/', '.', '~']));
-            let options = text.and_then(|it| it.splitn(3, ':').nth(2)).unwrap_or_default();
-            let mut label =
-                options.split(',').any(|it| matches!(it, "z" | "Z")).then(|| mount.span());
-            if let Some(bind) = tree::get_mut(mount, &["bind"]) {
-                label = tree::remove(bind, "selinux").map(|it| it.key.span);
-                tree::retain(bind, |it| {
-                    it.key.text != "create_host_path" || it.node.as_bool() != Some(true)
-                });
-            }
-            if let Some(span) = label {
-                self.refuse(ComposeForm::Selinux, span, format!("{path}.bind"));
-            }
         }
     }
 
@@ -252,7 +239,6 @@ fn violation(form: ComposeForm, span: Span, path: &str) -> Violation {
         ComposeForm::Name => unknown("name"),
         ComposeForm::HostIp => unknown("host_ip"),
         ComposeForm::Profiles => unknown("profiles"),
-        ComposeForm::Selinux => unknown("selinux"),
         ComposeForm::Published | ComposeForm::TmpfsSize => {
             mistyped(Type::Integer, Type::Text, "integer")
         }

@@ -38,11 +38,6 @@ services:
         target: /cache
         tmpfs:
           size: "1000"
-      - type: bind
-        source: /srv
-        target: /srv
-        bind:
-          selinux: z
 volumes:
   data:
     name: sample_data
@@ -63,7 +58,6 @@ fn key_and_line(form: ComposeForm) -> (&'static str, &'static str) {
         ComposeForm::TmpfsSize => ("size", r#"          size: "1000""#),
         ComposeForm::Profiles => ("profiles", "    profiles:"),
         ComposeForm::Devices => ("devices", "        permissions: rwm"),
-        ComposeForm::Selinux => ("selinux", "          selinux: z"),
     }
 }
 
