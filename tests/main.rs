@@ -14,6 +14,7 @@
 
 mod action;
 mod bad_input;
+mod certainty;
 mod cli;
 mod cluster;
 mod commands;

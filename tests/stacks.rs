@@ -45,11 +45,11 @@ fn init_lists_an_override_with_its_base_and_invents_nothing() {
     assert_eq!(code(&run(it.path(), &["init"])), 0);
     let text = fs::read_to_string(it.path().join("swarm-plan.toml")).unwrap();
     assert!(
-        text.contains("\nfiles = [\"docker-compose.yml\", \"docker-compose.prod.yml\"]\n"),
+        text.contains("\n# files = [\"docker-compose.yml\", \"docker-compose.prod.yml\"]\n"),
         "{text}"
     );
-    assert!(text.contains("# looks like a stack\n[[stacks]]\n"), "{text}");
-    assert!(text.contains("\nfiles = [\"db.stack.yml\"]\n"), "{text}");
+    assert!(text.contains("# looks like a stack; the name is a guess\n# [[stacks]]\n"), "{text}");
+    assert!(text.contains("\n# files = [\"db.stack.yml\"]\n"), "{text}");
     let output = run(it.path(), &["check"]);
     assert_eq!(code(&output), 0, "{}{}", out(&output), err(&output));
     assert!(out(&output).contains("in 2 stacks"), "{}", out(&output));

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::analysis::certainty::Uncertainty;
 use crate::analysis::comments::{directives, judge, take_refused};
 use crate::analysis::deploy::deploy;
 use crate::analysis::doubt::Doubt;
@@ -124,6 +125,8 @@ impl<'a> Known<'a> {
             found.unlisted_mut().retain(|it| !may_come(it.rule));
         }
         tools::adjust_findings(&mut found, &stack);
+        let uncertainty = Uncertainty::new(&stack, sources);
+        uncertainty.apply(&mut found);
         explain_invisible(&mut found, sources);
         policy::check(&levels.active_policies(), &stack, &mut found);
         found.listed_mut().retain_mut(|it| adjust(it.rule, &mut it.severity, levels));
@@ -135,7 +138,9 @@ impl<'a> Known<'a> {
         let line_of = |span: Span| sources.get(span.source).line_of(span.start());
         let refused = take_refused(&mut found);
         let mut silenced = suppression::apply(&mut directives, line_of, &mut found);
-        judge(&mut directives, levels, &refused, line_of, |it| doubt.is_about(it, sources));
+        judge(&mut directives, levels, &refused, line_of, |it| {
+            doubt.is_about(it, sources) || uncertainty.may_need(it)
+        });
         found.append(refused);
         let comments = Subjects::SUPPRESSIONS.unless(directives.is_empty());
         for rule in rules::about(comments).filter(|it| !levels.is_off(it)) {

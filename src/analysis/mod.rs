@@ -1,5 +1,6 @@
 //! From files to findings in one call: the one entry point.
 
+mod certainty;
 mod comments;
 mod deploy;
 mod doubt;

@@ -19,9 +19,12 @@ use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::deploy;
+use crate::disk::Disk;
 use crate::output::escaped;
 use crate::project::name_of;
 use crate::project::{Origin, Project};
+use crate::source::Files;
+use crate::value::interpolation::{Operator, substitute};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -71,7 +74,8 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
-/// The stacks that the repository deploys from the folder, each with the place that says so.
+/// Returns the stacks below a directory as comments. Listing a stack declares that its inputs are known,
+/// which only the user can say.
 fn stacks(project: &Project, folder: &Path) -> String {
     let mut text = String::new();
     let path = |it: &String| {
@@ -85,12 +89,16 @@ fn stacks(project: &Project, folder: &Path) -> String {
             Origin::Deployed { path, line } => format!("deployed by {}:{line}", escaped(path)),
             Origin::Settings { path, line } => format!("listed in {}:{line}", escaped(path)),
         };
+        let unknown = project.facts(it).unknown;
+        let guess = unknown.name.then(|| "the name is a guess".to_owned());
+        let notes = guess.into_iter().chain(unknown.partial.map(|it| it.reason()));
+        let by = notes.fold(by, |all, note| format!("{all}; {}", escaped(&note)));
         let name = json!(name_of(&project.root, it).unwrap_or_default());
         let files: Vec<_> = it.files.iter().map(path).collect();
-        let _ = writeln!(text, "# {by}\n[[stacks]]\nname = {name}\nfiles = {}", list(&files));
+        let _ = writeln!(text, "# {by}\n# [[stacks]]\n# name = {name}\n# files = {}", list(&files));
         if !it.env_files.is_empty() {
             let files: Vec<_> = it.env_files.iter().map(path).collect();
-            let _ = writeln!(text, "env-files = {}", list(&files));
+            let _ = writeln!(text, "# env-files = {}", list(&files));
         }
         text.push('\n');
     }
@@ -102,12 +110,31 @@ fn list(items: &[Value]) -> String {
     format!("[{}]", items.join(", "))
 }
 
-/// The variables that only a deploy gives.
+/// Returns the variables that the stacks need and that no env file sets, as a comment.
 fn given(project: &Project) -> String {
-    let names: BTreeSet<_> = project.stacks.iter().flat_map(|it| &it.given.names).collect();
-    if names.is_empty() {
-        GIVEN.to_owned()
-    } else {
-        format!("given = {}\n", list(&names.iter().map(|it| json!(it)).collect::<Vec<_>>()))
+    let lines = |files: &[String]| -> Vec<String> {
+        let texts = files.iter().filter_map(|it| Disk.read(&project.path(it)).ok());
+        let text = String::from_utf8_lossy(&texts.collect::<Vec<_>>().join(&b'\n')).into_owned();
+        text.lines().map(str::trim).filter(|it| !it.starts_with('#')).map(str::to_owned).collect()
+    };
+    let mut names = BTreeSet::new();
+    for stack in &project.stacks {
+        let assignments = lines(&stack.env_files);
+        let set =
+            assignments.iter().filter_map(|it| it.trim_start_matches("export ").split_once('='));
+        let set: BTreeSet<&str> = set.map(|(name, _)| name).collect();
+        for variable in lines(&stack.files).iter().flat_map(|it| substitute(it, &|_| None).uses) {
+            let has_default = matches!(
+                variable.operator,
+                Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset)
+            );
+            if !has_default && !set.contains(variable.written.as_str()) {
+                names.insert(variable.written);
+            }
+        }
     }
+    if names.is_empty() {
+        return GIVEN.to_owned();
+    }
+    format!("# given = {}\n", list(&names.iter().map(|it| json!(it)).collect::<Vec<_>>()))
 }

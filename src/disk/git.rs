@@ -63,7 +63,13 @@ fn has_filter(directory: &Path) -> bool {
 }
 
 fn lists(root: &Path, name: &[u8]) -> bool {
-    let Some(index) = index(root) else { return false };
+    with_tracked(root, |paths| paths.binary_search_by(|it| it.as_slice().cmp(name)).is_ok())
+}
+
+/// Calls `read` with the sorted paths that a repository tracks. Returns the default if `root` is not
+/// the root of a repository.
+pub(super) fn with_tracked<T: Default>(root: &Path, read: impl FnOnce(&[Vec<u8>]) -> T) -> T {
+    let Some(index) = index(root) else { return T::default() };
     let stamp = fs::metadata(&index).and_then(|it| Ok((it.modified()?, it.len()))).ok();
     let list = || Tracked { stamp, paths: ls_files(root, &index) };
     let mut repositories = TRACKED.lock().unwrap_or_else(PoisonError::into_inner);
@@ -71,7 +77,7 @@ fn lists(root: &Path, name: &[u8]) -> bool {
     if tracked.stamp != stamp {
         *tracked = list();
     }
-    tracked.paths.binary_search_by(|it| it.as_slice().cmp(name)).is_ok()
+    read(&tracked.paths)
 }
 
 /// Returns the path of the index. In a hook of `git commit -a`, that is a temporary file which

@@ -8,15 +8,15 @@ use std::sync::mpsc;
 use ignore::WalkState;
 use ignore::gitignore::Gitignore;
 
-use crate::disk::ignores;
+use crate::disk::{git, ignores};
 use crate::source::without_number;
 
 /// Names what is passed over, in a repository or not.
 const IGNORE: &str = ".ignore";
 
-/// The files below a folder as paths from it, with `/` between their parts, sorted; and what could not
-/// be looked at, in words. What `.gitignore` names, symbolic links and Git's own files are passed
-/// over; so are names that are no text.
+/// Returns the sorted paths of the files below a directory, with `/` as the separator, and a message for
+/// each entry that could not be read. Skips untracked files that `.gitignore` matches, symbolic links,
+/// Git's own files, and names that are not UTF-8.
 pub fn files(folder: &Path) -> (Vec<String>, Vec<String>) {
     let (send, receive) = mpsc::channel();
     ignores::walker(folder).build_parallel().run(|| {
@@ -43,8 +43,26 @@ pub fn files(folder: &Path) -> (Vec<String>, Vec<String>) {
         }
     }
     found.sort_unstable();
+    found.extend(committed_but_ignored(folder, &found));
+    found.sort_unstable();
     unreadable.sort_unstable();
     (found, unreadable)
+}
+
+/// Returns the regular files that Git tracks although `.gitignore` matches them. `listed` is sorted.
+fn committed_but_ignored(root: &Path, listed: &[String]) -> Vec<String> {
+    let mut paths: Vec<String> = git::with_tracked(root, |tracked| {
+        let paths = tracked.iter().filter_map(|it| std::str::from_utf8(it).ok());
+        let is_unlisted =
+            |path: &&str| listed.binary_search_by(|it| it.as_str().cmp(path)).is_err();
+        paths.filter(is_unlisted).map(str::to_owned).collect()
+    });
+    paths.dedup();
+    paths.retain(|path| {
+        let path = root.join(path);
+        fs::symlink_metadata(&path).is_ok_and(|it| it.is_file()) && ignores::is_ignored(&path)
+    });
+    paths
 }
 
 /// The same without the folders below, for one that is in no repository. Those above are not asked what

@@ -10,7 +10,7 @@ use crate::fix::select::Candidate;
 use crate::fix::tree::{Difference, Kind, Step, differences};
 use crate::found::digest;
 use crate::sentence::Sentence;
-use crate::stack::verdict;
+use crate::stack::{config_verdict, verdict};
 use crate::swarm::spec::Specs;
 
 /// Whether what is known before and after fixes differs only where they say so.
@@ -45,7 +45,11 @@ pub(super) fn check(
     }
     sent(&before.specs, &after.specs, &subjects, fixes)?;
     let accepts = |it: &Analysis| verdict(&it.stack.problems).is_none();
-    if accepts(before) && !accepts(after) {
+    // A stack that the manager refuses must at least stay loadable.
+    let loads = |it: &Analysis| {
+        config_verdict(it.stack.problems.iter().chain(&it.stack.incomplete)).is_none()
+    };
+    if accepts(before) && !accepts(after) || loads(before) && !loads(after) {
         return Err("Docker would refuse the stack afterwards".to_owned());
     }
     gone(before, after, fixes)

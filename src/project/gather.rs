@@ -57,7 +57,8 @@ fn merge(kept: &mut Discovered, Discovered { stack: new, facts }: Discovered) {
         old.env_files = new.env_files;
     }
     kept.facts.method.merge(facts.method);
-    kept.facts.unknown.partial = kept.facts.unknown.partial.take().or(facts.unknown.partial);
+    // If one command deploys just these files, they are a whole stack.
+    kept.facts.unknown.partial = facts.unknown.partial.and(kept.facts.unknown.partial.take());
 }
 
 /// The folders with an example of an env file: `.env.example`, `env.example` or `example.env`.

@@ -69,7 +69,11 @@ pub(super) fn reason(file: &str, stack_file: &StackFile, around: &Around) -> Opt
     }
     let name = path::name(file).to_ascii_lowercase();
     let words: Vec<&str> = name.split(|it: char| !it.is_alphanumeric()).collect();
-    let is_sample = |it: &str| SAMPLES.contains(&it) || it.starts_with("legacy");
+    let is_among_stacks = folder.split('/').any(|it| it == "stacks");
+    // Under `stacks`, these are names of stacks.
+    let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
+    let is_sample =
+        |it: &str| SAMPLES.contains(&it) && !is_stack_name(it) || it.starts_with("legacy");
     if is_vendored(file)
         || file.split('/').any(|it| it.starts_with('.'))
         || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
@@ -88,11 +92,16 @@ pub(super) fn reason(file: &str, stack_file: &StackFile, around: &Around) -> Opt
     }
     // Beside what is deployed one sign is enough, and where nothing is.
     let enough = if is_near || around.folders.is_empty() { 1 } else { 2 };
-    let is_among_stacks = folder.split('/').any(|it| it == "stacks");
     if stack_file.signs >= enough || is_called_stack(file) || is_among_stacks {
         return None;
     }
     Some(if stack_file.is_unreadable { Reason::Unreadable } else { Reason::NoSign })
+}
+
+/// Returns whether a file cannot be deployed and its name says that it is for one machine.
+pub(super) fn is_only_local(world: &World, file: &str) -> bool {
+    let mut words = file.split(|it: char| !it.is_alphanumeric());
+    world.stack_files.get(file).is_some_and(|it| it.builds) && words.any(|it| LOCAL.contains(&it))
 }
 
 /// Whether a file's name says that it is for a swarm.

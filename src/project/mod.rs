@@ -13,8 +13,10 @@ mod facts;
 mod gather;
 mod inventory;
 mod kind;
+mod locate;
 mod look;
 mod made;
+mod marks;
 mod neighbors;
 mod open;
 mod path;
@@ -28,6 +30,7 @@ mod settings;
 mod shell;
 mod stack_file;
 mod tree;
+mod unknown;
 mod world;
 
 pub use deployment::{Deployment, Found, LeftOut, Origin, Reason};
@@ -93,12 +96,12 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
     let others = world.stack_files.iter().filter(|it| it.1.has_services && tree.is_asked(it.0));
     let others = others.filter(|it| !deployed.contains(it.0));
     let others = others.map(|(path, stack_file)| {
-        let made = unmade.get(path).map(|it| Reason::MadeBase(shown(it)));
+        let made = unmade.get(path).map(|it| Reason::MadeBase(placeholder::shown(it)));
         (path, made.or_else(|| look::reason(path, stack_file, &around)))
     });
     let (stacks, mut left_out) = look::stacks(&world, others.collect(), is_only);
     deployments.extend(stacks.into_iter().map(Discovered::from));
-    left_out.extend(texts.nameless);
+    left_out.extend(texts.nameless.into_iter().filter(|it| !deployed.contains(&it.path)));
     let bare =
         world.stack_files.iter().filter(|it| !it.1.has_services && look::is_called_stack(it.0));
     let bare = bare.filter(|it| !deployed.contains(it.0));
@@ -109,9 +112,9 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
         gather::complete(&world, &facts, &with_examples, &mut it.stack);
         let from_signs = || it.stack.files.iter().find_map(|file| texts.signs.get(file).copied());
         it.facts.method.tool = it.facts.method.tool.or_else(from_signs);
-        it.facts.unknown.variables = true;
-        it.facts.unknown.name = it.stack.name.is_none();
     }
+    let scripts: Vec<&Script> = texts.scripts.iter().chain(&texts.silent).collect();
+    unknown::record(&world, &scripts, &facts.over_budget, &left_out, &mut deployments);
     deployments.sort_by(|a, b| a.stack.files.cmp(&b.stack.files));
     (deployments, left_out)
 }
@@ -124,13 +127,4 @@ fn around(world: &World, facts: &ScriptFacts, deployments: &[Discovered]) -> Aro
         found.into_iter().take(1).map(|it| it.path)
     });
     Around { folders: folders.collect(), started: started.collect() }
-}
-
-/// A path whose unknown parts are `*`.
-fn shown(path: &str) -> String {
-    let parts = placeholder::parts(path).into_iter().map(|it| match it {
-        placeholder::Part::Known(it) => it,
-        _ => "*",
-    });
-    parts.collect()
 }

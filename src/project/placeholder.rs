@@ -98,6 +98,12 @@ pub(super) fn settled(text: &str) -> Option<Cow<'_, str>> {
     known.collect::<Option<String>>().map(Cow::Owned)
 }
 
+/// Returns the string for a message, with `*` for each unknown part.
+pub(super) fn shown(text: &str) -> String {
+    let parts = parts(text).into_iter().map(|it| if let Part::Known(it) = it { it } else { "*" });
+    parts.collect()
+}
+
 /// The string with values in place of variables.
 pub(super) fn bind(text: &str, values: &[(String, String)]) -> String {
     if values.is_empty() {

@@ -3,15 +3,19 @@
 use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
 
+use crate::disk::discover::kind_of;
 use crate::project::deployment::{Deployment, Origin};
 use crate::project::facts::{DeployFacts, Discovered};
+use crate::project::locate::{self, TEMPLATES};
+use crate::project::look;
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script_facts::{Deploy, ScriptFacts, Wanted};
-use crate::project::shell::{Output, Processing, Source};
+use crate::project::shell::{Output, Processing, Source, is_name};
 use crate::project::stack_file::StackFile;
-use crate::project::world::{Among, World};
+use crate::project::world::{Among, Match, World};
 use crate::stack::environment::Given;
+use crate::stack::unknown::Partial;
 
 /// How many combinations one command may mean, and how often a file may be made of another.
 const COMBINATIONS: usize = 600;
@@ -35,6 +39,10 @@ struct Reading {
     processing: Processing,
     /// The first file that is not there.
     missing: Option<String>,
+    /// Whether the first file is missing, or one of the files is a template.
+    is_unusable: bool,
+    /// Whether a program makes the deployed file from `files`.
+    is_printed: bool,
 }
 
 pub(super) fn resolve(world: &World, facts: &ScriptFacts, deploy: &Deploy) -> Resolved {
@@ -46,7 +54,8 @@ pub(super) fn resolve(world: &World, facts: &ScriptFacts, deploy: &Deploy) -> Re
     }
     let mut resolved = Resolved::default();
     for it in readings {
-        if let Some(missing) = it.missing {
+        let lacks_base = it.is_unusable || reader.lacks_images(&it.files);
+        if let Some(missing) = it.missing.clone().filter(|_| lacks_base) {
             resolved.unmade.push((it.files, missing));
         } else if !it.files.is_empty() {
             resolved.deployments.push(reader.deployment(it));
@@ -79,13 +88,13 @@ impl Resolver<'_, '_> {
         if let Some(output) = self.made(source, &wanted, true).filter(|_| depth < DEPTH) {
             return self.printed(reading, output, depth + 1);
         }
-        let found = self.world.find(&source.folders, &wanted, Among::StackFiles);
-        let found = if found.is_empty() { self.other(source, &wanted) } else { found };
+        let found = self.stack_files(source, &wanted);
         if !found.is_empty() {
             let all = found.into_iter().map(|file| {
                 let mut reading = reading.clone();
                 if self.world.stack_files.get(&file.path).is_some_and(|it| it.is_template) {
                     reading.missing.get_or_insert_with(|| file.path.clone());
+                    reading.is_unusable = true;
                 }
                 reading.files.push(file.path);
                 reading.values.extend(file.values);
@@ -94,19 +103,56 @@ impl Resolver<'_, '_> {
             return all.collect();
         }
         if let Some(output) = self.made(source, &wanted, false).filter(|_| depth < DEPTH) {
-            return self.printed(reading, output, depth + 1);
+            let readings = self.printed(reading.clone(), output, depth + 1);
+            // If its sources are unknown, the file is as good as missing.
+            if readings.iter().any(|it| it.files != reading.files || it.missing != reading.missing)
+            {
+                return readings;
+            }
         }
-        vec![Reading { missing: reading.missing.clone().or(Some(wanted)), ..reading }]
+        let is_unusable = reading.is_unusable || reading.files.is_empty();
+        vec![Reading { missing: reading.missing.clone().or(Some(wanted)), is_unusable, ..reading }]
+    }
+
+    /// Returns the stack files that a path means. A file at exactly this path counts even if it is broken.
+    fn stack_files(&self, source: &Source, wanted: &str) -> Vec<Match> {
+        if let Some(path) = locate::exact(self.world, source, wanted)
+            && (self.world.stack_files.contains_key(&path) || self.is_read_as_it_is(&path))
+        {
+            return vec![Match { path, values: Vec::new() }];
+        }
+        let mut found = self.find(source, wanted, Among::StackFiles);
+        // A variable in the path does not stand for the file that is only for development.
+        let is_deployable = |it: &Match| !look::is_only_local(self.world, &it.path);
+        if found.iter().any(is_deployable) {
+            found.retain(is_deployable);
+        }
+        if found.is_empty() { self.other(source, wanted) } else { found }
+    }
+
+    /// Returns whether Docker gets the committed content of a file, and not what a script makes of it.
+    fn is_read_as_it_is(&self, file: &str) -> bool {
+        let name = path::name(file);
+        let text = self.world.tree.text(file).unwrap_or_default();
+        let is_placeholder = || self.facts.made.iter().any(|it| path::name(&it.file.path) == name);
+        !is_disabled(file)
+            && StackFile::read(&text).map_or_else(|| !is_placeholder(), |it| !it.is_template)
+    }
+
+    fn find(&self, source: &Source, wanted: &str, among: Among) -> Vec<Match> {
+        locate::find(self.world, self.deploy, source, wanted, among)
+    }
+
+    /// Returns whether the files only add to another file.
+    fn lacks_images(&self, files: &[String]) -> bool {
+        files.iter().all(|it| self.world.stack_files.get(it).is_some_and(|it| it.lacks_images))
     }
 
     /// A file that has another ending than stacks have.
-    fn other(&self, source: &Source, wanted: &str) -> Vec<crate::project::world::Match> {
-        let mut found = self.world.find(&source.folders, wanted, Among::Files);
+    fn other(&self, source: &Source, wanted: &str) -> Vec<Match> {
+        let mut found = self.find(source, wanted, Among::Files);
         found.truncate(20);
-        let is_off = |it: &str| {
-            [".skip", ".disabled", ".bak", ".old", ".off"].iter().any(|end| it.ends_with(end))
-        };
-        found.retain(|it| !is_off(&it.path));
+        found.retain(|it| !is_disabled(&it.path));
         found.retain(|file| {
             let text = self.world.tree.text(&file.path);
             text.and_then(|it| StackFile::read(&it))
@@ -125,7 +171,14 @@ impl Resolver<'_, '_> {
                 return made.by == self.deploy.path && from(&made.file, &made.file.path) == target;
             }
             let name = path::name(wanted);
-            name.contains('.') && path::name(&made.file.path) == name
+            // A script that makes a file in its own directory does not make ours.
+            let own = path::folder(&made.by);
+            let is_foreign = own != path::folder(&self.deploy.path)
+                && self.world.has_folder(path::folder(&target))
+                && ![own, ""].contains(&path::folder(&target))
+                && !own.is_empty()
+                && path::folder(&from(&made.file, &made.file.path)) == own;
+            name.contains('.') && path::name(&made.file.path) == name && !is_foreign
         })?;
         // What has no source is written by hand, or comes from elsewhere.
         let is_itself = found.from.sources.iter().any(|it| from(it, &it.path) == target);
@@ -138,8 +191,8 @@ impl Resolver<'_, '_> {
         for source in &output.sources {
             let next = readings.into_iter().flat_map(|reading| {
                 let wanted = placeholder::bind(&source.path, &reading.values);
-                let is_stack =
-                    !self.world.find(&source.folders, &wanted, Among::StackFiles).is_empty();
+                let is_stack = !self.find(source, &wanted, Among::StackFiles).is_empty()
+                    || self.is_unlisted_stack(output, source, &wanted);
                 let is_made = self.made(source, &wanted, true).is_some();
                 if is_stack || is_made || is_yaml(&wanted) && self.is_absent(source, &wanted) {
                     return self.file(reading, source, depth + 1);
@@ -147,31 +200,68 @@ impl Resolver<'_, '_> {
                 let mut reading = reading;
                 if is_template(&wanted) {
                     reading.missing.get_or_insert(wanted);
+                    reading.is_unusable = true;
                 }
                 vec![reading]
             });
-            readings = next.collect();
+            readings = next.take(COMBINATIONS).collect();
         }
         for it in &mut readings {
             it.env_files.extend(output.env_files.iter().cloned());
             it.others |= output.others;
             it.processing.then(&output.processing);
+            it.is_printed = true;
         }
         readings
     }
 
     fn is_absent(&self, source: &Source, wanted: &str) -> bool {
-        self.world.find(&source.folders, wanted, Among::Files).is_empty()
+        self.find(source, wanted, Among::Files).is_empty()
+            && locate::exact(self.world, source, wanted).is_none()
+    }
+
+    /// Returns whether an input of a program is a stack file that the search skipped or could not read.
+    fn is_unlisted_stack(&self, output: &Output, source: &Source, wanted: &str) -> bool {
+        let file = locate::exact(self.world, source, wanted).filter(|it| is_yaml(it));
+        file.is_some_and(|file| {
+            !output.is_changed && output.sources.len() == 1
+                || kind_of(path::name(&file).as_ref()).is_some()
+                || self.world.tree.text(&file).and_then(|it| StackFile::read(&it)).is_some()
+        })
+    }
+
+    /// Returns the evidence that the deploy reads more than the files of `reading`.
+    fn partial(&self, reading: &Reading) -> Option<Partial> {
+        if let Some(reason) = &self.deploy.partial {
+            return Some(Partial::Unread(reason.clone()));
+        }
+        if let Some(missing) = &reading.missing {
+            return Some(Partial::MissingFile(placeholder::shown(missing)));
+        }
+        (reading.is_printed && self.lacks_images(&reading.files)).then(|| {
+            Partial::Unread(format!("`{}` generates the file that it deploys", self.deploy.path))
+        })
+    }
+
+    /// Returns whether a file sets a variable. A pattern such as `config/$STAGE` also matches other files.
+    fn is_env_file(&self, file: &str) -> bool {
+        let Some(text) = self.world.tree.text(file) else { return true };
+        let lines = text.lines().map(|it| it.trim().trim_start_matches("export "));
+        let mut lines = lines.filter(|it| !it.is_empty() && !it.starts_with('#')).peekable();
+        lines.peek().is_none()
+            || lines.any(|it| it.split_once('=').is_some_and(|(name, _)| is_name(name.trim())))
     }
 
     fn deployment(&self, reading: Reading) -> Discovered {
         let deploy = self.deploy;
+        let mut facts = DeployFacts::default();
+        facts.unknown.partial = self.partial(&reading);
         let name = deploy.name.as_ref().map(|it| placeholder::bind(it, &reading.values));
         let name = name.as_deref().and_then(placeholder::settled).filter(|it| is_stack_name(it));
         let mut env_files = deploy.env_files.clone();
         env_files.extend(reading.env_files);
         let mut seen = BTreeSet::new();
-        env_files.retain(|it| seen.insert(it.clone()));
+        env_files.retain(|it| seen.insert(it.clone()) && self.is_env_file(it));
         let mut files = reading.files;
         let mut seen = FxHashSet::default();
         files.retain(|it| seen.insert(it.clone()));
@@ -183,8 +273,8 @@ impl Resolver<'_, '_> {
             made: Vec::new(),
             from: Origin::Deployed { path: deploy.path.clone(), line: deploy.line },
         };
-        let method = reading.processing.apply(&deploy.method, &self.facts.edits);
-        Discovered { stack, facts: DeployFacts { method, ..DeployFacts::default() } }
+        facts.method = reading.processing.apply(&deploy.method, &self.facts.edits);
+        Discovered { stack, facts }
     }
 }
 
@@ -199,17 +289,11 @@ fn is_yaml(path: &str) -> bool {
 }
 
 fn is_template(path: &str) -> bool {
-    let endings = [
-        ".j2",
-        ".jinja",
-        ".jinja2",
-        ".tmpl",
-        ".tpl",
-        ".template",
-        ".erb",
-        ".gotmpl",
-        ".mustache",
-        ".hbs",
-    ];
-    endings.iter().any(|it| path.ends_with(it)) || path.contains(".tmpl.") || path.contains(".tpl.")
+    path.rsplit_once('.').is_some_and(|(_, ending)| TEMPLATES.contains(&ending))
+        || path.contains(".tmpl.")
+        || path.contains(".tpl.")
+}
+
+fn is_disabled(path: &str) -> bool {
+    [".skip", ".disabled", ".bak", ".old", ".off"].iter().any(|it| path.ends_with(it))
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use memchr::memmem;
 
+use crate::project::marks::marks;
 use crate::project::scan::scan;
 use crate::project::script;
 use crate::project::shell::used;
@@ -66,7 +67,7 @@ impl StackFile {
         let has_services = has_key(text, "services");
         let is_part = !has_services
             && ["networks", "volumes", "secrets", "configs"].iter().any(|it| has_key(text, it));
-        if !has_services && !is_part {
+        if !has_services && !is_part || is_inventory(text) {
             return None;
         }
         if is_template(text) {
@@ -86,7 +87,7 @@ impl StackFile {
         let has_services = has_key(text, "services");
         let document = yaml::parse(SourceId::default(), text);
         let is_unreadable = !document.errors.is_empty();
-        if is_unreadable && text.contains("{{") {
+        if is_unreadable && marks(text).any(|it| it.starts_with("{{")) {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
             return has_services.then_some(stack_file);
         }
@@ -117,7 +118,10 @@ impl StackFile {
 
     /// What clearly is a stack, without the work of reading it; none for the others.
     pub(super) fn glance(text: &str) -> Option<Self> {
-        let is_stack = has_key(text, "services") && Self::names_images(text) && !is_template(text);
+        let is_stack = has_key(text, "services")
+            && Self::names_images(text)
+            && !is_template(text)
+            && !is_inventory(text);
         is_stack.then(|| Self { has_services: true, is_unread: true, ..Self::default() })
     }
 
@@ -175,13 +179,17 @@ fn has_key(text: &str, key: &str) -> bool {
     })
 }
 
+/// Returns whether a file is an inventory, which also lists the services and networks of a swarm.
+fn is_inventory(text: &str) -> bool {
+    has_key(text, "nodes")
+}
+
 /// Whether a program has to fill the text in before it is YAML.
 fn is_template(text: &str) -> bool {
     let has = |sign: &str| memmem::find(text.as_bytes(), sign.as_bytes()).is_some();
-    has("{%")
-        || has("<%")
-        || has("{{")
-            && text.lines().map(str::trim).any(|it| it.starts_with("{{") && it.ends_with("}}"))
+    let is_directive =
+        |line: &str| line.starts_with("{{") && line.ends_with("}}") && marks(line).next().is_some();
+    has("{%") || has("<%") || has("{{") && text.lines().map(str::trim).any(is_directive)
 }
 
 fn signs(service: &Map) -> usize {

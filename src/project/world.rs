@@ -114,6 +114,10 @@ impl<'t> World<'t> {
 
     fn look_for(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
         let defaults = placeholder::settled(wanted);
+        // A path that is all unknown may be anywhere, and does not mean every file of the directory.
+        if among == Among::Files && defaults.is_none() && !says_something(wanted) {
+            return Vec::new();
+        }
         if let Some(path) = defaults.filter(|it| !has_glob(it))
             && let Some(found) = self.exact(folders, &path, among)
         {

@@ -26,7 +26,9 @@ pub(super) fn declare(
         "secrets" | "configs" => external(),
         _ => New::Inline("{}".to_owned()),
     };
-    found.top(source)?.insert(&[section, name], value)
+    let is_allowed = |it: char| it.is_ascii_alphanumeric() || "._-".contains(it);
+    let is_valid = !name.is_empty() && name.chars().all(is_allowed);
+    found.top(source).filter(|_| is_valid)?.insert(&[section, name], value)
 }
 
 /// The most labels that are moved at once.

@@ -1,15 +1,15 @@
 //! The image of each service, which Docker reads before it touches the swarm.
 
-use crate::source::Named;
+use crate::stack::Stack;
 use crate::stack::fact::Fact;
-use crate::stack::model::Service;
 use crate::stack::problem::{Problem, Step};
-use crate::value::image;
-use crate::value::release::Release;
+use crate::stack::unknown::replace_placeholders;
+use crate::value::image::{self, Image, Reason};
 
-/// Reads the images, and finds those that Docker refuses.
-pub(super) fn read(services: &mut [Named<Service>], release: Release, problems: &mut Vec<Problem>) {
-    for service in services {
+/// Parses the images, and reports those that Docker refuses.
+pub(super) fn read(stack: &mut Stack) {
+    let mut services = std::mem::take(&mut stack.services);
+    for service in &mut services {
         let name = &service.name.value;
         let written = service.image.as_ref().filter(|it| !it.value.is_empty());
         let (kind, place) = match written {
@@ -17,15 +17,28 @@ pub(super) fn read(services: &mut [Named<Service>], release: Release, problems: 
                 let place = service.image.as_ref().map_or(service.name.place, |it| it.place);
                 (Fact::ImageMissing, place)
             }
-            Some(text) => match image::read(text) {
+            Some(text) => match parse(text, stack.is_unknown(text.span())) {
                 Ok(reference) => {
                     service.value.reference = Some(Box::new(reference));
                     continue;
                 }
-                Err(refusal) => (Fact::ImageInvalid { reason: refusal.reason }, text.place),
+                Err(reason) => (Fact::ImageInvalid { reason }, text.place),
             },
         };
-        let problem = Problem::new(kind, place).refused(release, Step::Image);
-        problems.push(problem.of_service(name));
+        let problem = Problem::new(kind, place).refused(stack.release, Step::Image);
+        stack.problems.push(problem.of_service(name));
     }
+    stack.services = services;
+}
+
+/// Parses a reference. If it has an unknown part, its tag keeps the `${NAME}`.
+fn parse(text: &str, has_unknown: bool) -> Result<Image, Reason> {
+    if !has_unknown {
+        return image::read(text).map_err(|it| it.reason);
+    }
+    let mut reference = image::read(&replace_placeholders(text, "x")).map_err(|it| it.reason)?;
+    if let (Some(tag), Some((_, written))) = (&mut reference.tag, text.rsplit_once(':')) {
+        written.clone_into(&mut tag.text);
+    }
+    Ok(reference)
 }

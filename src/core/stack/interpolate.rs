@@ -1,6 +1,9 @@
 //! Variables are put into every text of a tree, and typed fields are converted, as Docker does
 //! before it validates (docker/cli `cli/compose/interpolation`).
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
 use crate::source::{Place, Span, Written};
 use crate::stack::environment::Environment;
 use crate::stack::fact::Fact;
@@ -35,12 +38,11 @@ pub(super) struct Interpolation<'a> {
     pub environment: &'a Environment,
     pub problems: &'a mut Vec<Problem>,
     pub uses: &'a mut Vec<VariableUse>,
-    /// The texts of which only the deploy knows a part.
+    /// The spans of the strings that contain an unknown value.
     pub given: &'a mut Vec<Span>,
+    /// The variables whose values are unknown.
+    pub unknown: &'a mut BTreeSet<String>,
 }
-
-/// Stands for a value that only the deploy knows: a character that no text has.
-const UNKNOWN: char = '\u{10fffe}';
 
 impl Interpolation<'_> {
     /// The tree with variables put in.
@@ -50,6 +52,9 @@ impl Interpolation<'_> {
 
     fn node<'n>(&mut self, node: &'n Node, path: &mut Vec<&'n str>) -> Node {
         let value = match &node.value {
+            Value::Text(text) if self.has_mark(text) => {
+                return self.unknown_value(text.clone(), node.place, path, false);
+            }
             Value::Text(text) if text.contains('$') => return self.text(text, node.place, path),
             Value::List(items) => {
                 path.push("[]");
@@ -73,7 +78,7 @@ impl Interpolation<'_> {
     }
 
     fn text(&mut self, text: &str, place: Place, path: &[&str]) -> Node {
-        let (done, given) = self.substitute(text);
+        let (done, unknown) = self.substitute(text);
         let mut search = Search::default();
         for it in &done.uses {
             let span = search.place(text, &it.range, place, self.source);
@@ -85,7 +90,7 @@ impl Interpolation<'_> {
                     Some(Operator::RequireSet | Operator::RequireNonEmpty)
                 ),
                 span,
-                is_set: it.set,
+                is_set: it.set && (!unknown.contains(&it.name) || self.is_declared(&it.name)),
                 has_default: matches!(
                     it.operator,
                     Some(Operator::DefaultIfUnset | Operator::DefaultIfEmpty)
@@ -95,7 +100,11 @@ impl Interpolation<'_> {
         }
         let joined = path.join(".");
         let value = match done.result {
-            Ok(value) if given => return self.incomplete(&value, place, path),
+            Ok(value) if !unknown.is_empty() => {
+                self.unknown.extend(unknown);
+                let is_tag = matches!(path, ["services", _, "image"]) && has_known_name(&value);
+                return self.unknown_value(value, place, path, is_tag);
+            }
             Ok(value) => value,
             Err(error) => {
                 self.refuse(&error, text, place, path);
@@ -128,49 +137,58 @@ impl Interpolation<'_> {
         }
     }
 
-    /// Puts variables in, [`UNKNOWN`] for those that only the deploy gives; says whether there are any.
-    fn substitute(&self, text: &str) -> (Substitution, bool) {
+    /// Substitutes the variables, with `${NAME}` for each unknown one. Also returns the names of those.
+    fn substitute(&self, text: &str) -> (Substitution, BTreeSet<String>) {
         let environment = self.environment;
-        let names = &environment.given().names;
-        let lookup = |name: &str| match environment.get(name) {
-            None if names.contains(name) => Some(UNKNOWN.to_string()),
-            value => value.cloned(),
+        let is_open = environment.unknown().variables;
+        let unknown = RefCell::new(BTreeSet::new());
+        let lookup = |name: &str, is_lacking: bool| match environment.get(name) {
+            // A shell expands these when it sources an env file.
+            Some(value) if !(is_open && (value.contains("$(") || value.contains("${"))) => {
+                Some(value.clone())
+            }
+            None if !is_lacking && !environment.given().names.contains(name) => None,
+            _ => {
+                unknown.borrow_mut().insert(name.to_owned());
+                Some(format!("${{{name}}}"))
+            }
         };
-        let mut done = interpolation::substitute(text, &lookup);
-        if environment.given().others && done.uses.iter().any(|it| !it.set) {
-            // A default is as good as what anything else may say.
-            let lacks = |it: &interpolation::VariableUse| {
-                !it.set
-                    && !matches!(
-                        it.operator,
-                        Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset)
-                    )
+        let mut done = interpolation::substitute(text, &|name| lookup(name, false));
+        if (is_open || environment.given().others) && done.uses.iter().any(|it| !it.set) {
+            // A default is the likeliest value, unless it is empty.
+            let has_default = |it: &interpolation::VariableUse| {
+                matches!(it.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset))
+                    && !(is_open && it.argument.is_empty())
             };
-            let lacking: Vec<_> = done.uses.iter().filter(|it| lacks(it)).collect();
-            let lacking: Vec<_> = lacking.into_iter().map(|it| it.name.clone()).collect();
-            let lookup = |name: &str| {
-                let is_lacking = lacking.iter().any(|it| it == name);
-                if is_lacking { Some(UNKNOWN.to_string()) } else { lookup(name) }
-            };
-            done = interpolation::substitute(text, &lookup);
+            let lacking = done.uses.iter().filter(|it| !it.set && !has_default(it));
+            let lacking: BTreeSet<_> = lacking.map(|it| it.name.clone()).collect();
+            done = interpolation::substitute(text, &|name| lookup(name, lacking.contains(name)));
         }
-        let given = done.result.as_ref().is_ok_and(|it| it.contains(UNKNOWN));
-        (done, given)
+        (done, unknown.into_inner())
     }
 
-    /// A text of which only the deploy knows a part: nothing stands there, save in an image's name,
-    /// which must be one.
-    fn incomplete(&mut self, value: &str, place: Place, path: &[&str]) -> Node {
+    /// Returns whether there is evidence that the deploy sets a variable.
+    fn is_declared(&self, name: &str) -> bool {
+        self.environment.given().holds(name) || self.environment.contains_key(name)
+    }
+
+    fn has_mark(&self, text: &str) -> bool {
+        self.environment.unknown().marks.iter().any(|it| text.contains(it))
+    }
+
+    /// Returns the node for a string with an unknown part. Rules still judge an image if only its tag is
+    /// unknown.
+    fn unknown_value(&mut self, text: String, place: Place, path: &[&str], is_tag: bool) -> Node {
         self.given.push(place.span);
-        let is_image = matches!(path, ["services", _, "image"]);
-        let (value, unset) = match is_image.then(|| with_unknown_tag(value)).flatten() {
-            Some(value) => (value, false),
-            None if is_image => (value.replace(UNKNOWN, "given"), true),
-            None => (value.replace(UNKNOWN, ""), true),
+        let value = match (Cast::for_path(&path.join(".")), path.last()) {
+            (None, _) => Value::Text(text),
+            // Without a node, rules would take the default of 1 for a fact.
+            (Some(Cast::Integer), Some(&"replicas")) => Value::Int(1),
+            // An external object needs no further keys.
+            (Some(Cast::Boolean), Some(&"external")) => Value::Bool(true),
+            (Some(_), _) => Value::Null,
         };
-        let place = Place { written: Written::Interpolated { unset }, ..place };
-        let is_cast = Cast::for_path(&path.join(".")).is_some();
-        Node::new(if is_cast { Value::Null } else { Value::Text(value) }, place)
+        Node::new(value, Place { written: Written::Interpolated { unset: !is_tag }, ..place })
     }
 
     fn refuse(&mut self, error: &Error, text: &str, place: Place, path: &[&str]) {
@@ -208,11 +226,11 @@ impl From<Scalar> for Value {
     }
 }
 
-/// An image of which all but the tag is known.
-fn with_unknown_tag(image: &str) -> Option<String> {
-    let (name, tag) = image.rsplit_once(':')?;
-    let is_tag = !tag.contains('/') && !name.contains(UNKNOWN) && !name.is_empty();
-    is_tag.then(|| format!("{name}:{}", tag.replace(UNKNOWN, "given")))
+/// Returns whether only the tag of an image reference has an unknown part.
+fn has_known_name(image: &str) -> bool {
+    image.rsplit_once(':').is_some_and(|(name, tag)| {
+        !name.is_empty() && !name.contains(['$', '@']) && !tag.contains(['/', '@'])
+    })
 }
 
 /// What a typed field wants, in words.

@@ -9,7 +9,9 @@ use crate::stack::environment::Environment;
 use crate::stack::fact::Fact;
 use crate::stack::images::StackImages;
 use crate::stack::interpolate::{Interpolation, VariableUse};
+use crate::stack::model::is_true;
 use crate::stack::problem::{FileStep, Problem, Step};
+use crate::stack::unknown::{Elsewhere, Partial};
 use crate::stack::{File, Stack, check, image, merge, support, version};
 use crate::value::release::Release;
 use crate::value::{duration, port};
@@ -83,8 +85,9 @@ pub fn load_documents(
         }
         support::forbidden(&file.document.root, at, release, &mut stack.problems);
         // A loader can add variables to a document.
-        let has_variables =
-            input.environment.loader().is_some() || sources.get(file.source).text.contains('$');
+        let has_variables = input.environment.loader().is_some()
+            || !stack.unknown.marks.is_empty()
+            || sources.get(file.source).text.contains('$');
         if input.interpolate && has_variables && written.is_none() {
             file.interpolated = Some(interpolate(file, at, sources, input, &mut stack));
         }
@@ -103,15 +106,39 @@ pub fn load_documents(
     stack.secrets = merged.secrets;
     stack.configs = merged.configs;
     stack.extras = merged.extras;
-    image::read(&mut stack.services, release, &mut stack.problems);
-    stack.images = StackImages::new(&stack, input);
     stack.given.sort_unstable();
-    let is_unknown = |it: &&VariableUse| it.is_set && !input.environment.contains_key(&it.name);
-    stack.unknown_variables =
-        stack.variables.iter().filter(is_unknown).map(|it| it.name.clone()).collect();
+    image::read(&mut stack);
+    stack.images = StackImages::new(&stack, input);
+    find_files_elsewhere(&mut stack, input.disk);
+    find_supplier(&mut stack, input.disk);
     let problems = std::mem::take(&mut stack.problems);
     stack.problems = stack.without_given(problems);
     stack
+}
+
+/// Records the files of secrets and configs that only the deploy has.
+fn find_files_elsewhere(stack: &mut Stack, disk: &dyn Files) {
+    let elsewhere = &stack.unknown.files;
+    if *elsewhere == Elsewhere::default() {
+        return;
+    }
+    let own = stack.secrets.iter().chain(&stack.configs).filter(|it| !is_true(&it.external));
+    for file in own.filter_map(|it| it.file.as_ref()).filter(|it| !it.place.is_unset()) {
+        let path = Path::new(&file.value);
+        if !file.is_empty() && disk.size(path).is_err_and(|it| elsewhere.explains(&it, path, disk))
+        {
+            stack.files_elsewhere.insert(file.value.clone());
+        }
+    }
+}
+
+/// Marks the stack as partial if another file of the repository supplies what it lacks.
+fn find_supplier(stack: &mut Stack, disk: &dyn Files) {
+    let candidates = stack.unknown.candidates.as_ref().filter(|_| stack.unknown.partial.is_none());
+    if let Some(path) = candidates.and_then(|it| it.supplier(stack, disk)) {
+        let partial = Partial::SuppliedBy(path.to_owned());
+        Arc::make_mut(&mut stack.unknown).partial = Some(partial);
+    }
 }
 
 /// What the reading of a text found.
@@ -172,6 +199,7 @@ fn interpolate(
         problems,
         uses: &mut uses,
         given: &mut given,
+        unknown: &mut stack.unknown_variables,
     };
     let tree = work.tree(&file.document.root);
     (stack.variables, stack.given) = (uses, given);
@@ -219,6 +247,7 @@ fn decode(
         disk: input.disk,
         sources,
         env_files: &mut stack.env_files,
+        files_elsewhere: &mut stack.files_elsewhere,
         problems,
         reported,
         step: FileStep::Services,

@@ -89,7 +89,7 @@ pub struct Stack {
     pub problems: Vec<Problem>,
     /// What Docker refuses because a variable is not set: the text may well be right.
     pub incomplete: Vec<Problem>,
-    /// The texts of which only the deploy knows a part, sorted.
+    /// The spans of the strings that contain an unknown value, sorted.
     #[doc(hidden)]
     pub given: Vec<Span>,
     /// The variables that are only assumed to be set: see [`environment::Environment::assumed`].
@@ -132,25 +132,32 @@ impl File {
 }
 
 impl Stack {
-    /// Leaves out what is only wrong as long as the deploy has not filled in the text.
+    /// Removes the problems that an unknown value may resolve.
     pub(crate) fn without_given(&self, mut problems: Vec<Problem>) -> Vec<Problem> {
-        let is_part = |inner: Span| {
-            let at = self
-                .given
-                .partition_point(|it| (it.source, it.start()) <= (inner.source, inner.start()));
-            let outer = at.checked_sub(1).and_then(|at| self.given.get(at));
-            outer.is_some_and(|it| it.source == inner.source && inner.end() <= it.end())
-        };
         if !self.given.is_empty() {
-            problems.retain(|it| !it.lacks_variable || !is_part(it.span));
+            problems.retain(|problem| match &problem.fact {
+                Fact::ExternalMissing { name, .. } if name.contains("${") => false,
+                _ => !problem.lacks_variable || !self.is_unknown(problem.span),
+            });
         }
         problems
+    }
+
+    /// Returns whether a span is inside a string that contains an unknown value. In the loaded stack,
+    /// such a value is written `${NAME}`.
+    #[doc(hidden)]
+    pub fn is_unknown(&self, span: Span) -> bool {
+        let start = |span: &Span| (span.source, span.start());
+        let after = self.given.partition_point(|it| start(it) <= start(&span));
+        let outer = after.checked_sub(1).and_then(|it| self.given.get(it));
+        outer.is_some_and(|it| it.source == span.source && span.end() <= it.end())
     }
 
     /// Returns the uses of variables whose values only the deploy knows.
     #[doc(hidden)]
     pub fn unknown_uses(&self) -> impl Iterator<Item = &VariableUse> {
-        self.variables.iter().filter(|it| it.is_set && self.unknown_variables.contains(&it.name))
+        let is_open = |it: &&VariableUse| self.unknown_variables.contains(&it.name);
+        self.variables.iter().filter(is_open).filter(|it| self.is_unknown(it.place.span))
     }
 
     /// Whether a part of a file cannot be read.

@@ -1,8 +1,16 @@
 //! Inputs of a deploy that cannot be seen from the repository.
 
+use std::borrow::Cow;
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
 
-use crate::source::Files;
+use rustc_hash::FxHashMap;
+
+use crate::source::{self, Files, Named, SourceId};
+use crate::stack::Stack;
+use crate::stack::model::{FileReference, Text, text};
+use crate::yaml::{self, Node};
 
 /// Which inputs of a deploy are unknown. With the default, all are known: a variable that is not set
 /// is unset, and a file that is not there is missing.
@@ -14,8 +22,14 @@ pub struct Unknown {
     pub name: bool,
     /// The evidence that the files are only a part of the stack.
     pub partial: Option<Partial>,
+    /// Strings in the stack files that a script replaces before the deploy, such as `__TAG__`.
+    pub marks: Vec<String>,
     /// Where the deploy may find files that are missing here.
     pub files: Elsewhere,
+    /// Whether another deploy may merge these files with others, which a fix could then break.
+    pub shared: bool,
+    /// The files that may supply what the stack lacks. `None` if a deploy command lists its files.
+    pub candidates: Option<Arc<Candidates>>,
 }
 
 /// Evidence that we do not see all of a stack. Paths are relative to the root of the repository.
@@ -27,6 +41,24 @@ pub enum Partial {
     FilledIn(String),
     /// No deploy command names the stack, and this file supplies something that it lacks.
     SuppliedBy(String),
+    /// The deploy could not be followed to its end. The string is a clause that says why.
+    Unread(String),
+}
+
+impl Partial {
+    /// Returns the evidence as a clause, such as "`prepare.sh` fills in parts of the file".
+    pub fn reason(&self) -> String {
+        match self {
+            Self::MissingFile(path) => {
+                format!("the deploy also reads `{path}`, which is not in the repository")
+            }
+            Self::FilledIn(script) => format!("`{script}` fills in parts of the file"),
+            Self::SuppliedBy(path) => {
+                format!("no command deploys this file, and `{path}` may complete it")
+            }
+            Self::Unread(reason) => reason.clone(),
+        }
+    }
 }
 
 /// The files of configs and secrets, and the env files, that need not exist in this checkout.
@@ -46,4 +78,107 @@ impl Elsewhere {
         self.created.iter().any(|it| path.starts_with(it))
             || self.repository.as_ref().is_some_and(is_not_committed)
     }
+
+    /// Returns whether an error from reading a file says nothing about the machine that deploys.
+    pub(crate) fn explains(&self, error: &io::Error, path: &Path, disk: &dyn Files) -> bool {
+        matches!(error.kind(), ErrorKind::NotFound | ErrorKind::PermissionDenied)
+            && self.may_have(path, disk)
+    }
+}
+
+/// The stack files of a repository. They are parsed only when a stack lacks a declaration.
+#[derive(Debug)]
+pub struct Candidates {
+    root: PathBuf,
+    paths: Vec<String>,
+    /// For each section and name, the index in `paths` of the first file that declares it.
+    declarations: OnceLock<FxHashMap<(&'static str, String), usize>>,
+}
+
+impl PartialEq for Candidates {
+    fn eq(&self, other: &Self) -> bool {
+        self.root == other.root && self.paths == other.paths
+    }
+}
+
+impl Eq for Candidates {}
+
+impl Candidates {
+    /// Takes the absolute root of a repository, and paths relative to it.
+    pub fn new(root: PathBuf, paths: Vec<String>) -> Self {
+        Self { root, paths, declarations: OnceLock::new() }
+    }
+
+    /// Returns a file that declares an object, or the image of a service, that the stack lacks.
+    pub(super) fn supplier(&self, stack: &Stack, disk: &dyn Files) -> Option<&str> {
+        let index = undeclared(stack).into_iter().find_map(|(section, name)| {
+            let declarations = self.declarations.get_or_init(|| self.read(disk));
+            declarations.get(&(section, name.to_owned()))
+        });
+        self.paths.get(*index?).map(String::as_str)
+    }
+
+    fn read(&self, disk: &dyn Files) -> FxHashMap<(&'static str, String), usize> {
+        let mut declarations = FxHashMap::default();
+        for (index, path) in self.paths.iter().enumerate() {
+            let bytes = disk.read(&self.root.join(path)).unwrap_or_default();
+            let text = source::decode(bytes).unwrap_or_default();
+            let document = yaml::parse(SourceId::default(), &text);
+            for section in ["services", "networks", "volumes", "secrets", "configs"] {
+                let map = document.root.get(section).and_then(Node::as_map);
+                for entry in map.iter().flat_map(|it| &it.entries) {
+                    if section != "services" || entry.node.get("image").is_some() {
+                        declarations.entry((section, entry.key.text.clone())).or_insert(index);
+                    }
+                }
+            }
+        }
+        declarations
+    }
+}
+
+/// Returns the section and name of each undeclared object, and of each service without an image.
+fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
+    fn names<'s, T>(
+        section: &'static str,
+        all: &'s [Named<T>],
+    ) -> impl Iterator<Item = (&'static str, &'s str)> {
+        all.iter().map(move |it| (section, it.name.value.as_str()))
+    }
+    fn sources(all: &[FileReference]) -> impl Iterator<Item = &Text> {
+        all.iter().filter_map(|it| it.source.as_ref())
+    }
+    let declared: rustc_hash::FxHashSet<_> = names("networks", &stack.networks)
+        .chain([("networks", "default")])
+        .chain(names("volumes", &stack.volumes))
+        .chain(names("secrets", &stack.secrets))
+        .chain(names("configs", &stack.configs))
+        .collect();
+    let mut lacking = Vec::new();
+    for service in &stack.services {
+        let volumes = service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "volume");
+        let used = (service.networks.iter().map(|it| ("networks", &it.name)))
+            .chain(volumes.filter_map(|it| Some(("volumes", it.source.as_ref()?))))
+            .chain(sources(&service.secrets).map(|it| ("secrets", it)))
+            .chain(sources(&service.configs).map(|it| ("configs", it)))
+            .chain(service.image.is_none().then_some(("services", &service.name)))
+            .filter(|(_, name)| !name.place.is_unset())
+            .map(|(section, name)| (section, name.value.as_str()));
+        lacking.extend(used.filter(|it| !declared.contains(it)));
+    }
+    lacking
+}
+
+/// Replaces each `${NAME}` that stands for an unknown value in an interpolated string.
+pub(super) fn replace_placeholders<'t>(text: &'t str, with: &str) -> Cow<'t, str> {
+    if !text.contains("${") {
+        return Cow::Borrowed(text);
+    }
+    let (mut result, mut rest) = (String::new(), text);
+    while let Some((before, after)) = rest.split_once("${") {
+        let Some((_, after)) = after.split_once('}') else { break };
+        result.extend([before, with]);
+        rest = after;
+    }
+    Cow::Owned(result + rest)
 }

@@ -7,6 +7,7 @@ use rustc_hash::FxHashMap;
 use crate::source::{Named, Place};
 use crate::stack::fact::Other;
 use crate::stack::model::{Service, Text};
+use crate::stack::refused::NameFault;
 use crate::stack::{Fact, Problem, Stack, Step};
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::{ServiceSpec, Specs};
@@ -27,12 +28,22 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
             if matches!(refusal.reason, Refused::IngressAttached { .. }) && makes_ingress {
                 continue;
             }
+            // The loader has judged the known part of the image.
+            if matches!(refusal.reason, Refused::Image { .. }) && stack.is_unknown(at.span) {
+                continue;
+            }
+            if is_from_guessed_name(stack, &refusal, &spec.name, &spec.labels) {
+                continue;
+            }
             found.push(problem(stack, at, refusal, other).of_service(&service.name.value));
         }
     }
     let networks = Places::of(stack.networks.iter().map(|it| (it, it.value.name.as_ref())), false);
     for spec in specs.networks.values() {
         for refusal in validate::network(spec) {
+            if is_from_guessed_name(stack, &refusal, &spec.name, &spec.labels) {
+                continue;
+            }
             let at = networks.find(&spec.name, &spec.labels);
             found.push(problem(stack, at, refusal, None));
         }
@@ -40,15 +51,37 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
     let secrets = Places::of(stack.secrets.iter().map(|it| (it, it.value.name.as_ref())), true);
     for spec in &specs.secrets {
         let at = secrets.find(&spec.name, &spec.labels);
-        found.extend(names(validate::secret(spec)).map(|it| problem(stack, at, it, None)));
+        let is_certain = |it: &Refusal| !is_from_guessed_name(stack, it, &spec.name, &spec.labels);
+        found.extend(
+            names(validate::secret(spec)).filter(is_certain).map(|it| problem(stack, at, it, None)),
+        );
     }
     let configs = Places::of(stack.configs.iter().map(|it| (it, it.value.name.as_ref())), true);
     for spec in &specs.configs {
         let at = configs.find(&spec.name, &spec.labels);
-        found.extend(names(validate::config(spec)).map(|it| problem(stack, at, it, None)));
+        let is_certain = |it: &Refusal| !is_from_guessed_name(stack, it, &spec.name, &spec.labels);
+        found.extend(
+            names(validate::config(spec)).filter(is_certain).map(|it| problem(stack, at, it, None)),
+        );
     }
     found.extend(validate::stack(specs).into_iter().filter_map(|it| clash(stack, specs, it)));
     stack.without_given(found)
+}
+
+/// Returns whether a name is too long only because of a guessed stack name.
+fn is_from_guessed_name(
+    stack: &Stack,
+    refusal: &Refusal,
+    name: &str,
+    labels: &BTreeMap<String, String>,
+) -> bool {
+    let limit = match refusal.reason {
+        Refused::ServiceName(NameFault::TooLong) => 63,
+        Refused::ObjectName(_, NameFault::TooLong) => 64,
+        _ => return false,
+    };
+    let rest = labels.get(NAMESPACE_LABEL).and_then(|it| name.strip_prefix(it.as_str()));
+    stack.unknown.name && rest.is_some_and(|it| it.starts_with('_') && it.len() < limit)
 }
 
 fn problem(stack: &Stack, at: Place, refusal: Refusal, other: Option<Other>) -> Problem {
@@ -118,7 +151,11 @@ fn written(
         _ if starts("Mode") => Some(deploy?.replicas.as_ref()?.place),
         _ if starts("UpdateConfig") => update_place(deploy?.update_config.as_ref()?, path),
         _ if starts("RollbackConfig") => update_place(deploy?.rollback_config.as_ref()?, path),
-        _ if starts("TaskTemplate.RestartPolicy") => Some(deploy?.restart_policy.as_ref()?.place),
+        _ if starts("TaskTemplate.RestartPolicy") => {
+            let policy = deploy?.restart_policy.as_ref()?;
+            let condition = policy.condition.as_ref().filter(|_| path.ends_with("Condition"));
+            Some(condition.map_or(policy.place, |it| it.place))
+        }
         _ if starts("TaskTemplate.ContainerSpec.Mounts") => {
             let alike = service.volumes.len() == container.mounts.len();
             let mount = service.volumes.get(index).filter(|_| alike)?;
@@ -211,7 +248,7 @@ impl<'a> Places<'a> {
         for (it, own) in all.rev() {
             match own.filter(|it| !it.value.is_empty()) {
                 Some(own) => {
-                    let at = if at_own { own.place } else { it.name.place };
+                    let at = if at_own || own.place.is_unset() { own.place } else { it.name.place };
                     places.own.insert(&own.value, at);
                 }
                 None => {

@@ -6,8 +6,8 @@ use crate::rule::Findings;
 use crate::rules::fixes::drop_version;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::{
-    Case, Words, durations, files, images, interpolation, keys, manager, merge_keys, schema, types,
-    words,
+    Case, Words, amounts, durations, files, images, interpolation, keys, manager, merge_keys,
+    schema, types, words,
 };
 use crate::rules::words::{advice, change_to, code, did_you_mean, nearest};
 use crate::source::Span;
@@ -263,13 +263,14 @@ fn misread(case: &mut Case, text: &str, reason: &Misread) {
         Misread::Duration(_) => {
             case.say("invalid-duration", |found| durations::duration(span, found));
         }
-        Misread::Size(_) => case.say("invalid-byte-size", |_| {
+        Misread::Size(_) => case.say("invalid-byte-size", |found| {
             words(
                 format!("{} is not a valid amount of memory", code(text)),
                 "write a number and a unit, such as `512M` or `2G`",
             )
+            .fix(amounts::fix(span, text, amounts::size(text), found))
         }),
-        Misread::Cpus(reason) => case.say("invalid-cpu-value", |_| {
+        Misread::Cpus(reason) => case.say("invalid-cpu-value", |found| {
             let what = match reason {
                 cpus::Reason::TooPrecise => "has more than 9 decimal places",
                 cpus::Reason::Number { .. } => "is not a valid number of CPUs",
@@ -278,6 +279,7 @@ fn misread(case: &mut Case, text: &str, reason: &Misread) {
                 format!("{} {what}", code(text)),
                 "write a decimal number in quotes, such as `\"0.5\"`",
             )
+            .fix(amounts::fix(span, text, amounts::cpus(text), found))
         }),
         Misread::Mount(reason) => case.say("mount-syntax", |_| {
             let message = match reason {

@@ -21,11 +21,15 @@ pub(super) fn env_file(
     is_ignored: bool,
     found: &Findings,
 ) -> Words {
-    words(
-        format!("env file {} {}", word::path(path), unreadable(reason)),
-        correct(found.text(span), is_ignored),
-    )
-    .mild(is_ignored)
+    let message = format!("env file {} {}", word::path(path), unreadable(reason));
+    let words = words(message, correct(found.text(span), is_ignored)).mild(is_ignored);
+    if path.trim_start_matches(['.', '/']) == "stack.env" {
+        return words.note(
+            "Portainer writes `stack.env` only for Compose stacks. A Swarm stack needs the file in the \
+             repository.",
+        );
+    }
+    words
 }
 
 /// The file of a secret or a config that cannot be read.
@@ -40,7 +44,7 @@ pub(super) fn content(
     if path.is_empty() {
         return words(
             format!("the {object} has no `file`"),
-            "add `file` with a path, or `external: true` if the {object} already exists",
+            format!("add `file` with a path, or `external: true` if the {object} already exists"),
         );
     }
     words(
@@ -59,7 +63,10 @@ pub(super) fn undeclared(
     found: &Findings,
 ) -> Words {
     let (section, known) = (format!("{}s", object.word()), || known.iter().map(String::as_str));
-    let fix = if let Some(meant) = near(name, known()) {
+    let fix = if found.text(span).contains('$') {
+        // The next deploy may use another name.
+        None
+    } else if let Some(meant) = near(name, known()) {
         Patch::risky(found.corrected(span, name, meant), change_to(Some(meant)))
     } else {
         let patch = declare(found, span.source, &section, name);

@@ -2,6 +2,7 @@
 //! the refusals, [`client`], [`schema`] and [`manager`] word them by their typed reasons, and `pages/` has the
 //! page of each, as `src/rules/mod.rs` says.
 
+mod amounts;
 mod client;
 mod durations;
 mod files;

@@ -104,21 +104,28 @@ fn database(product: &Product) -> Option<&'static str> {
     (keeps && !product.speaks.is_empty()).then_some(product.speaks)
 }
 
-/// Whether anything may connect the replicas, or lets clients tell them apart.
+/// Returns whether anything may connect the replicas, or lets clients tell them apart.
 fn may_be_cluster(service: &Service, speaks: &str) -> bool {
-    let links = LINKS.iter().find(|it| it.0 == speaks).map_or(&[][..], |it| it.1);
-    let holds = |text: &str, signs: &[&str]| {
-        let text = text.to_lowercase();
-        signs.iter().any(|it| text.contains(it))
-    };
-    let words = || service.command.iter().chain(&service.entrypoint).flatten();
+    let words = service.command.iter().chain(&service.entrypoint).flatten();
     let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
-    let mut unseen = words().chain(&service.hostname).chain(targets);
-    let names = service.environment.iter().map(|it| &it.name.value);
+    let mut unseen = words.chain(&service.hostname).chain(targets);
     let by_task = service.deploy.iter().any(|it| text(it.endpoint_mode.as_ref()) == "dnsrr");
     by_task
         || !service.configs.is_empty()
         || !service.env_file.is_empty()
-        || unseen.any(|it| holds(&it.value, UNSEEN))
-        || words().map(|it| &it.value).chain(names).any(|it| holds(it, links))
+        || unseen.any(|it| contains_any(&it.value, UNSEEN))
+        || has_links(service, speaks)
+}
+
+/// Returns whether an option or a variable tells the replicas about each other.
+pub(super) fn has_links(service: &Service, speaks: &str) -> bool {
+    let links = LINKS.iter().find(|it| it.0 == speaks).map_or(&[][..], |it| it.1);
+    let words = service.command.iter().chain(&service.entrypoint).flatten();
+    let names = service.environment.iter().map(|it| &it.name);
+    words.chain(names).any(|it| contains_any(it, links) || it.contains("tasks."))
+}
+
+fn contains_any(text: &str, parts: &[&str]) -> bool {
+    let text = text.to_lowercase();
+    parts.iter().any(|it| text.contains(it))
 }

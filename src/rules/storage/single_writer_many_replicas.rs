@@ -41,11 +41,12 @@
 //! docker-library/postgres#171.
 
 use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::image::{Known, Product, keeping};
+use crate::edit::{New, Patch};
+use crate::image::{Kind, Known, Product, keeping};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{data_mount, has_one_writer, is_per_task, local_volume, volume};
 use crate::rules::services::{known, named, replicas};
+use crate::rules::storage::replicas_unconnected::has_links;
 use crate::source::Named;
 use crate::stack::model::{Mount, is_true};
 use crate::stack::{Service, Stack};
@@ -61,13 +62,23 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let Some((count, mount, _)) = second_writer(service, stack) else { return };
+    let Some((count, mount, product)) = second_writer(service, stack) else { return };
     let at = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
     // Images of other names are often made for clusters, whose members mostly get a node each.
     let is_sure = known(service).is_some();
     let is_apart = !is_sure || local_volume(mount, stack).is_some();
     let shared = if is_apart { " if they run on the same node" } else { "" };
-    let patch = at.and_then(|it| found.site(it.span())?.write("1"));
+    let fix = if !is_cluster(service, product) {
+        let patch = at.filter(|it| is_sure && !it.place.is_interpolated());
+        Patch::risky(patch.and_then(|it| found.site(it.span())?.write("1")), "run 1 replica")
+    } else if is_apart {
+        let path = ["deploy", "placement", "max_replicas_per_node"];
+        let site = found.site(service.name.span());
+        let patch = site.and_then(|it| it.insert(&path, New::Inline("1".to_owned())));
+        Patch::risky(patch, "run at most 1 replica on each node")
+    } else {
+        None
+    };
     let finding = found.report(
         at.map_or(mount.place, |it| it.place),
         format!("{count} replicas of {} write to the same data directory{shared}", named(service)),
@@ -79,7 +90,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .related(mount.place.span, "the data directory")
         .note("The second replica does not start, or it damages the data.")
         .help("run 1 replica; for the members of a cluster, add `max_replicas_per_node: 1`")
-        .fix(Patch::risky(patch, "run 1 replica"));
+        .fix(fix);
+}
+
+/// Returns whether the replicas may be members of a cluster, which 1 replica cannot replace.
+fn is_cluster(service: &Service, product: &Product) -> bool {
+    product.kind == Kind::Quorum || has_links(service, product.speaks)
 }
 
 /// How many replicas of a database that stands no second writer there are, their data, and what

@@ -30,6 +30,9 @@
 //! given = ["TAG"]
 //! ```
 //!
+//! If swarm-plan found the stack by itself, the deploy may export any variable. The rule then reports
+//! only a name that nearly matches a variable that is set. `--strict` reports all of them.
+//!
 //! ## Source
 //!
 //! Docker CLI 28.2.2, `cli/compose/template/template.go`.
@@ -75,10 +78,11 @@ fn check(stack: &Stack, found: &mut Findings) {
         }
         uses.entry(&it.name).or_default().push(it);
     }
+    uses.retain(|name, _| !found.allows(name));
+    if stack.unknown.variables {
+        return report_misspelled(&uses, stack, found);
+    }
     for (name, uses) in uses {
-        if found.allows(name) {
-            continue;
-        }
         // The use that hurts most, else the first.
         let worst = uses.iter().find_map(|it| Some((*it, refusal(stack, it)?)));
         let (shown, docker) = worst.map_or((uses[0], None), |(it, docker)| (it, Some(docker)));
@@ -109,7 +113,27 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// A variable of the stack that has a value and differs in one letter.
+/// Reports the first unknown variable whose name nearly matches one that is set.
+fn report_misspelled(
+    uses: &BTreeMap<&str, Vec<&VariableUse>>,
+    stack: &Stack,
+    found: &mut Findings,
+) {
+    let mut misspelled =
+        uses.iter().filter_map(|(name, uses)| Some((*uses.first()?, meant(name, stack)?)));
+    let Some((variable, meant)) = misspelled.next() else { return };
+    let name = &variable.name;
+    found
+        .report(
+            Place { span: variable.span, ..variable.place },
+            format!("nothing sets variable {}, but {} is set", code(name), code(meant)),
+        )
+        .at_most(Severity::Warning)
+        .note(GIVEN)
+        .help(guess(meant));
+}
+
+/// Returns a variable of the stack that has a value and whose name differs in one letter.
 fn meant<'a>(name: &str, stack: &'a Stack) -> Option<&'a str> {
     let letters = |it: &str| it.replace(|it: char| it.is_ascii_digit(), "");
     let is_near = |it: &&str| {

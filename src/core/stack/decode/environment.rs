@@ -1,10 +1,11 @@
 //! Environment variables and build arguments: the file's own, the shell's, the env files'.
 
 use std::collections::HashMap;
+use std::io;
 use std::path::Path;
 
 use crate::source::{Place, SourceId, Span, Spanned, Unreadable, Written};
-use crate::stack::decode::fields::{scalar_text, split};
+use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::{Decoder, Fields, key_text};
 use crate::stack::fact::Fact;
 use crate::stack::model::{Text, Texts, Variable};
@@ -35,7 +36,7 @@ impl Decoder<'_> {
             Some(Value::List(items)) => {
                 for item in items {
                     let Some(text) = self.list_item(item) else { continue };
-                    let (name, value) = split(&text);
+                    let (name, value) = self.split(&text);
                     let place = text.place;
                     found.push(Variable { name, value, place, ..Variable::default() });
                 }
@@ -82,6 +83,10 @@ impl Decoder<'_> {
         let path = self.absolute(&file.value);
         let bytes = match self.disk.read(Path::new(&path)) {
             Ok(bytes) => bytes,
+            Err(error) if !file.place.is_unset() && self.is_elsewhere(&error, &path) => {
+                self.files_elsewhere.insert(path);
+                return Vec::new();
+            }
             Err(error) => {
                 let reason = Unreadable::from(&error);
                 let is_ours = reason.is_ours();
@@ -112,6 +117,10 @@ impl Decoder<'_> {
         };
         let Some(source) = source else { return Vec::new() };
         lines.into_iter().filter_map(|it| self.env_line(it, source, file.place.span)).collect()
+    }
+
+    fn is_elsewhere(&self, error: &io::Error, path: &str) -> bool {
+        self.environment.unknown().files.explains(error, Path::new(path), self.disk)
     }
 
     /// The source of an env file. Services often share one: what is found in it is told once.

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::source::{Named, Place, Spanned};
+use crate::source::{Named, Place, Spanned, Written};
 use crate::stack::decode::number::{go_value, type_name};
 use crate::stack::decode::{Decoder, key_text};
 use crate::stack::fact::Fact;
@@ -76,6 +76,26 @@ impl Decoder<'_> {
         );
     }
 
+    /// Splits `name=value`, and gives each part its own place. A variable without a value after the `=`
+    /// does not make the name uncertain.
+    pub(super) fn split(&self, item: &Text) -> (Text, Option<Text>) {
+        let part = |from: usize, to: usize| {
+            Spanned::new(item.value[from..to].to_owned(), item.place.inner(&(from..to)))
+        };
+        let Some(end) = item.value.find('=') else { return (part(0, item.value.len()), None) };
+        let mut name = part(0, end);
+        if item.place.is_unset() && !name.contains('$') {
+            let span = item.span();
+            let written = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
+            let start = usize::from(written.starts_with(['"', '\'']));
+            if written[start..].starts_with(&item.value[..=end]) {
+                name.place.span = span.part(start, start + end);
+                name.place.written = Written::verbatim(span.start() + start);
+            }
+        }
+        (name, Some(part(end + 1, item.value.len())))
+    }
+
     pub(super) fn text(&mut self, of: &Fields, key: &str, field: &str) -> Option<Text> {
         of.get(key).and_then(|node| self.node_text(node, || of.path(field)))
     }
@@ -141,7 +161,7 @@ impl Decoder<'_> {
                 let mut at: FxHashMap<String, usize> = FxHashMap::default();
                 for item in items {
                     let Some(text) = self.list_item(item) else { continue };
-                    let (name, value) = split(&text);
+                    let (name, value) = self.split(&text);
                     let value = value.unwrap_or_else(|| Spanned::new(String::new(), text.place));
                     // Of two with one name the last wins.
                     let place = *at.entry(name.value.clone()).or_insert(labels.len());
@@ -179,16 +199,5 @@ pub(super) fn scalar_text(node: &Node) -> Option<String> {
         Value::Uint(it) => Some(it.to_string()),
         Value::Float(it) => Some(number::format_float(*it)),
         Value::Timestamp(it) => Some(it.go.clone()),
-    }
-}
-
-/// `name=value`, each with its own place.
-pub(super) fn split(item: &Text) -> (Text, Option<Text>) {
-    let part = |from: usize, to: usize| {
-        Spanned::new(item.value[from..to].to_owned(), item.place.inner(&(from..to)))
-    };
-    match item.value.find('=') {
-        Some(at) => (part(0, at), Some(part(at + 1, item.value.len()))),
-        None => (part(0, item.value.len()), None),
     }
 }

@@ -14,6 +14,7 @@ mod service;
 pub(super) use fields::Fields;
 pub(super) use number::go_value;
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use rustc_hash::FxHashSet;
@@ -47,6 +48,8 @@ pub(super) struct Decoder<'a> {
     pub sources: &'a mut Sources,
     /// The texts of env files, as they are added to the sources.
     pub env_files: &'a mut Vec<SourceId>,
+    /// The absolute paths of the env files that only the deploy has.
+    pub files_elsewhere: &'a mut BTreeSet<String>,
     pub problems: &'a mut Vec<Problem>,
     /// Places that are reported already.
     pub reported: FxHashSet<(usize, usize)>,

@@ -41,9 +41,16 @@ impl Decoder<'_> {
             let place = item.place.inner(&option.range);
             self.note(Fact::IgnoredOption { option: option.text.clone() }, place);
         }
+        // The name of a volume has no slash, so `${DATA}/shop` is a path.
+        let is_path = item.place.is_unset()
+            && short
+                .source
+                .as_ref()
+                .is_some_and(|it| it.text.starts_with('$') && it.text.contains('/'));
+        let kind = if is_path { "bind" } else { short.kind.as_str() };
         Some(Mount {
             place: item.place,
-            kind: Some(Spanned::new(short.kind.as_str().to_owned(), item.place)),
+            kind: Some(Spanned::new(kind.to_owned(), item.place)),
             source: short.source.as_ref().map(part),
             target: Some(part(&short.target)),
             read_only: short.read_only.then(|| Spanned::new(true, item.place)),
@@ -107,13 +114,18 @@ impl Decoder<'_> {
     }
 
     fn resolve(&mut self, source: &mut Text) {
+        if source.place.is_unset() && !source.value.starts_with(['.', '~']) {
+            return;
+        }
         let home = self.environment.get("HOME").map(String::as_str).filter(|it| !it.is_empty());
         let resolved = path::resolve_bind(&source.value, home, &self.folder());
         if resolved.home_missing {
             self.note(Fact::HomeUnset, source.place);
         }
         if resolved.path != source.value {
-            source.place.written = Written::Encoded;
+            if !source.place.is_unset() {
+                source.place.written = Written::Encoded;
+            }
             source.value = resolved.path;
         }
     }

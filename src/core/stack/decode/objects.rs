@@ -59,7 +59,7 @@ impl Decoder<'_> {
         it.extras = extras(node);
         it.extras.retain(|it| it.name.value != "x-cluster-spec");
         let external = external_flag(of);
-        if is_true(&external) {
+        if external.as_ref().is_some_and(|it| it.value && !it.place.is_unset()) {
             let options = it.driver_opts.as_ref().is_some_and(|it| !it.is_empty());
             let driver = it.driver.as_ref().is_some_and(|it| !it.value.is_empty());
             let conflict = match () {

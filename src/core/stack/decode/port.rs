@@ -7,6 +7,7 @@ use crate::stack::decode::{Decoder, Fields};
 use crate::stack::fact::Fact;
 use crate::stack::fault::Undecodable;
 use crate::stack::model::Port;
+use crate::stack::unknown::replace_placeholders;
 use crate::value::port;
 use crate::yaml::{Node, Value};
 
@@ -43,6 +44,9 @@ impl Decoder<'_> {
 
     fn short_port(&mut self, item: &Node, found: &mut Vec<Port>) {
         let Some(text) = scalar_text(item) else { return };
+        // An unknown published port or address leaves the target known.
+        let text =
+            if item.place.is_unset() { replace_placeholders(&text, "") } else { (&text).into() };
         // The schema has refused what does not parse.
         let Ok(short) = port::read_as(&text, self.environment.release()) else { return };
         if let Some(address) = &short.ignored_address {

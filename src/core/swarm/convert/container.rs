@@ -137,7 +137,8 @@ impl Converter<'_> {
                 _ => &self.names.configs,
             };
             let Some(&defined) = names.get(source) else {
-                self.undefined(object, source, all, it.place);
+                let unset = it.source.as_ref().map(|it| it.place).filter(|it| it.is_unset());
+                self.undefined(object, source, all, unset.unwrap_or(it.place));
                 continue;
             };
             let name = self.object_name(defined);

@@ -17,8 +17,10 @@ impl Converter<'_> {
             match self.mount(mount) {
                 Ok(spec) => found.push(spec),
                 Err(kind) => {
-                    let empty = mount.source.as_ref().filter(|it| it.value.is_empty());
-                    let place = empty.map_or(mount.place, |it| it.place);
+                    let source = mount.source.as_ref().filter(|it| it.value.is_empty());
+                    let texts = [&mount.kind, &mount.source].into_iter().flatten();
+                    let unset = texts.map(|it| it.place).find(|it| it.is_unset());
+                    let place = unset.or(source.map(|it| it.place)).unwrap_or(mount.place);
                     self.refuse(*kind, place);
                 }
             }
@@ -98,6 +100,9 @@ impl Converter<'_> {
     fn volume(&self, mount: &Mount, spec: &mut MountSpec) -> Result<(), Box<Fact>> {
         // An anonymous volume has no options, whatever is written.
         if spec.source.is_empty() {
+            return Ok(());
+        }
+        if mount.source.as_ref().is_some_and(|it| self.stack.is_unknown(it.span())) {
             return Ok(());
         }
         let volume = self.defined(&spec.source)?;

@@ -60,6 +60,10 @@ impl Converter<'_> {
         let file = owned(it.file.as_ref());
         let place = it.file.as_ref().map_or(it.name.place, |file| file.place);
         let place = if place == it.value.place { it.name.place } else { place };
+        if self.stack.files_elsewhere.contains(&file) || self.stack.is_unknown(place.span) {
+            // Swarm would refuse empty content.
+            return Some(if self.read_data { Data::new(b"\n") } else { Data::default() });
+        }
         let read = if self.read_data {
             self.disk.read(path(&file)).map(|bytes| Data::new(&bytes))
         } else {

@@ -33,6 +33,13 @@ pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move) -> Option<String> 
     let volumes: Vec<String> = it.left_behind.iter().map(|it| format!("`{it}`")).collect();
     match &it.outcome {
         Outcome::To(_) if volumes.is_empty() => None,
+        // The nodes may mount one network file system at a path.
+        Outcome::To(_) if it.left_behind.iter().all(|it| it.starts_with(['/', '$'])) => {
+            Some(format!(
+                "the data in {} is only on {from}, unless the nodes share it",
+                listed(&volumes)
+            ))
+        }
         Outcome::To(_) => Some(format!("{} stays on {from}", listed(&volumes))),
         Outcome::Pending(.., is_full) => {
             let others = others(plan, it, *is_full);

@@ -3,6 +3,7 @@
 use crate::diagnostic::{Fix, Severity};
 use crate::edit::{Patch, Site};
 use crate::rule::Findings;
+use crate::rules::compose::key_ignored::is_default;
 use crate::rules::storage::device_as_bind;
 use crate::rules::words::code;
 use crate::stack::fact::Fact;
@@ -15,11 +16,17 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         Fact::DeprecatedKey { key, .. } => key,
         _ => return,
     };
-    let site = found.site(problem.span);
+    // `docker compose build` may read `build` from the same file.
+    let site = found.site(problem.span).filter(|_| key != "build");
     let patch = site.as_ref().and_then(Site::remove);
-    let is_harmless = found.seen(problem.span).is_some_and(|it| is_harmless(key, it.node()));
+    let value = found.seen(problem.span).map(|it| it.node());
+    let is_default = value.is_some_and(is_default);
+    let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
     let finding = found.report(problem, format!("Swarm ignores {}", code(key)));
-    let help = instead(key).map_or_else(|| format!("remove {}", code(key)), str::to_owned);
+    let help = value
+        .and_then(|it| instead(key, it))
+        .filter(|_| !is_default)
+        .map_or_else(|| format!("remove {}", code(key)), str::to_owned);
     finding.help(help);
     finding.fix(Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect));
     if is_harmless {
@@ -27,12 +34,12 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     }
 }
 
-/// Whether a stack does without the key what the key is for, so that it may stay for the sake of
-/// `docker compose`.
+/// Returns whether the stack works as intended without the key, which may then stay for `docker compose`.
 fn is_harmless(key: &str, value: &Node) -> bool {
     match key {
         // An image that is missing is told by another rule.
         "build" | "container_name" | "expose" => true,
+        "network_mode" => matches!(value.as_text(), Some("bridge" | "default")),
         // Services know each other by name, but for names that a link invents.
         "links" => {
             let mut links = value.as_list().unwrap_or_default().iter().filter_map(Node::as_text);
@@ -42,7 +49,8 @@ fn is_harmless(key: &str, value: &Node) -> bool {
     }
 }
 
-fn instead(key: &str) -> Option<&'static str> {
+/// Returns the replacement for a key in a swarm.
+fn instead(key: &str, value: &Node) -> Option<&'static str> {
     Some(match key {
         "build" => "build and push the image before the deploy; the nodes pull `image`",
         "cgroup_parent" => "set `cgroup-parent` in `daemon.json` on each node",
@@ -54,7 +62,7 @@ fn instead(key: &str) -> Option<&'static str> {
         "expose" => "remove `expose`; services on the same network can connect to every port",
         "external_links" => "add both services to the same external network",
         "links" => "remove `links`; services on the same network can connect by name",
-        "network_mode" => "use an external network named `host` instead of `network_mode: host`",
+        "network_mode" => network_mode(value.as_text().unwrap_or_default()),
         "privileged" => "add the needed capabilities with `cap_add`",
         "security_opt" => {
             "set the options in `daemon.json` on each node, such as `no-new-privileges`"
@@ -62,4 +70,18 @@ fn instead(key: &str) -> Option<&'static str> {
         "shm_size" => "mount a `tmpfs` of this size at `/dev/shm`",
         _ => return None,
     })
+}
+
+fn network_mode(mode: &str) -> &'static str {
+    match mode.split(':').next().unwrap_or_default() {
+        "host" => "use an external network named `host` instead of `network_mode: host`",
+        "service" | "container" => {
+            "tasks cannot share the network of another container, so this traffic does not pass \
+             through it; use it as a proxy, or run both programs in one image"
+        }
+        "none" => {
+            "to block outside traffic, attach the service only to a network with `internal: true`"
+        }
+        _ => "remove `network_mode`, and list the networks of the service under `networks`",
+    }
 }

@@ -46,6 +46,7 @@ mod silent;
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Group, Mark, Preset, Rule};
+use crate::yaml::{Node, Value};
 
 pub(crate) const RULE: Rule = Rule {
     id: "key-ignored",
@@ -58,3 +59,14 @@ pub(crate) const RULE: Rule = Rule {
     mark: Mark::Unnecessary,
     ..Rule::USUAL
 };
+
+/// Returns whether a value asks for nothing, so that ignoring it changes nothing.
+fn is_default(value: &Node) -> bool {
+    match &value.value {
+        Value::Null | Value::Bool(false) | Value::Int(0) => true,
+        Value::Text(text) => text.is_empty(),
+        Value::List(items) => items.is_empty(),
+        Value::Map(map) => map.is_empty(),
+        _ => false,
+    }
+}

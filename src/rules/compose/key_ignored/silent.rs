@@ -3,6 +3,7 @@
 use crate::diagnostic::{Fix, Severity};
 use crate::edit::Patch;
 use crate::rule::Findings;
+use crate::rules::compose::key_ignored::is_default;
 use crate::rules::words::code;
 use crate::stack::fact::Fact;
 use crate::stack::problem::Problem;
@@ -12,22 +13,27 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let Fact::IgnoredKey { key } = &problem.fact else { return };
 
     let service = found.seen(problem.span).and_then(|it| it.up()).filter(|_| key == "depends_on");
-    let is_harmless = service.is_some_and(|it| restarts(it.node()) || starts_later(it.node()));
+    let is_default = found.seen(problem.span).is_some_and(|it| is_default(it.node()));
+    let is_harmless =
+        is_default || service.is_some_and(|it| restarts(it.node()) || starts_later(it.node()));
     // The service needs the file systems, and Swarm has another way to write them.
-    let site = found.site(problem.span).filter(|_| key != "tmpfs");
+    let site = found.site(problem.span).filter(|_| key != "tmpfs" || is_default);
     let patch = site.and_then(|it| it.remove());
     let name = problem.service.as_deref().map_or_else(|| "the service".to_owned(), code);
+    let help = match key.as_str() {
+        "depends_on" if !is_default => {
+            format!(
+                "remove `depends_on`; let {name} retry until the services that it needs are ready"
+            )
+        }
+        "tmpfs" if !is_default => {
+            "use the long form: `volumes: [{type: tmpfs, target: /path}]`".to_owned()
+        }
+        _ => format!("remove {}", code(key)),
+    };
     let finding = found.report(problem, format!("Swarm ignores {}", code(key)));
-    finding
-    .note("Docker prints no warning about this key.")
-    .help(match key.as_str() {
-    "depends_on" => {
-    format!("remove `depends_on`; let {name} retry until the services that it needs are ready")
-    }
-    "tmpfs" => "use the long form: `volumes: [{type: tmpfs, target: /path}]`".to_owned(),
-    _ => format!("remove {}", code(key)),
-    })
-    .fix(Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect));
+    finding.note("Docker prints no warning about this key.").help(help);
+    finding.fix(Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect));
     if is_harmless {
         finding.at_most(Severity::Info);
     }

@@ -1,0 +1,105 @@
+//! Finds the file that a deploy command names, without mistaking a file of the same name for it.
+
+use crate::project::path;
+use crate::project::placeholder;
+use crate::project::script_facts::Deploy;
+use crate::project::shell::Source;
+use crate::project::world::{Among, Match, World, has_glob};
+
+/// Endings of a template from which a deploy generates a file.
+pub(super) const TEMPLATES: [&str; 10] =
+    ["j2", "jinja", "jinja2", "tmpl", "tpl", "template", "erb", "gotmpl", "mustache", "hbs"];
+
+/// Directories with scripts and documents about files that are elsewhere in the repository.
+const TOOLING: [&str; 14] = [
+    "bin",
+    "ci",
+    "deploy",
+    "deployment",
+    "doc",
+    "docs",
+    "hack",
+    "infra",
+    "ops",
+    "playbooks",
+    "roles",
+    "script",
+    "scripts",
+    "tools",
+];
+
+/// Returns the files that the path `wanted` may mean. A file in another directory counts only if the
+/// script can have copied it to that path, or can run in that directory.
+pub(super) fn find(
+    world: &World,
+    deploy: &Deploy,
+    source: &Source,
+    wanted: &str,
+    among: Among,
+) -> Vec<Match> {
+    let mut found = world.find(&source.folders, wanted, among);
+    let Some(literal) = literal_paths(source, wanted).into_iter().next() else { return found };
+    let is_in_repository = world.has_folder(path::folder(&literal));
+    if !is_in_repository || found.iter().all(|it| it.path == literal) {
+        return found;
+    }
+    let script = world.tree.text(&deploy.path).unwrap_or_default();
+    let is_made_here = is_generated(world, &literal)
+        || !deploy.is_document && script.lines().any(|it| downloads(it, path::name(&literal)));
+    let relative = path::join("", &placeholder::settled(wanted).unwrap_or_default());
+    let directory = path::folder(&deploy.path);
+    let is_tooling = directory.split('/').any(|it| it.starts_with('.') || TOOLING.contains(&it));
+    found.retain(|file| {
+        let own = path::folder(&file.path);
+        let is_copied = script.lines().any(|line| copies(line, &file.path, own));
+        let is_near = directory.is_empty() || file.path.starts_with(&format!("{directory}/"));
+        let has_whole_path = file.path.ends_with(&format!("/{relative}"));
+        let is_literal = literal_paths(source, wanted).contains(&file.path);
+        is_copied || !is_made_here && (is_literal || has_whole_path && (is_near || is_tooling))
+    });
+    found
+}
+
+/// Returns the file at exactly the path `wanted`, whatever it contains. It may be a link or a large file,
+/// which the search for stacks skips.
+pub(super) fn exact(world: &World, source: &Source, wanted: &str) -> Option<String> {
+    let tree = world.tree;
+    literal_paths(source, wanted).into_iter().find(|file| {
+        let path = tree.path(file);
+        let is_committed = || !tree.texts.is_ignored(&path) || tree.texts.is_tracked(&path);
+        tree.has(file) || tree.texts.size(&path).is_ok() && is_committed()
+    })
+}
+
+/// Returns the paths in the repository that `wanted` means as it is written, the likeliest first.
+fn literal_paths(source: &Source, wanted: &str) -> Vec<String> {
+    let Some(wanted) = placeholder::settled(wanted).filter(|it| !has_glob(it)) else {
+        return Vec::new();
+    };
+    let paths = source.folders.iter().map(|it| path::join(it, &wanted));
+    let is_inside = |it: &String| !it.starts_with(['/', '~']) && !it.starts_with("..");
+    paths.filter(|it| !it.is_empty() && placeholder::is_known(it) && is_inside(it)).collect()
+}
+
+/// Returns whether the repository has a template for a file.
+fn is_generated(world: &World, file: &str) -> bool {
+    let (stem, ending) = file.rsplit_once('.').unwrap_or((file, ""));
+    TEMPLATES.iter().any(|it| {
+        world.tree.has(&format!("{file}.{it}")) || world.tree.has(&format!("{stem}.{it}.{ending}"))
+    })
+}
+
+pub(super) fn downloads(line: &str, name: &str) -> bool {
+    line.contains(name) && (line.contains("curl") || line.contains("wget"))
+}
+
+/// Returns whether a line copies a file, or its directory, to another place.
+fn copies(line: &str, file: &str, directory: &str) -> bool {
+    let words = || line.split(|it: char| it.is_whitespace() || "\"',=".contains(it));
+    let names = |word: &str| {
+        let word = word.trim_end_matches(['/', '*', '.']).trim_start_matches(['.', '/']);
+        !word.is_empty() && (word == directory || word.ends_with(file))
+    };
+    words().any(|it| matches!(it, "cp" | "scp" | "rsync" | "ln" | "mv" | "src:" | "source:"))
+        && words().any(names)
+}

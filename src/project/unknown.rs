@@ -1,0 +1,187 @@
+//! Collects the evidence for what is unknown about each discovered stack.
+
+use std::cell::OnceCell;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::project::deployment::{Deployment, LeftOut, Origin, Reason};
+use crate::project::facts::Discovered;
+use crate::project::locate::downloads;
+use crate::project::marks::Rewriter;
+use crate::project::path;
+use crate::project::script::Script;
+use crate::project::world::World;
+use crate::stack::unknown::{Candidates, Elsewhere, Partial};
+
+/// Words in a line of a script that creates or fetches a file.
+const CREATORS: [&str; 22] = [
+    "cp", "mv", "ln", "touch", "tee", "curl", "wget", "openssl", "htpasswd", "keygen", "mkcert",
+    "clone", "unzip", "tar", "scp", "rsync", "dest", "create", "generate", "write", "decrypt",
+    "output",
+];
+
+/// Records the unknown inputs of each stack. `over_budget` has the scripts that were not read to the end.
+pub(super) fn record(
+    world: &World,
+    scripts: &[&Script],
+    over_budget: &[String],
+    left_out: &[LeftOut],
+    stacks: &mut [Discovered],
+) {
+    let tree = world.tree;
+    let rewriters: Vec<_> = scripts.iter().filter_map(|it| Rewriter::new(it)).collect();
+    let submodules = submodules(world);
+    let (candidates, count) = candidates(world, left_out);
+    let shared = shared_files(stacks, left_out);
+    let anchors = OnceCell::new();
+    for Discovered { stack, facts } in stacks {
+        let is_guessed = stack.from == Origin::Look;
+        let unknown = &mut facts.unknown;
+        unknown.variables = true;
+        unknown.name = stack.name.is_none();
+        let is_own = |script: &String| matches!(&stack.from, Origin::Deployed { path, .. } if path == script);
+        if let Some(script) = over_budget.iter().find(|it| is_guessed || is_own(it)) {
+            let reason = format!("`{script}` is too complex to follow");
+            unknown.partial.get_or_insert(Partial::Unread(reason));
+        }
+        let mut created = submodules.clone();
+        created.extend(created_files(world, scripts, stack));
+        created.extend(runs_elsewhere(scripts, stack).then(|| tree.root.clone()));
+        unknown.files = Elsewhere { repository: Some(tree.root.clone()), created };
+        if is_guessed && count > stack.files.len() {
+            unknown.candidates = Some(candidates.clone());
+        }
+        unknown.shared =
+            unknown.candidates.is_some() || stack.files.iter().any(|it| shared.contains(it));
+        let is_broken =
+            |it: &&String| world.stack_files.get(*it).is_some_and(|it| it.is_unreadable);
+        for file in stack.files.iter().filter(|_| is_guessed).filter(is_broken) {
+            // YAML has no anchors across files, so a tool has to concatenate them.
+            let text = tree.text(file).unwrap_or_default();
+            let own: FxHashSet<_> = names_after('&', &text).collect();
+            for alias in names_after('*', &text).filter(|it| !own.contains(it)) {
+                if let Some(path) = anchors.get_or_init(|| shared_anchors(world)).get(alias) {
+                    unknown.partial.get_or_insert_with(|| Partial::SuppliedBy(path.clone()));
+                    unknown.marks.push(format!("*{alias}"));
+                }
+            }
+        }
+        // Filters behind Compose are modeled, and do not fill in marks.
+        let may_have_marks = !rewriters.is_empty() && facts.method.pipeline.is_none();
+        for file in stack.files.iter().filter(|_| may_have_marks) {
+            let text = tree.text(file).unwrap_or_default();
+            for rewriter in &rewriters {
+                let marks = rewriter.marks_in(file, &text);
+                if !marks.is_empty() {
+                    unknown.partial.get_or_insert(Partial::FilledIn(rewriter.path().to_owned()));
+                    unknown.marks.extend(marks);
+                }
+            }
+        }
+    }
+}
+
+/// Returns whether the deploy downloads the stack file, and so does not run in this repository.
+fn runs_elsewhere(scripts: &[&Script], stack: &Deployment) -> bool {
+    let (Origin::Deployed { path, .. }, Some(file)) = (&stack.from, stack.files.first()) else {
+        return false;
+    };
+    let script = scripts.iter().find(|it| it.path == *path);
+    script.is_some_and(|it| it.text.lines().any(|line| downloads(line, path::name(file))))
+}
+
+/// Returns the anchors of the YAML files without services, each with its file.
+fn shared_anchors(world: &World) -> FxHashMap<String, String> {
+    let mut anchors = FxHashMap::default();
+    for file in &world.tree.files {
+        let is_yaml = matches!(file.rsplit_once('.'), Some((_, "yml" | "yaml")));
+        if is_yaml && world.stack_files.get(file).is_none_or(|it| !it.has_services) {
+            let text = world.tree.text(file).unwrap_or_default();
+            anchors.extend(names_after('&', &text).map(|it| (it.to_owned(), file.clone())));
+        }
+    }
+    anchors
+}
+
+/// Returns the names of the anchors (`&`) or aliases (`*`) in a text.
+fn names_after(sign: char, text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|it: char| it.is_whitespace() || "[]{},".contains(it));
+    words
+        .filter_map(move |it| it.strip_prefix(sign))
+        .filter(|it| it.starts_with(char::is_alphabetic))
+}
+
+/// Returns the stack files that are not samples, and their number.
+fn candidates(world: &World, left_out: &[LeftOut]) -> (Arc<Candidates>, usize) {
+    let samples = left_out.iter().filter(|it| it.reason == Reason::Sample);
+    let samples: FxHashSet<&String> = samples.map(|it| &it.path).collect();
+    let paths: Vec<_> =
+        world.stack_files.keys().filter(|it| !samples.contains(it)).cloned().collect();
+    let count = paths.len();
+    (Arc::new(Candidates::new(world.tree.root.clone(), paths)), count)
+}
+
+/// Returns the files that are deployed in several combinations, or are next to a file that only adds to
+/// another one.
+fn shared_files(stacks: &[Discovered], left_out: &[LeftOut]) -> FxHashSet<String> {
+    let overlays =
+        left_out.iter().filter(|it| matches!(it.reason, Reason::Override | Reason::MadeBase(_)));
+    let directories: FxHashSet<&str> = overlays.map(|it| path::folder(&it.path)).collect();
+    let mut combinations: FxHashMap<&String, &[String]> = FxHashMap::default();
+    let mut shared = FxHashSet::default();
+    for Discovered { stack, .. } in stacks {
+        for file in &stack.files {
+            let first = *combinations.entry(file).or_insert(&stack.files);
+            if first != stack.files || directories.contains(path::folder(file)) {
+                shared.insert(file.clone());
+            }
+        }
+    }
+    shared
+}
+
+/// Returns the absolute paths of the submodules that are not fetched.
+fn submodules(world: &World) -> Vec<PathBuf> {
+    let text = world.tree.text(".gitmodules").unwrap_or_default();
+    let entries = text.lines().filter_map(|it| it.split_once('='));
+    let paths = entries.filter(|(key, _)| key.trim() == "path");
+    let paths = paths.map(|(_, path)| path::join("", path.trim().trim_matches('"')));
+    paths.filter(|it| !world.has_folder(it)).map(|it| world.tree.path(&it)).collect()
+}
+
+/// Returns the absolute paths of the missing files of a stack that a script or the instructions create.
+fn created_files(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<PathBuf> {
+    let directory = stack.files.first().map_or("", |it| path::folder(it));
+    let stack_files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
+    let named = stack_files.flat_map(|it| &it.files).map(|it| path::join(directory, it));
+    let missing = named.filter(|it| !world.tree.has(it) && !world.has_folder(it));
+    let created = missing.filter_map(|file| {
+        let outermost = path::ancestors(&file).into_iter().rfind(|it| !world.has_folder(it))?;
+        [file, outermost].into_iter().find(|it| scripts.iter().any(|script| creates(script, it)))
+    });
+    created.map(|it| world.tree.path(&it)).collect()
+}
+
+/// Returns whether a line of a script has the last part of a path, and a sign that it creates files.
+fn creates(script: &Script, path: &str) -> bool {
+    let name = path::name(path);
+    let is_name = |it: char| it.is_alphanumeric() || "._-".contains(it);
+    let mut lines = script.text.lines().filter(|it| !name.is_empty() && it.contains(name));
+    lines.any(|line| {
+        let is_whole = |start: &usize| {
+            let after = line[start + name.len()..].trim_start_matches(".git");
+            !line[..*start].ends_with(is_name) && !after.starts_with(is_name)
+        };
+        let mut starts = line.match_indices(name).map(|(start, _)| start).filter(is_whole);
+        starts.any(|start| {
+            let before = &line[..start];
+            let mut words = before.split(|it: char| !it.is_ascii_alphabetic());
+            // `docker secret create NAME FILE` reads the file.
+            let is_docker = before.contains("secret create") || before.contains("config create");
+            before.trim_start_matches(['>', ' ']).contains('>')
+                || !is_docker && words.any(|it| CREATORS.iter().any(|w| it.eq_ignore_ascii_case(w)))
+        })
+    })
+}

@@ -1,0 +1,59 @@
+//! Corrections for amounts of memory and numbers of CPUs, such as those in the notation of Kubernetes.
+
+use crate::diagnostic::Fix;
+use crate::edit::Patch;
+use crate::rule::Findings;
+use crate::rules::words::change_to;
+use crate::source::Span;
+
+/// Returns the fix that replaces the value `written` with `meant`.
+pub(super) fn fix(
+    span: Span,
+    written: &str,
+    meant: Option<String>,
+    found: &Findings,
+) -> Option<Fix> {
+    let meant = meant?;
+    // The span may be only a part of the value.
+    let text = found.whole_text(span);
+    let start = (span.start().saturating_sub(written.len())..=span.start() + 1)
+        .find(|it| text.get(*it..).is_some_and(|it| it.starts_with(written)))?;
+    let quote = usize::from(text[..start].ends_with(['"', '\'']));
+    let site = found.site(Span::new(span.source, start - quote, start + written.len() + quote))?;
+    Patch::risky(site.replace(&meant), change_to(Some(&meant)))
+}
+
+/// Returns the amount of memory that a value such as `512Mi`, `1,5G` or `2 gigs` means.
+pub(super) fn size(text: &str) -> Option<String> {
+    let (number, unit) = split(text)?;
+    let unit = match unit.as_str() {
+        "k" | "ki" | "kb" | "kilobytes" => 'K',
+        "m" | "mi" | "mb" | "mo" | "meg" | "megs" | "megabytes" => 'M',
+        "g" | "gi" | "gb" | "go" | "gig" | "gigs" | "gigabytes" => 'G',
+        _ => return None,
+    };
+    Some(format!("{number}{unit}"))
+}
+
+/// Returns the number of CPUs that a value such as `500m`, `0,5` or `2 cores` means.
+pub(super) fn cpus(text: &str) -> Option<String> {
+    let (number, unit) = split(text)?;
+    let divisor = match unit.as_str() {
+        "" | "cpu" | "cpus" | "core" | "cores" => 1.0,
+        "m" => 1000.0,
+        "%" => 100.0,
+        _ => return None,
+    };
+    Some((number / divisor).to_string())
+}
+
+/// Splits a value into its number and its unit in lower case.
+fn split(text: &str) -> Option<(f64, String)> {
+    let unit = text.trim_start_matches(|it: char| it.is_ascii_digit() || ".,".contains(it));
+    let number = &text[..text.len() - unit.len()];
+    // The comma in `1,024` may separate thousands.
+    if number.split_once(',').is_some_and(|(_, digits)| digits.len() > 2) {
+        return None;
+    }
+    Some((number.replace(',', ".").parse().ok()?, unit.trim().to_ascii_lowercase()))
+}

@@ -1,0 +1,108 @@
+//! Properties that hold for every fixture of the rules.
+
+use std::collections::BTreeSet;
+
+use swarm_plan::diagnostic::{Safety, Severity};
+use swarm_plan::source::{SourceId, Span};
+use swarm_plan::stack::unknown::{Elsewhere, Partial, Unknown};
+use swarm_plan::stack::{Stack, config_verdict};
+use swarm_plan::yaml::{self, Node, Value};
+
+use crate::support::{Case, Dice, rule_fixtures};
+
+/// Returns the rules that report an error or offer a safe fix.
+fn certain(case: &Case) -> BTreeSet<(&'static str, &'static str)> {
+    let mut found = BTreeSet::new();
+    for finding in case.check().analysis.diagnostics {
+        if finding.severity == Severity::Error {
+            found.insert(("error", finding.rule));
+        }
+        if finding.fix.is_some_and(|it| it.safety == Safety::Safe) {
+            found.insert(("safe fix", finding.rule));
+        }
+    }
+    found
+}
+
+fn with_unknown(case: &Case, unknown: Unknown) -> Case {
+    Case { environment: case.environment.clone().with_unknown(unknown), ..case.clone() }
+}
+
+/// Collects the spans of the values that a variable can replace.
+fn scalars(node: &Node, spans: &mut BTreeSet<Span>) {
+    match &node.value {
+        Value::Map(map) => {
+            let entries = map.entries.iter().filter(|it| it.key.text != "version");
+            entries.for_each(|it| scalars(&it.node, spans));
+        }
+        Value::List(items) => items.iter().for_each(|it| scalars(it, spans)),
+        Value::Null => {}
+        _ => {
+            spans.insert(node.span());
+        }
+    }
+}
+
+#[test]
+fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
+    let mut dice = Dice::new(35);
+    let (mut failures, mut count) = (BTreeSet::new(), 0);
+    for path in rule_fixtures() {
+        let case = Case::fixture(&path);
+        let stack = case.check().analysis.stack;
+        if case.files.is_empty() || config_verdict(&stack.problems).is_some() {
+            continue;
+        }
+        let before = certain(&case);
+        let open = Unknown { variables: true, ..Unknown::default() };
+        let files = Elsewhere { repository: None, created: vec!["/".into()] };
+        let partial = Some(Partial::MissingFile("base.yml".to_owned()));
+        let mut without_files = with_unknown(&case, Unknown { files, ..open.clone() });
+        without_files.beside.clear();
+        let mut variants = vec![
+            ("files".to_owned(), without_files),
+            ("name".to_owned(), with_unknown(&case, Unknown { name: true, ..open.clone() })),
+            ("base".to_owned(), with_unknown(&case, Unknown { partial, ..open.clone() })),
+        ];
+        let text = &case.files[0].1;
+        let mut spans = BTreeSet::new();
+        scalars(&yaml::parse(SourceId::default(), text).root, &mut spans);
+        let is_plain = |it: &Span| !text[it.range()].contains(['\n', '&', '*', '|', '>']);
+        let mut spans: Vec<_> = spans.into_iter().filter(is_plain).collect();
+        for _ in 0..spans.len().min(6) {
+            let span = spans.swap_remove(dice.index(spans.len()));
+            let mut variant = with_unknown(&case, open.clone());
+            variant.files[0].1.replace_range(span.range(), "\"${UNKNOWN}\"");
+            let line = text[..span.start()].matches('\n').count() + 1;
+            variants.push((format!("line {line}"), variant));
+        }
+        for (input, variant) in variants {
+            count += 1;
+            for (kind, rule) in certain(&variant).difference(&before) {
+                let name = path.file_name().unwrap().display();
+                failures.insert(format!("{kind} {rule}: {name}, {input}\n"));
+            }
+        }
+    }
+    assert!(count > 1000, "{count}");
+    assert!(failures.is_empty(), "{}", String::from_iter(failures));
+}
+
+#[test]
+fn a_stack_that_loads_still_loads_after_its_fixes() {
+    let loads =
+        |stack: &Stack| config_verdict(stack.problems.iter().chain(&stack.incomplete)).is_none();
+    let mut count = 0;
+    for path in rule_fixtures() {
+        let case = Case::fixture(&path).all_rules();
+        if !loads(&case.check().analysis.stack) {
+            continue;
+        }
+        for most in [Safety::Safe, Safety::Unsafe] {
+            let fixed = case.fix(most);
+            count += fixed.applied.len();
+            assert!(loads(&fixed.analysis.stack), "{}: {:?}", path.display(), fixed.applied);
+        }
+    }
+    assert!(count > 100, "{count}");
+}

@@ -1,0 +1,226 @@
+//! `check` without arguments in repositories that do not show all inputs of their deploy.
+
+use std::fs;
+use std::process::Command;
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+const DEPLOY: (&str, &str) = ("deploy.sh", "docker stack deploy -c stack.yml shop\n");
+
+struct Repository(TempDir);
+
+impl Repository {
+    fn new(files: &[(&str, &str)]) -> Self {
+        let repository = Self(tempfile::tempdir().unwrap());
+        for (name, text) in files {
+            repository.write(name, text);
+        }
+        repository.git(&["init", "-q"]);
+        repository.git(&["add", "-f", "."]);
+        repository
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        let path = self.0.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
+    }
+
+    fn git(&self, args: &[&str]) {
+        let status = Command::new("git").args(args).current_dir(self.0.path()).status();
+        assert!(status.unwrap().success());
+    }
+
+    fn run(&self, args: &str) -> String {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        command.args(args.split(' ')).current_dir(self.0.path()).env_clear();
+        let output = command.env("PATH", std::env::var_os("PATH").unwrap()).output().unwrap();
+        String::from_utf8(output.stdout).unwrap()
+    }
+
+    fn list(&self, args: &str, field: &str) -> Vec<Value> {
+        let report: Value =
+            serde_json::from_str(&self.run(&format!("{args} --format json"))).unwrap();
+        report[field].as_array().unwrap().clone()
+    }
+
+    /// Returns the rules of the findings with this severity.
+    fn rules(&self, args: &str, severity: &str) -> Vec<String> {
+        let findings = self.list(args, "findings").into_iter();
+        let findings = findings.filter(|it| it["severity"] == severity);
+        findings.map(|it| it["rule"].as_str().unwrap().to_owned()).collect()
+    }
+
+    fn errors(&self) -> Vec<String> {
+        self.rules("check", "error")
+    }
+
+    /// Returns the files of each stack, joined with `+`.
+    fn stacks(&self) -> Vec<String> {
+        let files = |stack: &Value| serde_json::from_value::<Vec<String>>(stack["files"].clone());
+        self.list("check", "stacks").iter().map(|it| files(it).unwrap().join("+")).collect()
+    }
+}
+
+fn stack(rest: &str) -> String {
+    format!("services:\n  web:\n    image: example/web:1.4\n{rest}")
+}
+
+#[test]
+fn variables_are_unknown_unless_the_user_says_otherwise() {
+    let text = "services:\n  web:\n    image: ${IMAGE}\n    user: ${OWNER?}\n    networks: [back]\n    \
+                deploy: {replicas: '${COPIES}'}\nnetworks:\n  back: {name: '${PROJECT}_back'}\n";
+    let repository = Repository::new(&[DEPLOY, ("stack.yml", text)]);
+    assert!(repository.errors().is_empty());
+    assert!(!repository.rules("check", "warning").contains(&"unset-variable".to_owned()));
+    for args in ["check --strict", "check stack.yml"] {
+        assert!(repository.rules(args, "error").contains(&"variable-type".to_owned()), "{args}");
+    }
+    repository.run("init");
+    assert!(repository.errors().is_empty());
+    let settings = fs::read_to_string(repository.0.path().join("swarm-plan.toml")).unwrap();
+    assert!(
+        settings.contains(r#"# given = ["COPIES", "IMAGE", "OWNER", "PROJECT"]"#),
+        "{settings}"
+    );
+}
+
+#[test]
+fn an_unknown_value_is_shown_as_its_variable() {
+    let new = "services:\n  web:\n    image: example/web:${TAG}\n    hostname: web.${DOMAIN}\n";
+    let settings = ("swarm-plan.toml", "given = [\"TAG\", \"DOMAIN\"]\n");
+    let repository = Repository::new(&[("old.yml", &stack("")), ("new.yml", new), settings]);
+    let report = repository.run("diff old.yml new.yml");
+    assert!(report.contains("${TAG}") && report.contains("web.${DOMAIN}"), "{report}");
+}
+
+#[test]
+fn a_label_with_an_unset_value_still_defines_its_middleware() {
+    let labels = "    deploy:\n      labels:\n        - traefik.enable=true\n        \
+                  - traefik.http.routers.web.middlewares=staff\n        \
+                  - traefik.http.middlewares.staff.basicauth.users=${LOGINS}\n  \
+                  proxy:\n    image: traefik:v3.6.4\n    command: [--providers.swarm=true]\n";
+    let repository = Repository::new(&[("stack.yml", &stack(labels))]);
+    assert!(
+        !repository.run("check stack.yml --format short").contains("traefik-reference-unknown")
+    );
+}
+
+#[test]
+fn an_undeclared_network_fails_unless_another_file_may_declare_it() {
+    let repository = Repository::new(&[("stack.yml", &stack("    networks: [back]\n"))]);
+    assert_eq!(repository.errors(), ["undefined-network"]);
+    repository.write("db/stack.yml", &stack("networks:\n  back:\n"));
+    assert!(repository.errors().is_empty());
+    assert!(repository.rules("check", "warning").contains(&"undefined-network".to_owned()));
+    repository.write(DEPLOY.0, DEPLOY.1);
+    assert_eq!(repository.errors(), ["undefined-network"]);
+}
+
+#[test]
+fn anchors_may_come_from_another_file() {
+    let text = stack("    logging: *logging\n");
+    let repository = Repository::new(&[("stack.yml", &text)]);
+    assert_eq!(repository.errors(), ["yaml-syntax"]);
+    repository.write("anchors.yml", "x-logging: &logging\n  driver: local\n");
+    assert!(repository.errors().is_empty());
+}
+
+#[test]
+fn marks_that_a_script_replaces_are_unknown() {
+    for (mark, script) in [
+        ("{{domain}}", "sed -i \"s/{{domain}}/$1/g\" stack.yml\n"),
+        ("{{ domain }}", "j2 stack.yml -o stack.yml\n"),
+    ] {
+        let text = stack(&format!("    hostname: web.{mark}\n"));
+        let repository = Repository::new(&[DEPLOY, ("stack.yml", &text)]);
+        assert_eq!(repository.errors(), ["invalid-template"]);
+        repository.write("prepare.sh", script);
+        assert!(repository.errors().is_empty(), "{script}");
+    }
+}
+
+#[test]
+fn a_missing_file_is_an_error_only_if_it_should_be_here() {
+    let text = |path: &str| stack(&format!("    configs: [a]\nconfigs:\n  a: {{file: {path}}}\n"));
+    for (path, evidence) in [
+        ("/opt/shop/rules.yml", ("README.md", "")),
+        ("lib/rules.yml", (".gitmodules", "[submodule \"lib\"]\n\tpath = lib\n")),
+        ("rules.yml", ("setup.sh", "openssl rand -out rules.yml 32\n")),
+    ] {
+        let repository = Repository::new(&[DEPLOY, ("stack.yml", &text(path)), evidence]);
+        assert!(repository.errors().is_empty(), "{path}");
+        repository.write("stack.yml", &text("other.yml"));
+        assert_eq!(repository.errors(), ["missing-file"]);
+    }
+}
+
+#[test]
+fn a_guessed_name_is_never_too_long() {
+    let path = format!("{}/stack.yml", "a".repeat(62));
+    assert!(Repository::new(&[(&path, &stack(""))]).errors().is_empty());
+}
+
+#[test]
+fn a_file_of_the_same_name_is_not_the_base() {
+    let overlay = "version: '3.9'\nservices:\n  web:\n    deploy: {replicas: 2}\n";
+    let repository = Repository::new(&[
+        ("a/Makefile", "up:\n\tdocker stack deploy -c stack.yml -c ours.yml a\n"),
+        ("a/ours.yml", overlay),
+        ("b/stack.yml", &stack("")),
+    ]);
+    assert_eq!(repository.stacks(), ["b/stack.yml"]);
+    assert!(!repository.run("check --fix --diff").contains("-version"));
+    repository.write(".gitignore", "a/stack.yml\n");
+    repository.write("a/stack.yml", &stack(""));
+    repository.git(&["add", "-f", "."]);
+    assert_eq!(repository.stacks(), ["a/stack.yml+a/ours.yml", "b/stack.yml"]);
+}
+
+#[test]
+fn a_committed_stack_counts_although_git_would_ignore_it() {
+    let repository = Repository::new(&[("stack.yml", &stack("")), (".gitignore", "*.yml\n")]);
+    repository.write("scratch/stack.yml", &stack(""));
+    assert_eq!(repository.stacks(), ["stack.yml"]);
+}
+
+#[test]
+fn an_unknown_env_file_is_not_any_file_of_the_directory() {
+    let script = ("deploy.sh", "set -a\n. \"$SETTINGS\"\ndocker stack deploy -c stack.yml shop\n");
+    let repository = Repository::new(&[script, ("stack.yml", &stack("")), ("notes.txt", "A=1\n")]);
+    let stacks = repository.list("check", "stacks");
+    assert_eq!((stacks.len(), &stacks[0]["env_files"]), (1, &Value::Array(Vec::new())));
+}
+
+#[test]
+fn a_variable_in_a_path_does_not_select_the_development_file() {
+    let repository = Repository::new(&[
+        ("ship.sh", "docker stack deploy -c \"compose.$1.yml\" shop\n"),
+        ("compose.local.yml", "services:\n  web:\n    build: .\n"),
+        ("compose.prod.yml", &stack("")),
+    ]);
+    assert_eq!(repository.stacks(), ["compose.prod.yml"]);
+}
+
+#[test]
+fn a_deployed_file_is_checked_whatever_it_contains() {
+    let large = stack("    networks: [back]\n") + &"# a generated line\n".repeat(60_000);
+    for text in
+        ["", "service:\n  web: {}\n", "services:\n  web:\n\thostname: '{{.Node.ID}}'\n", &large]
+    {
+        let script = ("deploy.sh", "docker stack deploy -c prod/web.yml shop\n");
+        let repository =
+            Repository::new(&[script, ("prod/web.yml", text), ("lab/web.yml", &stack(""))]);
+        assert_eq!(repository.stacks(), ["prod/web.yml"]);
+        assert!(!repository.errors().is_empty());
+    }
+}
+
+#[test]
+fn an_inventory_is_not_a_stack() {
+    let nodes = "nodes:\n  m1: {role: manager}\nnetworks:\n  front: {driver: overlay}\n\
+                 services:\n  agent: {image: 'agent:2', mode: global}\n";
+    let repository = Repository::new(&[DEPLOY, ("stack.yml", &stack("")), ("nodes.yml", nodes)]);
+    assert_eq!(repository.stacks(), ["stack.yml"]);
+}
