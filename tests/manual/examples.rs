@@ -105,11 +105,11 @@ pub fn run_page(path: &Path, directory: &Path, docker_host: &str) -> Vec<String>
         }
     }
     if !updates.is_empty() {
-        let mut updated = page.clone();
+        let mut text = page.clone();
         for (shown, printed) in updates.into_iter().rev() {
-            updated.replace_range(shown, &printed);
+            text.replace_range(shown, &printed);
         }
-        fs::write(path, updated).unwrap();
+        fs::write(path, text).unwrap();
     }
     failures
 }
