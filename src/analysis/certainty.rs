@@ -14,13 +14,21 @@ use crate::suppression::Directive;
 /// Rules that read a field without pointing at it, by the keys that lead to the field from a service.
 /// If the field is unknown, they report nothing about that service. A name that ends with `-` is a prefix.
 const READERS: &[(&[&str], &[&str])] = &[
+    (&["command"], &["traefik-without-"]),
+    (&["credential_spec"], &["invalid-credential-spec"]),
     (&["deploy", "placement"], &["single-writer-", "local-volume-", "host-port-"]),
     (&["deploy", "replicas"], &["single-replica", "stop-first-gap"]),
+    (&["deploy", "resources", "reservations", "generic_resources"], &["unplaceable-task"]),
     (&["env_file"], &["database-never-starts"]),
     (&["healthcheck", "disable"], &["healthcheck-", "service-without-healthcheck"]),
     (&["ports", "[]", "published"], &["random-published-port"]),
     (&["read_only"], &["not-read-only"]),
+    (&["ulimits"], &["ulimit-soft-above-hard"]),
+    (&["volumes"], &["traefik-without-docker"]),
 ];
+
+/// Rules that read all `driver_opts` of a volume together.
+const OPTION_READERS: &[&str] = &["volume-options-refused"];
 
 /// Rules that can judge the known part of a value, such as the directory in `${DATA}/shop`.
 const READ_KNOWN_PART: &[&str] = &["bind-mount-unpinned"];
@@ -53,8 +61,10 @@ pub(super) struct Uncertainty<'a> {
     sources: &'a Sources,
     /// The uses of variables with an unknown or assumed value, sorted by the span of their strings.
     uses: Vec<&'a VariableUse>,
-    /// The rules of [`READERS`] that cannot judge a service.
-    blind: FxHashSet<(&'a str, &'static str)>,
+    /// For rules of [`READERS`], the services that they cannot judge.
+    blind: FxHashMap<&'static str, FxHashSet<&'a str>>,
+    /// The declarations of the volumes with an unknown value.
+    unknown_volumes: Vec<Span>,
     /// The spans of the problems from the loader and the converter, and whether each file has the
     /// problem by itself, before the files are merged.
     problems: FxHashMap<Span, bool>,
@@ -67,21 +77,29 @@ impl<'a> Uncertainty<'a> {
             .filter(|it| stack.is_unknown(it.place.span) || stack.unknown.variables && is_open(it))
             .collect();
         uses.sort_by_key(|it| it.place.span);
-        let mut blind = FxHashSet::default();
+        let mut blind: FxHashMap<_, FxHashSet<_>> = FxHashMap::default();
+        let mut volume_names = FxHashSet::default();
         for variable in stack.unknown_uses() {
-            let [section, service, field @ ..] = variable.path.as_slice() else { continue };
+            let [section, name, field @ ..] = variable.path.as_slice() else { continue };
             for (keys, readers) in READERS {
                 if section == "services" && field.get(..keys.len()).is_some_and(|it| it == *keys) {
-                    blind.extend(readers.iter().map(|it| (service.as_str(), *it)));
+                    for reader in *readers {
+                        blind.entry(*reader).or_default().insert(name.as_str());
+                    }
                 }
             }
+            if section == "volumes" {
+                volume_names.insert(name);
+            }
         }
+        let volumes = stack.volumes.iter().filter(|it| volume_names.contains(&it.name.value));
+        let unknown_volumes = volumes.flat_map(|it| [it.name.span(), it.place.span]).collect();
         let mut problems = FxHashMap::default();
         for problem in &stack.problems {
             let is_of_file = problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image);
             *problems.entry(problem.span).or_default() |= is_of_file;
         }
-        Self { stack, sources, uses, blind, problems }
+        Self { stack, sources, uses, blind, unknown_volumes, problems }
     }
 
     /// Removes unfounded findings, lowers likely errors to warnings, and removes fixes that could be wrong.
@@ -130,7 +148,7 @@ impl<'a> Uncertainty<'a> {
         let names = |rule: &str| directive.names.iter().any(|it| is_named(&it.id, rule));
         stack.unknown.partial.is_some()
             || stack.given.iter().any(covers)
-            || self.blind.iter().any(|(_, rule)| names(rule))
+            || self.blind.keys().any(|it| names(it))
             || !stack.files_elsewhere.is_empty()
                 && (names("missing-file") || names("env-file-missing"))
     }
@@ -163,9 +181,9 @@ impl<'a> Uncertainty<'a> {
     }
 
     fn depends_on_unknown(&self, rule: &Rule, span: Span, service: Option<&str>) -> bool {
-        let mut readers = READERS.iter().flat_map(|(_, readers)| readers.iter());
-        if let Some(service) = service.filter(|_| !self.blind.is_empty())
-            && readers.any(|it| is_named(rule.id, it) && self.blind.contains(&(service, *it)))
+        let mut readers = self.blind.iter().filter(|(reader, _)| is_named(rule.id, reader));
+        if readers.any(|(_, services)| service.is_none_or(|it| services.contains(it)))
+            || OPTION_READERS.contains(&rule.id) && self.is_in_unknown_volume(span)
         {
             return true;
         }
@@ -175,6 +193,12 @@ impl<'a> Uncertainty<'a> {
             && !self.problems.contains_key(&span)
             && !READ_KNOWN_PART.contains(&rule.id)
             && self.uses_at(span).any(|it| !is_image(it))
+    }
+
+    fn is_in_unknown_volume(&self, span: Span) -> bool {
+        self.unknown_volumes.iter().any(|it| {
+            it.source == span.source && it.start() <= span.start() && span.end() <= it.end()
+        })
     }
 
     /// Returns whether a finding is on a line that a script rewrites. A secret there leaks all the same.

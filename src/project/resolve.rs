@@ -238,6 +238,10 @@ impl Resolver<'_, '_> {
         if let Some(missing) = &reading.missing {
             return Some(Partial::MissingFile(placeholder::shown(missing)));
         }
+        if !reading.values.is_empty() && self.lacks_images(&reading.files) {
+            let reason = format!("a variable in `{}` selects the file", self.deploy.path);
+            return Some(Partial::Unread(reason));
+        }
         (reading.is_printed && self.lacks_images(&reading.files)).then(|| {
             Partial::Unread(format!("`{}` generates the file that it deploys", self.deploy.path))
         })

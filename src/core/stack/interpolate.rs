@@ -184,6 +184,8 @@ impl Interpolation<'_> {
             (None, _) => Value::Text(text),
             // Without a node, rules would take the default of 1 for a fact.
             (Some(Cast::Integer), Some(&"replicas")) => Value::Int(1),
+            // The schema allows no empty limit.
+            (Some(Cast::Integer), _) if path.get(2) == Some(&"ulimits") => Value::Int(1),
             // An external object needs no further keys.
             (Some(Cast::Boolean), Some(&"external")) => Value::Bool(true),
             (Some(_), _) => Value::Null,

@@ -41,7 +41,12 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
     let networks = Places::of(stack.networks.iter().map(|it| (it, it.value.name.as_ref())), false);
     for spec in specs.networks.values() {
         for refusal in validate::network(spec) {
-            if is_from_guessed_name(stack, &refusal, &spec.name, &spec.labels) {
+            let refused = match &refusal.reason {
+                Refused::Subnet { subnet, .. } | Refused::Address { subnet, .. } => subnet,
+                _ => &spec.name,
+            };
+            let is_unknown = !stack.given.is_empty() && refused.contains("${");
+            if is_unknown || is_from_guessed_name(stack, &refusal, &spec.name, &spec.labels) {
                 continue;
             }
             let at = networks.find(&spec.name, &spec.labels);

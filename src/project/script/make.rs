@@ -191,7 +191,10 @@ impl<'s> Scope<'s, '_> {
         for name in exported {
             let is_specific = self.specific.iter().any(|it| it.values.contains_key(name));
             let is_included = self.included.as_ref().is_none_or(|it| it.contains(name));
-            let is_conditional = layers.iter().any(|it| it.conditional.contains(name));
+            // The environment overrides a value that is set with `?=`.
+            let is_conditional = layers
+                .iter()
+                .any(|it| it.conditional.contains(name) || it.defaulted.contains(name));
             let is_set = layers.iter().any(|it| it.values.contains_key(name));
             if is_conditional || !is_set || is_included && !is_specific {
                 self.state.given.insert(name.clone());

@@ -44,7 +44,7 @@ pub(super) fn cpus(text: &str) -> Option<String> {
         "%" => 100.0,
         _ => return None,
     };
-    Some((number / divisor).to_string())
+    Some((number / divisor).to_string()).filter(|it| crate::value::cpus::read(it).is_ok())
 }
 
 /// Splits a value into its number and its unit in lower case.
