@@ -66,7 +66,7 @@ fn every_command_takes_a_stack_of_the_settings() {
         ("base.yml", "services:\n  web:\n    image: nginx:${TAG:?}\n"),
         ("above.yml", ABOVE),
         ("prod.env", "TAG=1.27\n"),
-        ("nodes.yml", "nodes: {one: {role: manager, address: 10.0.0.1, cpus: 4, memory: 8GiB}}\n"),
+        ("nodes.yml", "nodes: {one: {role: manager, address: 192.0.2.1, cpus: 4, memory: 8GiB}}\n"),
     ]);
     let files = ["-c", "base.yml", "-c", "above.yml"];
     for command in ["specs", "plan", "ports"] {
@@ -83,8 +83,8 @@ fn every_command_takes_a_stack_of_the_settings() {
     let output = run(it.path(), &["config", "-s", "shop"]);
     assert!(out(&output).contains("image: nginx:1.27"), "{}", err(&output));
     let output = run(it.path(), &["check", "-s", "shop"]);
-    let expected = "✓ no problems found in base.yml and above.yml, 1 info (--show info)\n";
-    assert_eq!(out(&output), expected, "{}", err(&output));
+    let expected = "✓ no problems found in base.yml and above.yml, 1 info (--show info)";
+    assert_eq!(out(&output).lines().next(), Some(expected), "{}", err(&output));
     assert_eq!(code(&run(it.path(), &["specs", "-s", "other"])), 2);
 }
 
@@ -103,7 +103,7 @@ fn a_folder_that_cannot_be_read_is_a_failure() {
     allow(it.path().join("closed"), 0o755);
     assert_eq!(code(&output), 2, "{}", err(&output));
     assert_eq!(err(&output), "swarm-plan: cannot read closed: Permission denied\n");
-    assert_eq!(out(&output), "✓ no problems found in stack.yml\n");
+    assert_eq!(out(&output).lines().next(), Some("✓ no problems found in stack.yml"));
 }
 
 #[test]

@@ -15,6 +15,7 @@ use crate::suppression::Directive;
 /// If the field is unknown, they report nothing about that service. A name that ends with `-` is a prefix.
 const READERS: &[(&[&str], &[&str])] = &[
     (&["command"], &["traefik-without-"]),
+    (&["configs", "[]", "mode"], &["script-not-executable"]),
     (&["credential_spec"], &["invalid-credential-spec"]),
     (&["deploy", "placement"], &["single-writer-", "local-volume-", "host-port-"]),
     (&["deploy", "replicas"], &["single-replica", "stop-first-gap"]),
@@ -23,6 +24,7 @@ const READERS: &[(&[&str], &[&str])] = &[
     (&["healthcheck", "disable"], &["healthcheck-", "service-without-healthcheck"]),
     (&["ports", "[]", "published"], &["random-published-port"]),
     (&["read_only"], &["not-read-only"]),
+    (&["secrets", "[]", "mode"], &["script-not-executable"]),
     (&["ulimits"], &["ulimit-soft-above-hard"]),
     (&["volumes"], &["traefik-without-docker"]),
 ];

@@ -8,7 +8,7 @@ use swarm_plan::stack::unknown::{Elsewhere, Partial, Unknown};
 use swarm_plan::stack::{Stack, config_verdict};
 use swarm_plan::yaml::{self, Node, Value};
 
-use crate::support::{Case, Dice, rule_fixtures};
+use crate::support::{Case, Dice, number, rule_fixtures};
 
 /// Returns the rules that report an error or offer a safe fix.
 fn certain(case: &Case) -> BTreeSet<(&'static str, &'static str)> {
@@ -69,7 +69,7 @@ fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
         scalars(&yaml::parse(SourceId::default(), text).root, &mut spans);
         let is_plain = |it: &Span| !text[it.range()].contains(['\n', '&', '*', '|', '>']);
         let mut spans: Vec<_> = spans.into_iter().filter(is_plain).collect();
-        for _ in 0..spans.len().min(6) {
+        for _ in 0..spans.len().min(number("SAMPLES").unwrap_or(6)) {
             let span = spans.swap_remove(dice.index(spans.len()));
             let mut variant = with_unknown(&case, open.clone());
             variant.files[0].1.replace_range(span.range(), "\"${UNKNOWN}\"");

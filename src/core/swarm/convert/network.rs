@@ -56,6 +56,11 @@ impl Converter<'_> {
             let written = owned(value.as_ref());
             let subnet = match self.stack.release {
                 Release::V28 => written,
+                Release::V29
+                    if value.as_ref().is_some_and(|it| self.stack.is_unknown(it.span())) =>
+                {
+                    written
+                }
                 // What is none becomes nothing.
                 Release::V29 => validate::subnet(&written).unwrap_or_default(),
             };
