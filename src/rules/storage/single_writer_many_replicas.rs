@@ -72,9 +72,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let patch = at.filter(|it| is_sure && !it.place.is_interpolated());
         Patch::risky(patch.and_then(|it| found.site(it.span())?.write("1")), "run 1 replica")
     } else if is_apart {
-        let path = ["deploy", "placement", "max_replicas_per_node"];
+        let keys = ["deploy", "placement", "max_replicas_per_node"];
         let site = found.site(service.name.span());
-        let patch = site.and_then(|it| it.insert(&path, New::Inline("1".to_owned())));
+        let patch = site.and_then(|it| it.insert(&keys, New::Inline("1".to_owned())));
         Patch::risky(patch, "run at most 1 replica on each node")
     } else {
         None
