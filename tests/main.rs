@@ -54,6 +54,7 @@ mod suppression;
 mod swarm;
 mod tools;
 mod unused;
+mod verdicts;
 mod watch;
 mod wording;
 mod yaml;

@@ -78,8 +78,17 @@ pub(crate) fn related_stacks(
             let others = traits.iter().zip(&stacks).zip(&places);
             let neighbors = others.filter_map(|((other, stack), index)| {
                 let tie = own.home.tie(other.home);
-                let is_other = !std::ptr::eq(own, other) && !own.is_variant_of(other, tie);
-                is_other.then(|| (*index, Neighbor { stack: Arc::clone(stack), tie }))
+                let stack = if std::ptr::eq(own, other) {
+                    return None;
+                } else if !own.is_variant_of(other, tie) {
+                    Arc::clone(stack)
+                } else if own.is_copy_of(other) {
+                    // Variables tell copies apart, so only the names of their services are certain.
+                    Arc::new(stack.names_only())
+                } else {
+                    return None;
+                };
+                Some((*index, Neighbor { stack, tie }))
             });
             found[*at] = neighbors.collect();
         }
@@ -162,15 +171,28 @@ impl<'a> Traits<'a> {
     fn is_variant_of(&self, other: &Self, tie: Tie) -> bool {
         let (home, others) = (self.home, other.home);
         let has_name = !home.name.is_empty() && home.name == others.name;
-        let are_apart = !self.environments.is_empty()
-            && !other.environments.is_empty()
-            && self.environments.is_disjoint(&other.environments);
         let is_same_path = self.words != other.words && self.own_words == other.own_words;
         has_name
             || home.files.iter().any(|it| others.files.contains(it))
-            || are_apart
+            || self.is_apart_from(other)
             || is_same_path
             || self.is_like(other, tie)
+    }
+
+    /// Whether the stacks are for different environments.
+    fn is_apart_from(&self, other: &Self) -> bool {
+        !self.environments.is_empty()
+            && !other.environments.is_empty()
+            && self.environments.is_disjoint(&other.environments)
+    }
+
+    /// Whether one script deploys both stacks under different names to the same environment.
+    fn is_copy_of(&self, other: &Self) -> bool {
+        let (home, others) = (self.home, other.home);
+        home.by.is_some()
+            && home.by == others.by
+            && home.name != others.name
+            && self.environments == other.environments
     }
 
     /// Whether the services are so alike that the stacks are most likely one. Stacks with the same nodes are only if

@@ -9,6 +9,7 @@
 )]
 
 mod placement;
+mod repository;
 
 use std::fmt::Write;
 use std::path::Path;

@@ -48,7 +48,13 @@ impl Done {
         let knows_nodes = inputs.cluster.as_ref().is_some_and(|it| !it.nodes.is_empty());
         let not_checked = inputs.not_checked(&it.stack, &sources, knows_nodes);
         make_names_relative(&mut sources);
-        let (diagnostics, silenced) = (it.diagnostics, it.silenced);
+        let (mut diagnostics, silenced) = (it.diagnostics, it.silenced);
+        // An exported stack has no file in which the user could look up a line.
+        for finding in diagnostics.iter_mut().filter(|_| inputs.deploy.exported.is_some()) {
+            if let Some(service) = finding.service.clone() {
+                finding.note(format!("This is the running service `{}_{service}`.", inputs.name));
+            }
+        }
         let done = Self {
             about: inputs.deploy.about(),
             tool: inputs.deploy.method.tool(),

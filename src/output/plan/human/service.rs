@@ -30,10 +30,16 @@ pub(super) fn write(plan: &Plan, whole: bool, page: &mut Page) -> io::Result<()>
     page.blank()?;
     if !rows.is_empty() {
         let update = column(plan);
-        let tables = (1..=NODES).rev().map(|nodes| table(&rows, update, nodes));
+        let tables = (2..=NODES).rev().map(|nodes| table(&rows, update, nodes));
         let fits = |it: &Table| page.width >= WIDTH && it.width() <= page.width;
         if let Some(table) = tables.into_iter().find(fits) {
             page.table(&table)?;
+        } else if let Some([placement, failures]) =
+            Some(split(table(&rows, update, NODES))).filter(|it| it.iter().all(fits))
+        {
+            page.table(&placement)?;
+            page.blank()?;
+            page.table(&failures)?;
         } else {
             if !whole && rows.len() > BLOCKS {
                 rows.retain(|it| it.is_bad);
@@ -70,6 +76,17 @@ fn table(rows: &[Row], update: &str, nodes: usize) -> Table {
         table.rows.push(row);
     }
     table
+}
+
+/// Moves the last column to a second table, which makes room for the names of the nodes.
+fn split(mut placement: Table) -> [Table; 2] {
+    let mut failures = Table::new(&["SERVICE", "IF ONE NODE FAILS"], &[]);
+    placement.heads.pop();
+    for row in &mut placement.rows {
+        let last = row.pop();
+        failures.rows.push(row.first().cloned().into_iter().chain(last).collect());
+    }
+    [placement, failures]
 }
 
 /// Such as `w1 ×2, w2, w3 and 4 more`.

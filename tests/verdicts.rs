@@ -1,0 +1,231 @@
+//! All commands judge the same deploy, and none shows a green tick for a change that breaks.
+
+use std::fs;
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+use crate::support::Folder;
+
+const NODES: &str = "\
+nodes:
+  mgr1: {role: manager, cpus: 2, memory: 4GiB, address: 192.0.2.10}
+  app1: {cpus: 4, memory: 8GiB, address: 192.0.2.11}
+  app2: {cpus: 4, memory: 8GiB, address: 192.0.2.12}
+";
+
+const DATABASE: &str = "\
+services:
+  db:
+    image: postgres:15.8
+    environment: {POSTGRES_PASSWORD: Kx9-vTq27LmW}
+    volumes: [data:/var/lib/postgresql/data]
+    deploy: {placement: {constraints: [node.hostname == app1]}}
+volumes: {data: {}}
+";
+
+fn web(more: &str) -> String {
+    format!("services:\n  web:\n    image: example/web:1.4\n{more}")
+}
+
+fn repository(files: &[(&str, &str)]) -> Folder {
+    let folder = Folder::with(&[]);
+    for (name, text) in files {
+        fs::create_dir_all(folder.path().join(name).parent().unwrap()).unwrap();
+        folder.write(name, text);
+    }
+    for words in ["init -q -b main", "add -A", "commit -q -m first"] {
+        let mut git = Command::new("git");
+        git.args(["-c", "user.name=test", "-c", "user.email=test@example.org"]);
+        assert!(git.args(words.split(' ')).current_dir(folder.path()).status().unwrap().success());
+    }
+    folder
+}
+
+fn changed(old: &str, new: &str) -> Folder {
+    let folder = repository(&[("stack.yml", old)]);
+    folder.write("stack.yml", new);
+    folder
+}
+
+/// The rules of the findings that `diff` reports for the only stack.
+fn introduced(folder: &Folder) -> Vec<String> {
+    let report = folder.json("diff --git main stack.yml");
+    let findings = report["findings"].as_array().unwrap();
+    findings.iter().map(|it| it["rule"].as_str().unwrap().to_owned()).collect()
+}
+
+fn kinds(report: &Value) -> Vec<&str> {
+    report["not_checked"].as_array().unwrap().iter().map(|it| it["kind"].as_str().unwrap()).collect()
+}
+
+#[test]
+fn a_major_upgrade_of_a_database_fails_in_every_format() {
+    let folder = changed(DATABASE, &DATABASE.replace("15.8", "17.2"));
+    for format in ["human", "json", "markdown", "html"] {
+        let said = folder.run(&format!("diff --git main stack.yml --format {format}"));
+        assert!(said.code == 1 && said.out.contains("image-major-jump"), "{said:?}");
+    }
+}
+
+#[test]
+fn findings_of_the_old_side_are_not_reported() {
+    let folder = changed(DATABASE, &format!("# A new line.\n{}", DATABASE.replace("15.8", "15.10")));
+    assert_eq!(introduced(&folder), [""; 0]);
+    assert!(folder.run("diff --git main").out.starts_with('✓'));
+}
+
+#[test]
+fn a_service_that_loses_its_data_gets_no_green_tick() {
+    let renamed = DATABASE.replace("[data:", "[pgdata:").replace("{data:", "{pgdata:");
+    let moved = DATABASE.replace("app1", "app2");
+    let excluded = DATABASE.replace("== app1", "!= app1");
+    for new in [renamed, moved, excluded] {
+        let said = changed(DATABASE, &new).run("diff --git main");
+        assert!(said.out.starts_with('!') && said.out.contains("without its data"), "{said:?}");
+        assert_eq!(said.code, 0);
+    }
+}
+
+#[test]
+fn only_an_error_that_stops_tasks_fails_a_diff() {
+    let capability = changed(&web(""), &web("    cap_add: [NET_ADMINN]\n"));
+    assert_eq!(introduced(&capability), ["unknown-capability"]);
+    assert_eq!(capability.run("diff --git main").code, 1);
+
+    let password = changed(&web(""), &web("    environment: {API_PASSWORD: Kx9-vTq27LmW}\n"));
+    let said = password.run("diff --git main");
+    assert!(said.out.starts_with('!') && said.out.contains("secret-in-environment"), "{said:?}");
+    assert!(said.code == 0 && !said.out.contains("Kx9"), "{said:?}");
+}
+
+#[test]
+fn a_commit_that_repairs_a_refused_stack_gets_a_report() {
+    let folder = changed(&web("    deploy: {replicas: two}\n"), &web("    deploy: {replicas: 2}\n"));
+    let said = folder.run("diff --git main");
+    assert!(said.code == 0 && said.out.contains("Docker refuses the old version"), "{said:?}");
+}
+
+#[test]
+fn diff_uses_the_nearest_inventory_or_says_that_it_has_none() {
+    let replicas = |count: u8| {
+        web(&format!("    deploy: {{replicas: {count}, resources: {{reservations: {{cpus: '1.5'}}}}}}\n"))
+    };
+    let folder = changed(&replicas(4), &replicas(9));
+    assert!(kinds(&folder.json("diff --git main")).contains(&"placement"));
+    folder.write("nodes.yml", NODES);
+    let said = folder.run("diff --git main");
+    assert!(said.code == 1 && said.out.contains("4 tasks cannot run"), "{said:?}");
+    assert!(!kinds(&folder.json("diff --git main")).contains(&"placement"));
+}
+
+#[test]
+fn a_change_to_an_unknown_value_is_not_predicted() {
+    let folder = changed(&web(""), &web("").replace("1.4", "${TAG}"));
+    let said = folder.run("diff --git main");
+    assert!(said.out.contains("might restart") && said.out.contains("depends on TAG"), "{said:?}");
+}
+
+#[test]
+fn check_names_what_it_could_not_check() {
+    let stack = web("    secrets: [key]\nsecrets: {key: {external: true}}\n");
+    let folder = Folder::with(&[("stack.yml", &stack)]);
+    let report = folder.json("check stack.yml");
+    assert_eq!(kinds(&report), ["external-secrets", "images"]);
+    assert_eq!(report["not_checked"][0]["names"], json!(["key"]));
+    assert!(folder.run("check stack.yml").out.contains("Not checked:\n  1 external secret"));
+    assert_eq!(folder.run("check -q stack.yml").out, "");
+    folder.write("nodes.yml", format!("{NODES}secrets: [key]\n"));
+    assert_eq!(kinds(&folder.json("check stack.yml")), ["images"]);
+}
+
+#[test]
+fn stacks_share_their_nodes_in_the_order_of_their_deploys() {
+    let stack = web("    deploy: {replicas: 2, resources: {reservations: {memory: 5G}}}\n");
+    let script = "docker stack deploy -c wiki.yml wiki\ndocker stack deploy -c blog.yml blog\n";
+    let files = [("wiki.yml", &*stack), ("blog.yml", &stack), ("deploy.sh", script), ("nodes.yml", NODES)];
+    let folder = repository(&files);
+    assert_eq!(folder.run("plan blog").code, 0);
+    let plan = folder.json("plan");
+    assert_eq!(plan["stacks"], json!(["wiki", "blog"]));
+    assert_eq!(plan["pending"][0]["service"], "blog_web");
+    assert_eq!(folder.run("plan").code, 1);
+}
+
+#[test]
+fn a_firewall_opens_the_ports_of_all_stacks() {
+    let (proxy, mail) = (web("    ports: ['443:443']\n"), web("    ports: ['587:587']\n"));
+    let files = [("proxy/stack.yml", &*proxy), ("mail/stack.yml", &mail), ("nodes.yml", NODES)];
+    let rules = repository(&files).run("ports --as terraform-hetzner").out;
+    assert!(rules.contains("\"443\"") && rules.contains("\"587\""), "{rules}");
+}
+
+#[test]
+fn a_network_exists_only_after_the_stack_that_creates_it() {
+    let edge = web("    networks: [public]\nnetworks: {public: {name: public}}\n");
+    let shop = "services: {app: {image: 'example/app:1', networks: [public]}}\n\
+                networks: {public: {external: true}}\n";
+    let nodes = format!("{NODES}networks: {{}}\n");
+    let deploy = |name: &str| format!("\tdocker stack deploy -c {name}.yml {name}\n");
+    for (makefile, is_missing) in [
+        (format!("all:\n{}{}", deploy("edge"), deploy("shop")), false),
+        (format!("shop:\n{}edge:\n{}", deploy("shop"), deploy("edge")), false),
+        (format!("all:\n{}{}", deploy("shop"), deploy("edge")), true),
+    ] {
+        let files = [("edge.yml", &*edge), ("shop.yml", shop), ("nodes.yml", &nodes), ("Makefile", &makefile)];
+        let said = repository(&files).run("check");
+        assert_eq!(said.out.contains("missing-external-network"), is_missing, "{makefile}{said:?}");
+    }
+}
+
+#[test]
+fn stacks_of_one_name_are_alternatives() {
+    let makefile = "test:\n\tdocker stack deploy -c test.yml shop\nlive:\n\tdocker stack deploy -c live.yml shop\n";
+    let stack = web("");
+    let files = [("test.yml", &*stack), ("live.yml", &stack), ("Makefile", makefile), ("nodes.yml", NODES)];
+    let folder = repository(&files);
+    let said = folder.run("plan -s shop");
+    assert!(said.code == 2 && said.err.contains("`-c live.yml` or `-c test.yml`"), "{said:?}");
+    assert_eq!(folder.json("plan . live.yml")["summary"]["tasks"], 1);
+}
+
+#[test]
+fn all_commands_accept_the_same_names_for_a_stack() {
+    let stack = web("    deploy: {replicas: 2}\n");
+    let files = [("blog/stack.yml", &*stack), ("wiki/stack.yml", &stack), ("nodes.yml", NODES)];
+    let folder = repository(&files);
+    for command in ["check", "plan", "ports", "specs", "config", "diff --git main"] {
+        for name in ["blog", "./blog", "blog/stack.yml", "-s blog"] {
+            let said = folder.run(&format!("{command} {name}"));
+            assert!(said.code == 0 && !said.out.contains("wiki"), "{command} {name}: {said:?}");
+        }
+    }
+}
+
+#[test]
+fn every_error_of_many_stacks_has_its_line() {
+    let stack = web("    networks: [front]\n    deploy: {replica: 2}\n");
+    let names = ["a", "b", "c", "d", "e"].map(|it| format!("{it}/stack.yml"));
+    let files: Vec<_> = names.iter().map(|it| (it.as_str(), stack.as_str())).collect();
+    let out = repository(&files).run("check").out;
+    for location in names.iter().flat_map(|it| [format!("{it}:4"), format!("{it}:5")]) {
+        assert!(out.contains(&location), "{location}: {out}");
+    }
+}
+
+#[test]
+fn paths_in_reports_are_relative() {
+    let stack = web("    env_file: web.env\n");
+    let folder = repository(&[("stack.yml", &stack), ("web.env", "DB_PASSWORD=Kx9-vTq27LmW\n")]);
+    let report = folder.json("check");
+    let findings = report["findings"].as_array().unwrap();
+    assert!(findings.iter().any(|it| it["path"] == "web.env"), "{report:#}");
+}
+
+#[test]
+fn a_forced_update_is_not_advised_for_a_service_with_local_data() {
+    let stack = DATABASE.replace("node.hostname == app1", "node.role == worker");
+    let folder = Folder::with(&[("stack.yml", &stack), ("nodes.yml", NODES)]);
+    let out = folder.run("plan stack.yml --down app1").out;
+    assert!(out.contains("stays on app1") && !out.contains("--force"), "{out}");
+}
