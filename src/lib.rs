@@ -79,13 +79,6 @@ pub mod project;
 /// Work shared among the processors.
 mod parallel;
 
-/// One deploy, the same for all commands and for the language server.
-#[expect(clippy::disallowed_methods, reason = "the inputs of a deploy are files and variables")]
-mod deploy;
-
-/// A stack as one side of a comparison: what its deploy sends, now or at a revision.
-pub mod side;
-
 /// The swarm as the Docker Engine API tells it, read only.
 #[expect(clippy::disallowed_methods, reason = "somebody has to ask, and to look at the clock")]
 pub mod engine;
@@ -97,6 +90,13 @@ mod registry;
 /// Looks up the images of a deploy at the manager and in registries.
 #[expect(clippy::disallowed_methods, reason = "lookups have a time limit")]
 mod images;
+
+/// One deploy, the same for all commands and for the language server.
+#[expect(clippy::disallowed_methods, reason = "the inputs of a deploy are files and variables")]
+mod deploy;
+
+/// A stack as one side of a comparison: what its deploy sends, now or at a revision.
+pub mod side;
 
 /// The language server: what an editor shows while a stack file is written.
 #[expect(clippy::disallowed_methods, reason = "an editor's files lie on the disk")]

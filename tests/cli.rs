@@ -257,7 +257,7 @@ fn settings_group_files_into_one_stack() {
         let all: Vec<_> = ["check"].iter().chain(args).copied().collect();
         let output = run(it.path(), &all);
         let expected = "✓ no problems found in base.yml and stack.prod.yml\n";
-        assert_eq!(out(&output), expected, "{args:?} {}", err(&output));
+        assert_eq!(crate::support::answer(out(&output)), expected, "{args:?} {}", err(&output));
     }
     let alone = findings(it.path(), &["-c", "base.yml"]);
     assert_eq!(alone, [pair("base.yml", "required-variable-missing")]);
@@ -280,7 +280,10 @@ fn variables_come_from_the_shell_and_then_from_env_files() {
     let it = folder(&[("stack.yml", text), ("a.env", "TAG=Upper case\nNAME=x\n")]);
     let mut command = command(it.path(), &["check", "stack.yml", "--env-file", "a.env"]);
     let output = command.env("TAG", "1.27").output().unwrap();
-    assert_eq!((code(&output), out(&output)), (0, "✓ no problems found in stack.yml\n"));
+    assert_eq!(
+        (code(&output), crate::support::answer(out(&output))),
+        (0, "✓ no problems found in stack.yml\n")
+    );
     fs::write(it.path().join("a.env"), "A=1\nno equals sign\n").unwrap();
     let output = run(it.path(), &["check", "stack.yml", "--env-file", "a.env"]);
     assert_eq!((code(&output), err(&output)), (2, "swarm-plan: a.env:2: expected `NAME=value`\n"));

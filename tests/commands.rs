@@ -17,12 +17,12 @@ fn quiet_commands_say_nothing_of_what_succeeds() {
 }
 
 #[test]
-fn a_file_without_its_letter_is_met_with_a_hint() {
+fn a_file_needs_no_option() {
     let it = folder(&[("stack.yml", GOOD)]);
-    for command in ["config", "specs", "ports"] {
+    for command in ["config", "specs"] {
         let output = run(it.path(), &[command, "stack.yml"]);
-        assert_eq!(code(&output), 2);
-        assert!(err(&output).contains("`-c stack.yml`"), "{}", err(&output));
+        assert_eq!(code(&output), 0, "{}", err(&output));
+        assert_eq!(output.stdout, run(it.path(), &[command, "-c", "stack.yml"]).stdout);
     }
 }
 

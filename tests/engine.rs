@@ -642,7 +642,8 @@ fn a_snapshot_stands_for_the_running_swarm() {
     let file = folder.path().join(name).display().to_string();
     out(&run(&["snapshot", "-H", &host, "-o", &file]));
     for format in ["human", "json", "markdown", "html"] {
-        let diff = ["diff", "-s", "shop", &stack, "--format", format];
+        // Only a running swarm can look up images.
+        let diff = ["diff", "-s", "shop", &stack, "--images=false", "--format", format];
         let live = out(&run(&[&diff[..], &["--live", "-H", &host]].concat()));
         let saved = out(&run(&[&diff[..], &["--snapshot", &file]].concat()));
         assert!(live.contains("shop_web"), "{live}");

@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 use crate::engine::{Server, engine, forbidden};
 use crate::support::{expect_file, read, root};
 
-fn cases() -> Vec<String> {
+pub fn cases() -> Vec<String> {
     let folders = fs::read_dir(root().join("fixtures/live")).unwrap();
     let names = folders.map(|it| it.unwrap().file_name().into_string().unwrap());
     let mut names: Vec<String> = names.filter(|it| !it.contains('.')).collect();
@@ -29,7 +29,8 @@ fn run(case: &str, command: &str, options: &[&str]) -> Output {
     let args = fs::read_to_string(folder.join("args")).unwrap_or_default();
     Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
         .current_dir(folder)
-        .args([command, "-s", "s", "-c", "stack.yml"])
+        // The recordings have no answers about images.
+        .args([command, "-s", "s", "-c", "stack.yml", "--images=false"])
         .args(args.split_whitespace())
         .args(options)
         .env_clear()

@@ -110,7 +110,7 @@ fn the_first_answer_fits_a_screen() {
     for (folder, name, args, most) in LINES {
         let it = copied(folder);
         let output = command(it.path(), &[name]).args(*args).env("COLUMNS", "80").output().unwrap();
-        let lines = out(&output).lines().count();
+        let lines = crate::support::answer(out(&output)).lines().count();
         assert!((1..=*most).contains(&lines), "{lines} of {most} lines:\n{}", out(&output));
     }
 }
@@ -151,7 +151,7 @@ fn the_commands_that_are_offered_run_as_pasted() {
         [&["check", "-n", "../nodes.yml", "--", "-stack.yml"][..], &["check", "../it's a shop"]]
     {
         let output = run(&path, args);
-        let (_, next) = out(&output).split_once("\nNext:\n").unwrap();
+        let (_, next) = crate::support::answer(out(&output)).split_once("\nNext:\n").unwrap();
         let commands: Vec<_> =
             next.lines().map(|it| it.trim().split("  ").next().unwrap()).collect();
         assert!(commands.len() > 1, "{next}");

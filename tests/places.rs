@@ -17,7 +17,12 @@ fn a_baseline_accepts_what_was_there() {
     let check = ["check", "--baseline", "base.json", "--format", "human"];
     let output = run(path, &check);
     let expected = "✓ no problems found in 2 stacks; 2 already in the baseline\n";
-    assert_eq!((code(&output), out(&output)), (0, expected), "{}", err(&output));
+    assert_eq!(
+        (code(&output), crate::support::answer(out(&output))),
+        (0, expected),
+        "{}",
+        err(&output)
+    );
 
     let more = format!("# moved\n{latest}    imaeeg: y\n");
     fs::write(path.join("stack.yml"), more).unwrap();

@@ -202,7 +202,11 @@ fn sections_are_shown_on_request() {
         ("capacity", "MORE TASKS"),
     ];
     let short = shown("healthy", 80, &[]);
-    assert!(short.ends_with("More: --show updates,failures,nodes,addresses,capacity\n"), "{short}");
+    assert!(
+        crate::support::answer(&short)
+            .ends_with("More: --show updates,failures,nodes,addresses,capacity\n"),
+        "{short}"
+    );
     for (section, head) in heads {
         assert!(!short.contains(head), "{short}");
         let plan = shown("healthy", 80, &["--show", section]);

@@ -37,7 +37,9 @@ fn run(swarm: &str, options: &[&str]) -> Output {
 }
 
 fn text(output: &Output) -> &str {
-    assert!(output.stderr.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
+    let note = "swarm-plan: no stack found, so no published port is included; add `-c FILE`\n";
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert!(errors.is_empty() || errors == note, "{errors}");
     std::str::from_utf8(&output.stdout).unwrap()
 }
 

@@ -71,9 +71,6 @@ fn every_command_takes_a_stack_of_the_settings() {
     let files = ["-c", "base.yml", "-c", "above.yml"];
     for command in ["specs", "plan", "ports"] {
         for chosen in [&files[..], &["-s", "shop"], &[]] {
-            if command == "ports" && chosen.is_empty() {
-                continue;
-            }
             let args: Vec<_> = [command].iter().chain(chosen).copied().collect();
             let output = run(it.path(), &args);
             assert_eq!(code(&output), 0, "{args:?} {}", err(&output));

@@ -56,7 +56,12 @@ fn introduced(folder: &Folder) -> Vec<String> {
 }
 
 fn kinds(report: &Value) -> Vec<&str> {
-    report["not_checked"].as_array().unwrap().iter().map(|it| it["kind"].as_str().unwrap()).collect()
+    report["not_checked"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|it| it["kind"].as_str().unwrap())
+        .collect()
 }
 
 #[test]
@@ -70,7 +75,8 @@ fn a_major_upgrade_of_a_database_fails_in_every_format() {
 
 #[test]
 fn findings_of_the_old_side_are_not_reported() {
-    let folder = changed(DATABASE, &format!("# A new line.\n{}", DATABASE.replace("15.8", "15.10")));
+    let folder =
+        changed(DATABASE, &format!("# A new line.\n{}", DATABASE.replace("15.8", "15.10")));
     assert_eq!(introduced(&folder), [""; 0]);
     assert!(folder.run("diff --git main").out.starts_with('✓'));
 }
@@ -101,7 +107,8 @@ fn only_an_error_that_stops_tasks_fails_a_diff() {
 
 #[test]
 fn a_commit_that_repairs_a_refused_stack_gets_a_report() {
-    let folder = changed(&web("    deploy: {replicas: two}\n"), &web("    deploy: {replicas: 2}\n"));
+    let folder =
+        changed(&web("    deploy: {replicas: two}\n"), &web("    deploy: {replicas: 2}\n"));
     let said = folder.run("diff --git main");
     assert!(said.code == 0 && said.out.contains("Docker refuses the old version"), "{said:?}");
 }
@@ -109,7 +116,9 @@ fn a_commit_that_repairs_a_refused_stack_gets_a_report() {
 #[test]
 fn diff_uses_the_nearest_inventory_or_says_that_it_has_none() {
     let replicas = |count: u8| {
-        web(&format!("    deploy: {{replicas: {count}, resources: {{reservations: {{cpus: '1.5'}}}}}}\n"))
+        web(&format!(
+            "    deploy: {{replicas: {count}, resources: {{reservations: {{cpus: '1.5'}}}}}}\n"
+        ))
     };
     let folder = changed(&replicas(4), &replicas(9));
     assert!(kinds(&folder.json("diff --git main")).contains(&"placement"));
@@ -143,7 +152,8 @@ fn check_names_what_it_could_not_check() {
 fn stacks_share_their_nodes_in_the_order_of_their_deploys() {
     let stack = web("    deploy: {replicas: 2, resources: {reservations: {memory: 5G}}}\n");
     let script = "docker stack deploy -c wiki.yml wiki\ndocker stack deploy -c blog.yml blog\n";
-    let files = [("wiki.yml", &*stack), ("blog.yml", &stack), ("deploy.sh", script), ("nodes.yml", NODES)];
+    let files =
+        [("wiki.yml", &*stack), ("blog.yml", &stack), ("deploy.sh", script), ("nodes.yml", NODES)];
     let folder = repository(&files);
     assert_eq!(folder.run("plan blog").code, 0);
     let plan = folder.json("plan");
@@ -172,7 +182,12 @@ fn a_network_exists_only_after_the_stack_that_creates_it() {
         (format!("shop:\n{}edge:\n{}", deploy("shop"), deploy("edge")), false),
         (format!("all:\n{}{}", deploy("shop"), deploy("edge")), true),
     ] {
-        let files = [("edge.yml", &*edge), ("shop.yml", shop), ("nodes.yml", &nodes), ("Makefile", &makefile)];
+        let files = [
+            ("edge.yml", &*edge),
+            ("shop.yml", shop),
+            ("nodes.yml", &nodes),
+            ("Makefile", &makefile),
+        ];
         let said = repository(&files).run("check");
         assert_eq!(said.out.contains("missing-external-network"), is_missing, "{makefile}{said:?}");
     }
@@ -182,7 +197,8 @@ fn a_network_exists_only_after_the_stack_that_creates_it() {
 fn stacks_of_one_name_are_alternatives() {
     let makefile = "test:\n\tdocker stack deploy -c test.yml shop\nlive:\n\tdocker stack deploy -c live.yml shop\n";
     let stack = web("");
-    let files = [("test.yml", &*stack), ("live.yml", &stack), ("Makefile", makefile), ("nodes.yml", NODES)];
+    let files =
+        [("test.yml", &*stack), ("live.yml", &stack), ("Makefile", makefile), ("nodes.yml", NODES)];
     let folder = repository(&files);
     let said = folder.run("plan -s shop");
     assert!(said.code == 2 && said.err.contains("`-c live.yml` or `-c test.yml`"), "{said:?}");

@@ -46,7 +46,9 @@ const FORBIDDEN: &[&str] = &[
 /// What a help begins with.
 const VERBS: &[&str] = &[
     "add",
+    "advertise",
     "allow",
+    "listen",
     "attach",
     "build",
     "change",

@@ -34,8 +34,7 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
     // Docker answers with the variables that there are.
-    let mut inputs =
-        Deploy { given: Given::default(), nodes: None, ..deploy.with_known_inputs() }.read()?;
+    let mut inputs = Deploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
     let stack = if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
     if let Some(verdict) = stack::config_verdict(&stack.problems) {
         refusal::report(&inputs, stack, verdict, &args.stack);

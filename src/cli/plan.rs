@@ -14,7 +14,7 @@ use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, swarm};
 use crate::cluster::Cluster;
-use crate::images;
+use crate::deploy::lookups;
 use crate::not_checked::NotChecked;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView};
 use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
@@ -110,7 +110,7 @@ pub(super) fn run(
         Some(running) => Some((args.live.engine.target()?, running.clone())),
         None => None,
     };
-    images::enable(&mut deploys, args.deploy.images, manager, global.quiet);
+    lookups::enable(&mut deploys, args.deploy.images, manager, global.quiet);
     for text in &args.add {
         plan::add_nodes(&mut cluster, text).map_err(|it| Error::usage(format!("--add {it}")))?;
     }

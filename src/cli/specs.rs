@@ -17,6 +17,7 @@ use crate::deploy::side::Side;
 use crate::deploy::{Contents, Deploy};
 use crate::stack;
 use crate::stack::environment::Given;
+use crate::swarm::convert::Existing;
 use crate::swarm::spec::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 
 #[derive(Debug, Args)]
@@ -46,8 +47,9 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
     // Docker answers with the variables that there are.
-    let mut inputs =
-        Deploy { given: Given::default(), nodes: None, ..deploy.with_known_inputs() }.read()?;
+    let mut inputs = Deploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
+    // The inventory only gives the version of the client: specs do not depend on what exists.
+    inputs.existing = Existing::default();
     let Side { stack, specs } = inputs.prepare(Contents::Read);
     if let Some(verdict) = stack::verdict(&stack.problems) {
         refusal::report(&inputs, stack, verdict, &args.stack);

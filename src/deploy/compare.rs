@@ -13,7 +13,7 @@ use crate::cluster::Cluster;
 use crate::cluster::running::Running;
 use crate::deploy::review::{self, Identity};
 use crate::deploy::side::{self, Side};
-use crate::deploy::{Contents, Inputs, make_names_relative, unknown};
+use crate::deploy::{Contents, Inputs, lookups, make_names_relative, unknown};
 use crate::engine::may_hide_objects;
 use crate::hidden::{self, Hidden};
 use crate::images;
@@ -261,7 +261,7 @@ fn not_checked(
     part.services.retain(|it| changed.contains(it.name.value.as_str()));
     let mut gaps = inputs.not_checked(&part, comparison.sources, comparison.plan.is_some());
     // A lookup also decides whether an unchanged service restarts.
-    gaps.add(Kind::ImageLookups, images::failures(stack, comparison.sources));
+    gaps.add(Kind::ImageLookups, lookups::failures(stack, comparison.sources));
     if may_hide_objects(&old.running.name) {
         let created = comparison.diff.changes().filter(|it| it.outcome == Outcome::Create);
         gaps.add(Kind::HiddenObjects, created.map(|it| &it.name));

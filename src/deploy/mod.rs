@@ -11,6 +11,7 @@ pub(crate) mod compare;
 pub(crate) mod earlier;
 mod error;
 mod inputs;
+pub(crate) mod lookups;
 pub(crate) mod neighbors;
 mod not_checked;
 mod paths;
@@ -31,9 +32,9 @@ pub(crate) use swarm::Swarm;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use crate::deploy::lookups::Lookups;
 use crate::deploy::neighbors::Created;
 use crate::disk;
-use crate::images::Lookups;
 use crate::output::About;
 use crate::project::{Deployment, Origin, Project, SettingsFile, deployed_by};
 use crate::settings::{Additions, Levels};

@@ -1,7 +1,7 @@
 //! Finds the checks that would matter for a deploy, but need an input that is unknown.
 
+use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
-use crate::images;
 use crate::not_checked::{Kind, NotChecked};
 use crate::source::{Named, Sources};
 use crate::stack::model::{FileObject, is_true, text};
@@ -36,7 +36,7 @@ impl Inputs {
             });
             gaps.add(Kind::Images, written.map(|it| it.trim().trim_matches(['"', '\''])));
         }
-        gaps.add(Kind::ImageLookups, images::failures(stack, sources));
+        gaps.add(Kind::ImageLookups, lookups::failures(stack, sources));
         if stack.unknown.partial.is_some() {
             gaps.add(Kind::PartialStack, self.files.first().map(|id| &sources.get(*id).name));
         }

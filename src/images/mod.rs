@@ -4,11 +4,9 @@
 //! reports the config. Each image is requested once in a process, however many stacks use it.
 
 mod batch;
-mod deploy;
 mod manager;
 mod specs;
 
-pub(crate) use deploy::{Lookups, enable, failures};
 pub(crate) use specs::{apply, explain};
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,21 +33,21 @@ static FROM_REGISTRIES: Results = Results::new();
 
 /// The images to look up, and where.
 #[derive(Clone, Copy)]
-struct Request<'a> {
-    stack: &'a Stack,
+pub(crate) struct Request<'a> {
+    pub stack: &'a Stack,
     /// The name of the stack.
-    name: &'a str,
-    flags: Flags,
+    pub name: &'a str,
+    pub flags: Flags,
     /// Whether the registries are read directly.
-    reads_registries: bool,
+    pub reads_registries: bool,
     /// The manager to ask, and the state of its swarm.
-    manager: Option<(&'a Target, &'a Running)>,
+    pub manager: Option<(&'a Target, &'a Running)>,
     /// Whether the progress bar is turned off.
-    quiet: bool,
+    pub quiet: bool,
 }
 
 /// Returns the facts about each image that was looked up. A failure is recorded in its facts.
-fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
+pub(crate) fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
     let mut images = BTreeMap::new();
     if request.reads_registries {
         images = read_registries(names(request.stack).map(str::to_owned).collect(), request.quiet);
@@ -67,7 +65,10 @@ fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
 }
 
 /// Reads images from their registries, in parallel. Later requests for them are answered from memory.
-fn read_registries(names: BTreeSet<String>, quiet: bool) -> BTreeMap<String, ImageFacts> {
+pub(crate) fn read_registries(
+    names: BTreeSet<String>,
+    quiet: bool,
+) -> BTreeMap<String, ImageFacts> {
     FROM_REGISTRIES.get(names, REGISTRY_WORKERS, quiet, |(), name| match image::read(name) {
         Ok(image) => CLIENT.read(&image),
         Err(_) => ImageFacts::unknown("the name is not valid"),
@@ -75,7 +76,7 @@ fn read_registries(names: BTreeSet<String>, quiet: bool) -> BTreeMap<String, Ima
 }
 
 /// Returns the names of the images of a stack that can be looked up.
-fn names(stack: &Stack) -> impl Iterator<Item = &str> {
+pub(crate) fn names(stack: &Stack) -> impl Iterator<Item = &str> {
     stack.services.iter().filter_map(|it| name(it))
 }
 

@@ -79,8 +79,15 @@ pub(super) fn human(not_checked: &NotChecked, width: usize, out: &mut dyn Write)
     for Line { subject, remedy } in &lines {
         if fits {
             writeln!(out, "  {}  {remedy}", padded(subject, column))?;
+        } else if 2 + subject.chars().count() + 2 + remedy.len() <= width {
+            writeln!(out, "  {subject}  {remedy}")?;
         } else {
-            writeln!(out, "  {}", wrap_to(&format!("{subject}; {remedy}"), 2, 4, width))?;
+            writeln!(
+                out,
+                "  {}\n    {}",
+                wrap_to(subject, 2, 2, width),
+                wrap_to(remedy, 4, 4, width)
+            )?;
         }
     }
     Ok(())

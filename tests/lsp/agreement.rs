@@ -159,8 +159,8 @@ services:
 #[test]
 fn variables_of_the_deploy_are_one_finding_and_one_click() {
     for (settings, wanted) in [
-        (None, "given = [\"TAG\", \"DB_HOST\", "),
-        (Some("preset = \"default\"\n[rules]\n"), "preset = \"default\"\ngiven = [\"TAG\", "),
+        (Some("strict = true\n"), "given = [\"TAG\", \"DB_HOST\", "),
+        (Some("strict = true\n[rules]\n"), "strict = true\ngiven = [\"TAG\", "),
     ] {
         let folder = Folder::of(&[(".git/HEAD", ""), ("stack.yml", VARIABLES)]);
         if let Some(text) = settings {

@@ -66,7 +66,12 @@ fn a_lens_says_what_a_deploy_would_do() {
     assert_eq!(lenses(&mut client, &uri), ["1 no changes", "5 no changes"]);
     for (old, new, web, agent) in [
         ("nginx:1.27", "nginx:1.28", "restarts 3 tasks: image changed", "no changes"),
-        ("busybox:1.36", "busybox", "no changes", "restarts all tasks: image changed"),
+        (
+            "busybox:1.36",
+            "busybox",
+            "no changes",
+            "restarts all tasks: image changed; warning: `busybox` has no tag, so Docker uses `busybox:latest`",
+        ),
         ("replicas: 3", "replicas: 5", "starts 2 more tasks, no restart", "no changes"),
         ("replicas: 3", "replicas: 2", "stops 1 task, no restart", "no changes"),
         ("replicas: 3", "replicas: 3\n      labels: [a=b]", "no restart", "no changes"),
@@ -112,7 +117,7 @@ fn with_nodes_a_lens_says_how_long_it_takes_and_what_stays_pending() {
     // The update waits for its first task, and the others go on.
     let told = lenses(&mut client, &uri);
     assert_eq!(told[0], "1 1 of 3 tasks will stay pending: no node has disk=ssd");
-    let new = "  new:\n    image: a:1\n    deploy: {placement: {constraints: [node.labels.disk == ssd]}}\n";
+    let new = "  new:\n    image: example/a:1\n    deploy: {placement: {constraints: [node.labels.disk == ssd]}}\n";
     client.replace(&uri, &format!("{STACK}{new}"));
     assert_eq!(lenses(&mut client, &uri)[2], "9 will stay pending: no node has disk=ssd");
 }
@@ -177,7 +182,9 @@ fn a_variable_that_only_the_deploy_knows_changes_nothing() {
     client.replace(&uri, &text.replace("replicas: 3", "replicas: 4"));
     assert_eq!(lenses(&mut client, &uri)[0], "1 starts 1 more task, no restart");
     client.replace(&uri, &text.replace("nginx:", "other:"));
-    assert_eq!(lenses(&mut client, &uri)[0], "1 might restart tasks: image changed");
+    assert_eq!(lenses(&mut client, &uri)[0], "1 restarts 3 tasks: image changed");
+    client.replace(&uri, &text.replace("${TAG}", "${OTHER}"));
+    assert_eq!(lenses(&mut client, &uri)[0], "1 might restart tasks: depends on OTHER");
 }
 
 /// The case of `fixtures/live` that the test below is about.
@@ -206,4 +213,44 @@ fn the_running_swarm_is_the_old_side_where_the_user_wants_it() {
         assert_eq!(server.asked().is_empty(), expected == 0);
     }
     assert!(server.asked().iter().all(|it| it.starts_with("GET ")), "{:?}", server.asked());
+}
+
+#[test]
+fn lenses_agree_with_diff_for_every_recorded_swarm() {
+    for case in crate::live::cases() {
+        let server = Server::start(engine(crate::live::swarm(&case)));
+        let fixture = root().join("fixtures/live").join(&case);
+        let file = |name: &str| std::fs::read_to_string(fixture.join(name)).unwrap_or_default();
+        // The editor has no command line, so the flags come from a deploy script.
+        let script = format!("docker stack deploy {} -c stack.yml s\n", file("args").trim());
+        let texts = ["stack.yml", "swarm-plan.toml", "site.conf"].map(|name| (name, file(name)));
+        let files: Vec<_> = texts.iter().map(|(name, text)| (*name, text.as_str())).collect();
+        let folder = repository(&[&files[..], &[("deploy.sh", &script)]].concat());
+        let socket = server.socket();
+
+        let mut diff = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        diff.args(["diff", "-s", "s", "--live", "-H", &socket, "--format", "json"]);
+        let output = diff.current_dir(folder.path()).env_clear().output().unwrap();
+        let diff: Value = serde_json::from_slice(&output.stdout).unwrap();
+
+        let (settings, variables) = (json!({ "live": true }), [("DOCKER_HOST", socket.as_str())]);
+        let (mut client, _) = Client::wanting(&folder.path(), json!({}), &settings, &variables);
+        let uri = folder.uri("stack.yml");
+        client.open(&uri, &texts[0].1);
+        let lenses = lenses(&mut client, &uri);
+        let changes = diff["steps"][4]["changes"].as_array().unwrap();
+        assert_eq!(lenses.len(), changes.len(), "{case}: {lenses:?}");
+        for change in changes {
+            let expected = match change["outcome"].as_str().unwrap() {
+                "none" => "no changes".to_owned(),
+                "restart" => format!("restarts {} task", change["replaced"]),
+                "in_place" | "scale" => "no restart".to_owned(),
+                "create" => "new, starts".to_owned(),
+                other => panic!("{case}: {other}"),
+            };
+            let line = format!("{} ", change["place"]["line"].as_u64().unwrap() - 1);
+            let lens = lenses.iter().find(|it| it.starts_with(&line)).unwrap();
+            assert!(lens.contains(&expected), "{case}: {lens}, but diff says {expected}");
+        }
+    }
 }

@@ -470,3 +470,8 @@ pub fn expect_file(path: &str, actual: &str) {
     let expected = fs::read_to_string(&file).unwrap_or_default();
     assert!(actual == expected, "{path} differs; run `UPDATE=1 cargo test` and review\n{actual}");
 }
+
+/// A report without its last section, which names what was not checked.
+pub fn answer(report: &str) -> &str {
+    report.split_once("\nNot checked:\n").map_or(report, |it| it.0)
+}

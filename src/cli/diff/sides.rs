@@ -11,9 +11,9 @@ use crate::cli::{choose, live};
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
 use crate::deploy::earlier::EarlierProject;
+use crate::deploy::lookups;
 use crate::deploy::{self, Deploy, Swarm, Texts, Workspace, neighbors};
 use crate::disk::shown;
-use crate::images;
 
 /// One stack, before and after.
 pub(super) struct Pair {
@@ -60,7 +60,7 @@ pub(super) fn sides(
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);
     }
-    images::enable(&mut deploys, args.deploy.images, None, global.quiet);
+    lookups::enable(&mut deploys, args.deploy.images, None, global.quiet);
     if let Some(path) = old_file {
         let pair = Pair { old: Old::File(path.to_owned()), new: deploys.pop() };
         return Ok(Sides { pairs: vec![pair], one: true });
@@ -80,7 +80,7 @@ pub(super) fn sides(
     let old = swarm(&mut deploys, args, global)?;
     if let Old::Live(snapshot) = &old {
         let manager = (args.live.engine.target()?, Running::of_snapshot(snapshot));
-        images::enable(&mut deploys, args.deploy.images, Some(manager), global.quiet);
+        lookups::enable(&mut deploys, args.deploy.images, Some(manager), global.quiet);
     }
     neighbors::introduce(&mut deploys, false, &Workspace::disk());
     let is_overview = args.is_whole() && args.is_for_people();

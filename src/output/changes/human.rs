@@ -31,7 +31,7 @@ pub(super) fn write(
     if let Some(plan) = plan {
         placement_problems(answer, plan, view, out)?;
     }
-    not_checked::human(&answer.not_checked, view.width.unwrap_or(usize::MAX), out)
+    not_checked::human(&answer.not_checked, view.width.map_or(usize::MAX, |it| it.min(WIDEST)), out)
 }
 
 fn placement_problems(
@@ -135,7 +135,7 @@ fn findings(all: &[Introduced], view: View, out: &mut dyn WriteColor) -> io::Res
         write!(out, "  ")?;
         sign.color_text(severity.word(), out)?;
         writeln!(out, ": {}", wrap(&escaped(message), severity.word().len() + 4, 4, width))?;
-        writeln!(out, "    {}:{line}  {rule}", escaped(path))?;
+        writeln!(out, "    {}", wrap(&format!("{}:{line}  {rule}", escaped(path)), 4, 4, width))?;
         if let Some(help) = &finding.help {
             writeln!(out, "    help: {}", wrap(&escaped(help), 10, 6, width))?;
         }

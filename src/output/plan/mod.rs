@@ -88,7 +88,7 @@ impl PlanFormat {
                 markdown::write(plan, out)?;
                 write!(out, "{}", not_checked::markdown(gaps))
             }
-            Self::Html => html::write(plan, gaps, out),
+            Self::Html => html::write(plan, extras, out),
         }
     }
 }

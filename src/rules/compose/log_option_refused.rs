@@ -5,9 +5,6 @@
 //! `docker stack deploy` accepts every option, but the nodes reject the tasks. Each driver has its own
 //! options: `max-size`, for example, is only for `json-file` and `local`.
 //!
-//! A missing option is a warning, because `/etc/docker/daemon.json` on the nodes can set it. The options
-//! of plugins are not checked.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -31,6 +28,9 @@
 //!       driver: json-file
 //!       options: {max-size: 10m}
 //! ```
+//!
+//! A missing option is a warning, because `/etc/docker/daemon.json` on the nodes can set it. The options
+//! of plugins are not checked.
 //!
 //! ## Source
 //!

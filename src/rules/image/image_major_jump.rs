@@ -6,8 +6,6 @@
 //! format, MongoDB and Elasticsearch also the previous one. The new task does not start, and Swarm
 //! has already stopped the old one.
 //!
-//! This rule compares two states, so it needs `diff`, or `check` with `--live` or a snapshot.
-//!
 //! ## Example
 //!
 //! ```yaml old.yml
@@ -40,6 +38,8 @@
 //!     deploy: {placement: {constraints: [node.hostname == db-1]}}
 //! volumes: {data-17: {}}
 //! ```
+//!
+//! This rule compares two states, so it needs `diff`, or `check` with `--live` or a snapshot.
 //!
 //! ## Source
 //!

@@ -6,9 +6,6 @@
 //! something else uses these addresses. If a subnet contains the address of a node, containers
 //! cannot connect to that node.
 //!
-//! The default pool is `10.0.0.0/8`. The ingress network gets `10.0.0.0/24`, and each further network
-//! gets the next 256 addresses. Published ports time out for nodes in these subnets.
-//!
 //! ## Example
 //!
 //! ```yaml nodes.yml bad
@@ -29,6 +26,9 @@
 //! nodes:
 //!   m1: {role: manager, address: 10.20.0.11}
 //! ```
+//!
+//! The default pool is `10.0.0.0/8`. The ingress network gets `10.0.0.0/24`, and each further network
+//! gets the next 256 addresses. Published ports time out for nodes in these subnets.
 //!
 //! ## Source
 //!

@@ -6,9 +6,6 @@
 //! log of Traefik shows "field not found". Traefik 2 and 3 also ignore labels of version 1, such as
 //! `traefik.frontend.rule`.
 //!
-//! The options up to Traefik 3.7 are known. If Traefik is newer, or its version is not known, an unknown
-//! option is only an info, unless it nearly matches a known one.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -34,6 +31,9 @@
 //!         traefik.http.routers.shop.entrypoints: websecure
 //!         traefik.http.services.shop.loadbalancer.server.port: "8080"
 //! ```
+//!
+//! The options up to Traefik 3.7 are known. If Traefik is newer, or its version is not known, an unknown
+//! option is only an info, unless it nearly matches a known one.
 //!
 //! ## Source
 //!

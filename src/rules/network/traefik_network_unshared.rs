@@ -4,7 +4,7 @@
 //!
 //! Traefik finds the service through Docker and sends requests to it, but the requests never
 //! arrive. The browser gets `504 Gateway Timeout`. The same happens if they share a network, but a label
-//! or an option makes Traefik use another one. Traefik can be in another stack of the same swarm.
+//! or an option makes Traefik use another one.
 //!
 //! ## Example
 //!
@@ -50,6 +50,8 @@
 //! networks:
 //!   public: {}
 //! ```
+//!
+//! Traefik can be in another stack of the same swarm.
 //!
 //! ## Source
 //!

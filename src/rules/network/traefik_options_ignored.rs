@@ -5,9 +5,6 @@
 //! Traefik reads its options from one place: from its file `traefik.yml`, else from the command, else from
 //! variables. It ignores the other places and prints no warning.
 //!
-//! In Traefik 3, the options under `providers.docker` apply to containers only. Services need the same
-//! options under `providers.swarm`.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -29,6 +26,9 @@
 //!       - --providers.swarm.endpoint=tcp://socket:2375
 //!       - --entrypoints.websecure.address=:443
 //! ```
+//!
+//! In Traefik 3, the options under `providers.docker` apply to containers only. Services need the same
+//! options under `providers.swarm`.
 //!
 //! ## Source
 //!

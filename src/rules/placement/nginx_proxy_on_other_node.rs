@@ -1,4 +1,4 @@
-//! nginx-proxy does not see a service on another node.
+//! Service on another node is not seen by nginx-proxy.
 //!
 //! ## Why
 //!
@@ -57,7 +57,7 @@ use crate::stack::Service;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-proxy-on-other-node",
-    summary: "nginx-proxy does not see a service on another node",
+    summary: "service on another node is not seen by nginx-proxy",
     group: Group::Placement,
     severity: Severity::Warning,
     preset: Preset::Default,

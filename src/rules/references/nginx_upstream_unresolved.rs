@@ -1,4 +1,4 @@
-//! nginx does not start, because an upstream does not resolve.
+//! Upstream does not resolve, so nginx does not start.
 //!
 //! ## Why
 //!
@@ -68,7 +68,7 @@ use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-upstream-unresolved",
-    summary: "nginx does not start, because an upstream does not resolve",
+    summary: "upstream does not resolve, so nginx does not start",
     group: Group::References,
     severity: Severity::Warning,
     preset: Preset::Default,

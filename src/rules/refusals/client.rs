@@ -279,7 +279,12 @@ fn misread(case: &mut Case, text: &str, reason: &Misread) {
                 format!("{} {what}", code(text)),
                 "write a decimal number in quotes, such as `\"0.5\"`",
             )
-            .fix(amounts::fix(span, text, amounts::cpus(text), found))
+            .fix(amounts::fix(
+                span,
+                text,
+                amounts::cpus(text).filter(|it| it != text),
+                found,
+            ))
         }),
         Misread::Mount(reason) => case.say("mount-syntax", |_| {
             let message = match reason {

@@ -4,7 +4,7 @@
 //!
 //! With `bootstrap.memory_lock`, Elasticsearch and OpenSearch lock their whole heap. A container can lock
 //! only a few megabytes, unless Docker on the node has another default. A member of a cluster then stops
-//! with "memory locking requested but memory is not locked". A single node only logs a warning.
+//! with "memory locking requested but memory is not locked".
 //!
 //! ## Example
 //!
@@ -29,6 +29,8 @@
 //!     ulimits:
 //!       memlock: {soft: -1, hard: -1}
 //! ```
+//!
+//! A single node only logs a warning.
 //!
 //! ## Source
 //!

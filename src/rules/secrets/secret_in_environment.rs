@@ -6,9 +6,6 @@
 //! process in the container can read it too. A Docker secret is a file that only the containers of
 //! the service get.
 //!
-//! A password is an error, also if it is easy to guess. A placeholder such as `<password>`, or a
-//! sample as the default of a variable, is a warning.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -34,6 +31,9 @@
 //!   postgres_password:
 //!     external: true
 //! ```
+//!
+//! A password is an error, also if it is easy to guess. A placeholder such as `<password>`, or a
+//! sample as the default of a variable, is a warning.
 //!
 //! ## Source
 //!

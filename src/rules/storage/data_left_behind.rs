@@ -2,11 +2,9 @@
 //!
 //! ## Why
 //!
-//! A volume is known by its name, and a local volume exists on one node. After a rename, Docker
-//! creates a new, empty volume. After a move to another node, it does the same there. The deploy
+//! A volume is known by its name, and a local volume exists on one node. After a rename or a move
+//! to another node, Docker creates a new, empty volume. The deploy
 //! succeeds, and a database starts as if it were new.
-//!
-//! This rule compares two states, so it needs `diff`, or `check` with `--live` or a snapshot.
 //!
 //! ## Example
 //!
@@ -40,6 +38,8 @@
 //!     deploy: {placement: {constraints: [node.hostname == db-1]}}
 //! volumes: {data: {}}
 //! ```
+//!
+//! This rule compares two states, so it needs `diff`, or `check` with `--live` or a snapshot.
 //!
 //! ## Source
 //!
@@ -161,7 +161,7 @@ fn moved(
         (true, _) => "starts",
         (false, _) if change.outcome < Outcome::Unknown => return,
         (false, Some(false)) => return,
-        (false, _) => "may start",
+        (false, _) => "might start",
     };
     let message = format!(
         "{} {verb} on another node without its data: the volume {} stays where it is",

@@ -6,8 +6,6 @@
 //! directory of the user there. Each node that gets a task must have exactly this path. Swarm does
 //! not create it, and a node without it rejects the task.
 //!
-//! The same holds for `${PWD}`, `${HOME}` and a relative default such as `${DATA:-./data}`.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -32,6 +30,8 @@
 //! ```
 //!
 //! Or write an absolute path that every node has.
+//!
+//! The same holds for `${PWD}`, `${HOME}` and a relative default such as `${DATA:-./data}`.
 //!
 //! ## Source
 //!

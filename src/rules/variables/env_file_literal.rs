@@ -1,4 +1,4 @@
-//! `env_file` has quotes, variables or comments that Docker keeps.
+//! `env_file` keeps quotes, variables and comments in values.
 //!
 //! ## Why
 //!

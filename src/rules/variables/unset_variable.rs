@@ -30,7 +30,7 @@
 //! given = ["TAG"]
 //! ```
 //!
-//! If swarm-plan found the stack by itself, the deploy may export any variable. The rule then reports
+//! If swarm-plan found the stack by itself, the deploy can export any variable. The rule then reports
 //! only a name that nearly matches a variable that is set. `--strict` reports all of them.
 //!
 //! ## Source

@@ -35,6 +35,7 @@ use crate::sentence::Sentence;
 use crate::source::Span;
 use crate::stack::Stack;
 use crate::swarm::spec::Specs;
+use crate::swarm::validate::Refusal;
 
 /// What to compare.
 #[derive(Clone, Copy, Debug)]
@@ -50,6 +51,14 @@ pub struct Request<'a> {
     pub prune: bool,
     /// Where tasks run now, as far as it is known.
     pub cluster: Option<&'a Cluster>,
+}
+
+impl Request<'_> {
+    /// The first refusal that is not about a value which only the deploy knows, written `${NAME}`.
+    fn first_certain(&self, refusals: Vec<Refusal>) -> Option<Refusal> {
+        let is_known = |it: &Refusal| self.stack.given.is_empty() || !it.to_string().contains("${");
+        refusals.into_iter().find(is_known)
+    }
 }
 
 /// Everything that a deploy would change.

@@ -51,7 +51,7 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
             let text = format!("failed to create network {name}: {said}: {reason}");
             change(Outcome::Fails).saying(Some(text.into()))
         };
-        let refusal = validate::network(spec).into_iter().next();
+        let refusal = request.first_certain(validate::network(spec));
         changes.push(match (request.running.networks.get(name), refusal) {
             (Some(it), _) if is_of(&it.spec.labels, request.name) => {
                 let fields = network_fields(it, spec, span);
@@ -261,7 +261,7 @@ fn sent<'a>(request: &Request<'a>, kind: Kind) -> Vec<Sent<'a>> {
                 },
                 driver: it.driver.as_ref(),
                 templating: it.templating.as_ref(),
-                refusals: validate::secret(it),
+                refusals: request.first_certain(validate::secret(it)).into_iter().collect(),
             })
             .collect(),
         Kind::Config => (request.specs.configs.iter())
@@ -271,7 +271,7 @@ fn sent<'a>(request: &Request<'a>, kind: Kind) -> Vec<Sent<'a>> {
                 content: Content::of(&it.data),
                 driver: None,
                 templating: it.templating.as_ref(),
-                refusals: validate::config(it),
+                refusals: request.first_certain(validate::config(it)).into_iter().collect(),
             })
             .collect(),
     }

@@ -90,7 +90,9 @@ fn change(
     };
     let mut is_port_taken = false;
     let refused = (work.unconverted.get(key).map(ToOwned::to_owned))
-        .or_else(|| validate::service(new).first().map(|it| words(it.to_string())))
+        .or_else(|| {
+            work.request.first_certain(validate::service(new)).map(|it| words(it.to_string()))
+        })
         .or_else(|| {
             // The ports of what runs are looked at again only when they change.
             let is_asked = pair.as_ref().is_none_or(Pair::changes_ports);

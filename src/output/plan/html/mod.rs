@@ -5,10 +5,9 @@ use std::io;
 use serde_json::{Value, json};
 use termcolor::{NoColor, WriteColor};
 
-use crate::not_checked::NotChecked;
 use crate::output::not_checked;
 use crate::output::plan::words::{self, Advice, Told};
-use crate::output::plan::{Cell, PlanView, human, json};
+use crate::output::plan::{Cell, PlanExtras, PlanView, human, json};
 use crate::output::signs::Sign;
 use crate::plan::Plan;
 
@@ -16,9 +15,14 @@ const PAGE: &str = include_str!("page.html");
 pub(in crate::output) const STYLE: &str = include_str!("page.css");
 const SCRIPT: &str = include_str!("page.js");
 
-pub(super) fn write(plan: &Plan, gaps: &NotChecked, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let gaps = extras.map(|it| not_checked::html(it.not_checked)).unwrap_or_default();
     let (mut data, mut text) = (NoColor::new(Vec::new()), NoColor::new(Vec::new()));
-    json::write(plan, None, &mut data)?;
+    json::write(plan, extras, &mut data)?;
     human::write(plan, &PlanView::whole(), &mut text)?;
     let data = String::from_utf8_lossy(data.get_ref());
     let text = String::from_utf8_lossy(text.get_ref());
@@ -35,7 +39,7 @@ pub(super) fn write(plan: &Plan, gaps: &NotChecked, out: &mut dyn WriteColor) ->
             "script" => write!(out, "{SCRIPT}")?,
             "data" => write!(out, "{data}")?,
             "answer" => write!(out, "{answer}")?,
-            "not-checked" => write!(out, "{}", not_checked::html(gaps))?,
+            "not-checked" => write!(out, "{gaps}")?,
             "text" => write!(out, "{}", escaped(&text))?,
             _ => {}
         }

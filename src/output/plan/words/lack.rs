@@ -40,7 +40,9 @@ fn words(lack: &Lack, is_one: bool, users: &[String]) -> String {
         Lack::Constraint { text } => {
             format!("{} not match `{}`", verb("does", "do"), constraint(text))
         }
-        Lack::Platform { os, arch } => format!("{is} {os}/{arch}, which is not a platform of the image"),
+        Lack::Platform { os, arch } => {
+            format!("{is} {os}/{arch}, which is not a platform of the image")
+        }
         Lack::HostPort(it) => {
             let by = if users.is_empty() { "" } else { " for " };
             let users = shortened(users, USERS, "and");
