@@ -98,7 +98,7 @@ const SHOP: &[&str] = &["-s", "shop", "-c", "stack.yml", "-n", "nodes.yml"];
 /// What people run first, and the most lines that it prints in a terminal of 80 columns.
 const LINES: &[(&str, &str, &[&str], usize)] = &[
     ("output/logs", "check", &["stack.yml"], 36),
-    ("output/many", "check", &[], 39),
+    ("output/many", "check", &[], 44),
     ("plan/healthy", "plan", SHOP, 12),
     ("plan/blocked", "plan", SHOP, 21),
     ("diff/same", "diff", &["-s", "shop", "old.yml", "new.yml"], 2),

@@ -131,7 +131,7 @@ pub(super) fn run(
     let title = swarm::title(&together);
     let request = together.request(&title, &policy, &what_if, assumptions(&args.assume)?);
     let bar = Bar::new(global);
-    let mut plan = plan::watched(&request, &|it| bar.show(it));
+    let mut plan = plan::in_order(&request, together.timing(), &|it| bar.show(it));
     bar.finish();
     together.restore(&mut plan);
     let format = PlanFormat::from(args.format);

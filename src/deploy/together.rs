@@ -116,6 +116,15 @@ impl Together {
         all
     }
 
+    /// How the services reach the scheduler. An earlier stack takes its room before a later one.
+    pub(crate) fn timing(&self) -> scheduler::Deploy {
+        if self.members.len() > 1 {
+            scheduler::Deploy::Sequential
+        } else {
+            scheduler::Deploy::Together
+        }
+    }
+
     /// The request that plans all members.
     pub(crate) fn request<'a>(
         &'a self,

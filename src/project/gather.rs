@@ -74,7 +74,7 @@ pub(super) fn with_examples<'t>(tree: &'t Tree) -> BTreeSet<&'t str> {
 /// Adds what the files around a stack say: env files and their examples, and files that are made.
 pub(super) fn complete(
     world: &World,
-    facts: &ScriptFacts,
+    made_names: &FxHashSet<String>,
     with_examples: &BTreeSet<&str>,
     it: &mut Deployment,
 ) {
@@ -97,25 +97,24 @@ pub(super) fn complete(
         let always = used.into_iter().filter(|it| is_always_set(it, from));
         it.given.names.extend(always.cloned());
     }
-    let mut made: BTreeSet<String> = facts
-        .made
-        .iter()
-        .filter(|it| placeholder::is_known(&it.file.path))
-        .map(|it| path::join(it.file.folders.first().map_or("", |it| it), &it.file.path))
-        .filter(|it| !it.starts_with(['/', '.', '~']) && !world.tree.has(it))
-        .collect();
     let needed =
         it.files.iter().filter_map(|it| world.stack_files.get(it)).flat_map(|it| &it.files);
     let needed: BTreeSet<String> =
         needed.filter(|it| !it.contains('$')).map(|it| path::join(&folder, it)).collect();
-    let names: FxHashSet<String> = made.iter().map(|it| path::name(it).to_owned()).collect();
-    made.retain(|it| needed.contains(it));
-    for it in needed {
-        if !world.tree.has(&it) && (names.contains(path::name(&it)) || stands_for(world, &it)) {
-            made.insert(it);
-        }
-    }
-    it.made = made.into_iter().collect();
+    let is_made = |file: &String| {
+        !world.tree.has(file) && (made_names.contains(path::name(file)) || stands_for(world, file))
+    };
+    it.made = needed.into_iter().filter(is_made).collect();
+}
+
+/// Returns the names, without directories, of the absent files that scripts create.
+pub(super) fn made_names(world: &World, facts: &ScriptFacts) -> FxHashSet<String> {
+    let known = facts.made.iter().filter(|it| placeholder::is_known(&it.file.path));
+    known
+        .map(|it| path::join(it.file.folders.first().map_or("", |it| it), &it.file.path))
+        .filter(|it| !it.starts_with(['/', '.', '~']) && !world.tree.has(it))
+        .map(|it| path::name(&it).to_owned())
+        .collect()
 }
 
 /// Whether every shell has a variable, or the system that runs the file which deploys.

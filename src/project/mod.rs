@@ -107,9 +107,10 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
     let bare = bare.filter(|it| !deployed.contains(it.0));
     left_out.extend(bare.map(|it| LeftOut { path: it.0.clone(), reason: Reason::NoServices }));
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
+    let made_names = gather::made_names(&world, &facts);
     let with_examples = gather::with_examples(tree);
     for it in &mut deployments {
-        gather::complete(&world, &facts, &with_examples, &mut it.stack);
+        gather::complete(&world, &made_names, &with_examples, &mut it.stack);
         let from_signs = || it.stack.files.iter().find_map(|file| texts.signs.get(file).copied());
         it.facts.method.tool = it.facts.method.tool.or_else(from_signs);
     }

@@ -4,7 +4,6 @@
     clippy::disallowed_methods,
     clippy::print_stdout,
     clippy::unwrap_used,
-    dead_code,
     unreachable_pub,
     reason = "a benchmark that shares the servers of the tests"
 )]

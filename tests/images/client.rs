@@ -190,14 +190,15 @@ fn the_password_does_not_follow_a_redirect() {
 
 #[test]
 fn a_failing_registry_leaves_the_image_unchecked() {
-    let answers: [(fn(&Request) -> Response, &str); 5] = [
+    type Answer = fn(&Request) -> Response;
+    let answers: [(Answer, &str); 5] = [
         (|_| Response::new(429, "").with("Retry-After", "3600"), "limits the number"),
         (|_| Response::new(503, ""), "status 503"),
         (|_| Response::new(404, "<h1>Not found</h1>"), "status 404"),
         (|_| Response::new(200, "<h1>Welcome</h1>"), "is not valid"),
         (
             |_| loop {
-                std::thread::park()
+                std::thread::park();
             },
             "did not answer in time",
         ),

@@ -181,7 +181,7 @@ fn a_variable_that_only_the_deploy_knows_changes_nothing() {
     assert_eq!(lenses(&mut client, &uri), ["1 no changes", "5 no changes"]);
     client.replace(&uri, &text.replace("replicas: 3", "replicas: 4"));
     assert_eq!(lenses(&mut client, &uri)[0], "1 starts 1 more task, no restart");
-    client.replace(&uri, &text.replace("nginx:", "other:"));
+    client.replace(&uri, &text.replace("nginx:", "httpd:"));
     assert_eq!(lenses(&mut client, &uri)[0], "1 restarts 3 tasks: image changed");
     client.replace(&uri, &text.replace("${TAG}", "${OTHER}"));
     assert_eq!(lenses(&mut client, &uri)[0], "1 might restart tasks: depends on OTHER");

@@ -167,7 +167,7 @@ configs:
     );
     project.expect(&format!("{DEPLOY} kept"), 0, &[]);
     let running = || -> BTreeSet<String> {
-        swarm.settled().into_iter().filter(|it| it.is_wanted()).map(|it| it.id).collect()
+        swarm.settled().into_iter().filter(super::docker::Task::is_wanted).map(|it| it.id).collect()
     };
     let before = running();
     let (code, exported) = project.run("swarm-plan export kept");

@@ -135,10 +135,21 @@ pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
 
 /// Plans a deploy, and tells how far it is.
 pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> {
+    in_order(request, scheduler::Deploy::Together, watch)
+}
+
+/// The same, with the timing in which the services reach the scheduler. Sequential services are
+/// deployed in the order of their keys.
+#[doc(hidden)]
+pub fn in_order<'a>(
+    request: &Request<'a>,
+    timing: scheduler::Deploy,
+    watch: &dyn Fn(Progress),
+) -> Plan<'a> {
     watch(Progress { stage: Stage::Placing, done: 0, of: 0 });
     let Request { stack, specs, cluster, policy, what_if, assumptions } = *request;
     let wanted: Vec<&ServiceSpec> = specs.services.values().collect();
-    let options = Options::of(specs, cluster);
+    let options = Options { deploy: timing, ..Options::of(specs, cluster) };
     let mut placed = place::of_stack(request, &wanted, &options);
     let size = placed.size();
     let is_abridged = size > LARGE;
