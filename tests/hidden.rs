@@ -89,7 +89,11 @@ fn no_fixture_gives_its_secrets_away() {
     for path in fixtures() {
         let values = values(&path);
         assert!(!values.is_empty(), "{} has no secret", path.display());
-        let stack = if path.is_dir() { path.join("stack.yml") } else { path };
+        // Inside this repository, every run would also read all of its scripts.
+        let directory = tempfile::tempdir().unwrap();
+        let copy = directory.path().join(path.file_name().unwrap());
+        assert!(Command::new("cp").arg("-R").args([&path, &copy]).status().unwrap().success());
+        let stack = if path.is_dir() { copy.join("stack.yml") } else { copy };
         let said = said(&stack, &[]);
         for value in &values {
             assert!(!said.contains(value.as_str()), "{}: {value}\n{said}", stack.display());
