@@ -25,10 +25,14 @@ pub fn swarm(case: &str) -> Value {
 }
 
 fn run(case: &str, command: &str, options: &[&str]) -> Output {
-    let folder = root().join("fixtures/live").join(case);
-    let args = fs::read_to_string(folder.join("args")).unwrap_or_default();
+    // Inside this repository, every run would also read all of its scripts.
+    let folder = tempfile::tempdir().unwrap();
+    for file in fs::read_dir(root().join("fixtures/live").join(case)).unwrap().flatten() {
+        fs::copy(file.path(), folder.path().join(file.file_name())).unwrap();
+    }
+    let args = fs::read_to_string(folder.path().join("args")).unwrap_or_default();
     Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
-        .current_dir(folder)
+        .current_dir(folder.path())
         // The recordings have no answers about images.
         .args([command, "-s", "s", "-c", "stack.yml", "--images=false"])
         .args(args.split_whitespace())

@@ -147,9 +147,10 @@ fn the_running_swarm_is_read_as_it_is() {
         assert_eq!(planned[service], placed[service], "{service}");
     }
 
-    // A saved swarm stands for the running one.
+    // A saved swarm stands for the running one, except that it cannot look up images.
     let saved = at("swarm.json", &text(&run(&["snapshot", "-H", &host])));
-    let diff = ["diff", "-s", "placed", "--format", "json", stack.to_str().unwrap()];
+    let diff =
+        ["diff", "-s", "placed", "--images=false", "--format", "json", stack.to_str().unwrap()];
     let live = run(&[&diff[..], &["--live", "-H", &host]].concat()).stdout;
     let then = run(&[&diff[..], &["--snapshot", saved.to_str().unwrap()]].concat()).stdout;
     let then = String::from_utf8(then).unwrap().replace(saved.to_str().unwrap(), &host);
