@@ -124,3 +124,17 @@ fn an_invalid_declaration_is_a_usage_error() {
         assert_eq!(code(&run(folder.path(), &["check", "stack.yml"])), 2, "{settings}");
     }
 }
+
+#[test]
+fn every_format_and_baselines_know_a_policy() {
+    let stack = "services:\n  web: {image: 'nginx:1.27', deploy: {replicas: 2}}\n";
+    let it =
+        folder(&[("swarm-plan.toml", SETTINGS), ("own.json", NEEDS_LIMITS), ("stack.yml", stack)]);
+    for format in crate::support::formats_of("check") {
+        let output = run(it.path(), &["check", "--format", &format]);
+        assert!(code(&output) == 1 && out(&output).contains("own"), "{format}: {}", out(&output));
+    }
+    let report = run(it.path(), &["check", "--format", "json"]).stdout;
+    std::fs::write(it.path().join("base.json"), report).unwrap();
+    assert_eq!(code(&run(it.path(), &["check", "--baseline", "base.json"])), 0);
+}

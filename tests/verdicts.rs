@@ -245,3 +245,27 @@ fn a_forced_update_is_not_advised_for_a_service_with_local_data() {
     let out = folder.run("plan stack.yml --down app1").out;
     assert!(out.contains("stays on app1") && !out.contains("--force"), "{out}");
 }
+
+#[test]
+fn plan_asks_for_real_nodes_after_init() {
+    let folder = Folder::with(&[("stack.yml", &web("    deploy: {replicas: 2}\n"))]);
+    assert_eq!(folder.run("init").code, 0);
+    let message = folder.run("plan").err;
+    assert!(
+        message.contains("replace its example nodes") && !message.contains("init"),
+        "{message}"
+    );
+}
+
+#[test]
+fn plan_names_the_nodes_at_80_columns() {
+    let update = "    deploy: {replicas: 3, update_config: {order: start-first, delay: 10s}}\n";
+    let stack = DATABASE.replace("==", "!=").replace("services:\n", &web(update));
+    let folder = Folder::with(&[("stack.yml", &stack), ("nodes.yml", NODES)]);
+    let mut plan = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+    plan.args(["plan", "-s", "warehouse", "stack.yml"]).current_dir(folder.path());
+    let out = String::from_utf8(plan.env("COLUMNS", "80").output().unwrap().stdout).unwrap();
+    assert!(out.lines().all(|it| it.chars().count() <= 80), "{out}");
+    let row = out.lines().find(|it| it.starts_with("warehouse_web")).unwrap();
+    assert!(["mgr1", "app1", "app2"].iter().all(|it| row.contains(it)), "{out}");
+}

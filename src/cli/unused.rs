@@ -34,6 +34,12 @@ pub(super) fn run(
     let target = args.engine.target()?;
     let mut session = Session::open(&target)?;
     let place = target.to_string();
+    if crate::engine::may_hide_objects(&place) {
+        terminal::complain(
+            "Portainer can hide services from you, and those may use what is listed; remove it only \
+             if you use the key of an administrator",
+        );
+    }
     // First what can be removed: what is created from now on is not looked for.
     let configs = session.ask(List::Configs)?;
     let secrets = session.ask(List::Secrets)?;

@@ -222,3 +222,18 @@ fn features_can_be_switched_off() {
     client.tell("workspace/didChangeConfiguration", settings);
     assert_eq!(client.short(&uri).len(), 2);
 }
+
+#[test]
+fn a_policy_is_reported_like_a_rule() {
+    let stack = "services:\n  web: {image: 'nginx:1.27', deploy: {replicas: 2}}\n";
+    let folder = Folder::of(&[
+        ("swarm-plan.toml", "[[policies]]\nid = \"limits\"\nschema = \"limits.json\"\n"),
+        ("limits.json", r#"{"properties": {"deploy": {"required": ["resources"]}}}"#),
+        ("stack.yml", stack),
+    ]);
+    let mut client = Client::in_folder(&folder);
+    let uri = folder.uri("stack.yml");
+    client.open(&uri, stack);
+    let found = client.short(&uri);
+    assert!(found.iter().any(|it| it.ends_with("error limits")), "{found:?}");
+}
