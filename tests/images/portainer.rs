@@ -60,3 +60,10 @@ fn errors_do_not_show_header_values() {
     }
     assert_eq!(server.requests().len(), before);
 }
+
+#[test]
+fn unused_says_that_services_can_be_hidden() {
+    let (_server, mut project) = portainer("");
+    project.set("DOCKER_CUSTOM_HEADERS", &format!("X-API-Key={KEY}"));
+    project.run("unused").says("Portainer can hide services");
+}
