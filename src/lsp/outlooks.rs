@@ -159,7 +159,9 @@ impl Server {
         let Some(snapshot) = self.snapshot(path) else { return true };
         let is_live = self.client.settings.is_live;
         let known = self.outlooks.known.get(&snapshot.job.key);
+        // A busy worker may have read a new commit whose comparison has not arrived yet.
         if let Some(known) = known.filter(|it| Arc::ptr_eq(&it.seen, &snapshot))
+            && !self.outlooks.is_busy
             && self.outlooks.befores.is_current(&snapshot, is_live, known.before.as_ref())
         {
             return true;
