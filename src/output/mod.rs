@@ -25,6 +25,8 @@ mod pull_request;
 pub(crate) mod redact;
 mod report;
 mod sarif;
+#[cfg(test)]
+mod schema;
 mod service_note;
 mod short;
 mod signs;
