@@ -1,0 +1,1 @@
+//! Counts with the singular or plural of a noun.
