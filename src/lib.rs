@@ -21,6 +21,9 @@ pub use swarm_plan_core::{
     swarm, unused, value, watch, yaml,
 };
 
+/// Counts with the right form of their noun.
+mod plural;
+
 /// What we tell people: a message, places, a fix.
 pub mod diagnostic;
 
