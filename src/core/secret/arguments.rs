@@ -1,4 +1,4 @@
-//! Credentials that the words of a command line call by their names: `--api-token=…`, `NAME=…`.
+//! Credentials passed by name on a command line, such as `--api-token=…` or `NAME=…`.
 
 use std::ops::Range;
 
@@ -9,20 +9,22 @@ use crate::secret::shell::Word;
 use crate::secret::strength::looks_random;
 use crate::secret::value::{is_number, judge};
 
-/// Options whose names promise less than they hold.
+/// Options that take a credential although their names do not suggest one.
 const OPTIONS: &[(&str, Level)] = &[
-    // Consul's key for its gossip.
+    // Consul's gossip encryption key.
     ("encrypt", Level::Evidence),
 ];
 
-/// Looks at a word of a program, and at the one after it.
+/// Adds the credentials in one argument of `program` to `hits`. `next` is the following argument,
+/// which can be the value of an option.
 pub(super) fn find(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit>) {
     if !by_option(program, word, next, hits) {
         by_name(word, hits);
     }
 }
 
-/// `--password=…`, `--password …`, `-Dname=…`; false where the word is no option with a value.
+/// Checks `--password=…`, `--password …` and `-Dname=…`. Returns `false` if `word` is not an option
+/// with a value.
 fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit>) -> bool {
     let text = word.text.as_str();
     let name = text.trim_start_matches('-');
@@ -43,7 +45,7 @@ fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit
             report(name, next, from..next.text.len(), Level::Password, hits);
             true
         }
-        // `-password x`, but not `-px`.
+        // Matches `-password x`, but not `-px`.
         _ if level >= Level::Secret && (dashes == 2 || name.len() > 3) => {
             let names_secret = program == "docker" && name == "secret";
             let is_value = |it: &&Word| !it.text.starts_with('-') && !it.text.contains("id=");
@@ -56,20 +58,21 @@ fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit
     }
 }
 
-/// An option with its value, which begins at `from`.
+/// Checks a `--name=value` option whose value starts at byte `from` of `word`.
 fn with_value(name: &str, word: &Word, from: usize, hits: &mut Vec<Hit>) {
     let value = &word.text[from..];
     let end = word.text.len();
     if let Some(password) = after_user(name, value) {
         report(name, word, end - password.len()..end, Level::Password, hits);
     } else if name != "secret" || !value.contains('=') {
-        // `--secret=id=npm` names one.
+        // `--secret=id=npm` only names a secret, so it is excluded above.
         let known = OPTIONS.iter().find(|it| it.0 == name).map(|it| it.1);
         report(name, word, from..end, known.unwrap_or_else(|| level(name)), hits);
     }
 }
 
-/// The password of `--basic-auth=user:word`. After `--user=` a group may stand as well.
+/// Returns the password in an option such as `--basic-auth=user:password`. `--user=` can also be
+/// `user:group`, so its second part must look random.
 fn after_user<'a>(name: &str, value: &'a str) -> Option<&'a str> {
     let (user, password) = value.split_once(':')?;
     let is_sure = name.ends_with("auth") || name == "user" && looks_random(password);
@@ -77,7 +80,7 @@ fn after_user<'a>(name: &str, value: &'a str) -> Option<&'a str> {
     (is_sure && is_password && !user.is_empty()).then_some(password)
 }
 
-/// `NAME=value` as an assignment or an argument, and headers such as `X-Api-Key: value`.
+/// Checks `NAME=value` assignments and arguments, and headers such as `X-Api-Key: value`.
 fn by_name(word: &Word, hits: &mut Vec<Hit>) {
     let text = word.text.as_str();
     let is_name = |it: &str| {
@@ -93,7 +96,7 @@ fn by_name(word: &Word, hits: &mut Vec<Hit>) {
         report("-u", word, part, Level::Password, hits);
         return;
     }
-    // Mount options hold several pairs between commas, Kafka's between brackets.
+    // Mount options separate pairs with commas, and Kafka encloses them in brackets.
     let has_list = text.contains("=[");
     let mut start = 0;
     for piece in text.split(|it| it == ',' || has_list && matches!(it, '[' | ']')) {
@@ -105,8 +108,8 @@ fn by_name(word: &Word, hits: &mut Vec<Hit>) {
     }
 }
 
-/// The password of `pass:word`, as OpenSSL has it, and of `user:word:1001`, as images of SFTP
-/// servers have it.
+/// Returns the byte range of the password in OpenSSL's `pass:password`, or in the
+/// `user:password:1001` of SFTP server images.
 fn place_of_password(text: &str) -> Option<Range<usize>> {
     if text.starts_with("pass:") {
         return Some(5..text.len());

@@ -1,30 +1,30 @@
-//! What may be a credential in a text that is wrong somewhere: enough to hide it where the text is
-//! shown, not enough to blame anybody.
+//! Finds possible credentials in malformed input, so that they can be masked in output. The
+//! heuristics are too loose for reporting findings.
 
 use std::ops::Range;
 
+use crate::secret::collector::LeakCollector;
 use crate::secret::find_shapes;
-use crate::secret::found::Findings;
-use crate::secret::name::{Level, each_promise, level};
+use crate::secret::name::{Level, each_keyword, level};
 use crate::secret::text::{Context, Text};
 use crate::secret::written::Written;
 
-/// Shorter values say nothing to who sees them, and are rarely credentials.
+/// The minimum length of a masked value, in bytes. Shorter values are rarely credentials.
 const SHORTEST: usize = 4;
 
-/// Longer names are none.
+/// The maximum length of a variable or option name, in bytes.
 const LONGEST_NAME: usize = 100;
 
-/// Longer lines are not taken for commands.
+/// The maximum length of a line that is parsed as a command, in bytes.
 const LONGEST_LINE: usize = 8192;
 
-/// The bytes that had better not be shown: what follows a credential's name on its line, in
-/// whatever brackets, quotes and tags.
+/// Returns the byte ranges to mask: each value that follows a credential's name on the same line,
+/// ignoring brackets, quotes and YAML tags in between.
 pub fn suspects(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut at = 0;
     let bytes = text.as_bytes();
-    each_promise(text, |hit| {
+    each_keyword(text, |hit| {
         if hit < at {
             return;
         }
@@ -39,12 +39,12 @@ pub fn suspects(text: &str) -> Vec<Range<usize>> {
         let wanted =
             if text[at..value.start].contains('[') { Level::Password } else { Level::Secret };
         let value = if text[..start].ends_with("${") {
-            odd(text, value.start, value.end)
+            suspicious_word(text, value.start, value.end)
         } else {
             written_out(text, value)
         };
         let is_shown = value.len() < SHORTEST || is_reference(&text[value.clone()]);
-        // What a name promises takes longest to tell.
+        // Classifying the name is the slowest check, so it comes last.
         if !is_shown && level(name.trim_start_matches('-')) >= wanted {
             at = value.end;
             found.push(value);
@@ -53,15 +53,16 @@ pub fn suspects(text: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// The tokens and the passwords of URLs that stand in a text, in whatever variables and keys.
+/// Returns the byte ranges of credentials that are recognizable by format alone, such as tokens and
+/// passwords in URLs.
 pub fn shapes(text: &str) -> Vec<Range<usize>> {
-    let mut found = Findings::default();
+    let mut found = LeakCollector::default();
     let text = Text { name: None, value: text, context: Context::EnvFile };
     find_shapes(&text, &Written::verbatim(text.value), &mut found);
     found.leaks().into_iter().map(|it| it.range).collect()
 }
 
-/// The credentials in the value of a variable.
+/// Returns the byte ranges of credentials in the value of the variable `name`.
 pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
     if level(name) >= Level::Secret && !is_reference(value) {
         return std::iter::once(0..value.len()).filter(|it| it.len() >= SHORTEST).collect();
@@ -69,17 +70,18 @@ pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
     shapes(value)
 }
 
-/// The credentials of whatever commands stand in the lines, in whatever lists and quotes.
+/// Returns the byte ranges of credentials in command lines. Each line is parsed as a command,
+/// ignoring YAML list syntax and quotes.
 pub fn in_commands(text: &str) -> Vec<Range<usize>> {
     let is_syntax = |c: char| "[]{}\"',@*&!%$".contains(c);
     let plain: String = text.chars().map(|c| if is_syntax(c) { ' ' } else { c }).collect();
     let mut found = Vec::new();
     let mut start = 0;
     for line in plain.split('\n') {
-        // What stands before a command is taken for its name.
+        // Skip the YAML key, which would be mistaken for the program name.
         let command = line.find(": ").map_or(0, |at| at + 2);
         let value = &line[command..];
-        // A word alone is a program. What its shape gives away, [`shapes`] finds.
+        // A single word has no arguments to check, and `shapes` finds it if it is a token.
         let is_command = value.trim().contains([' ', '\t', '=']);
         if is_command && line.len() <= LONGEST_LINE {
             let leaks = super::find(&Text { name: None, value, context: Context::Command });
@@ -95,7 +97,8 @@ fn is_name(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'.')
 }
 
-/// The value of a name that ends at a byte: an option's, or what follows a `:` or `=`.
+/// Returns the byte range of the value for the name that ends at byte `end`: the argument of an
+/// option, or the word after `:` or `=`.
 fn value_after(text: &str, end: usize, is_option: bool) -> Option<Range<usize>> {
     let line = &text[end..];
     let gap = |from: usize| {
@@ -109,34 +112,35 @@ fn value_after(text: &str, end: usize, is_option: bool) -> Option<Range<usize>> 
         return None;
     }
     if between.ends_with('!') {
-        // A tag.
+        // Skip a YAML tag.
         start = gap(start + line[start..].find([' ', '\t', '\n'])?)?;
     }
     let is_end = |c: char| c.is_whitespace() || matches!(c, ',' | '}' | ']' | '"' | '\'');
     let length = line[start..].find(is_end).unwrap_or(line.len() - start);
     let value = &line[start..start + length];
-    // A name in its turn, as in `db_password: {external: true}`.
+    // A word that ends in `:` is another key, as in `db_password: {external: true}`.
     (!value.ends_with(':')).then_some(end + start..end + start + length)
 }
 
-/// What an expression such as `${NAME:-value}` holds besides the variable's name, if that may be a
-/// credential; any other value as it is.
+/// Narrows `${NAME:-value}` to the part after the operator, or to an empty range if that part does
+/// not look like a credential. Other values are returned unchanged.
 fn written_out(text: &str, value: Range<usize>) -> Range<usize> {
     let Some(rest) = text[value.clone()].strip_prefix("${") else { return value };
     let rest = rest.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
     let rest = rest.trim_start_matches([':', '-', '?', '+']);
-    odd(text, value.end - rest.len(), value.end)
+    suspicious_word(text, value.end - rest.len(), value.end)
 }
 
-/// The bytes of an expression, if they may be a credential: a message of several words says what to
-/// do, a single plain word is a name or a default.
-fn odd(text: &str, start: usize, end: usize) -> Range<usize> {
+/// Returns `start..end` if it is a single word with a digit, and an empty range otherwise. In a
+/// `${…}` expression, several words are an error message, and a word without digits is usually a
+/// name or a harmless default.
+fn suspicious_word(text: &str, start: usize, end: usize) -> Range<usize> {
     let is_whole = !text[end..].starts_with([' ', '\t']);
     let has_digit = text[start..end].bytes().any(|it| it.is_ascii_digit());
     if is_whole && has_digit { start..end } else { end..end }
 }
 
-/// Whether the value stands elsewhere: in a variable or a file.
+/// Whether the value is a path or a variable reference.
 fn is_reference(value: &str) -> bool {
     let name = value.strip_prefix('$').map(|it| it.strip_prefix('{').unwrap_or(it));
     value.starts_with(['/', '.'])
@@ -148,7 +152,7 @@ mod tests {
     use super::{in_commands, suspects};
 
     #[test]
-    fn what_follows_a_credentials_name_is_suspect() {
+    fn masks_the_value_after_a_credential_name() {
         for (text, expected) in [
             ("DB_PASSWORD: Kx9-vTq27LmW # x", "Kx9-vTq27LmW"),
             ("DB_PASSWORD:Kx9-vTq27LmW", "Kx9-vTq27LmW"),

@@ -3,7 +3,8 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-/// Whether a token's checksum agrees; `None` if it has none that is known.
+/// Whether the token's checksum is valid, or `None` if `kind` is not a known checksum or the token
+/// is too short.
 pub(super) fn agrees(kind: &str, token: &str) -> Option<bool> {
     let sum_length = match kind {
         "crc32-base62" => 6,
@@ -30,7 +31,8 @@ fn is_hex_of(sum: u32, text: &str) -> bool {
     u32::from_str_radix(text, 16) == Ok(sum)
 }
 
-/// Little-endian hexadecimal of the sum of all before the last underscore.
+/// Validates a Grafana token, which ends in `_` and the little-endian hexadecimal CRC-32 of
+/// everything before that.
 fn grafana(token: &str) -> bool {
     let Some((body, sum)) = token.rsplit_once('_') else { return false };
     is_hex_of(crc32(body.as_bytes()).swap_bytes(), sum)
@@ -69,7 +71,7 @@ mod tests {
     use super::{agrees, base62, crc32};
 
     #[test]
-    fn checksums_agree_with_their_bodies() {
+    fn validates_token_checksums() {
         assert_eq!(crc32(b"123456789"), 0xCBF4_3926);
         let body = "a".repeat(30);
         let token = format!("npm_{body}{}", base62(crc32(body.as_bytes())));

@@ -1,37 +1,38 @@
-//! Credentials in command lines. Scripts fall into commands, and commands into words, of which each is
-//! looked at with the program that it belongs to.
+//! Credentials in command lines. A script is split into commands and words, and each word is
+//! checked against the options of its program.
 
 use std::ops::Range;
 
 use crate::secret::arguments;
-use crate::secret::found::{Findings, Found};
+use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::name::Level;
-use crate::secret::programs::{self, Sight};
+use crate::secret::programs::{self, WordMeaning};
 use crate::secret::shell::{Word, commands};
 use crate::secret::value::judge_password;
 use crate::secret::written::Written;
 
-/// Scripts in scripts deeper than this are not read.
+/// The maximum depth of nested scripts, such as `sh -c "sh -c …"`.
 const NESTING: usize = 3;
 
 const SHELLS: &[&str] = &["sh", "bash", "ash", "dash", "zsh", "CMD-SHELL"];
 
-/// What takes passwords from `echo`, and whether each stands after its user.
+/// Programs and options that read passwords from standard input, and whether they expect
+/// `user:password`.
 const READERS: &[(&str, bool)] = &[("chpasswd", true), ("--password-stdin", false)];
 
-/// Where in a list of texts a credential stands.
-pub(super) type Hit = (usize, Found);
+/// A credential and the index of the list item that contains it.
+pub(super) type Hit = (usize, RawLeak);
 
 /// Finds credentials in one command line.
-pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut Findings) {
+pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut LeakCollector) {
     let script = Word::verbatim(&written.text[range.clone()], range.start, 0);
     for (_, it) in in_script(&script, 0) {
         found.add(written, it);
     }
 }
 
-/// Finds credentials in a list of words, of which each is a text of its own.
+/// Finds credentials in a command given as a list of arguments.
 pub(super) fn in_words(texts: &[&str]) -> Vec<Hit> {
     let word = |(item, text): (usize, &&str)| Word::verbatim(text, 0, item);
     let words: Vec<Word> = texts.iter().enumerate().map(word).collect();
@@ -52,7 +53,8 @@ fn in_script(script: &Word, depth: usize) -> Vec<Hit> {
     hits
 }
 
-/// What takes the words of an `echo` that comes first: the next command that is none itself.
+/// If the first command is `echo` or `printf`, returns the entry of [`READERS`] that matches the
+/// next other command.
 fn reader(commands: &[Vec<Word>]) -> Option<&'static (&'static str, bool)> {
     let writes = |it: &&Vec<Word>| {
         it.first().is_some_and(|it| matches!(it.text.as_str(), "echo" | "printf"))
@@ -62,7 +64,7 @@ fn reader(commands: &[Vec<Word>]) -> Option<&'static (&'static str, bool)> {
     READERS.iter().find(|reader| next.iter().any(|it| it.text.ends_with(reader.0)))
 }
 
-/// The passwords that `echo` hands on.
+/// Adds the passwords that `echo` or `printf` writes to a pipe.
 fn piped(words: &[Word], has_users: bool, hits: &mut Vec<Hit>) {
     for word in words.iter().filter(|it| !it.text.starts_with(['-', '%'])) {
         let from = if has_users { word.text.find(':').map(|it| it + 1) } else { Some(0) };
@@ -71,7 +73,7 @@ fn piped(words: &[Word], has_users: bool, hits: &mut Vec<Hit>) {
 }
 
 fn in_command(command: &[Word], depth: usize, hits: &mut Vec<Hit>) {
-    let mut program = programs::told_by_options(command).unwrap_or_default();
+    let mut program = programs::infer_from_options(command).unwrap_or_default();
     for (at, word) in command.iter().enumerate() {
         let text = word.text.as_str();
         let name = text.rsplit('/').next().unwrap_or(text);
@@ -81,10 +83,10 @@ fn in_command(command: &[Word], depth: usize, hits: &mut Vec<Hit>) {
             hits.extend(in_script(word, depth + 1));
             program = "";
         } else {
-            match programs::look(program, command, at) {
-                Sight::Unknown => arguments::find(program, word, command.get(at + 1), hits),
-                Sight::Harmless => {}
-                Sight::Password { option, word, part } => {
+            match programs::classify(program, command, at) {
+                WordMeaning::Unknown => arguments::find(program, word, command.get(at + 1), hits),
+                WordMeaning::Harmless => {}
+                WordMeaning::Password { option, word, part } => {
                     hits.extend(password(option, &command[word], &part));
                 }
             }
@@ -98,17 +100,17 @@ fn is_script(program: &str, command: &[Word], at: usize) -> bool {
         return true;
     }
     let Some(option) = at.checked_sub(1).map(|it| command[it].text.as_str()) else { return false };
-    // `-c`, `-ec`, `-lc`.
+    // Matches `-c`, `-ec` and `-lc`.
     let is_option = option.starts_with('-')
         && !option.starts_with("--")
         && option.ends_with('c')
         && option.len() < 6;
-    // An entrypoint may have named the shell before.
+    // A command can start with `-c` if the entrypoint is a shell.
     let is_alone = program.is_empty() && at == 1 && command[at].text.contains(' ');
     is_option && (is_alone || SHELLS.contains(&program))
 }
 
-/// What stands where nothing but a password does.
+/// Returns a hit for an argument that can only be a password, unless it is a variable or a path.
 fn password(option: &str, word: &Word, part: &Range<usize>) -> Option<Hit> {
     let value = word.text.get(part.clone())?.trim_start();
     if value.starts_with(['$', '/']) {
@@ -117,7 +119,7 @@ fn password(option: &str, word: &Word, part: &Range<usize>) -> Option<Hit> {
     Some(hit(option, word, part, Level::Password, judge_password(value)?))
 }
 
-/// A credential in a part of a word.
+/// Builds the hit for the byte range `part` of `word`.
 pub(super) fn hit(
     name: &str,
     word: &Word,
@@ -132,5 +134,5 @@ pub(super) fn hit(
     };
     let range = word.range(part.start, part.end);
     let (kind, name) = (LeakKind::ProgramOption, Some(name.to_owned()));
-    (word.item, Found { range, kind, name, gravity, confidence })
+    (word.item, RawLeak { range, kind, name, gravity, confidence })
 }

@@ -1,15 +1,15 @@
-//! Lines with a place for a password and no name for it: `.pgpass`, `.netrc`, SQL, Redis' lists,
-//! proxies.
+//! File formats that identify a password by its position in a line, such as `.pgpass`, `.netrc`,
+//! SQL, Redis ACLs and proxy configurations.
 
-use crate::secret::found::{Findings, Found};
+use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, LeakKind};
 use crate::secret::strength::looks_random;
 use crate::secret::value::judge_password;
 use crate::secret::written::Written;
 use std::ops::Range;
 
-/// Finds the passwords of one line.
-pub(super) fn find(line: Range<usize>, written: &Written, found: &mut Findings) {
+/// Finds the passwords in one line.
+pub(super) fn find(line: Range<usize>, written: &Written, found: &mut LeakCollector) {
     let text = &written.text[line.clone()];
     let places = [
         pgpass(text),
@@ -28,15 +28,15 @@ pub(super) fn find(line: Range<usize>, written: &Written, found: &mut Findings) 
         if let Some(gravity) = judge_password(&written.text[range.clone()]) {
             let (kind, confidence) = (LeakKind::Named, Confidence::Medium);
             let name = Some(format.to_owned());
-            found.add(written, Found { range, kind, name, gravity, confidence });
+            found.add(written, RawLeak { range, kind, name, gravity, confidence });
         }
     }
 }
 
-/// What the password is called, and where it stands.
+/// The name to report a password under, and its byte range in the line.
 type Place = Option<(&'static str, Range<usize>)>;
 
-/// `host:port:database:user:password`
+/// Matches `.pgpass`: `host:port:database:user:password`.
 fn pgpass(line: &str) -> Place {
     if line.contains([' ', '\t', '=', '"', '/']) {
         return None;
@@ -49,7 +49,7 @@ fn pgpass(line: &str) -> Place {
         .then(|| ("password", start..start + password.len()))
 }
 
-/// `machine host login user password word`
+/// Matches `.netrc`: `machine HOST login USER password PASSWORD`.
 fn netrc(line: &str) -> Place {
     let is_netrc = line.starts_with("machine ") || line.starts_with("default login ");
     if !is_netrc {
@@ -61,7 +61,7 @@ fn netrc(line: &str) -> Place {
     Some(("password", start..start + word.len()))
 }
 
-/// `identified by 'word'`, `with password 'word'`
+/// Matches SQL: `IDENTIFIED BY 'password'` and `WITH PASSWORD 'password'`.
 fn sql(line: &str) -> Place {
     if !line.contains(['\'', '"']) {
         return None;
@@ -82,7 +82,7 @@ fn sql(line: &str) -> Place {
     Some(("password", start..start + length))
 }
 
-/// `user name on >word`, `sentinel auth-pass name word`
+/// Matches Redis: `user NAME on >PASSWORD` and `sentinel auth-pass NAME PASSWORD`.
 fn redis(line: &str) -> Place {
     if let Some(rest) = line.strip_prefix("sentinel auth-pass ") {
         let word = rest.split_whitespace().nth(1)?;
@@ -95,7 +95,7 @@ fn redis(line: &str) -> Place {
     Some(("password", at..at + word.len()))
 }
 
-/// `user name insecure-password word`, `stats auth name:word`
+/// Matches `user NAME insecure-password PASSWORD` and `stats auth NAME:PASSWORD`.
 fn haproxy(line: &str) -> Place {
     let end = line.trim_end().len();
     if let Some(rest) = line.strip_prefix("user ") {
@@ -106,7 +106,7 @@ fn haproxy(line: &str) -> Place {
     Some(("stats auth", line.len() - rest.len() + rest.find(':')? + 1..end))
 }
 
-/// `acme_dns provider token`, `dns provider token`
+/// Matches Caddy: `acme_dns PROVIDER TOKEN` and `dns PROVIDER TOKEN`.
 fn caddy(line: &str) -> Place {
     let rest = line.strip_prefix("acme_dns ").or_else(|| line.strip_prefix("dns "))?;
     let (provider, token) = rest.trim_end().split_once(' ')?;
@@ -114,7 +114,7 @@ fn caddy(line: &str) -> Place {
     looks_random(token).then(|| ("dns", start..start + token.len()))
 }
 
-/// `[host]:587 user:word`
+/// Matches Postfix: `[host]:587 user:password`.
 fn postfix(line: &str) -> Place {
     let rest = line.strip_prefix('[')?;
     let (_, login) = rest.split_once(']')?.1.split_once(char::is_whitespace)?;
@@ -124,7 +124,7 @@ fn postfix(line: &str) -> Place {
         .then(|| ("password", end - word.len()..end))
 }
 
-/// `name : PSK "word"`
+/// Matches `ipsec.secrets`: `name : PSK "password"`.
 fn ipsec(line: &str) -> Place {
     if !line.as_bytes().windows(3).any(|it| matches!(it, [b'A'..=b'Z', b' ', b'"'])) {
         return None;
@@ -135,7 +135,7 @@ fn ipsec(line: &str) -> Place {
     Some(("secret", at..at + line[at..].find('"')?))
 }
 
-/// `"name" "word"`
+/// Matches a line of `userlist.txt`: `"name" "password"`.
 fn pgbouncer(line: &str) -> Place {
     let rest = line.strip_prefix('"')?.strip_suffix('"')?;
     let (name, word) = rest.split_once("\" \"")?;
@@ -143,7 +143,8 @@ fn pgbouncer(line: &str) -> Place {
     (!word.contains('"') && looks_random(word)).then(|| ("password", start..start + word.len()))
 }
 
-/// `user=name:word`, where a user and a group of the same name are no login.
+/// Matches coturn's `user=name:password`. Equal parts, or a numeric second part, are a user and a
+/// group instead.
 fn turn(line: &str) -> Place {
     let login = line.trim_end().strip_prefix("user=")?;
     let (name, word) = login.split_once(':')?;
@@ -155,18 +156,18 @@ fn turn(line: &str) -> Place {
 #[cfg(test)]
 mod tests {
     use super::find;
-    use crate::secret::found::Findings;
+    use crate::secret::collector::LeakCollector;
     use crate::secret::written::Written;
 
     fn passwords(line: &str) -> Vec<&str> {
-        let mut found = Findings::default();
+        let mut found = LeakCollector::default();
         let written = Written::plain(line);
         find(0..written.text.len(), &written, &mut found);
         found.leaks().into_iter().map(|it| &line[it.range]).collect()
     }
 
     #[test]
-    fn passwords_are_found_by_their_place() {
+    fn finds_passwords_by_position() {
         for line in [
             "db:5432:app:me:Harbor17",
             "*:*:*:me:Harbor17",
@@ -186,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn other_lines_are_quiet() {
+    fn ignores_lines_without_passwords() {
         for line in [
             "10:20:30:40:50 a",
             "a:b:c:d:e",

@@ -1,6 +1,6 @@
 //! Credentials of `Authorization` headers.
 
-use crate::secret::found::{Findings, Found};
+use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::name::Level;
 use crate::secret::value::judge;
@@ -13,15 +13,15 @@ use std::sync::LazyLock;
 
 const SCHEMES: &[&str] = &["basic ", "bearer ", "token ", "apikey "];
 
-/// The fewest bytes of a header with a credential.
+/// The minimum length of a header with a credential, in bytes.
 const SHORTEST: usize = "Authorization:token ".len();
 
-/// The header's name, as people write it.
+/// Searchers for the common spellings of the header's name.
 static NAMES: LazyLock<[Finder<'static>; 3]> =
     LazyLock::new(|| ["Authorization", "authorization", "AUTHORIZATION"].map(Finder::new));
 
 /// Finds the header anywhere in a text.
-pub(super) fn find(written: &Written, found: &mut Findings) {
+pub(super) fn find(written: &Written, found: &mut LeakCollector) {
     let text: &str = &written.text;
     if text.len() < SHORTEST {
         return;
@@ -55,7 +55,7 @@ pub(super) fn find_scheme(
     name: &str,
     range: Range<usize>,
     written: &Written,
-    found: &mut Findings,
+    found: &mut LeakCollector,
 ) {
     let value = &written.text[range.clone()];
     let Some((scheme, rest)) = value.split_once(' ') else { return };
@@ -67,13 +67,16 @@ pub(super) fn find_scheme(
         "bearer" | "token" | "apikey" if credential.len() >= 8 => judge(credential, Level::Secret),
         _ => None,
     };
-    // A sentence such as `token authentication` is none.
+    // Outside an `Authorization` header, a lowercase word is prose, as in `token authentication`.
     let is_word = credential.bytes().all(|it| it.is_ascii_lowercase());
     if let Some(gravity) = gravity.filter(|_| !is_word || name == "Authorization") {
         let start = range.start + scheme.len() + 1 + (rest.len() - rest.trim_start().len());
         let range = start..start + credential.len();
         let (kind, confidence) = (LeakKind::Authorization, Confidence::High);
-        found.add(written, Found { range, kind, name: Some(name.to_owned()), gravity, confidence });
+        found.add(
+            written,
+            RawLeak { range, kind, name: Some(name.to_owned()), gravity, confidence },
+        );
     }
 }
 
@@ -87,19 +90,19 @@ pub(super) fn is_user_and_password(text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::find;
-    use crate::secret::found::Findings;
+    use crate::secret::collector::LeakCollector;
     use crate::secret::written::Written;
     use base64::Engine;
     use base64::engine::general_purpose::STANDARD;
 
     fn count(text: &str) -> usize {
-        let mut found = Findings::default();
+        let mut found = LeakCollector::default();
         find(&Written::interpolated(text), &mut found);
         found.leaks().len()
     }
 
     #[test]
-    fn headers_give_their_credential_away() {
+    fn finds_credentials_in_headers() {
         let basic = STANDARD.encode("svc:word17");
         assert_eq!(count(&format!("Authorization: Basic {basic}")), 1);
         assert_eq!(count(&format!("proxy_set_header Authorization \"Basic {basic}\";")), 1);

@@ -1,6 +1,6 @@
-//! Credentials in JSON: string values by their keys.
+//! Credentials in JSON, recognized by the keys of string values.
 
-use crate::secret::found::Findings;
+use crate::secret::collector::LeakCollector;
 use crate::secret::leak::LeakKind;
 use crate::secret::named::credential;
 use crate::secret::pairs;
@@ -8,30 +8,30 @@ use crate::secret::strength::looks_random;
 use crate::secret::written::Written;
 use std::ops::Range;
 
-/// Whether a text begins like an object or a list. The title of a section, `[db]`, does not.
+/// Whether the text starts like a JSON object or array. An INI section such as `[db]` does not.
 fn is_json(text: &str) -> bool {
     let text = text.trim_start();
     let list = text.strip_prefix('[').map(str::trim_start);
     text.starts_with('{') || list.is_some_and(|it| it.starts_with(['{', '[', '"', ']']))
 }
 
-/// Whether tokens stand under a key, each under a name of its own.
+/// Whether `key` names an object whose values are all tokens.
 fn is_list_of_tokens(key: &str) -> bool {
     key.ends_with("token") || key.ends_with("tokens")
 }
 
-/// Finds credentials in JSON text. False if it does not look like JSON.
-pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut Findings) -> bool {
+/// Finds credentials in JSON text. Returns `false` if the text does not look like JSON.
+pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut LeakCollector) -> bool {
     let text = &written.text[range.clone()];
     if !is_json(text) {
         return false;
     }
-    // Python writes its dictionaries with single ones.
+    // Python dictionaries use single quotes.
     let quote = text.chars().find(|it| matches!(it, '"' | '\'')).unwrap_or('"');
     let mut key: Option<&str> = None;
-    // `{"name": "DB_PASSWORD", "value": "…"}` names its value this way.
+    // The last `name` member, which names the value in `{"name": "DB_PASSWORD", "value": "…"}`.
     let mut named: Option<&str> = None;
-    // The keys that the value at hand stands under.
+    // The keys of the objects that enclose the current value.
     let mut parents: Vec<&str> = Vec::new();
     let mut keys = 0_usize;
     let mut at = 0;
@@ -62,7 +62,7 @@ pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut Findings
             let parent = parents.last().copied().unwrap_or_default();
             let name = match it {
                 "value" => named.unwrap_or(it),
-                // `{"tokens": {"agent": "…"}}`
+                // Matches `{"tokens": {"agent": "…"}}`.
                 _ if is_list_of_tokens(parent) && looks_random(string) => parent,
                 _ => it,
             };
@@ -74,7 +74,7 @@ pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut Findings
     keys > 0
 }
 
-/// Where the string that opens at `open` closes.
+/// Returns the offset of the quote that closes the string starting at `open`.
 fn closing_quote(text: &str, open: usize, quote: char) -> Option<usize> {
     let mut escaped = false;
     for (at, byte) in text.bytes().enumerate().skip(open + 1) {
@@ -91,7 +91,7 @@ fn closing_quote(text: &str, open: usize, quote: char) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use super::find;
-    use crate::secret::found::Findings;
+    use crate::secret::collector::LeakCollector;
     use crate::secret::written::Written;
 
     #[test]
@@ -108,7 +108,7 @@ mod tests {
             (r#"{"password":"${P}","token":null,"list":["token","abcdef17"]}"#, 0),
             (r#"{"password":"unfinished"#, 0),
         ] {
-            let (written, mut found) = (Written::interpolated(text), Findings::default());
+            let (written, mut found) = (Written::interpolated(text), LeakCollector::default());
             find(&(0..written.text.len()), &written, &mut found);
             assert_eq!(found.leaks().len(), leaks, "{text}");
         }

@@ -1,11 +1,11 @@
-//! What a text gives away: which bytes, what they are and how sure that is, never the value.
+//! Describes a leaked credential: its location, kind and certainty, but never its value.
 
 use std::ops::Range;
 
-/// A credential that stands in a text.
+/// A credential in plain text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leak {
-    /// The bytes of the given text that must not stand there.
+    /// The byte range of the credential in the searched text.
     pub range: Range<usize>,
     pub kind: LeakKind,
     /// The variable, label, option or key that the value belongs to.
@@ -14,14 +14,14 @@ pub struct Leak {
     pub confidence: Confidence,
     /// Whether the value is the default of a variable, as in `${NAME:-value}`.
     pub in_default: bool,
-    /// How many characters the value has.
+    /// The length of the value, in characters.
     pub length: usize,
 }
 
-/// What a leaked value is.
+/// The kind of a leaked credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeakKind {
-    /// A token that its shape gives away.
+    /// A token recognized by its provider's format.
     Token {
         provider: &'static str,
         kind: &'static str,
@@ -39,22 +39,22 @@ pub enum LeakKind {
     Authorization,
     /// The value of an option of a program, such as `--password`.
     ProgramOption,
-    /// A value under a name that says it is a credential.
+    /// A value whose name indicates a credential.
     Named,
 }
 
-/// How much harm a leak does.
+/// How harmful a leak is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Gravity {
-    /// A stand-in such as `<password>`, to be filled in before a deploy.
+    /// A placeholder such as `<password>`, to be replaced before deploying.
     Placeholder,
-    /// A word that anybody would try, a hash, or the public half of a pair.
+    /// An easily guessed password, a hash, or the public half of a key pair.
     Minor,
-    /// A credential that whoever reads it can use.
+    /// A credential that any reader can use.
     Major,
 }
 
-/// How sure it is that the value is a credential.
+/// How certain it is that the value is a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Confidence {
     Low,
@@ -63,7 +63,7 @@ pub enum Confidence {
 }
 
 impl Confidence {
-    /// One step less sure.
+    /// Returns the next lower confidence, or `Low` if it is already the lowest.
     pub(super) fn lowered(self) -> Self {
         if self == Self::High { Self::Medium } else { Self::Low }
     }

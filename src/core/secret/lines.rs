@@ -3,9 +3,9 @@
 
 use rustc_hash::FxHashSet;
 
+use crate::secret::collector::LeakCollector;
 use crate::secret::command;
 use crate::secret::formats;
-use crate::secret::found::Findings;
 use crate::secret::json;
 use crate::secret::name::{Level, level};
 use crate::secret::named;
@@ -14,11 +14,11 @@ use crate::secret::text::Context;
 use crate::secret::written::Written;
 use std::ops::Range;
 
-/// Longer lines are data, not settings.
+/// The maximum length of a line to check, in bytes. Longer lines are data, not settings.
 const LONGEST: usize = 8192;
 
 /// Finds named credentials in a whole text.
-pub(super) fn find(context: Context, written: &Written, found: &mut Findings) {
+pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollector) {
     let text: &str = &written.text;
     if context == Context::Config && json::find(&(0..text.len()), written, found) {
         return;
@@ -31,7 +31,7 @@ pub(super) fn find(context: Context, written: &Written, found: &mut Findings) {
     let mut start = 0;
     let mut end_of_comment = 0;
     let mut named: Option<&str> = None;
-    // Services of one file repeat each other's lines, and what held nothing holds nothing again.
+    // Lines already known to have no credential. Services in one file often repeat lines.
     let mut quiet: FxHashSet<&str> = FxHashSet::default();
     quiet.reserve(text.len().min(LONGEST) / 32);
     for line in text.split('\n') {
@@ -58,7 +58,7 @@ pub(super) fn find(context: Context, written: &Written, found: &mut Findings) {
         for (name, value) in settings(text, range.clone(), context) {
             let name = match name {
                 "value" => named.take().unwrap_or(name),
-                // Kafka's list of users.
+                // Kafka's JAAS configuration lists passwords as `user_NAME="password"`.
                 _ if has_users && name.starts_with("user_") => "password",
                 _ => name,
             };
@@ -74,8 +74,8 @@ pub(super) fn find(context: Context, written: &Written, found: &mut Findings) {
     }
 }
 
-/// Whether the text is a program, not of a shell: values stand in quotes there, and what stands in
-/// none is computed.
+/// Whether the text is source code in a language such as Python or PHP. There, only quoted values
+/// are literals.
 fn is_program(text: &str) -> bool {
     const STATEMENTS: [&str; 9] =
         ["import ", "from ", "def ", "const ", "let ", "var ", "local ", "module.exports", "<?php"];
@@ -83,7 +83,7 @@ fn is_program(text: &str) -> bool {
     lines.any(|line| STATEMENTS.iter().any(|it| line.starts_with(it)))
 }
 
-/// The command of a line of a crontab.
+/// Returns the command of a crontab line.
 fn scheduled(line: &str) -> Option<&str> {
     let is_time = |it: &str| it.bytes().all(|it| it.is_ascii_digit() || b"*/,-".contains(&it));
     line.get(..1).filter(|it| is_time(it))?;
@@ -92,14 +92,14 @@ fn scheduled(line: &str) -> Option<&str> {
     fields.next().filter(|_| is_job)
 }
 
-/// Where a comment ends that the text begins with and that may have several lines.
+/// If `text` starts with a block comment, returns the offset of its closing delimiter.
 fn comment(text: &str) -> Option<usize> {
     let line = text.trim_start_matches([' ', '\t']);
     let (_, close) = [("<!--", "-->"), ("/*", "*/")].iter().find(|it| line.starts_with(it.0))?;
     text.find(close)
 }
 
-/// Whether a line says something to people only.
+/// Whether the line is a comment in a common configuration format.
 pub(super) fn is_comment(line: &str) -> bool {
     let line = line.trim_start();
     let is_npm = line.contains("/:_");
@@ -108,7 +108,7 @@ pub(super) fn is_comment(line: &str) -> bool {
         || line.starts_with("<!--")
 }
 
-/// The settings of one line.
+/// Returns the name and the value's byte range of each setting in one line.
 fn settings(text: &str, range: Range<usize>, context: Context) -> Vec<(&str, Range<usize>)> {
     let range = trimmed(text, range, &[]);
     let line = &text[range.clone()];
@@ -139,14 +139,14 @@ fn settings(text: &str, range: Range<usize>, context: Context) -> Vec<(&str, Ran
         .collect()
 }
 
-/// `name = value` with one of the separators.
+/// Parses `name = value`, with any of `separators` between the two.
 fn setting<'a>(
     text: &'a str,
     range: Range<usize>,
     separators: &[char],
 ) -> Option<(&'a str, Range<usize>)> {
     let line = &text[range.clone()];
-    // `spring:datasource` and `a::b` are names, `key:"value"` is not.
+    // Split at the first separator, because the value can contain more of them.
     let at = line.find(separators)?;
     let rest = line[at + 1..].trim_start_matches(['=', '>']);
     let name = line[..at].trim().trim_matches(['"', '\'', '[', ']', '$']);
@@ -157,7 +157,7 @@ fn setting<'a>(
     is_name.then(|| (name, unquoted(text, value)))
 }
 
-/// `{ user: x, password: y }`.
+/// Parses an inline map such as `{ user: x, password: y }`.
 fn braced<'a>(text: &'a str, range: &Range<usize>) -> Vec<(&'a str, Range<usize>)> {
     let mut found = Vec::new();
     let mut start = range.start;
@@ -169,7 +169,7 @@ fn braced<'a>(text: &'a str, range: &Range<usize>) -> Vec<(&'a str, Range<usize>
     found
 }
 
-/// PHP's `define('NAME', 'value')`.
+/// Parses PHP's `define('NAME', 'value')`.
 fn definition<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<usize>)> {
     let rest = text[range.clone()].strip_prefix("define(")?;
     let (name, value) = rest.split_once(',')?;
@@ -178,7 +178,7 @@ fn definition<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range
     Some((name.trim().trim_matches(['"', '\'']), unquoted(text, value)))
 }
 
-/// `<add key="password" value="…"/>`
+/// Parses an XML element such as `<add key="password" value="…"/>`.
 fn element<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<usize>)> {
     let line = &text[range.clone()];
     let (_, after) = line.strip_prefix('<')?.split_once("key=\"")?;
@@ -189,7 +189,7 @@ fn element<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<us
     Some((name, start..start + value.len()))
 }
 
-/// `<password>value</password>`, as many as the line has.
+/// Parses every XML element of the form `<password>value</password>` in the line.
 fn elements<'a>(text: &'a str, range: &Range<usize>) -> Vec<(&'a str, Range<usize>)> {
     let mut found = Vec::new();
     let mut line = &text[range.clone()];
@@ -203,7 +203,7 @@ fn elements<'a>(text: &'a str, range: &Range<usize>) -> Vec<(&'a str, Range<usiz
     found
 }
 
-/// `<user name="x" password="y"/>`
+/// Parses the attributes of an XML element such as `<user name="x" password="y"/>`.
 fn attributes<'a>(text: &'a str, range: &Range<usize>) -> Vec<(&'a str, Range<usize>)> {
     let mut found = Vec::new();
     let mut at = range.start;
@@ -217,8 +217,8 @@ fn attributes<'a>(text: &'a str, range: &Range<usize>) -> Vec<(&'a str, Range<us
     found
 }
 
-/// `requirepass value`, `secret "value";`: a name that means a password, or another secret that
-/// stands in quotes or looks random, and one word.
+/// Parses a directive with a one-word value, such as `requirepass value` or `secret "value";`.
+/// Unless the name means a password, the value must be quoted, look random or set a header.
 fn directive<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<usize>)> {
     let line = &text[range.clone()];
     let header =
@@ -235,12 +235,12 @@ fn directive<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<
     (is_name && one_word && promises).then(|| (name, unquoted(text, value)))
 }
 
-/// A value without quotes, comments and the comma or semicolon that ends it.
+/// Narrows a value's range to exclude quotes, a trailing comment, and a final comma or semicolon.
 fn unquoted(text: &str, range: Range<usize>) -> Range<usize> {
     let range = trimmed(text, range, &[]);
     let value = &text[range.clone()];
     if let Some(quote) = value.chars().next().filter(|it| matches!(it, '"' | '\'' | '`')) {
-        // Three of them let the value hold one.
+        // A triple-quoted string can contain single quote characters.
         let triple = [quote; 3].iter().collect::<String>();
         if let Some(rest) = value.strip_prefix(&triple) {
             let inner = range.start + 3;
@@ -259,7 +259,7 @@ fn unquoted(text: &str, range: Range<usize>) -> Range<usize> {
     trimmed(text, range.start..end, &[',', ';'])
 }
 
-/// The range without blanks around it and without the given signs at its end.
+/// Narrows a range to exclude surrounding whitespace and any trailing `signs`.
 fn trimmed(text: &str, range: Range<usize>, signs: &[char]) -> Range<usize> {
     let value = text[range.clone()].trim_start();
     let start = range.end - value.len();
@@ -270,12 +270,12 @@ fn trimmed(text: &str, range: Range<usize>, signs: &[char]) -> Range<usize> {
 #[cfg(test)]
 mod tests {
     use super::find;
-    use crate::secret::found::Findings;
+    use crate::secret::collector::LeakCollector;
     use crate::secret::text::Context;
     use crate::secret::written::Written;
 
     fn values(text: &str, context: Context) -> Vec<String> {
-        let mut found = Findings::default();
+        let mut found = LeakCollector::default();
         find(context, &Written::plain(text), &mut found);
         found.leaks().into_iter().map(|it| text[it.range].to_owned()).collect()
     }
@@ -315,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn other_settings_are_quiet() {
+    fn ignores_settings_without_credentials() {
         for text in [
             "password_file: /run/secrets/prom",
             "# password: Harbor17",

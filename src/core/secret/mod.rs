@@ -1,13 +1,13 @@
-//! Texts that give a secret away: token shapes, passwords in URLs, credential names. Says which
-//! bytes of a text leak; knows no places, and what it returns never holds a value.
+//! Detects credentials in strings by token format, position in a URL, or name. Results are byte
+//! ranges in the given string and never contain the value.
 
 mod arguments;
 mod caution;
 mod checksum;
+mod collector;
 mod command;
 mod encoded;
 mod formats;
-mod found;
 mod header;
 mod json;
 mod leak;
@@ -38,19 +38,19 @@ pub use text::{Context, Text};
 
 use std::collections::BTreeMap;
 
-use found::Findings;
+use collector::LeakCollector;
 use written::Written;
 
-/// Shorter texts hold nothing that stands out, in bytes.
+/// The minimum length, in bytes, of a text whose format alone can reveal a credential.
 const SHORTEST: usize = 8;
 
-/// The credentials in a text, in the order of the text, none over another.
+/// Returns the credentials in a text, in source order and without overlaps.
 pub fn find(text: &Text) -> Vec<Leak> {
     if text.context == Context::Other && text.value.len() < SHORTEST {
         return Vec::new();
     }
     let written = read(text.value, text.context);
-    let mut found = Findings::default();
+    let mut found = LeakCollector::default();
     find_shapes(text, &written, &mut found);
     let whole = 0..written.text.len();
     match text.context {
@@ -67,13 +67,14 @@ pub fn find(text: &Text) -> Vec<Leak> {
     found.leaks()
 }
 
-/// The credentials in a command line that is a list of words: the word's index, and the leak in it.
+/// Returns the credentials in a command given as a list of arguments, each with the index of its
+/// argument.
 pub fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
     let written: Vec<Written> = words.iter().map(|it| Written::interpolated(it)).collect();
-    let mut found: BTreeMap<usize, Findings> = BTreeMap::new();
+    let mut found: BTreeMap<usize, LeakCollector> = BTreeMap::new();
     for (at, (word, written)) in words.iter().zip(&written).enumerate() {
         let text = Text { name: None, value: word, context: Context::Command };
-        let mut shapes = Findings::default();
+        let mut shapes = LeakCollector::default();
         find_shapes(&text, written, &mut shapes);
         if !shapes.is_empty() {
             found.insert(at, shapes);
@@ -85,7 +86,8 @@ pub fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
             found.entry(item).or_default().add(written, hit);
         }
     }
-    let leaks = |(at, it): (usize, Findings)| it.leaks().into_iter().map(move |leak| (at, leak));
+    let leaks =
+        |(at, it): (usize, LeakCollector)| it.leaks().into_iter().map(move |leak| (at, leak));
     found.into_iter().flat_map(leaks).collect()
 }
 
@@ -93,14 +95,15 @@ fn read(value: &str, context: Context) -> Written<'_> {
     if context.is_interpolated() { Written::interpolated(value) } else { Written::plain(value) }
 }
 
-/// What stands out in any text.
-fn find_shapes(text: &Text, written: &Written, found: &mut Findings) {
+/// Finds the credentials that are recognizable in any context: tokens, hashes, passwords in URLs
+/// and `Authorization` headers.
+fn find_shapes(text: &Text, written: &Written, found: &mut LeakCollector) {
     if text.value.len() < SHORTEST {
         return;
     }
     token::find(written, found);
     if text.context.is_interpolated() && text.value.contains('$') {
-        // A hash whose dollar signs were not doubled stands in the file all the same.
+        // Interpolation corrupts a hash whose `$` is not escaped, but the file still exposes it.
         token::find_hashes(text.value, found);
     }
     url::find(written, found);

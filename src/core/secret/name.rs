@@ -1,65 +1,66 @@
-//! What a name promises: a password, another secret, or something that only the value can tell.
+//! Classifies names by the kind of credential that they suggest.
 
 use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::secret::name::Before::{Anything, OneOf, Public, Secretive, Telling};
+use crate::secret::name::Before::{Anything, Confidential, OneOf, Public, Secretive};
 use crate::secret::prefilter::Prefilter;
 use crate::secret::segments::segments;
 use crate::secret::words::words as lists;
 
-/// How likely a name holds a credential.
+/// How strongly a name suggests a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Level {
-    /// Nothing says so.
+    /// The name does not suggest a credential.
     None,
-    /// `KEY`, `AUTH`, `HASH`: believed if the value looks random.
+    /// Names such as `KEY`, `AUTH` and `HASH`, which count only if the value looks random.
     Evidence,
-    /// `TOKEN`, `API_KEY`, `CLIENT_SECRET`.
+    /// Names such as `TOKEN`, `API_KEY` and `CLIENT_SECRET`.
     Secret,
-    /// `PASSWORD` and its kin.
+    /// `PASSWORD` and its synonyms.
     Password,
 }
 
-/// What must stand somewhere before the words of a row.
+/// The word that must appear earlier in a name for a row of [`PATTERNS`] to match.
 #[derive(Clone, Copy, Debug)]
 enum Before {
     Anything,
     /// One of these words.
     OneOf(&'static [&'static str]),
-    /// A word that makes a key one to show.
+    /// A word that marks a key as public, such as `site`.
     Public,
-    /// A word that makes a key a secret one.
-    Telling,
-    /// A word that promises a secret by itself.
+    /// A word that marks a key as secret, such as `api`.
+    Confidential,
+    /// A word that suggests a secret on its own, such as `password`.
     Secretive,
 }
 
-/// What words in a row promise, each of several; the first row that fits counts. All other words are
-/// judged by the lists, and by what they end with.
-const PROMISES: &[(&str, Before, Level)] = &[
-    // etcd's is the name of a cluster, Kubernetes' that of a secret, and Kafka's those of files.
+/// Word sequences and the level that they give a name. Spaces separate words, `|` separates
+/// alternatives, and the first matching row wins. Other words are classified by the word lists and
+/// by their suffixes.
+const PATTERNS: &[(&str, Before, Level)] = &[
+    // These only name something: an etcd cluster, a Kubernetes secret or, below, Kafka's files.
     ("initial cluster token", Anything, Level::None),
     ("pull secret", Anything, Level::None),
-    // nginx passes requests to these addresses.
+    // These nginx directives take the address of an upstream server.
     ("fastcgi|grpc|scgi|uwsgi pass", Anything, Level::None),
     ("key|keystore|truststore credentials", OneOf(&["kafka"]), Level::None),
-    // To a language model, tokens are pieces of a text.
+    // The tokens of a language model are not credentials.
     ("bos|eos|mask|pad|special|stop|unk token|tokens", Anything, Level::None),
-    // Vault's first token is called its own id, and the password of an application a secret's.
+    // Vault calls its root token and the password of an app role an "ID".
     ("root token id", Anything, Level::Secret),
     ("secret id", OneOf(&["vault", "bao", "approle"]), Level::Secret),
-    // The first of two keys that do the same, or that of a table: the value tells.
+    // Either the first of two access keys or a database key, so the value must decide.
     ("primary key|keys", Anything, Level::Evidence),
     ("key|keys", Public, Level::None),
-    ("key|keys", Telling, Level::Secret),
+    ("key|keys", Confidential, Level::Secret),
     ("key|keys", Anything, Level::Evidence),
-    // In other languages a key is mostly one to open something with.
+    // "Key" in other languages, where it usually means a credential.
     ("chave|chiave|clave|cle|klucz|llave|schluessel|sleutel", Public, Level::None),
     ("chave|chiave|clave|cle|klucz|llave|schluessel|sleutel", Anything, Level::Evidence),
     ("mot de passe", Anything, Level::Password),
-    // Erlang's nodes let each other in with one. Elsewhere `TOKEN_COOKIE` names a cookie.
+    // Erlang nodes authenticate with a cookie. Other names with `COOKIE` refer to HTTP cookies.
     ("couchdb|ejabberd|emqx|erlang|node|rabbitmq|release|vernemq cookie", Anything, Level::Secret),
     ("cookie", Anything, Level::None),
     ("auth code", Anything, Level::Secret),
@@ -69,11 +70,12 @@ const PROMISES: &[(&str, Before, Level)] = &[
     ("licence|license|private|webhook", Anything, Level::Evidence),
 ];
 
-/// What names of passwords end with. The short ones need more than one letter before them.
+/// Suffixes of words that mean a password. [`SHORT_PASSWORDS`] only count in words of at least five
+/// letters.
 const PASSWORDS: [&str; 6] = ["password", "passwords", "passwd", "passphrase", "passcode", "psk"];
 const SHORT_PASSWORDS: [&str; 3] = ["pass", "pwd", "pw"];
 
-/// What names of other secrets end with.
+/// Suffixes of words that mean another kind of secret.
 const SECRETS: [&str; 13] = [
     "secret",
     "secrets",
@@ -90,8 +92,8 @@ const SECRETS: [&str; 13] = [
     "salt",
 ];
 
-/// After the word of a secret they say how long it lasts: `JWT_EXPIRATION_OFFSET`.
-const SPANS: [&str; 9] = [
+/// Words that make a name refer to a secret's lifetime, as in `JWT_EXPIRATION_OFFSET`.
+const LIFETIMES: [&str; 9] = [
     "duration",
     "expiration",
     "expire",
@@ -103,20 +105,20 @@ const SPANS: [&str; 9] = [
     "validity",
 ];
 
-/// GitHub's tokens are called so at the end of a name only.
+/// Means "personal access token", but only as the last word of a name.
 const ONLY_LAST: &str = "pat";
 
-/// A row of [`PROMISES`], taken apart.
+/// A parsed row of [`PATTERNS`].
 #[derive(Debug)]
-struct Promise {
-    /// For each word in a row what it may be.
+struct NamePattern {
+    /// The alternatives for each word of the sequence.
     words: Vec<Vec<&'static str>>,
     before: Before,
     level: Level,
 }
 
-impl Promise {
-    /// Whether words end as the row says.
+impl NamePattern {
+    /// Whether `words` ends with this sequence and has the required word before it.
     fn fits(&self, words: &[&str]) -> bool {
         let Some(start) = words.len().checked_sub(self.words.len()) else { return false };
         let (before, last) = words.split_at(start);
@@ -126,32 +128,35 @@ impl Promise {
                 Anything => true,
                 OneOf(known) => is_there(&|it| known.contains(&it)),
                 Public => is_there(&|it| lists().public_qualifiers.contains(it)),
-                Telling => is_there(&|it| lists().key_qualifiers.contains(it)),
-                Secretive => (1..=start).any(|end| promise(&words[..end]) >= Some(Level::Secret)),
+                Confidential => is_there(&|it| lists().key_qualifiers.contains(it)),
+                Secretive => {
+                    (1..=start).any(|end| last_word_level(&words[..end]) >= Some(Level::Secret))
+                }
             }
     }
 }
 
-/// The rows by their last word.
-fn promises() -> &'static FxHashMap<&'static str, Vec<Promise>> {
-    static PROMISES_BY_WORD: OnceLock<FxHashMap<&str, Vec<Promise>>> = OnceLock::new();
-    PROMISES_BY_WORD.get_or_init(|| {
-        let mut found: FxHashMap<&str, Vec<Promise>> = FxHashMap::default();
-        for (row, before, level) in PROMISES {
+/// Returns the parsed rows, indexed by their last word.
+fn patterns() -> &'static FxHashMap<&'static str, Vec<NamePattern>> {
+    static BY_LAST_WORD: OnceLock<FxHashMap<&str, Vec<NamePattern>>> = OnceLock::new();
+    BY_LAST_WORD.get_or_init(|| {
+        let mut found: FxHashMap<&str, Vec<NamePattern>> = FxHashMap::default();
+        for (row, before, level) in PATTERNS {
             let words = || row.split(' ').map(|it| it.split('|').collect::<Vec<_>>());
             for last in words().next_back().unwrap_or_default() {
-                let promise = Promise { words: words().collect(), before: *before, level: *level };
-                found.entry(last).or_default().push(promise);
+                let pattern =
+                    NamePattern { words: words().collect(), before: *before, level: *level };
+                found.entry(last).or_default().push(pattern);
             }
         }
         found
     })
 }
 
-/// What a name promises.
+/// Returns how strongly `name` suggests a credential.
 pub(super) fn level(name: &str) -> Level {
-    // Most names promise nothing, and need not be taken apart to know that.
-    if name.is_ascii() && !promising().is_any_in(name) {
+    // Most names contain no keyword, so avoid splitting them into words.
+    if name.is_ascii() && !keywords().is_any_in(name) {
         return Level::None;
     }
     let name = segments(name);
@@ -160,20 +165,20 @@ pub(super) fn level(name: &str) -> Level {
         words.pop();
     }
     let Some(&last) = words.last() else { return Level::None };
-    if lists().head_nouns.contains(last) && promise(&words).is_none() {
+    if lists().head_nouns.contains(last) && last_word_level(&words).is_none() {
         return Level::None;
     }
     let is_out_of_place = |end: &usize| words[end - 1] == ONLY_LAST && *end < words.len();
     let mut ends = (1..=words.len()).rev().filter(|it| !is_out_of_place(it));
-    let found = ends.find_map(|end| Some((end, promise(&words[..end])?)));
+    let found = ends.find_map(|end| Some((end, last_word_level(&words[..end])?)));
     let Some((end, level)) = found else { return Level::None };
-    if words[end..].iter().any(|it| SPANS.contains(it)) {
+    if words[end..].iter().any(|it| LIFETIMES.contains(it)) {
         return Level::None;
     }
     if is_switch(&words[..end - 1]) { level.min(Level::Evidence) } else { level }
 }
 
-/// Whether the words before that of a secret make it something to turn on or off.
+/// Whether the preceding words make the name a flag, as in `ALLOW_EMPTY_PASSWORD`.
 fn is_switch(before: &[&str]) -> bool {
     let is_flag = |it: Option<&&str>| it.is_some_and(|it| lists().flags.contains(it));
     is_flag(before.first())
@@ -181,10 +186,10 @@ fn is_switch(before: &[&str]) -> bool {
         || before.iter().any(|it| matches!(*it, "random" | "empty" | "passwordless"))
 }
 
-/// What the last of some words promises; none where it says nothing.
-fn promise(words: &[&str]) -> Option<Level> {
+/// Returns the level that the last of `words` suggests, or `None` if it is not a keyword.
+fn last_word_level(words: &[&str]) -> Option<Level> {
     let word = *words.last()?;
-    let row = promises().get(word).and_then(|rows| rows.iter().find(|it| it.fits(words)));
+    let row = patterns().get(word).and_then(|rows| rows.iter().find(|it| it.fits(words)));
     if let Some(row) = row {
         return Some(row.level);
     }
@@ -198,7 +203,7 @@ fn promise(words: &[&str]) -> Option<Level> {
     glued(word)
 }
 
-/// What a word promises that is glued to others, such as `pgpassword`.
+/// Returns the level of a compound word such as `pgpassword`, judged by its suffix.
 fn glued(word: &str) -> Option<Level> {
     if lists().glued_exceptions.contains(word) {
         return None;
@@ -210,26 +215,26 @@ fn glued(word: &str) -> Option<Level> {
     ends(&SECRETS).then_some(Level::Secret)
 }
 
-/// Calls `hit` with the places of a text, in their order, where the name around may promise
-/// something. No other ASCII name does.
-pub(super) fn each_promise(text: &str, mut hit: impl FnMut(usize)) {
-    promising().each(text, |at, _| hit(at));
+/// Calls `hit` with the offset of each keyword in `text`, in order. Every ASCII name that suggests
+/// a credential contains a keyword.
+pub(super) fn each_keyword(text: &str, mut hit: impl FnMut(usize)) {
+    keywords().each(text, |at, _| hit(at));
 }
 
-/// Words of which one stands in each name that promises something, in small or large letters.
-fn promising() -> &'static Prefilter {
-    static PROMISING: OnceLock<Prefilter> = OnceLock::new();
-    PROMISING.get_or_init(|| {
+/// Returns a case-insensitive filter that matches every ASCII name that suggests a credential.
+fn keywords() -> &'static Prefilter {
+    static KEYWORDS: OnceLock<Prefilter> = OnceLock::new();
+    KEYWORDS.get_or_init(|| {
         let lists = lists();
         let listed = lists.password.iter().chain(&lists.secret).copied();
         let endings = PASSWORDS.into_iter().chain(SHORT_PASSWORDS).chain(SECRETS);
         let mut words: Vec<&str> = listed.chain(endings).collect();
-        for (row, ..) in PROMISES.iter().filter(|it| it.2 > Level::None) {
-            // Of several words in a row, the last one that is not short.
+        for (row, ..) in PATTERNS.iter().filter(|it| it.2 > Level::None) {
+            // One word of a sequence is enough. The longest gives the fewest false matches.
             let shortest = |it: &&str| it.split('|').map(str::len).min();
             words.extend(row.split(' ').max_by_key(shortest).unwrap_or_default().split('|'));
         }
-        // A word that holds another one is found with it.
+        // Drop keywords that contain a shorter keyword, which matches wherever they do.
         words.sort_unstable_by_key(|it| (it.len(), *it));
         let mut least: Vec<&str> = Vec::new();
         for word in words {
@@ -241,7 +246,8 @@ fn promising() -> &'static Prefilter {
     })
 }
 
-/// Whether a number under the name of a secret is none: `TOKEN_BUDGET`, `SUMMARY_TOKENS`, `SEED`.
+/// Whether a number under this name is a quantity and not a secret, as for `TOKEN_BUDGET`,
+/// `SUMMARY_TOKENS` or `SEED`.
 pub(super) fn is_amount(name: &str) -> bool {
     let name = segments(name);
     let mut words = name.iter().filter(|it| !it.bytes().all(|byte| byte.is_ascii_digit()));
@@ -262,7 +268,7 @@ mod tests {
     use super::{Level, is_amount, is_file, level};
 
     #[test]
-    fn names_promise_what_their_last_secret_word_says() {
+    fn the_last_keyword_decides_the_level() {
         for (expected, names) in [
             (
                 Level::Password,
@@ -300,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn some_numbers_count() {
+    fn recognizes_names_of_quantities() {
         for name in
             ["TOKEN_BUDGET", "SUMMARY_TOKENS", "WORLD_SEED", "JWT_ACCESS", "TOKEN_VALID_FOR"]
         {
@@ -312,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn file_variables_are_told_by_their_ends() {
+    fn recognizes_file_variables() {
         assert!(is_file("DB_PASSWORD_FILE") && is_file("GF_X__FILE") && is_file("FILE__PASSWORD"));
         assert!(!is_file("PROFILE") && !is_file("DB_PASSWORD"));
     }

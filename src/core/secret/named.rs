@@ -1,8 +1,8 @@
-//! Values under a name: credentials by what the name promises and what the value looks like.
+//! Credentials in named values, recognized by the name and the form of the value.
 
+use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::command;
 use crate::secret::encoded;
-use crate::secret::found::{Findings, Found};
 use crate::secret::header;
 use crate::secret::json;
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
@@ -17,13 +17,13 @@ use crate::secret::words::words;
 use crate::secret::written::Written;
 use std::ops::Range;
 
-/// Finds what a named value gives away.
+/// Finds the credentials in the value at `range`, which belongs to `name`.
 pub(super) fn find(
     name: &str,
     range: Range<usize>,
     context: Context,
     written: &Written,
-    found: &mut Findings,
+    found: &mut LeakCollector,
 ) {
     let range = trimmed(&written.text, range);
     let value = &written.text[range.clone()];
@@ -40,14 +40,14 @@ pub(super) fn find(
     if has_options(value) || context == Context::Label && name.ends_with(".command") {
         command::find(&range, written, found);
     }
-    let promise = level(name);
+    let name_level = level(name);
     if name.ends_with("users") || name.ends_with("USERS") {
         let mut start = range.start;
         for user in value.split([',', ' ']) {
             user_and_password(name, &(start..start + user.len()), written, found);
             start += user.len() + 1;
         }
-    } else if promise == Level::Evidence {
+    } else if name_level == Level::Evidence {
         user_and_password(name, &range, written, found);
     } else if name == "REDIS_HOSTS" {
         redis_hosts(name, &range, written, found);
@@ -59,32 +59,33 @@ pub(super) fn find(
         return;
     }
     encoded::find(name, &range, written, found);
-    promised(name, promise, range, LeakKind::Named, written, found);
+    credential_at_level(name, name_level, range, LeakKind::Named, written, found);
 }
 
-/// Judges one value by its name.
+/// Reports the whole value if `name` suggests a credential and the value can be one.
 pub(super) fn credential(
     name: &str,
     range: Range<usize>,
     kind: LeakKind,
     written: &Written,
-    found: &mut Findings,
+    found: &mut LeakCollector,
 ) {
-    promised(name, level(name), range, kind, written, found);
+    credential_at_level(name, level(name), range, kind, written, found);
 }
 
-/// Judges one value by what its name promises.
-fn promised(
+/// Like [`credential`], but takes the name's level from the caller.
+fn credential_at_level(
     name: &str,
     level: Level,
     range: Range<usize>,
     kind: LeakKind,
     written: &Written,
-    found: &mut Findings,
+    found: &mut LeakCollector,
 ) {
     let value = &written.text[range.clone()];
     let (gravity, confidence) = match level {
-        // The name of a file, and yet no path: somebody put the value itself there.
+        // A `_FILE` variable whose value looks random probably holds the secret instead of its
+        // path.
         Level::None if is_file(name) && looks_random(value) => {
             (judge(value, Level::Evidence), Confidence::Low)
         }
@@ -96,7 +97,10 @@ fn promised(
     };
     if let Some(gravity) = gravity {
         let range = trimmed(&written.text, range);
-        found.add(written, Found { range, kind, name: Some(name.to_owned()), gravity, confidence });
+        found.add(
+            written,
+            RawLeak { range, kind, name: Some(name.to_owned()), gravity, confidence },
+        );
     }
 }
 
@@ -118,7 +122,7 @@ fn has_options(value: &str) -> bool {
             .any(|(at, _)| value[..at].ends_with(' ') && option(&value[at..]))
 }
 
-/// Labels whose value is a list of users with their hashes.
+/// Whether the label's value is a list of users and their password hashes.
 fn is_label_of_users(name: &str) -> bool {
     let lower = name.to_ascii_lowercase();
     ["basicauth.users", "digestauth.users", "auth.basic.users", "auth.basic"]
@@ -132,13 +136,13 @@ fn is_caddy_user(name: &str) -> bool {
     name.starts_with("caddy") && (name.contains("basicauth.") || name.contains("basic_auth."))
 }
 
-/// `user:word` pairs between commas. A hash has been found by its shape.
-fn users(name: &str, range: Range<usize>, written: &Written, found: &mut Findings) {
+/// Checks comma-separated `user:password` pairs. Well-formed hashes are already reported as tokens.
+fn users(name: &str, range: Range<usize>, written: &Written, found: &mut LeakCollector) {
     let mut start = range.start;
     for user in written.text[range].split(',') {
         let who = user.split_once(':').map(|(who, _)| who.len() + 1);
         let from = who.or_else(|| is_caddy_user(name).then_some(0));
-        // With a stand-in for the hash nobody can log in.
+        // A placeholder for the hash does not allow anyone to log in.
         if let Some(from) = from.filter(|it| !is_placeholder(&user[*it..])) {
             password(name, start + from..start + user.len(), written, found);
         }
@@ -146,8 +150,8 @@ fn users(name: &str, range: Range<usize>, written: &Written, found: &mut Finding
     }
 }
 
-/// `label:host:port:database:password`, as Redis Commander has it.
-fn redis_hosts(name: &str, range: &Range<usize>, written: &Written, found: &mut Findings) {
+/// Checks Redis Commander's `label:host:port:database:password` entries.
+fn redis_hosts(name: &str, range: &Range<usize>, written: &Written, found: &mut LeakCollector) {
     let mut start = range.start;
     for host in written.text[range.clone()].split(',') {
         if let Some(word) = host.splitn(5, ':').nth(4) {
@@ -158,8 +162,8 @@ fn redis_hosts(name: &str, range: &Range<usize>, written: &Written, found: &mut 
     }
 }
 
-/// Caddy's `provider token`.
-fn dns_token(name: &str, range: &Range<usize>, written: &Written, found: &mut Findings) {
+/// Checks the `PROVIDER TOKEN` value of Caddy's `dns` label.
+fn dns_token(name: &str, range: &Range<usize>, written: &Written, found: &mut LeakCollector) {
     let value = &written.text[range.clone()];
     let token = value.rsplit(' ').next().unwrap_or_default();
     if token.len() < value.len() && looks_random(token) {
@@ -167,8 +171,13 @@ fn dns_token(name: &str, range: &Range<usize>, written: &Written, found: &mut Fi
     }
 }
 
-/// `user:password` under a name such as `BASIC_AUTH`.
-fn user_and_password(name: &str, range: &Range<usize>, written: &Written, found: &mut Findings) {
+/// Checks a `user:password` value of a name such as `BASIC_AUTH`.
+fn user_and_password(
+    name: &str,
+    range: &Range<usize>,
+    written: &Written,
+    found: &mut LeakCollector,
+) {
     let value = &written.text[range.clone()];
     let separator = match name {
         "NEO4J_AUTH" => '/',
@@ -176,10 +185,10 @@ fn user_and_password(name: &str, range: &Range<usize>, written: &Written, found:
         _ => ':',
     };
     let Some((user, rest)) = value.split_once(separator) else { return };
-    // LiveKit has a blank between them.
+    // `LIVEKIT_KEYS` has a space after the colon.
     let word = rest.strip_prefix(' ').unwrap_or(rest);
     let word = if separator == ':' { word.split(':').next().unwrap_or_default() } else { word };
-    // Kafka writes `User:name`.
+    // Kafka's `User:name` is a principal, not a login.
     let is_user = !user.is_empty()
         && user != "User"
         && user.bytes().all(|it| it.is_ascii_alphanumeric() || b"_@-".contains(&it));
@@ -204,7 +213,7 @@ const HASH_PREFIXES: &[(&str, &str)] = &[
     ("{SHA}", "SHA-1"),
 ];
 
-fn password(name: &str, range: Range<usize>, written: &Written, found: &mut Findings) {
+fn password(name: &str, range: Range<usize>, written: &Written, found: &mut LeakCollector) {
     let value = &written.text[range.clone()];
     if let Some(gravity) = judge_password(value) {
         let scheme = HASH_PREFIXES.iter().find(|(prefix, _)| value.starts_with(prefix));
@@ -213,11 +222,14 @@ fn password(name: &str, range: Range<usize>, written: &Written, found: &mut Find
             None => (LeakKind::Named, gravity),
         };
         let confidence = Confidence::Medium;
-        found.add(written, Found { range, kind, name: Some(name.to_owned()), gravity, confidence });
+        found.add(
+            written,
+            RawLeak { range, kind, name: Some(name.to_owned()), gravity, confidence },
+        );
     }
 }
 
-/// Whether the last part of a label's name, and no part before, speaks of a secret.
+/// Whether the last dot-separated part of a label's name suggests a credential.
 fn is_secret_label(name: &str) -> bool {
     let last = name.rsplit('.').next().unwrap_or(name);
     level(last) > Level::None

@@ -1,6 +1,6 @@
 //! Passwords among `key=value` pairs: connection strings, mount options, queries of URLs.
 
-use crate::secret::found::Findings;
+use crate::secret::collector::LeakCollector;
 use crate::secret::leak::LeakKind;
 use crate::secret::name::{Level, level};
 use crate::secret::named::credential;
@@ -8,8 +8,14 @@ use crate::secret::strength::looks_random;
 use crate::secret::written::Written;
 use std::ops::Range;
 
-/// Finds passwords among pairs. One pair is enough where nothing else can stand (`always`).
-pub(super) fn find(range: &Range<usize>, always: bool, written: &Written, found: &mut Findings) {
+/// Finds passwords in a list of pairs. If `always` is set, the text is known to be such a list, so
+/// a single pair is enough.
+pub(super) fn find(
+    range: &Range<usize>,
+    always: bool,
+    written: &Written,
+    found: &mut LeakCollector,
+) {
     let text = &written.text[range.clone()];
     if !text.contains('=') {
         return with_colons(range, written, found);
@@ -23,13 +29,14 @@ pub(super) fn find(range: &Range<usize>, always: bool, written: &Written, found:
         (words(text), least),
     ];
     for (pieces, least) in ways {
-        // The first may have the address before its name: `jdbc:db2://db/shop:user=shop;`.
+        // Count before parsing, as an address can precede the first name:
+        // `jdbc:db2://db/shop:user=shop;`.
         let count = pieces.iter().filter(|it| text[(*it).clone()].contains('=')).count();
         let mut pairs: Vec<_> = pieces.into_iter().filter_map(|it| pair(text, it)).collect();
         if count < least {
-            // One alone may be a part of something else.
+            // A single pair may be part of other syntax, so its value must look random.
             let is_whole = |it: &str| !it.contains(['=', ',', ';', '&', ' ']) && looks_random(it);
-            // `gitlab_rails['smtp_password'] = 'word'` is an assignment without doubt.
+            // `gitlab_rails['smtp_password'] = '…'` is always an assignment.
             pairs.retain(|(name, value)| name.contains("['") || is_whole(&text[value.clone()]));
         }
         if pairs.is_empty() {
@@ -45,8 +52,8 @@ pub(super) fn find(range: &Range<usize>, always: bool, written: &Written, found:
     }
 }
 
-/// `username:shop,admin:true,token:…`
-fn with_colons(range: &Range<usize>, written: &Written, found: &mut Findings) {
+/// Checks pairs written with colons, such as `username:shop,admin:true,token:…`.
+fn with_colons(range: &Range<usize>, written: &Written, found: &mut LeakCollector) {
     let text = &written.text[range.clone()];
     let pair = |piece: Range<usize>| {
         let (name, value) = text[piece.clone()].split_once(':')?;
@@ -62,7 +69,7 @@ fn with_colons(range: &Range<usize>, written: &Written, found: &mut Findings) {
     }
 }
 
-/// The name and the place of the value of `name=value`.
+/// Parses `name=value` into the name and the byte range of the unquoted value.
 fn pair(text: &str, piece: Range<usize>) -> Option<(&str, Range<usize>)> {
     let (name, value) = text[piece.clone()].split_once('=')?;
     let start = piece.end - value.len();
@@ -92,7 +99,7 @@ fn pieces(text: &str, from: usize, separates: impl Fn(char) -> bool) -> Vec<Rang
     pieces
 }
 
-/// Pieces between blanks that stand in no quotes; a semicolon at the end does not count.
+/// Splits `text` at unquoted whitespace, ignoring a final semicolon.
 fn words(text: &str) -> Vec<Range<usize>> {
     let text = text.trim_end_matches([';', ' ', '\n']);
     let quote = std::cell::Cell::new(None);
@@ -109,11 +116,11 @@ fn words(text: &str) -> Vec<Range<usize>> {
 #[cfg(test)]
 mod tests {
     use super::find;
-    use crate::secret::found::Findings;
+    use crate::secret::collector::LeakCollector;
     use crate::secret::written::Written;
 
     fn values(text: &str, always: bool) -> Vec<String> {
-        let mut found = Findings::default();
+        let mut found = LeakCollector::default();
         find(&(0..text.len()), always, &Written::interpolated(text), &mut found);
         found.leaks().into_iter().map(|it| text[it.range].to_owned()).collect()
     }

@@ -1,8 +1,8 @@
-//! Paths of files, and keys in base64 that begin like one.
+//! Distinguishes file paths from base64 keys that start with a slash.
 
 use crate::secret::strength::entropy;
 
-/// Whether a value says where a file is.
+/// Whether the value is a file path.
 pub(super) fn is_path(value: &str) -> bool {
     const ROOTS: &[&str] = &[
         "run", "etc", "var", "usr", "opt", "home", "root", "srv", "mnt", "data", "app", "config",
@@ -26,7 +26,7 @@ pub(super) fn is_path(value: &str) -> bool {
     is_relative_path(value)
 }
 
-/// `certs/server.key`: folders and a file with an ending.
+/// Whether the value is a path with a known extension, such as `certs/server.key`.
 fn is_relative_path(value: &str) -> bool {
     const ENDINGS: &[&str] = &[
         "key", "pem", "crt", "cer", "p12", "pfx", "jks", "txt", "json", "yml", "yaml", "env",
@@ -51,7 +51,7 @@ mod tests {
     use super::is_path;
 
     #[test]
-    fn paths_are_told_from_keys() {
+    fn distinguishes_paths_from_keys() {
         for value in ["/run/secrets/db", "./key.pem", "certs/es.key", "C:\\keys\\a", "~/.ssh/id"] {
             assert!(is_path(value), "{value}");
         }

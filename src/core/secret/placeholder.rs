@@ -1,21 +1,22 @@
-//! Stand-ins that somebody is meant to replace: `<password>`, `xxxx`, `your-token-here`.
+//! Placeholders that the user is meant to replace, such as `<password>`, `xxxx` or
+//! `your-token-here`.
 
 use crate::secret::name::{Level, level};
 use crate::secret::segments::segments;
 
-/// Whether a value stands for another one.
+/// Whether the value is a placeholder.
 pub(super) fn is_placeholder(value: &str) -> bool {
     is_wrapped(value) || is_filler(value) || is_phrase(value) || is_constant(value)
 }
 
-/// The name of what belongs there: `DKIM_PRIVATE_KEY`.
+/// Whether the value is itself the name of a secret, such as `DKIM_PRIVATE_KEY`.
 fn is_constant(value: &str) -> bool {
     value.contains('_')
         && value.bytes().all(|it| it.is_ascii_uppercase() || it == b'_')
         && level(value) >= Level::Secret
 }
 
-/// `<…>`, `[…]`, `__X__`, `%X%`, `@X@`, `#{…}#`.
+/// Whether the value has template delimiters: `<…>`, `[…]`, `__X__`, `%X%`, `@X@` or `#{…}#`.
 fn is_wrapped(value: &str) -> bool {
     let inside = |open: &str, close: &str| {
         value.strip_prefix(open).and_then(|it| it.strip_suffix(close)).filter(|it| !it.is_empty())
@@ -37,7 +38,7 @@ fn is_wrapped(value: &str) -> bool {
             .any(|(open, close)| inside(open, close).is_some_and(constant))
 }
 
-/// One sign again and again: `xxxxxxxx`, `****`, `......`, `xxxx-xxxx`.
+/// Whether the value repeats one filler character, as in `xxxxxxxx`, `****` or `xxxx-xxxx`.
 fn is_filler(value: &str) -> bool {
     let lower = value.to_ascii_lowercase();
     let mut signs = lower.chars().filter(|it| !matches!(it, '-' | '_'));
@@ -45,7 +46,7 @@ fn is_filler(value: &str) -> bool {
     "x*.?#".contains(first) && value.len() >= 3 && signs.all(|it| it == first)
 }
 
-/// Words that tell somebody to put the value there.
+/// Whether the value asks to be replaced, as in `insert-token-here`.
 fn is_phrase(value: &str) -> bool {
     const GLUED: &[&str] =
         &["replaceme", "redacted", "todo", "fixme", "tbd", "dummy", "notset", "placeholder"];
@@ -85,7 +86,7 @@ mod tests {
     use super::is_placeholder;
 
     #[test]
-    fn stand_ins_are_told_from_passwords() {
+    fn distinguishes_placeholders_from_passwords() {
         for value in [
             "<changeme>",
             "[token]",

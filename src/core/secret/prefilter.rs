@@ -1,51 +1,50 @@
-//! Which of many keywords stand in a text. Cheaper to set up than to use, as most texts are short
-//! and most runs see few of them.
+//! A multi-keyword search that is cheap to build, because most runs search only a few short texts.
 
-/// Keywords by their first bytes.
+/// A set of keywords, indexed by their first bytes.
 #[derive(Debug)]
 pub(super) struct Prefilter {
-    /// For each number that [`mix`] may make whether it makes it of the first three bytes of a keyword.
+    /// Indexed by [`mix`]: whether the first three bytes of any keyword have that hash.
     windows: Vec<bool>,
     /// Sorted by the first byte.
     keywords: Vec<Keyword>,
-    /// Where the keywords with each first byte begin.
+    /// For each byte value, the index of the first keyword that starts with it.
     starts: Vec<u32>,
-    /// The bits in which a small and a large letter differ are left out.
+    /// Bits that are set in the input to ignore ASCII case. Zero for a case-sensitive search.
     fold: u32,
 }
 
 #[derive(Debug)]
 struct Keyword {
     text: &'static str,
-    /// The first four bytes, and which bits of them count.
+    /// The first four bytes. `mask` selects those that exist in a shorter keyword.
     head: u32,
     mask: u32,
-    /// What the keyword stands for.
+    /// The caller's ID for the keyword, which is passed back with each match.
     owner: usize,
 }
 
-/// The bit that makes a letter small.
-const SMALL: u8 = 0x20;
+/// The bit that makes an ASCII letter lowercase.
+const LOWERCASE_BIT: u8 = 0x20;
 
-/// How many bits a window is mixed down to.
+/// The width of the hash that [`mix`] returns.
 const WINDOW_BITS: u32 = 14;
 
-/// Three bytes in a row, made a small number.
+/// Hashes the first three bytes of `head` to [`WINDOW_BITS`] bits.
 #[inline]
 fn mix(head: u32) -> usize {
-    // The golden ratio spreads what is alike, and the fourth byte is pushed out.
+    // Fibonacci hashing. The shift discards the fourth byte.
     ((head << 8).wrapping_mul(0x9E37_79B1) >> (u32::BITS - WINDOW_BITS)) as usize
 }
 
 impl Prefilter {
-    /// Keywords that are looked for as they are written.
+    /// Builds a case-sensitive filter from keywords and their IDs.
     pub(super) fn new(keywords: impl Iterator<Item = (&'static str, usize)>) -> Self {
         Self::build(keywords, 0)
     }
 
-    /// Words of small letters, of which any is looked for in small and large letters.
+    /// Builds a case-insensitive filter from lowercase keywords.
     pub(super) fn of_any_case(words: impl Iterator<Item = &'static str>) -> Self {
-        Self::build(words.map(|it| (it, 0)), u32::from_le_bytes([SMALL; 4]))
+        Self::build(words.map(|it| (it, 0)), u32::from_le_bytes([LOWERCASE_BIT; 4]))
     }
 
     fn build(keywords: impl Iterator<Item = (&'static str, usize)>, fold: u32) -> Self {
@@ -57,7 +56,7 @@ impl Prefilter {
         for it in &mut keywords {
             it.head |= fold & it.mask;
             starts[usize::from(it.text.as_bytes()[0]) + 1] += 1;
-            // What follows a short keyword may be anything.
+            // For a keyword shorter than three bytes, mark every possible continuation.
             let open = 8 * it.text.len().min(3) as u32;
             for rest in 0..1_u32 << (24 - open) {
                 windows[mix(it.head | fold | rest << open)] = true;
@@ -69,7 +68,7 @@ impl Prefilter {
         Self { windows, keywords, starts, fold }
     }
 
-    /// Calls `hit` with each place of a keyword and what the keyword stands for.
+    /// Calls `hit` with the offset and the keyword ID of each match.
     pub(super) fn each(&self, text: &str, mut hit: impl FnMut(usize, usize)) {
         self.search(text, |at, owner| {
             hit(at, owner);
@@ -77,25 +76,25 @@ impl Prefilter {
         });
     }
 
-    /// Whether one of the keywords stands in the text.
+    /// Whether `text` contains any keyword.
     pub(super) fn is_any_in(&self, text: &str) -> bool {
         self.search(text, |_, _| true)
     }
 
-    /// Calls `hit` until it says that it has seen enough.
+    /// Calls `hit` for each match until it returns `true`, and returns whether it did.
     fn search(&self, text: &str, mut hit: impl FnMut(usize, usize) -> bool) -> bool {
         let bytes = text.as_bytes();
         let folded = |(at, head): (usize, u32)| (at, head | self.fold);
         let may_begin = |it: &(usize, u32)| self.windows[mix(it.1)];
-        let mut stand = |(at, head)| self.stand(bytes, at, head, &mut hit);
+        let mut match_at = |(at, head)| self.match_at(bytes, at, head, &mut hit);
         let whole = bytes.windows(4).map(head).enumerate();
         let short = (bytes.len().saturating_sub(3)..bytes.len()).map(|at| (at, head(&bytes[at..])));
-        whole.map(folded).filter(may_begin).any(&mut stand)
-            || short.map(folded).filter(may_begin).any(stand)
+        whole.map(folded).filter(may_begin).any(&mut match_at)
+            || short.map(folded).filter(may_begin).any(match_at)
     }
 
-    /// Calls `hit` with the keywords that stand at a place.
-    fn stand(
+    /// Calls `hit` for each keyword that starts at offset `at`, until it returns `true`.
+    fn match_at(
         &self,
         bytes: &[u8],
         at: usize,
@@ -106,13 +105,13 @@ impl Prefilter {
         let alike = self.starts[first] as usize..self.starts[first + 1] as usize;
         self.keywords[alike].iter().any(|keyword| {
             head & keyword.mask == keyword.head
-                && self.stands(keyword, &bytes[at..])
+                && self.matches_tail(keyword, &bytes[at..])
                 && hit(at, keyword.owner)
         })
     }
 
-    /// Whether a keyword whose first bytes are there is there.
-    fn stands(&self, it: &Keyword, rest: &[u8]) -> bool {
+    /// Whether `rest` starts with the keyword, given that the first four bytes match.
+    fn matches_tail(&self, it: &Keyword, rest: &[u8]) -> bool {
         let length = it.text.len();
         let Some(found) = rest.get(..length) else { return false };
         let tail = length.min(4);
@@ -130,7 +129,7 @@ fn keyword(text: &'static str, owner: usize) -> Keyword {
     Keyword { text, head: head(text.as_bytes()), mask, owner }
 }
 
-/// The first four bytes, zeroes after the end.
+/// Returns the first four bytes as a little-endian number, padded with zeros.
 #[inline]
 fn head(bytes: &[u8]) -> u32 {
     match bytes.first_chunk::<4>() {
@@ -144,7 +143,7 @@ mod tests {
     use super::Prefilter;
 
     #[test]
-    fn every_place_of_every_keyword_is_found() {
+    fn finds_every_occurrence_of_every_keyword() {
         let it = Prefilter::new([("ab", 0), ("abc", 1), ("-", 2), ("b", 3)].into_iter());
         for (text, hits) in [
             ("xabc-", vec![(1, 0), (1, 1), (2, 3), (4, 2)]),

@@ -1,41 +1,43 @@
-//! Where well-known programs are given passwords on their command lines.
+//! The command-line syntax with which well-known programs accept passwords.
 
 use std::ops::Range;
 use std::sync::LazyLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::secret::programs::Place::{
-    After, AfterUser, Asked, AtLogin, Behind, Bundled, Last, Nth,
+use crate::secret::programs::Position::{
+    After, AfterUser, AtLogin, Bundled, Last, Nth, Prefix, Prompts,
 };
 use crate::secret::shell::Word;
 
-/// A place on a command line.
+/// The position of a password on a command line.
 #[derive(Clone, Copy, Debug)]
-enum Place {
+enum Position {
     /// The word after one of these options.
     After(&'static [&'static str]),
-    /// The same, but only to log in somewhere: elsewhere the option is a port, or a setting.
+    /// Like `After`, but only in a `login` command. Elsewhere the option means something else, such
+    /// as a port.
     AtLogin(&'static [&'static str]),
-    /// The rest of a word that begins so.
-    Behind(&'static str),
-    /// Nowhere: at this option, alone, the program asks for it.
-    Asked(&'static str),
-    /// After a user and a sign, in the word after one of these options or behind its `=`.
+    /// The rest of a word with this prefix, as in `-pPASSWORD`.
+    Prefix(&'static str),
+    /// No password: if this option has no `=value`, the program prompts for one.
+    Prompts(&'static str),
+    /// After the user name and this separator in the value of one of these options, as in
+    /// `-u user:password` or `--user=user:password`.
     AfterUser(&'static [&'static str], char),
-    /// The same, where switches of one letter stand before the option or the value behind it, as in
-    /// `-sku` and `-uadmin:word`.
+    /// Like `AfterUser`, for a short option that follows other switches or has its value attached,
+    /// as in `-sku` and `-uadmin:password`.
     Bundled { switches: &'static str, option: char, sign: char },
-    /// So many words after this one.
+    /// The word at this distance after the given word.
     Nth(&'static str, usize),
-    /// The last word, where an option has this letter.
+    /// The last word, if any option contains this letter.
     Last(char),
 }
 
 const USER: &[&str] = &["-u", "--user", "--proxy-user", "-U"];
 
-/// The places that programs look at; the first that fits a word counts.
-const PROGRAMS: &[(&[&str], &[Place])] = &[
+/// Programs and the positions of their passwords. The first position that matches a word wins.
+const PROGRAMS: &[(&[&str], &[Position])] = &[
     (
         &[
             "mariadb",
@@ -47,7 +49,7 @@ const PROGRAMS: &[(&[&str], &[Place])] = &[
             "mysqldump",
             "mysqlsh",
         ],
-        &[Behind("-p"), Asked("--password")],
+        &[Prefix("-p"), Prompts("--password")],
     ),
     (&["redis-cli", "valkey-cli", "keydb-cli"], &[After(&["-a", "--pass"])]),
     (&["mongo", "mongosh", "mongodump", "mongorestore"], &[After(&["-p"])]),
@@ -55,7 +57,7 @@ const PROGRAMS: &[(&[&str], &[Place])] = &[
     (&["influx", "clickhouse-client", "rabbitmqadmin"], &[After(&["-p"])]),
     (&["crane", "skopeo", "oras"], &[After(&["-p"])]),
     (&["docker", "podman", "nerdctl", "helm"], &[AtLogin(&["-p"])]),
-    (&["sshpass"], &[Behind("-p"), After(&["-p"])]),
+    (&["sshpass"], &[Prefix("-p"), After(&["-p"])]),
     (&["sqlcmd", "bcp", "zip", "unzip"], &[After(&["-P"])]),
     (&["mosquitto_pub", "mosquitto_sub", "mosquitto_rr"], &[After(&["-P"])]),
     (&["ldapsearch", "ldapwhoami", "ldapadd"], &[After(&["-w"])]),
@@ -78,22 +80,24 @@ const PROGRAMS: &[(&[&str], &[Place])] = &[
     (&["htpasswd"], &[Last('b')]),
 ];
 
-/// Of images that run their program themselves only the options are written.
-const ANY: &[Place] = &[
-    // Samba's.
+/// Positions that are checked for every program, because a command omits the program if it is the
+/// image's entrypoint.
+const ANY: &[Position] = &[
+    // Samba's `-u "user;password"`.
     AfterUser(&["-u"], ';'),
 ];
 
-/// An option that only one program has, and the program.
-const TELLING: &[(&str, &str)] = &[("--lt-cred-mech", "turnserver")];
+/// Options that identify a program, each with that program.
+const UNIQUE_OPTIONS: &[(&str, &str)] = &[("--lt-cred-mech", "turnserver")];
 
-/// What a program makes of a word.
-pub(super) enum Sight<'a> {
-    /// Nothing that is known.
+/// The meaning of a command-line word to a program.
+pub(super) enum WordMeaning<'a> {
+    /// The word matches no known position.
     Unknown,
-    /// It is no password, or brings none.
+    /// The word is recognized and introduces no password.
     Harmless,
-    /// The password that it brings, in this word or another, and the option before it.
+    /// The word introduces a password, which is at the byte range `part` of the word at index
+    /// `word`.
     Password { option: &'a str, word: usize, part: Range<usize> },
 }
 
@@ -101,49 +105,53 @@ pub(super) fn is_known(program: &str) -> bool {
     places(program).is_some()
 }
 
-/// Where a program looks; none for one that is not known.
-fn places(program: &str) -> Option<&'static [Place]> {
-    static BY_NAME: LazyLock<FxHashMap<&str, &[Place]>> = LazyLock::new(|| {
-        let names = |row: &'static (&[&'static str], &[Place])| row.0.iter().map(|it| (*it, row.1));
-        // Of two rows with a name, the first counts.
+/// Returns the password positions of `program`, or `None` if it is unknown.
+fn places(program: &str) -> Option<&'static [Position]> {
+    static BY_NAME: LazyLock<FxHashMap<&str, &[Position]>> = LazyLock::new(|| {
+        let names =
+            |row: &'static (&[&'static str], &[Position])| row.0.iter().map(|it| (*it, row.1));
+        // Reversed, so that the first row wins if a program is listed twice.
         PROGRAMS.iter().rev().flat_map(names).collect()
     });
     BY_NAME.get(program).copied()
 }
 
-/// The program that the options belong to, where nothing names it.
-pub(super) fn told_by_options(command: &[Word]) -> Option<&'static str> {
+/// Infers the program from an option that only it has.
+pub(super) fn infer_from_options(command: &[Word]) -> Option<&'static str> {
     let is_there = |option: &str| command.iter().any(|it| it.text == option);
-    TELLING.iter().find(|it| is_there(it.0)).map(|it| it.1)
+    UNIQUE_OPTIONS.iter().find(|it| is_there(it.0)).map(|it| it.1)
 }
 
-/// Looks at the word at a place of a command with the eyes of a program.
-pub(super) fn look<'a>(program: &str, command: &'a [Word], at: usize) -> Sight<'a> {
+/// Classifies the word at index `at` of `command` as an argument of `program`.
+pub(super) fn classify<'a>(program: &str, command: &'a [Word], at: usize) -> WordMeaning<'a> {
     let places = places(program).unwrap_or_default();
-    let sights = places.iter().chain(ANY).map(|place| place.look(command, at));
-    sights.into_iter().find(|it| !matches!(it, Sight::Unknown)).unwrap_or(Sight::Unknown)
+    let meanings = places.iter().chain(ANY).map(|place| place.classify(command, at));
+    meanings
+        .into_iter()
+        .find(|it| !matches!(it, WordMeaning::Unknown))
+        .unwrap_or(WordMeaning::Unknown)
 }
 
-impl Place {
-    fn look(self, command: &[Word], at: usize) -> Sight<'_> {
+impl Position {
+    fn classify(self, command: &[Word], at: usize) -> WordMeaning<'_> {
         let text = command[at].text.as_str();
         let whole = |word: usize| 0..command[word].text.len();
         match self {
             After(options) if options.contains(&text) => {
-                let Some(next) = command.get(at + 1) else { return Sight::Unknown };
+                let Some(next) = command.get(at + 1) else { return WordMeaning::Unknown };
                 if next.text.starts_with('-') || next.text.parse::<u16>().is_ok() {
-                    return Sight::Harmless;
+                    return WordMeaning::Harmless;
                 }
-                Sight::Password { option: text, word: at + 1, part: whole(at + 1) }
+                WordMeaning::Password { option: text, word: at + 1, part: whole(at + 1) }
             }
             AtLogin(options) if command.iter().any(|it| it.text == "login") => {
-                After(options).look(command, at)
+                After(options).classify(command, at)
             }
-            Behind(option) if text.len() > option.len() && text.starts_with(option) => {
+            Prefix(option) if text.len() > option.len() && text.starts_with(option) => {
                 let (option, _) = text.split_at(option.len());
-                Sight::Password { option, word: at, part: option.len()..text.len() }
+                WordMeaning::Password { option, word: at, part: option.len()..text.len() }
             }
-            Asked(option) if text == option => Sight::Harmless,
+            Prompts(option) if text == option => WordMeaning::Harmless,
             AfterUser(options, sign) => {
                 let (option, here) =
                     text.split_once('=').map_or((text, None), |(option, value)| {
@@ -152,58 +160,65 @@ impl Place {
                 if options.contains(&option) {
                     return after_user(option, command, at, here, sign);
                 }
-                Sight::Unknown
+                WordMeaning::Unknown
             }
             Bundled { switches, option, sign } => {
                 let flags = text.strip_prefix('-').unwrap_or_default();
                 let Some(before) = flags.find(|it| !switches.contains(it)) else {
-                    return Sight::Unknown;
+                    return WordMeaning::Unknown;
                 };
                 if !flags[before..].starts_with(option) {
-                    return Sight::Unknown;
+                    return WordMeaning::Unknown;
                 }
                 let value = before + 2;
                 let here = (value < text.len()).then_some(value);
                 after_user(text.get(..value).unwrap_or(text), command, at, here, sign)
             }
             Nth(word, distance) if text == word && at + distance < command.len() => {
-                Sight::Password { option: text, word: at + distance, part: whole(at + distance) }
-            }
-            Last(letter) if at + 1 == command.len() => {
-                let is_told = |it: &&Word| it.text.starts_with('-') && it.text.contains(letter);
-                match command.iter().find(is_told) {
-                    Some(option) => {
-                        Sight::Password { option: &option.text, word: at, part: whole(at) }
-                    }
-                    None => Sight::Unknown,
+                WordMeaning::Password {
+                    option: text,
+                    word: at + distance,
+                    part: whole(at + distance),
                 }
             }
-            After(_) | AtLogin(_) | Behind(_) | Asked(_) | Nth(..) | Last(_) => Sight::Unknown,
+            Last(letter) if at + 1 == command.len() => {
+                let has_letter = |it: &&Word| it.text.starts_with('-') && it.text.contains(letter);
+                match command.iter().find(has_letter) {
+                    Some(option) => {
+                        WordMeaning::Password { option: &option.text, word: at, part: whole(at) }
+                    }
+                    None => WordMeaning::Unknown,
+                }
+            }
+            After(_) | AtLogin(_) | Prefix(_) | Prompts(_) | Nth(..) | Last(_) => {
+                WordMeaning::Unknown
+            }
         }
     }
 }
 
-/// What stands after the user in the value of an option: in its own word from `here`, else in the next.
+/// Finds the password in an option's `user:password` value. The value starts at byte `here` of the
+/// option's own word, or is the next word if `here` is `None`.
 fn after_user<'a>(
     option: &'a str,
     command: &'a [Word],
     at: usize,
     here: Option<usize>,
     sign: char,
-) -> Sight<'a> {
+) -> WordMeaning<'a> {
     let (word, from) = here.map_or((at + 1, 0), |from| (at, from));
     let Some(value) = command.get(word).and_then(|it| it.text.get(from..)) else {
-        return Sight::Unknown;
+        return WordMeaning::Unknown;
     };
     let Some((user, rest)) = value.split_once(sign) else {
-        return if sign == ';' { Sight::Unknown } else { Sight::Harmless };
+        return if sign == ';' { WordMeaning::Unknown } else { WordMeaning::Harmless };
     };
-    // The numbers of a user and a group.
+    // A numeric `uid:gid` pair is not a login.
     if value.bytes().all(|it| it.is_ascii_digit() || it == b':') {
-        return Sight::Harmless;
+        return WordMeaning::Harmless;
     }
     let start = from + user.len() + sign.len_utf8();
-    // Samba's value goes on.
+    // In Samba's value, more fields follow the password.
     let password = rest.split(';').next().unwrap_or_default();
-    Sight::Password { option, word, part: start..start + password.len() }
+    WordMeaning::Password { option, word, part: start..start + password.len() }
 }

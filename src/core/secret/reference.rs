@@ -1,20 +1,20 @@
-//! Values that say where a credential is, and hold none.
+//! Values that refer to a credential stored elsewhere.
 
 use crate::secret::reference::Mark::{Begins, Holds, Within};
 use crate::secret::strength::looks_random;
 use crate::secret::written::UNKNOWN;
 
-/// What a reference looks like.
+/// A pattern that identifies a reference.
 #[derive(Clone, Copy, Debug)]
 enum Mark {
     Begins(&'static str),
     Holds(&'static str),
-    /// From the first to the last sign.
+    /// The value has this prefix and this suffix.
     Within(&'static str, &'static str),
 }
 
 const MARKS: &[Mark] = &[
-    // Files and stores of secrets.
+    // Files and secret stores.
     Holds("/run/secrets/"),
     Begins("@/"),
     Begins("@./"),
@@ -38,7 +38,7 @@ const MARKS: &[Mark] = &[
     Begins("ENC["),
     Begins("ENC("),
     Begins("{cipher}"),
-    // Templates and programs.
+    // Template syntax and program code.
     Holds("{{"),
     Holds("{%"),
     Within("{", "}"),
@@ -46,7 +46,7 @@ const MARKS: &[Mark] = &[
     Begins("<%"),
     Begins("os.environ"),
     Begins("process.env"),
-    // The end of a text, to a language model.
+    // A language model's special token, such as `<|endoftext|>`.
     Begins("<|"),
 ];
 
@@ -89,14 +89,14 @@ pub(super) fn has_shell_variable(word: &str) -> bool {
     })
 }
 
-/// What a shell runs to get the value: `$(cat /run/secrets/x)`.
+/// Whether the value has a command substitution, such as `$(cat /run/secrets/x)`.
 fn is_command(value: &str) -> bool {
     value.split_once("$(").is_some_and(|(_, rest)| rest.contains(')'))
         || value.starts_with('`') && value.contains([' ', '/'])
 }
 
-/// Whether the value is a key of signs and letters, as Django makes them: what follows a dollar sign
-/// in it only looks like a variable's name.
+/// Whether the value is a random key with punctuation, such as Django generates. A `$` in such a
+/// key is not meant as a variable.
 fn is_cut_key(value: &str) -> bool {
     const SIGNS: &[u8] = b"!@#%^&*()=+";
     let rest = value.replace(UNKNOWN, "");
@@ -105,13 +105,13 @@ fn is_cut_key(value: &str) -> bool {
     rest.len() >= 24 && signs > 2 && rest.bytes().all(fits) && looks_random(&rest)
 }
 
-/// Whether a tag of YAML says where the value is: `!secret db_password`.
+/// Whether the value has a YAML tag, as in `!secret db_password`.
 fn is_tagged(value: &str) -> bool {
     let tag = value.strip_prefix('!').and_then(|it| it.split_once(' '));
     tag.is_some_and(|(tag, _)| !tag.is_empty() && tag.bytes().all(|it| it.is_ascii_alphabetic()))
 }
 
-/// Whether the value is a variable of a shell.
+/// Whether the value is a shell variable.
 fn is_variable(value: &str) -> bool {
     let Some(rest) = value.strip_prefix('$') else { return false };
     let name = rest.strip_prefix('{').and_then(|it| it.strip_suffix('}')).unwrap_or(rest);

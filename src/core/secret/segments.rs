@@ -1,8 +1,8 @@
-//! Names taken apart into words: `dbPassword_2` has three.
+//! Splits names into words: `dbPassword_2` becomes `db`, `password` and `2`.
 
 use std::ops::Range;
 
-/// No more of a name is looked at, in characters.
+/// Only this many characters of a name are split.
 const LONGEST_NAME: usize = 256;
 
 /// The words of a name in lower case.
@@ -17,7 +17,7 @@ impl Segments {
         self.words.iter().map(|it| &self.text[it.clone()])
     }
 
-    /// Ends the word at hand, which began at `start`.
+    /// Ends the current word, which began at `start`.
     fn end_word(&mut self, start: usize) {
         if self.text.len() > start {
             self.words.push(start..self.text.len());
@@ -25,7 +25,7 @@ impl Segments {
     }
 }
 
-/// Takes a name apart.
+/// Splits a name at punctuation, case changes and digits.
 pub(super) fn segments(name: &str) -> Segments {
     let mut found = Segments::default();
     let (mut start, mut length) = (0, 0);
@@ -56,7 +56,7 @@ fn is_border(before: char, letter: char, after: Option<char>, length: usize) -> 
     let camel = before.is_lowercase() && letter.is_uppercase();
     let acronym =
         before.is_uppercase() && letter.is_uppercase() && after.is_some_and(char::is_lowercase);
-    // `s3` and `v2` are words of their own.
+    // Digits start a new word, except after a single letter, as in `s3` and `v2`.
     let digits = before.is_ascii_digit() != letter.is_ascii_digit()
         && !(letter.is_ascii_digit() && length == 1);
     camel || acronym || digits
@@ -67,7 +67,7 @@ mod tests {
     use super::segments;
 
     #[test]
-    fn names_fall_into_words() {
+    fn splits_names_into_words() {
         for (name, words) in [
             ("ConnectionStrings__Default", "connection strings default"),
             ("dbPassword2", "db password 2"),

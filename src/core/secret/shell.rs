@@ -1,22 +1,22 @@
-//! Command lines cut into commands and words, each byte with its place.
+//! Splits shell scripts into commands and words, keeping the source offset of each byte.
 
-/// One word, quotes and backslashes taken away.
+/// A shell word with its quotes and escapes removed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Word {
     pub text: String,
-    /// Which item of a list the word is a part of.
+    /// The index of the list item that contains the word.
     pub item: usize,
-    /// Where each byte of the text stands in the item.
+    /// For each byte of `text`, its offset in the list item.
     pub at: Vec<usize>,
 }
 
 impl Word {
-    /// A word that stands as it is.
+    /// Creates a word from unmodified text that starts at offset `from` of a list item.
     pub(super) fn verbatim(text: &str, from: usize, item: usize) -> Self {
         Self { text: text.to_owned(), item, at: (from..from + text.len()).collect() }
     }
 
-    /// The bytes of the item behind a part of the text.
+    /// Maps the range `from..to` of the word to a byte range of its list item.
     pub(super) fn range(&self, from: usize, to: usize) -> std::ops::Range<usize> {
         let start = self.at.get(from).copied().unwrap_or_default();
         let last = to.checked_sub(1).filter(|_| to > from).and_then(|it| self.at.get(it));
@@ -24,17 +24,17 @@ impl Word {
     }
 }
 
-/// The commands of a script, each a list of words.
+/// Splits a script into commands, each a list of words.
 pub(super) fn commands(script: &Word) -> Vec<Vec<Word>> {
-    let mut it = Reader { script, done: Vec::new(), command: Vec::new(), word: None };
+    let mut it = Reader { script, commands: Vec::new(), command: Vec::new(), word: None };
     it.read();
     it.end_command();
-    it.done
+    it.commands
 }
 
 struct Reader<'a> {
     script: &'a Word,
-    done: Vec<Vec<Word>>,
+    commands: Vec<Vec<Word>>,
     command: Vec<Word>,
     word: Option<Word>,
 }
@@ -44,7 +44,7 @@ impl Reader<'_> {
         let script = self.script;
         let mut letters = script.text.char_indices().peekable();
         let mut quote: Option<char> = None;
-        // How many parentheses of `$(` are open: what stands in them belongs to the word.
+        // The number of unclosed `$(`. Everything inside them belongs to the current word.
         let mut open = 0_usize;
         while let Some((at, letter)) = letters.next() {
             match letter {
@@ -72,7 +72,7 @@ impl Reader<'_> {
                     open -= 1;
                     self.push(at, letter);
                 }
-                // A comment: what it says, nobody runs.
+                // Skip a comment.
                 '#' if quote.is_none() && open == 0 && self.word.is_none() => {
                     while letters.next_if(|it| it.1 != '\n').is_some() {}
                 }
@@ -103,7 +103,7 @@ impl Reader<'_> {
     fn end_command(&mut self) {
         self.end_word();
         if !self.command.is_empty() {
-            self.done.push(std::mem::take(&mut self.command));
+            self.commands.push(std::mem::take(&mut self.command));
         }
     }
 }
@@ -113,7 +113,7 @@ mod tests {
     use super::{Word, commands};
 
     #[test]
-    fn scripts_fall_into_commands_and_words() {
+    fn splits_scripts_into_commands_and_words() {
         for (script, words) in [
             ("a 'b c' \"d\\\"e\" f\\ g", "a|b c|d\"e|f g"),
             ("a --x=\"$(cat /x y)\" b", "a|--x=$(cat /x y)|b"),
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn words_know_their_places() {
+    fn words_map_back_to_source_offsets() {
         let script = "a 'b c'";
         let words = commands(&Word::verbatim(script, 10, 0)).remove(0);
         assert_eq!(words[1].range(0, 3), 13..16);

@@ -4,7 +4,7 @@ use crate::secret::placeholder::is_placeholder;
 use crate::secret::segments::segments;
 use crate::secret::words::words;
 
-/// Words that everybody tries, or values too short to keep anybody out.
+/// Whether the value is very short, a well-known password, or made only of common words.
 pub(super) fn is_weak(value: &str) -> bool {
     let lower = value.to_ascii_lowercase();
     value.chars().count() < 6
@@ -38,15 +38,16 @@ fn is_common(word: &str) -> bool {
     if word.len() > 40 || !word.is_ascii() {
         return false;
     }
-    // Which beginnings of the word fall into common words.
-    let mut falls = vec![true];
+    // Element `n` is whether the first `n` bytes can be split into common words.
+    let mut splits = vec![true];
     for end in 1..=word.len() {
-        falls.push((0..end).any(|start| falls[start] && is_listed(&word[start..end])));
+        splits.push((0..end).any(|start| splits[start] && is_listed(&word[start..end])));
     }
-    falls[word.len()]
+    splits[word.len()]
 }
 
-/// Whether a value alone says that it is a key: long, mixed, no name of a host.
+/// Whether the value looks like a generated key: long, with a digit and high entropy, and not a
+/// host name or a placeholder.
 pub(super) fn looks_random(value: &str) -> bool {
     value.len() >= 12
         && !value.contains(char::is_whitespace)
@@ -66,7 +67,7 @@ fn is_host(value: &str) -> bool {
         && host.bytes().all(|it| it.is_ascii_alphanumeric() || b".-_".contains(&it))
 }
 
-/// Shannon's entropy, in bits for each byte.
+/// Returns the Shannon entropy in bits per byte.
 pub(super) fn entropy(value: &str) -> f64 {
     let mut counts = [0_u32; 256];
     for byte in value.bytes() {

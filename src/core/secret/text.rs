@@ -1,16 +1,16 @@
-//! A text to look through and where it stands.
+//! The input of the credential search: a string and its context.
 
 /// A text and its context.
 #[derive(Clone, Copy, Debug)]
 pub struct Text<'a> {
     /// The variable, label, option or key that the text is the value of.
     pub name: Option<&'a str>,
-    /// The text as it is written, variables and doubled dollar signs included.
+    /// The text before interpolation, with its variables and `$$` escapes.
     pub value: &'a str,
     pub context: Context,
 }
 
-/// What a text is for.
+/// The part of a stack that a text comes from, which decides how it is parsed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Context {
     /// The value of one variable.
@@ -29,12 +29,12 @@ pub enum Context {
     Config,
     /// A whole file of `NAME=value` lines.
     EnvFile,
-    /// Anything else: only what its shape gives away is found.
+    /// Any other text. Only credentials with a recognizable format are found.
     Other,
 }
 
 impl Context {
-    /// Whether Docker interpolates the text, so that `$$` stands for one dollar sign.
+    /// Whether Docker interpolates the text, so that `$$` means one dollar sign.
     pub(super) fn is_interpolated(self) -> bool {
         !matches!(self, Self::Config | Self::EnvFile)
     }

@@ -1,8 +1,8 @@
-//! Tokens that their shape gives away: one search for all keywords, then the few shapes whose
-//! keyword stands there.
+//! Tokens with a recognizable format. One search finds all keywords, and only the formats whose
+//! keyword occurs are then matched with a regular expression.
 
 use crate::secret::checksum;
-use crate::secret::found::{Findings, Found};
+use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::prefilter::Prefilter;
 use crate::secret::written::{UNKNOWN, Written};
@@ -11,26 +11,27 @@ use regex::bytes::{Regex, RegexBuilder};
 use std::ops::Range;
 use std::sync::OnceLock;
 
-/// No private key has more bytes.
+/// The maximum length of a private key, in bytes.
 const LONGEST_KEY: usize = 1 << 14;
 
-/// One row of the table.
+/// A token format: one row of `tokens.tsv`.
 #[derive(Debug)]
 pub(super) struct Shape {
     pub provider: &'static str,
     pub kind: &'static str,
-    /// `None`: made to be shown.
+    /// `None` for tokens that are meant to be public.
     gravity: Option<Gravity>,
     confidence: Confidence,
     checksum: &'static str,
-    /// The fewest bytes that it can have.
+    /// The minimum length of a token, in bytes.
     least: usize,
-    /// Between bars.
+    /// Keywords, separated by `|`.
     keywords: &'static str,
-    /// Parts of names, between bars; the shape is then that of the whole value.
+    /// Parts of variable names, separated by `|`. If there are any, `pattern` describes the whole
+    /// value of such a variable.
     names: &'static str,
     pub pattern: &'static str,
-    /// Whether a match may hold blanks.
+    /// Whether a match can contain whitespace.
     has_blanks: bool,
     regex: OnceLock<Option<Regex>>,
 }
@@ -64,24 +65,24 @@ impl Shape {
         Some(shape)
     }
 
-    /// Texts of which one stands in each match.
+    /// Returns the keywords. Every match contains one of them.
     pub(super) fn keywords(&self) -> impl Iterator<Item = &'static str> + use<> {
         self.keywords.split('|').filter(|it| !it.is_empty())
     }
 
-    /// Texts of which one stands in the name, in lower case.
+    /// Returns lowercase substrings, one of which the value's name must contain.
     pub(super) fn names(&self) -> impl Iterator<Item = &'static str> + use<> {
         self.names.split('|').filter(|it| !it.is_empty())
     }
 
-    /// The compiled shape. Its first group, where it has one, is the token.
+    /// Returns the compiled pattern. Its first group, if it has one, is the token.
     pub(super) fn regex(&self) -> Option<&Regex> {
         let compile = || RegexBuilder::new(self.pattern).unicode(false).build().ok();
         self.regex.get_or_init(compile).as_ref()
     }
 
-    /// Whether a keyword that stands at `at` can belong to a match: one that begins the token must
-    /// begin a word.
+    /// Whether a keyword at offset `at` can be part of a match. A keyword that starts the token
+    /// must be at the start of a word.
     fn may_begin(&self, text: &str, at: usize) -> bool {
         let before = text.as_bytes()[..at].last();
         if !before.is_some_and(u8::is_ascii_alphanumeric) {
@@ -95,23 +96,23 @@ impl Shape {
     }
 }
 
-/// All shapes and the search for their keywords.
+/// All token formats, with indexes for finding their keywords.
 #[derive(Debug)]
 pub(super) struct Table {
     pub shapes: Vec<Shape>,
-    /// The keywords of shapes that stand in one word.
+    /// The keywords of formats without whitespace.
     in_words: Prefilter,
-    /// Those whose only keyword is one sign, which many words have.
+    /// Formats whose only keyword is a single character: that character and the format's index.
     signs: Vec<(u8, usize)>,
-    /// The keywords of the few shapes with blanks.
+    /// The keywords of formats that can contain whitespace, each with the format's index.
     in_texts: Vec<(Finder<'static>, usize)>,
-    /// The fewest bytes of a word with a token.
+    /// The minimum length of any token without whitespace, in bytes.
     shortest: usize,
-    /// Those that are expected under certain names.
+    /// The indexes of formats that apply only to values with certain names.
     named: Vec<usize>,
 }
 
-/// The table, read once; the shapes are compiled when they are needed.
+/// Returns the table, which is parsed on first use. Each pattern is compiled when first needed.
 pub(super) fn table() -> &'static Table {
     static TABLE: OnceLock<Table> = OnceLock::new();
     TABLE.get_or_init(|| {
@@ -137,7 +138,7 @@ pub(super) fn table() -> &'static Table {
 }
 
 impl Table {
-    /// The shapes whose keyword stands in the text, in the order of the table.
+    /// Returns the sorted indexes of the formats whose keyword occurs in `text`.
     pub(super) fn candidates(&self, text: &str) -> Vec<usize> {
         let mut found: Vec<usize> = Vec::new();
         for word in long_words(text, self.shortest) {
@@ -172,14 +173,14 @@ impl Table {
     }
 }
 
-/// The words of at least so many bytes, one or more.
+/// Returns the byte ranges of words with at least `least` bytes. `least` must not be zero.
 fn long_words(text: &str, least: usize) -> impl Iterator<Item = Range<usize>> {
     let bytes = text.as_bytes();
     let mut start = 0;
     std::iter::from_fn(move || {
         loop {
             let beginning = bytes.get(start..start + least)?;
-            // Most words are short, and most of their bytes need not be looked at.
+            // Searching backwards skips short words without reading most of their bytes.
             if let Some(blank) = beginning.iter().rposition(u8::is_ascii_whitespace) {
                 start += blank + 1;
                 continue;
@@ -194,7 +195,7 @@ fn long_words(text: &str, least: usize) -> impl Iterator<Item = Range<usize>> {
 }
 
 /// Finds tokens anywhere in the text.
-pub(super) fn find(written: &Written, found: &mut Findings) {
+pub(super) fn find(written: &Written, found: &mut LeakCollector) {
     let text: &str = &written.text;
     let table = table();
     for at in table.candidates(text) {
@@ -209,8 +210,8 @@ pub(super) fn find(written: &Written, found: &mut Findings) {
     }
 }
 
-/// Finds hashes in a text as it is written.
-pub(super) fn find_hashes(raw: &str, found: &mut Findings) {
+/// Finds password hashes in a text before interpolation.
+pub(super) fn find_hashes(raw: &str, found: &mut LeakCollector) {
     let written = Written::verbatim(raw);
     let table = table();
     for at in table.candidates(raw) {
@@ -224,12 +225,12 @@ pub(super) fn find_hashes(raw: &str, found: &mut Findings) {
     }
 }
 
-/// Finds values that have the shape their name lets expect.
+/// Reports a value that has the token format associated with its name.
 pub(super) fn find_named(
     name: &str,
     range: &Range<usize>,
     written: &Written,
-    found: &mut Findings,
+    found: &mut LeakCollector,
 ) {
     let Some(value) = written.text.get(range.clone()) else { return };
     let table = table();
@@ -252,14 +253,14 @@ fn report(
     range: Range<usize>,
     name: Option<&str>,
     written: &Written,
-    found: &mut Findings,
+    found: &mut LeakCollector,
 ) {
     let Some(gravity) = shape.gravity else { return found.allow(written, &range) };
     if token.contains(UNKNOWN) {
         return;
     }
     let confidence = match checksum::agrees(shape.checksum, token) {
-        // Formats change: a sum that does not agree only makes it less sure.
+        // Providers change their formats, so a wrong checksum only lowers the confidence.
         Some(false) => shape.confidence.lowered(),
         _ => shape.confidence,
     };
@@ -272,10 +273,10 @@ fn report(
         _ => LeakKind::Token { provider, kind },
     };
     let name = name.map(ToOwned::to_owned);
-    found.add(written, Found { range, kind, name, gravity, confidence });
+    found.add(written, RawLeak { range, kind, name, gravity, confidence });
 }
 
-/// A key's first line and all up to its last.
+/// Extends the range of a PEM header through the key's `-----END …-----` line.
 fn to_end_of_key(text: &str, range: Range<usize>) -> Range<usize> {
     let limit = text.len().min(range.end + LONGEST_KEY);
     let limit = (range.end..=limit).rev().find(|it| text.is_char_boundary(*it));

@@ -1,7 +1,7 @@
-//! Passwords in URLs: what stands between `://user:` and the last `@` of the host's part, and what a
-//! query gives a name to: `?token=…`.
+//! Credentials in URLs: the password between `://user:` and `@`, and query parameters such as
+//! `?token=…`.
 
-use crate::secret::found::{Findings, Found};
+use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::lines::is_comment;
 use crate::secret::name::{Level, level};
@@ -11,11 +11,11 @@ use crate::secret::value::judge_password;
 use crate::secret::written::Written;
 use std::ops::Range;
 
-/// No user and password are longer together, in bytes.
+/// The maximum number of bytes of a URL that are examined.
 const LONGEST: usize = 512;
 
 /// Finds the passwords of all URLs in a text.
-pub(super) fn find(written: &Written, found: &mut Findings) {
+pub(super) fn find(written: &Written, found: &mut LeakCollector) {
     let text: &str = &written.text;
     let signs: Vec<usize> = signs(text).collect();
     in_queries(&signs, written, found);
@@ -46,7 +46,7 @@ pub(super) fn find(written: &Written, found: &mut Findings) {
     }
 }
 
-/// Where each `://` stands. Most texts have none, and fewer slashes than colons.
+/// Returns the offset of each `://`. Searches for slashes, which are rarer than colons.
 fn signs(text: &str) -> impl Iterator<Item = usize> {
     let bytes = text.as_bytes();
     let slashes = memchr::memchr_iter(b'/', bytes);
@@ -55,7 +55,7 @@ fn signs(text: &str) -> impl Iterator<Item = usize> {
         .map(|at| at - 1)
 }
 
-/// `jdbc:oracle:thin:user/password@host`
+/// Returns the range of the password in `jdbc:oracle:thin:user/password@host`.
 fn of_oracle(text: &str, at: usize) -> Option<Range<usize>> {
     let rest = head(&text[at..]);
     let word = rest.find(ends_url).map_or(rest, |end| &rest[..end]);
@@ -65,7 +65,7 @@ fn of_oracle(text: &str, at: usize) -> Option<Range<usize>> {
     (!password.is_empty()).then(|| start..start + password.len())
 }
 
-/// The token that stands in place of a user, as in `discord://token@channel`.
+/// Returns the range of a token used as the user name, as in `discord://token@channel`.
 fn token(word: &str) -> Option<Range<usize>> {
     let (user, _) = word.split_once('@')?;
     let has = |it: fn(&u8) -> bool| user.bytes().any(|byte| it(&byte));
@@ -74,7 +74,7 @@ fn token(word: &str) -> Option<Range<usize>> {
     (user.len() >= 20 && is_mixed && is_plain && looks_random(user)).then_some(0..user.len())
 }
 
-/// Services that Apprise and Shoutrrr write to: the path of their URLs holds the token.
+/// URL schemes of the notification libraries Apprise and Shoutrrr that have a token in the path.
 const NOTIFIED: &[&str] = &[
     "bark",
     "discord",
@@ -102,8 +102,8 @@ const NOTIFIED: &[&str] = &[
     "zulip",
 ];
 
-/// Finds the tokens in the paths of URLs that name a service to notify.
-fn in_paths(signs: &[usize], written: &Written, found: &mut Findings) {
+/// Finds the tokens in the paths of notification URLs.
+fn in_paths(signs: &[usize], written: &Written, found: &mut LeakCollector) {
     let text: &str = &written.text;
     for &sign in signs {
         let is_letter = |it: char| it.is_ascii_alphanumeric();
@@ -127,14 +127,14 @@ fn in_paths(signs: &[usize], written: &Written, found: &mut Findings) {
 }
 
 /// Finds the credentials in the queries of all URLs in a text.
-fn in_queries(signs: &[usize], written: &Written, found: &mut Findings) {
+fn in_queries(signs: &[usize], written: &Written, found: &mut LeakCollector) {
     let text: &str = &written.text;
     for &sign in signs {
         let rest = head(&text[sign..]);
         let end = rest.find(|it| ends_url(it) || it == '#').unwrap_or(rest.len());
         let Some(query) = rest[..end].find('?') else { continue };
         let mut at = sign + query + 1;
-        // NocoDB has `?u=user&p=password`.
+        // In `?u=user&p=password`, as NocoDB writes it, `p` is the password.
         let has_user = rest[query + 1..end].split('&').any(|it| it.starts_with("u="));
         for pair in rest[query + 1..end].split('&') {
             let value = pair.find('=').map_or(pair.len(), |it| it + 1);
@@ -151,19 +151,19 @@ fn in_queries(signs: &[usize], written: &Written, found: &mut Findings) {
     }
 }
 
-fn report(range: Range<usize>, written: &Written, found: &mut Findings) {
+fn report(range: Range<usize>, written: &Written, found: &mut LeakCollector) {
     let line = written.text[..range.start].rsplit('\n').next().unwrap_or_default();
     let gravity = judge_password(&written.text[range.clone()]);
-    // The samples of a manual: `# url = mysql://name:password@server`.
+    // Ignore commented-out examples such as `# url = mysql://name:password@server`.
     let is_sample = |it: &Gravity| *it < Gravity::Major && is_comment(line);
     if let Some(gravity) = gravity.filter(|it| !is_sample(it)) {
         let kind = LeakKind::UrlPassword;
         let confidence = Confidence::High;
-        found.add(written, Found { range, kind, name: None, gravity, confidence });
+        found.add(written, RawLeak { range, kind, name: None, gravity, confidence });
     }
 }
 
-/// The password of the URL whose host's part begins at `at`.
+/// Returns the range of the password in the URL whose authority starts at `at`.
 fn password(text: &str, at: usize) -> Option<Range<usize>> {
     let rest = head(&text[at..]);
     let word = rest.find(ends_url).map_or(rest, |end| &rest[..end]);
@@ -178,7 +178,8 @@ fn password(text: &str, at: usize) -> Option<Range<usize>> {
     (colon + 1 < sign).then(|| at + colon + 1..at + sign)
 }
 
-/// The `@` after a password with a slash or the like in it. A number after the colon is a port.
+/// Finds the `@` after a password that contains an unescaped `/`, `?` or `#`. Returns `None` if a
+/// port number follows the colon.
 fn stray_sign(word: &str, authority: usize) -> Option<usize> {
     let (_, port) = word[..authority].split_once(':')?;
     let is_port = !port.is_empty() && port.bytes().all(|it| it.is_ascii_digit());
@@ -187,7 +188,8 @@ fn stray_sign(word: &str, authority: usize) -> Option<usize> {
     (!is_port && (host.is_alphanumeric() || host == '[')).then_some(sign)
 }
 
-/// `user:password@tcp(host)`, as Go programs have it, and Oracle's `user/password@//host`.
+/// Returns the range of the password before the `@` at offset `at`, in Go's
+/// `user:password@tcp(host)` or Oracle's `user/password@//host`.
 fn before_at(text: &str, at: usize, separator: char) -> Option<Range<usize>> {
     let from = (at.saturating_sub(LONGEST / 4)..at).find(|it| text.is_char_boundary(*it))?;
     let before = &text[from..at];
@@ -197,7 +199,7 @@ fn before_at(text: &str, at: usize, separator: char) -> Option<Range<usize>> {
         return None;
     }
     let separator_at = match separator {
-        // The user of an Oracle URL follows a colon.
+        // In an Oracle URL, the password follows the last slash.
         '/' => word.rfind(separator)?,
         _ => word.find(separator)?,
     };
@@ -209,7 +211,7 @@ fn ends_url(letter: char) -> bool {
     letter.is_whitespace() || matches!(letter, '"' | '\'' | '`' | '<' | '>' | '|' | '\\' | ')')
 }
 
-/// The beginning of a text that is long enough to be judged.
+/// Truncates `text` to at most [`LONGEST`] bytes, at a character boundary.
 fn head(text: &str) -> &str {
     let end = text.len().min(LONGEST);
     let end = (0..=end).rev().find(|it| text.is_char_boundary(*it)).unwrap_or(0);
@@ -219,12 +221,12 @@ fn head(text: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::find;
-    use crate::secret::found::Findings;
+    use crate::secret::collector::LeakCollector;
     use crate::secret::written::Written;
 
     fn passwords(text: &str) -> Vec<String> {
         let written = Written::interpolated(text);
-        let mut found = Findings::default();
+        let mut found = LeakCollector::default();
         find(&written, &mut found);
         found.leaks().into_iter().map(|it| text[it.range].to_owned()).collect()
     }
@@ -252,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn urls_without_a_password_are_quiet() {
+    fn ignores_urls_without_a_password() {
         for text in [
             "https://example.com:8080/path/@scope",
             "redis://app@cache:6379",

@@ -1,5 +1,5 @@
-//! Whether a value under a credential's name is one: references, paths, switches and the like are
-//! not, and stand-ins and common words weigh less.
+//! Decides whether the value of a credential's name is really a credential. References, paths and
+//! flags are not, and placeholders and common words are less severe.
 
 use crate::secret::leak::Gravity;
 use crate::secret::name::Level;
@@ -9,12 +9,12 @@ use crate::secret::reference::is_reference;
 use crate::secret::strength::{is_weak, looks_random};
 use crate::secret::words::words;
 
-/// Longer values are no passwords; what they hold is found by its shape.
+/// The maximum length of a password, in bytes. Longer values are only searched for tokens.
 const LONGEST: usize = 4096;
 
 type Test = fn(&str) -> bool;
 
-/// What is no credential, and the most that a name may promise for it to be none.
+/// Tests for harmless values, each with the highest name level at which it applies.
 const HARMLESS: &[(Test, Level)] = &[
     (is_switch, Level::Password),
     (is_reference, Level::Password),
@@ -27,7 +27,8 @@ const HARMLESS: &[(Test, Level)] = &[
     (is_licence, Level::Evidence),
 ];
 
-/// How much the value weighs as a credential, if it is one.
+/// Returns the gravity of a value whose name has the given level, or `None` if the value is not a
+/// credential.
 pub(super) fn judge(value: &str, level: Level) -> Option<Gravity> {
     let value = value.trim();
     let is_harmless = || HARMLESS.iter().any(|(is, most)| level <= *most && is(value));
@@ -47,7 +48,7 @@ pub(super) fn judge(value: &str, level: Level) -> Option<Gravity> {
     Some(weight(value))
 }
 
-/// How much a password weighs that stands where nothing else does, as in a URL.
+/// Like [`judge`], for a position that can only hold a password, such as in a URL.
 pub(super) fn judge_password(value: &str) -> Option<Gravity> {
     (!value.is_empty() && !is_reference(value)).then(|| weight(value))
 }
@@ -62,7 +63,7 @@ fn weight(value: &str) -> Gravity {
     }
 }
 
-/// Nothing, `true`, `HS256`: what settings are set to.
+/// Whether the value is empty, a boolean, or the name of a method such as `HS256`.
 fn is_switch(value: &str) -> bool {
     let lower = value.to_ascii_lowercase();
     value.trim_matches(['"', '\'']).is_empty()
@@ -71,7 +72,7 @@ fn is_switch(value: &str) -> bool {
         || lower.split_whitespace().all(|it| words().enumerations.contains(it))
 }
 
-/// The name of a licence, such as `BSD-2-Clause`.
+/// Whether the value names a licence, such as `BSD-2-Clause`.
 fn is_licence(value: &str) -> bool {
     let lower = value.to_ascii_lowercase();
     ["apache-", "bsd-", "gpl-", "mpl-"].iter().any(|license| {
@@ -80,7 +81,7 @@ fn is_licence(value: &str) -> bool {
     })
 }
 
-/// Keys and digests that are made to be shown.
+/// Whether the value is a public key, a certificate, a digest or an Ethereum address.
 fn is_public(value: &str) -> bool {
     ["ssh-", "ecdsa-sha2-", "sk-ssh-", "sk-ecdsa-", "sha256:", "sha512:"]
         .iter()
@@ -89,13 +90,13 @@ fn is_public(value: &str) -> bool {
         || is_address(value)
 }
 
-/// An account or a contract of Ethereum. A key has 64 digits.
+/// Whether the value is an Ethereum address, which has 40 hex digits. A private key has 64.
 fn is_address(value: &str) -> bool {
     let digits = value.strip_prefix("0x").unwrap_or_default();
     digits.len() == 40 && digits.bytes().all(|it| it.is_ascii_hexdigit())
 }
 
-/// A URL without a password in it; one with a password is found as such.
+/// Whether the value is a URL. Passwords inside URLs are found separately.
 fn is_plain_url(value: &str) -> bool {
     let Some((scheme, rest)) = value.split_once("://") else { return false };
     !rest.is_empty()
@@ -110,7 +111,7 @@ pub(super) fn is_number(value: &str) -> bool {
         && digits.bytes().filter(|it| *it == b'.').count() < 2
 }
 
-/// `1h30m`, `10M`, `15 minutes`, `P1DT2H`.
+/// Whether the value is a duration or a size, such as `1h30m`, `10M`, `15 minutes` or `P1DT2H`.
 fn is_duration(value: &str) -> bool {
     const UNITS: &[&str] = &[
         "ns", "us", "ms", "s", "sec", "secs", "second", "seconds", "m", "min", "mins", "minute",
@@ -162,19 +163,19 @@ fn is_description(value: &str) -> bool {
         || value.contains(',') && value.split(',').all(is_short)
 }
 
-/// The bytes of a key, as Zigbee's networks have it: `[1, 3, 5, …]`.
+/// Whether the value is a key written as a list of bytes, such as a Zigbee network key.
 fn is_key_of_numbers(value: &str) -> bool {
     let inside = value.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
     let is_byte = |it: &str| it.trim().parse::<u8>().is_ok();
     inside.is_some_and(|it| it.split(',').count() >= 16 && it.split(',').all(is_byte))
 }
 
-/// Several plain words: a description, no token.
+/// Whether the value has several words and no digits.
 fn is_sentence(value: &str) -> bool {
     value.split_whitespace().count() >= 2 && !value.bytes().any(|it| it.is_ascii_digit())
 }
 
-/// A prompt or a note: `A challenge password`.
+/// Whether the value is a prompt or a note, such as `A challenge password`.
 fn is_about_password(value: &str) -> bool {
     let mut words = value.split_whitespace();
     words.clone().count() > 2 && words.any(|it| it.eq_ignore_ascii_case("password"))
@@ -187,7 +188,7 @@ mod tests {
     use crate::secret::name::Level::{Evidence, Password, Secret};
 
     #[test]
-    fn references_and_settings_are_no_credentials() {
+    fn references_and_settings_are_not_credentials() {
         for value in [
             "",
             "~",
@@ -232,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn literals_weigh_by_how_guessable_they_are() {
+    fn guessable_values_have_lower_gravity() {
         for (value, level, gravity) in [
             ("glacierBison23", Password, Major),
             ("/Kq8Zx1vPq9LmN3bR7tYu2w", Secret, Major),

@@ -1,4 +1,4 @@
-//! The words that names and values are judged by.
+//! The word lists for classifying names and values.
 
 use rustc_hash::FxHashSet;
 use serde::Deserialize;
@@ -14,26 +14,26 @@ pub(super) struct Words {
     pub password: Set,
     /// Words of a name that mean another secret.
     pub secret: Set,
-    /// Words that make a `key` a secret one.
+    /// Words that mark a `key` as secret.
     pub key_qualifiers: Set,
-    /// Words that make a `key` one to show.
+    /// Words that mark a `key` as public.
     pub public_qualifiers: Set,
-    /// Words that end like a password and mean something else.
+    /// Words with a password suffix but another meaning, such as `compass`.
     pub glued_exceptions: Set,
-    /// Last words of names that speak about a secret and hold none.
+    /// Final words of names that describe a secret without holding it, as in `SECRET_NAME`.
     pub head_nouns: Set,
-    /// Words of names that switch something.
+    /// Words that make a name a flag.
     pub flags: Set,
     pub booleans: Set,
     /// Names of methods and algorithms.
     pub enumerations: Set,
-    /// Passwords that everybody tries.
+    /// Well-known passwords.
     pub weak: Set,
     /// Words that weak passwords are made of.
     pub common: Set,
 }
 
-/// The words, read once.
+/// Returns the word lists, which are parsed on first use.
 pub(super) fn words() -> &'static Words {
     static WORDS: OnceLock<Words> = OnceLock::new();
     WORDS.get_or_init(|| serde_json::from_str(include_str!("words.json")).unwrap_or_default())

@@ -1,42 +1,42 @@
-//! A text as Docker will read it: `$$` undone, defaults put in, unknown values marked; and the way
-//! back from its bytes to the bytes that were written.
+//! Interpolates a text for the credential search, and maps offsets in the result back to the
+//! source. `$$` is unescaped, defaults are substituted, and other variables become a marker.
 
 use std::borrow::Cow;
 use std::ops::Range;
 
-/// Stands where the value of a variable will stand.
+/// The marker that replaces a variable without a default.
 pub(super) const UNKNOWN: char = '\u{fffc}';
 
-/// Expressions with more bytes than this are left as they are written.
+/// The maximum length of a `${…}` expression, in bytes. Longer ones are kept as literal text.
 const LONGEST: usize = 2048;
 
-/// Deeper defaults than this are left as they are written.
+/// The maximum depth of nested defaults. Deeper ones become [`UNKNOWN`].
 const NESTING: usize = 4;
 
-/// A text without its dollar signs.
+/// An interpolated text with a map back to its source.
 #[derive(Debug)]
 pub(super) struct Written<'a> {
     pub text: Cow<'a, str>,
-    /// None where the whole text was written byte for byte.
+    /// The source map. Empty if `text` is identical to the source.
     pieces: Vec<Piece>,
 }
 
-/// A run of `text` and where it was written.
+/// A contiguous part of the interpolated text and its origin.
 #[derive(Clone, Copy, Debug, Default)]
 struct Piece {
-    /// Where the run begins in the text.
+    /// The start offset in the interpolated text.
     at: usize,
-    /// Where it was written.
+    /// The start offset in the source.
     raw: usize,
-    /// How many bytes stand for one place: zero where the run was written byte for byte.
+    /// The source length of the variable that this piece replaces, or zero for literal text.
     stands_for: usize,
     in_default: bool,
 }
 
-/// What stands behind a dollar sign.
+/// The syntax that a dollar sign introduces.
 enum Reference<'a> {
     Escape,
-    /// `end` is where the text goes on; a default is a part of the text and where it begins.
+    /// `end` is the offset after the expression, and `default` is the default's offset and text.
     Variable {
         end: usize,
         default: Option<(usize, &'a str)>,
@@ -45,17 +45,17 @@ enum Reference<'a> {
 }
 
 impl<'a> Written<'a> {
-    /// Reads a text with the interpolation of stack files.
+    /// Interpolates `raw` by the rules for stack files.
     pub(super) fn interpolated(raw: &'a str) -> Self {
         Self::read(raw, true)
     }
 
-    /// Reads a text in which only `${…}` is taken for a variable.
+    /// Interpolates only `${…}`, leaving `$NAME` and `$$` unchanged.
     pub(super) fn plain(raw: &'a str) -> Self {
         Self::read(raw, false)
     }
 
-    /// A text that stands for itself.
+    /// Wraps `raw` without interpolating it.
     pub(super) fn verbatim(raw: &'a str) -> Self {
         Self { text: Cow::Borrowed(raw), pieces: Vec::new() }
     }
@@ -79,7 +79,7 @@ impl<'a> Written<'a> {
         if piece.stands_for > 0 { piece.raw } else { piece.raw + (at - piece.at) }
     }
 
-    /// The bytes that were written for a range of the text.
+    /// Maps a range of the interpolated text to its range in the source.
     pub(super) fn range(&self, range: &Range<usize>) -> Range<usize> {
         let start = self.raw(range.start);
         if range.is_empty() {
@@ -148,7 +148,7 @@ impl Builder {
     }
 }
 
-/// What a text that begins with a dollar sign begins with.
+/// Parses the escape or variable at the start of `text`, which must begin with `$`.
 fn reference(text: &str, interpolated: bool) -> Reference<'_> {
     let bytes = text.as_bytes();
     match bytes.get(1) {
@@ -168,7 +168,7 @@ fn reference(text: &str, interpolated: bool) -> Reference<'_> {
             if name == 0 {
                 return Reference::None;
             }
-            // Without braces an operator works as well, up to the next brace.
+            // Docker also accepts an operator without braces. Its argument ends at the next `}`.
             let end = text.find('}').unwrap_or(text.len());
             match default_of(text, 1 + name, end) {
                 Some(default) => Reference::Variable { end, default: Some(default) },
@@ -179,8 +179,8 @@ fn reference(text: &str, interpolated: bool) -> Reference<'_> {
     }
 }
 
-/// The default of an expression whose name ends at `from`. A message after `?` is none, even one
-/// with a dash, which Docker takes for a default: it is no credential.
+/// Returns the offset and text of the default of a variable whose name ends at `from`. An error
+/// message after `?` is ignored, even though Docker treats one with a dash as a default.
 fn default_of(text: &str, from: usize, end: usize) -> Option<(usize, &str)> {
     let rest = text.get(from..end)?;
     let operator = if rest.starts_with(":-") { 2 } else { usize::from(rest.starts_with('-')) };
@@ -196,8 +196,8 @@ fn name_length(bytes: &[u8]) -> usize {
     }
 }
 
-/// Where the brace that opens at the second byte closes. Docker stops at the first closing brace;
-/// whoever wrote an inner variable meant the last.
+/// Returns the offset of the brace that matches the `${` at the start of `bytes`. Docker stops at
+/// the first `}`, but the author of a nested variable intended the matching one.
 fn closing_brace(bytes: &[u8]) -> Option<usize> {
     let mut open = 0_usize;
     for (at, byte) in bytes.iter().enumerate().skip(1).take(LONGEST) {
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn ranges_lead_back_to_what_was_written() {
+    fn ranges_map_back_to_the_source() {
         for (raw, part, written, in_default) in [
             ("plain", "lai", "lai", false),
             ("u:$$2y$$x", "$2y$x", "$2y$$x", false),

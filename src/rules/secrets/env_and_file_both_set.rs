@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
-    // An empty value is none to the scripts.
+    // Entrypoint scripts treat an empty value as unset.
     let set = || {
         service.environment.iter().filter(|it| {
             it.value.as_ref().is_some_and(|it| !it.value.is_empty() && !it.place.is_unset())

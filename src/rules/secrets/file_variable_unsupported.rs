@@ -64,7 +64,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         };
         let is_wrong = match &row.name {
             None => row.not.is_none_or(|it| it == name),
-            // One underscore too few or too many. Patterns of names also match other settings of files.
+            // Report only a wrong number of underscores or a known mistake, because a name pattern
+            // also matches unrelated file settings.
             Some(known) => {
                 let is_near = known.replace("__", "_") == name.replace("__", "_")
                     && file_variables(&image.value).iter().any(|it| it.1 == known);

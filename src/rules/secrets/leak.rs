@@ -9,10 +9,11 @@ use crate::stack::Stack;
 use crate::stack::exposure::{Exposure, Section};
 use crate::stack::model::text;
 
-/// What to do where nothing is known about the program.
+/// The help message for images whose support for secrets is unknown.
 pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run/secrets/NAME`";
 
-/// Reports a leak; help is the caller's.
+/// Reports a leak and returns the finding, so that the caller can add help. Returns `None` if the
+/// settings allow the leak's name.
 pub(super) fn report<'f>(
     exposure: &Exposure,
     found: &'f mut Findings,
@@ -75,7 +76,7 @@ fn message(exposure: &Exposure) -> String {
     format!("{default}{place} contains a {what} in plain text ({which}{length} {characters}{weak})")
 }
 
-/// The variable, label or option, or else the part of the stack that has the secret.
+/// Describes the secret's location: its variable, label or option, or else its part of the stack.
 fn place(exposure: &Exposure) -> String {
     let (kind, whole) = match exposure.section {
         Section::Environment | Section::Extension => ("", "the environment"),
@@ -89,7 +90,7 @@ fn place(exposure: &Exposure) -> String {
         Section::Comment => ("", "a comment"),
         Section::Other => ("", "the stack file"),
     };
-    // The name in a connection string is that of a part, such as `Password`.
+    // In a connection string, the name is only a field such as `Password`, so it is not shown.
     let name = exposure.leak.name.as_ref();
     match name.filter(|_| exposure.leak.kind != LeakKind::ConnectionString) {
         Some(name) => format!("{kind}{}", code(name)),
@@ -97,7 +98,7 @@ fn place(exposure: &Exposure) -> String {
     }
 }
 
-/// Who can read the secret.
+/// Returns the note that explains who can read the secret.
 fn readers(exposure: &Exposure) -> &'static str {
     let is_hash = matches!(exposure.leak.kind, LeakKind::Hash { .. });
     match exposure.section {
@@ -119,7 +120,7 @@ fn readers(exposure: &Exposure) -> &'static str {
     }
 }
 
-/// What to do about a variable: the image's own `_FILE` variable, where it has one.
+/// Returns the help for a secret in a variable, naming the image's `_FILE` variable if it has one.
 pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     let image = service.map_or("", |it| text(it.image.as_ref()));

@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// How the names of variables end that contain the name of a user or a database.
+/// Suffixes of variables that hold the name of a user or a database.
 const NAMES: &[&str] = &["_DATABASE", "_DB", "_DB_NAME", "_USER", "_USERNAME"];
 
 /// The last words of the names of passwords.
@@ -78,7 +78,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// Returns the variable with which the value of the environment variable `name` starts.
+/// Returns the name of the interpolated variable at the start of the value of `name`.
 fn only_variable<'a>(written: &'a str, name: &str) -> Option<&'a str> {
     let written = written.trim_matches(['"', '\'']);
     let value = written.strip_prefix(name).and_then(|it| it.strip_prefix('=')).unwrap_or(written);

@@ -73,7 +73,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         };
         let is_variable =
             value.starts_with('$') && !value.starts_with("$$") && !value.contains(' ');
-        // A made-up value asks what the name promises.
+        // Test the name with a dummy value to see whether it suggests a credential.
         if !is_variable
             || name.to_uppercase().ends_with("_FILE")
             || in_variable(name, "Kx9-vTq27LmW").is_empty()

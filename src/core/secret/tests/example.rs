@@ -1,6 +1,7 @@
-//! Texts that fit a regular expression, made while the tests run: no token stands in this project.
+//! Generates strings that match a regular expression, so that no token has to be committed as test
+//! data.
 
-/// A text that fits a pattern of the table. Knows what the table uses of the syntax.
+/// Returns a string that matches `pattern`. Supports only the syntax that `tokens.tsv` uses.
 pub(super) fn example(pattern: &str, seed: usize) -> String {
     let mut it = Maker { pattern: pattern.chars().collect(), at: 0, seed };
     it.alternatives()
@@ -27,14 +28,14 @@ impl Maker {
         (self.seed >> 33) % below
     }
 
-    /// One of the texts between bars, up to the end of the group.
+    /// Generates one of the `|` alternatives of the current group.
     fn alternatives(&mut self) -> String {
         let mut texts = vec![self.sequence()];
         while self.peek() == Some('|') {
             self.at += 1;
             texts.push(self.sequence());
         }
-        // The last alternative of a border is its end of text.
+        // Prefer an empty alternative, which in a boundary group is the start or end of the text.
         texts.swap_remove(texts.iter().rposition(String::is_empty).unwrap_or(0))
     }
 
@@ -101,14 +102,14 @@ impl Maker {
         if negated {
             return ' ';
         }
-        // A border must be able to follow.
+        // Prefer letters and digits, so that a following `\b` matches.
         if letters.iter().any(char::is_ascii_alphanumeric) {
             letters.retain(char::is_ascii_alphanumeric);
         }
         letters[self.random(letters.len())]
     }
 
-    /// How often the atom before stands; more than the least only by a little.
+    /// Parses a quantifier into its minimum and maximum. An open maximum is capped at about 8 more.
     fn repetition(&mut self) -> (usize, usize) {
         let (least, most) = match self.peek() {
             Some('?') => (0, 1),

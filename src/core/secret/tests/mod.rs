@@ -1,4 +1,5 @@
-//! Every shape on texts that fit it, and every kind of text on what must and must not be found.
+//! Tests each token format on generated examples, and each context on values with and without
+//! credentials.
 
 mod example;
 
@@ -59,8 +60,8 @@ fn keywords_find_what_shapes_match() {
 }
 
 #[test]
-fn tokens_are_found_wherever_they_stand() {
-    // Another shape takes these as well, and comes first.
+fn finds_tokens_in_any_context() {
+    // An earlier row of the table also matches these kinds.
     const SHARED: &[&str] = &["personal-access-token-routable", "cloud-token"];
     let anywhere = |it: &&Shape| it.names().count() == 0 && !it.pattern.starts_with('^');
     for shape in table().shapes.iter().filter(anywhere) {
@@ -85,7 +86,7 @@ fn named_tokens_are_found_under_their_names() {
 }
 
 #[test]
-fn each_kind_of_text_has_its_own_leaks() {
+fn finds_credentials_in_each_context() {
     for (context, name, value, leak) in [
         (Context::Environment, "DB_PASSWORD", "Harbor17x", "Harbor17x"),
         (Context::Environment, "DB_PASSWORD", "${P:-Harbor17x}", "Harbor17x"),
@@ -150,7 +151,7 @@ fn each_kind_of_text_has_its_own_leaks() {
 }
 
 #[test]
-fn what_gives_nothing_away_is_quiet() {
+fn ignores_values_without_credentials() {
     for (context, name, value) in [
         (Context::Environment, "DB_PASSWORD", "${P}"),
         (Context::Environment, "DB_PASSWORD", "${P:?set it}"),
@@ -203,7 +204,7 @@ fn words_of_a_list_are_read_together() {
 }
 
 #[test]
-fn a_leak_says_how_bad_it_is_and_never_what_it_is() {
+fn a_leak_has_a_gravity_but_not_the_value() {
     let value = "${P:-Harbor17x}";
     let found = find(&Text { name: Some("PASSWORD"), value, context: Context::Environment });
     let leak = found.first().expect("a leak");
@@ -217,7 +218,7 @@ fn a_leak_says_how_bad_it_is_and_never_what_it_is() {
 
 proptest! {
     #[test]
-    fn any_text_gives_ranges_inside_it(
+    fn ranges_are_always_within_the_input(
         value in "(?s)([a-z$:/@=\"'{}<> \\-\u{e9}\n,;()]|://|\\$\\{A:-|password|mysql -p|--token ){0,40}",
         name in any::<String>(),
     ) {

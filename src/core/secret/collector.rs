@@ -1,4 +1,4 @@
-//! What has been found in one text so far: the first finding of a place keeps it.
+//! Collects the leaks of one text. If two overlap, the one that was added first is kept.
 
 use crate::secret::leak::{Confidence, Gravity, Leak, LeakKind};
 use crate::secret::strength::is_sample;
@@ -6,9 +6,9 @@ use crate::secret::written::Written;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A leak, its range still in the text as Docker reads it.
+/// A leak whose range refers to the interpolated text, not yet to the source.
 #[derive(Clone, Debug)]
-pub(super) struct Found {
+pub(super) struct RawLeak {
     pub range: Range<usize>,
     pub kind: LeakKind,
     pub name: Option<String>,
@@ -16,16 +16,16 @@ pub(super) struct Found {
     pub confidence: Confidence,
 }
 
-/// The places of a text that are taken, none over another.
+/// The non-overlapping source ranges that have been classified as a leak or as harmless.
 #[derive(Debug, Default)]
-pub(super) struct Findings {
-    /// By the first byte, as written; `None` for what must not be reported.
+pub(super) struct LeakCollector {
+    /// Maps the start of each range to its end and its leak, or `None` if the range is harmless.
     taken: BTreeMap<usize, (usize, Option<Leak>)>,
 }
 
-impl Findings {
-    /// Adds a leak unless its place is taken.
-    pub(super) fn add(&mut self, written: &Written, found: Found) {
+impl LeakCollector {
+    /// Adds a leak, unless it overlaps a range that is already classified.
+    pub(super) fn add(&mut self, written: &Written, found: RawLeak) {
         let range = written.range(&found.range);
         let in_default = written.in_default(&found.range);
         let value = written.text.get(found.range).unwrap_or_default();
@@ -43,7 +43,7 @@ impl Findings {
         self.take(range, Some(leak));
     }
 
-    /// Marks a place that holds nothing secret.
+    /// Marks a range as harmless, so that later checks do not report it.
     pub(super) fn allow(&mut self, written: &Written, range: &Range<usize>) {
         self.take(written.range(range), None);
     }
@@ -56,7 +56,7 @@ impl Findings {
         self.taken.insert(range.start, (range.end, leak));
     }
 
-    /// Whether nothing was found or allowed in a range of the text.
+    /// Whether no leak or harmless range overlaps `range`.
     pub(super) fn is_free(&self, written: &Written, range: &Range<usize>) -> bool {
         let range = written.range(range);
         let before = self.taken.range(..range.end).next_back();
@@ -67,7 +67,7 @@ impl Findings {
         self.taken.is_empty()
     }
 
-    /// The leaks, in the order of the text.
+    /// Returns the leaks in source order.
     pub(super) fn leaks(self) -> Vec<Leak> {
         self.taken.into_values().filter_map(|(_, leak)| leak).collect()
     }
