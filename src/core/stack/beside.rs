@@ -1,5 +1,4 @@
-//! What files beside the stack say that Docker does not read: `.env`, and configs that look like
-//! templates.
+//! Facts from files next to the stack file, such as `.env` and the contents of configs.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -14,21 +13,21 @@ use crate::stack::model::{FileObject, is_true, text};
 use crate::value::env_file;
 use crate::value::sha256::sha256;
 
-/// Facts about files beside the stack.
+/// Facts about `.env` and the files of the stack's configs and secrets.
 #[derive(Clone, Debug, Default)]
 pub struct Beside {
     /// The names that `.env` sets.
     pub dotenv: Vec<String>,
-    /// The paths of configs whose text has Swarm's placeholders.
+    /// The paths of configs that contain Swarm template placeholders.
     pub templates: IndexSet<String>,
-    /// The first digits of the SHA-256 of configs, by path. There is none of secrets: who sees it
-    /// could try out what a weak one is.
+    /// The first [`DIGITS`] hex digits of each config's SHA-256, by path. Secrets are not hashed,
+    /// because a hash would allow guessing a weak one.
     pub hashes: BTreeMap<String, String>,
     /// The paths of configs whose lines end in CR LF.
     pub with_windows_lines: IndexSet<String>,
-    /// The port of the overlay networks, where the inventory has another one than Docker's default.
+    /// The UDP port of overlay networks, if the inventory overrides Docker's default.
     pub data_path_port: Option<u16>,
-    /// The paths of secrets that a repository keeps.
+    /// The paths of secret files that are tracked in Git.
     pub tracked: IndexSet<String>,
 }
 
@@ -89,13 +88,13 @@ const NGINX: &[&str] = &["nginx", "nginxinc/nginx-unprivileged", "openresty/open
 /// The size in bytes above which a secret is not a password or a token.
 const LONGEST_TOKEN: u64 = 4096;
 
-/// So many digits tell the versions of one file apart.
+/// The number of hex digits of a hash that distinguish versions of a file.
 pub const DIGITS: usize = 12;
 
-/// A larger `.env` is none.
+/// The maximum size of a `.env` or config file that is read, in bytes.
 const LARGEST: u64 = 1_024_000;
 
-/// Placeholders that only Swarm fills: functions of its own, and its data.
+/// The starts of template expressions that are specific to Swarm.
 const PLACEHOLDERS: &[&str] = &[
     "{{ env \"",
     "{{env \"",
@@ -110,7 +109,8 @@ const PLACEHOLDERS: &[&str] = &[
     "{{ .Task.",
 ];
 
-/// Reads the files, where they are there and of a usual size.
+/// Reads the stack's `.env` and config files, skipping any that are missing or too large, and
+/// checks which secret files Git tracks.
 pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
     let mut found = Beside::default();
     let text = |path: &Path| {

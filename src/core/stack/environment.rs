@@ -1,4 +1,4 @@
-//! What Docker's client sees, and which client it is.
+//! The environment in which the Docker client runs: its variables and its release.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
@@ -11,8 +11,8 @@ use crate::stack::unknown::Unknown;
 use crate::value::day::Day;
 use crate::value::release::Release;
 
-/// Variables by name, and the release of the client. A copy shares the variables, as many stacks
-/// are read with the same ones.
+/// The variables and the release of the Docker client. Clones share the variables, so they are
+/// cheap.
 #[derive(Clone, Debug, Default)]
 pub struct Environment {
     variables: Arc<Variables>,
@@ -25,12 +25,13 @@ pub struct Environment {
     today: Option<Day>,
 }
 
-/// Variables that get their values when the stack is deployed, from a script, a pipeline or a file that
-/// the repository does not keep: nobody can say which values, and none of them is missing.
+/// Variables that are set only at deploy time, by a script, a pipeline or an uncommitted file.
+/// Their values are unknown, but they are not reported as unset.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Given {
     pub names: BTreeSet<String>,
-    /// Whether there may be more names, as with an env file that only the server has.
+    /// Whether other variables may be set too, for example by an env file that exists only on the
+    /// server.
     pub others: bool,
 }
 
@@ -51,17 +52,17 @@ struct Variables {
 }
 
 impl Environment {
-    /// Without any variable.
+    /// Creates an environment without variables.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// The same values, and what else is given when the stack is deployed.
+    /// Returns a copy in which the `given` variables are set at deploy time.
     pub fn with(&self, given: Given) -> Self {
         Self { given: Arc::new(given), ..self.clone() }
     }
 
-    /// What has its value only when the stack is deployed.
+    /// Returns the variables that are set only at deploy time.
     pub fn given(&self) -> &Given {
         &self.given
     }
@@ -101,8 +102,8 @@ impl Environment {
         self.loader.as_deref()
     }
 
-    /// The same variables, of which those that `sure` lacks are only assumed: a `.env` next to the stack sets
-    /// them, and nothing says that the deploy reads it.
+    /// Marks every variable that is not in `sure` as assumed. Such variables come from a `.env`
+    /// file that the deploy is not known to read.
     pub fn assuming_more_than(self, sure: &Self) -> Self {
         let assumed = self.keys().filter(|it| !sure.contains_key(*it)).cloned().collect();
         Self { assumed: Arc::new(assumed), ..self }
@@ -113,7 +114,7 @@ impl Environment {
         &self.assumed
     }
 
-    /// The same variables for the client of a release; without this it is the newest.
+    /// Sets the release of the Docker client. The default is the newest.
     pub fn with_release(self, release: Release) -> Self {
         Self { release, ..self }
     }
@@ -130,22 +131,22 @@ impl Environment {
         &self.images
     }
 
-    /// The client that reads the stack.
+    /// Returns the release of the Docker client.
     pub fn release(&self) -> Release {
         self.release
     }
 
-    /// The same on a day: what ends on some day is judged by it.
+    /// Sets the current date, which is compared with end-of-life dates.
     pub fn with_today(self, today: Day) -> Self {
         Self { today: Some(today), ..self }
     }
 
-    /// The day on which the stack is read, where that is known.
+    /// Returns the current date, if it was set.
     pub fn today(&self) -> Option<Day> {
         self.today
     }
 
-    /// The values, or parts of them, that are credentials.
+    /// Returns the credentials in the values of the variables.
     pub fn credentials(&self) -> &[String] {
         self.variables.credentials.get_or_init(|| {
             let found = self.iter().flat_map(|(name, value)| {

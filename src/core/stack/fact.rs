@@ -1,4 +1,4 @@
-//! What can be wrong with a declaration: facts, without wording. Each is worded by one rule.
+//! The problems that a stack can have, as data. Each is turned into a message by one rule.
 
 use std::sync::Arc;
 
@@ -11,40 +11,40 @@ use crate::stack::refused::Refused;
 use crate::value::{cast, env_file, image};
 use crate::yaml::Correction;
 
-/// What is wrong, with what is needed to word it.
+/// A problem in a stack, with the details needed for its message.
 #[derive(Clone, Debug)]
 pub enum Fact {
-    /// The text is not YAML that Docker reads.
+    /// The file is not valid YAML for Docker's parser.
     Syntax {
         message: Sentence,
         /// Whether the message repeats a value, which may be a secret.
         repeats_value: bool,
         help: Option<Sentence>,
         related: Option<(Span, Sentence)>,
-        /// The YAML library's whole answer.
+        /// The full error message of Docker's YAML parser.
         docker: Sentence,
-        /// The edits that make it readable, where they are known.
+        /// The edits that fix the error, if they are known.
         repair: Option<Correction>,
     },
-    /// A second document, which nobody reads.
+    /// A second YAML document, which Docker ignores.
     SecondDocument,
     DuplicateKey {
         key: String,
         first: Span,
-        /// The YAML library's answer about all such keys, with the first of them.
+        /// Docker's message for all duplicate keys of the file. Set only on the first duplicate.
         answer: Option<Sentence>,
     },
     /// A key that YAML reads as a number, a boolean, null or a time.
     KeyNotText {
-        /// Whether it is one of the file's own keys.
+        /// Whether the key is at the top level.
         is_top: bool,
     },
     /// `.inf` or `.nan`.
     NotFinite {
-        /// As Go prints it.
+        /// The number in Go's notation, such as `+Inf`.
         number: &'static str,
     },
-    /// The top of the file is no mapping.
+    /// The root of the file is not a mapping.
     NotMapping {
         found: &'static str,
     },
@@ -59,12 +59,12 @@ pub enum Fact {
         key: String,
         advice: &'static str,
     },
-    /// The schema refuses the shape of a value.
+    /// A value violates the schema.
     Shape(Box<Violation>),
-    /// `${…}` that Docker cannot read; the text is the expression.
+    /// A `${…}` expression with invalid syntax.
     Interpolation {
         expression: String,
-        /// The whole text, which Docker shows.
+        /// The whole string that contains the expression, which Docker prints.
         text: Arc<str>,
     },
     /// `${NAME:?message}` without a value.
@@ -72,40 +72,41 @@ pub enum Fact {
         name: String,
         message: String,
     },
-    /// A variable's value in a typed field is of another type. The value is not kept.
+    /// An interpolated value cannot be converted to the field's type. The value is omitted, as it
+    /// may be a secret.
     Cast {
         wanted: &'static str,
         empty: bool,
-        /// The variable that the value comes from; of several the first that is not set.
+        /// The first unset variable in the value, or the first variable if all are set.
         variable: String,
         reason: cast::Reason,
     },
-    /// A value with a grammar that it does not follow.
+    /// A string with invalid syntax, such as a malformed duration.
     Value {
         text: String,
         reason: Misread,
     },
-    /// A number below zero, or above what the field holds.
+    /// A number that is negative or too large for its field.
     OutOfRange {
         number: String,
-        /// How many bits the field has.
+        /// The width of the field, in bits.
         bits: u8,
     },
-    /// A number that Docker silently turns into another.
+    /// A number that Docker silently truncates.
     Wrapped {
         number: String,
         becomes: String,
     },
-    /// A value of a type that the schema lets pass and the decoder refuses or dies of.
+    /// A value that passes the schema, but that Docker's decoder refuses or crashes on.
     Undecodable {
-        /// Go's name of the type that there is.
+        /// Go's name for the type of the value.
         found: String,
         fault: Undecodable,
     },
     EnvFileMissing {
         path: String,
         reason: Unreadable,
-        /// Whether Git ignores it, so that only some machines have it.
+        /// Whether Git ignores the file, so that it may exist on other machines.
         is_ignored: bool,
     },
     EnvFileLine {
@@ -113,7 +114,7 @@ pub enum Fact {
         line: usize,
         reason: env_file::Reason,
     },
-    /// `external` beside a key that it excludes.
+    /// `external` is combined with a key that conflicts with it.
     ExternalConflict {
         object: Object,
         key: &'static str,
@@ -132,18 +133,18 @@ pub enum Fact {
         key: String,
         advice: &'static str,
     },
-    /// Docker drops the key and says nothing.
+    /// Docker silently drops the key.
     IgnoredKey {
         key: String,
     },
     /// `~` without a home directory.
     HomeUnset,
-    /// The address of a port is dropped.
+    /// Docker ignores the IP address of a port.
     PortAddressIgnored {
         address: String,
         warnings: Vec<String>,
     },
-    /// An option of a mount in short form that Docker passes over.
+    /// Docker ignores an option of a mount in short syntax.
     IgnoredOption {
         option: String,
     },
@@ -163,10 +164,10 @@ pub enum Fact {
         object: Object,
         path: String,
         reason: Unreadable,
-        /// Whether Git ignores it, so that only some machines have it.
+        /// Whether Git ignores the file, so that it may exist on other machines.
         is_ignored: bool,
     },
-    /// The size of a secret's or a config's file in bytes, where the limit is near or passed.
+    /// The file of a secret or config is close to or above the size limit. `size` is in bytes.
     FileSize {
         object: Object,
         size: u64,
@@ -178,13 +179,13 @@ pub enum Fact {
         mode: String,
     },
     TestAndDisable,
-    /// Options of one kind of mount on another.
+    /// A mount has a source or options that do not match its type.
     MountMismatch {
         reason: MountFault,
     },
     DuplicateTarget {
         object: Object,
-        /// The target.
+        /// The target path that is used twice.
         name: String,
         /// The secret's or config's name in the swarm.
         of: String,
@@ -192,13 +193,13 @@ pub enum Fact {
     CredentialSpec {
         reason: CredentialFault,
     },
-    /// The manager, or the Engine before it, refuses the spec.
+    /// The Engine or the Swarm manager refuses the spec.
     Refused {
         reason: Refused,
-        /// The other place that explains it.
+        /// The location that this one conflicts with, if any.
         other: Option<Other>,
     },
-    /// A network, secret, config that is declared external and does not exist.
+    /// An external network, secret or config does not exist.
     ExternalMissing {
         object: Object,
         name: String,
@@ -210,10 +211,10 @@ pub enum Fact {
     },
 }
 
-/// What stands in the way: the first of two that exclude each other.
+/// The earlier of two conflicting declarations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Other {
     pub span: Span,
-    /// The service that it belongs to, if it is another one.
+    /// The service that contains it, if that is a different service.
     pub service: Option<String>,
 }

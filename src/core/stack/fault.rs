@@ -1,8 +1,8 @@
-//! Why the client cannot use what the schema lets pass.
+//! Reasons for which the Docker client refuses a value that passes the schema.
 
 use crate::value::{cpus, duration, mount, restart, shlex, size};
 
-/// Why a text does not follow its grammar.
+/// The syntax error in a string value.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Misread {
     #[error(transparent)]
@@ -19,33 +19,33 @@ pub enum Misread {
     Restart(restart::Reason),
 }
 
-/// What Docker's decoder makes of a value that the schema lets pass.
+/// How Docker's decoder fails on a value that passes the schema.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Undecodable {
-    /// It wants a text; `value` is what there is, as Go prints it.
+    /// A string is expected. `value` is the actual value, formatted with Go's `%v`.
     Text {
         value: String,
     },
-    /// It wants a boolean; `value` is what there is, as Go writes it in code.
+    /// A boolean is expected. `value` is the actual value in Go syntax.
     Flag {
         value: String,
     },
     Mapping,
     Port,
     Ulimit,
-    /// A time that is a whole day from Greenwich, which has no form in JSON.
+    /// A timestamp with a UTC offset of 24 hours, which Go cannot write as JSON.
     TimeZone,
     Crash(Crash),
 }
 
-/// What the client dies of.
+/// The kinds of value that make the Docker client panic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Crash {
-    /// Something other than a text in a list.
+    /// A list item that is not a string.
     Item,
-    /// Something other than a whole number among limits.
+    /// A ulimit that is not an integer.
     Limit,
-    /// Nothing where there is to be a limit.
+    /// A ulimit that is null.
     NoLimit,
 }
 

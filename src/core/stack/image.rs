@@ -1,4 +1,4 @@
-//! The image of each service, which Docker reads before it touches the swarm.
+//! Parses each service's image reference, which Docker does before it contacts the swarm.
 
 use crate::stack::Stack;
 use crate::stack::fact::Fact;

@@ -1,5 +1,5 @@
-//! Variables are put into every text of a tree, and typed fields are converted, as Docker does
-//! before it validates (docker/cli `cli/compose/interpolation`).
+//! Substitutes variables in every string of a tree and converts typed fields, as Docker does before
+//! validation (docker/cli `cli/compose/interpolation`).
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -17,17 +17,17 @@ use crate::yaml::{Entry, Map, Node, Value};
 #[derive(Clone, Debug)]
 pub struct VariableUse {
     pub name: String,
-    /// The text that uses it.
+    /// The location of the string that uses the variable.
     pub place: Place,
-    /// The expression, or the whole text where it cannot be found in what was written.
+    /// The span of the expression, or of the whole string if escapes hide its position.
     pub span: Span,
-    /// Whether the variable is set, to whatever value, or will be when the stack is deployed.
+    /// Whether the variable is set, even to an empty value, or will be set at deploy time.
     pub is_set: bool,
     /// Whether Docker refuses the file while the variable has no value.
     pub is_required: bool,
     /// Whether the expression gives a default.
     pub has_default: bool,
-    /// The keys that lead to the text.
+    /// The path of keys to the string, with `[]` for a list item.
     pub path: Vec<String>,
 }
 
@@ -45,7 +45,7 @@ pub(super) struct Interpolation<'a> {
 }
 
 impl Interpolation<'_> {
-    /// The tree with variables put in.
+    /// Returns a copy of the tree with its variables substituted.
     pub(super) fn tree(&mut self, node: &Node) -> Node {
         self.node(node, &mut Vec::new())
     }
@@ -62,7 +62,8 @@ impl Interpolation<'_> {
                 path.pop();
                 Value::List(items)
             }
-            // Go keeps a map with other keys apart, and Docker does not look into it.
+            // Docker does not interpolate a mapping with non-string keys, which has a different
+            // type in Go.
             Value::Map(map) if map.entries.iter().all(|it| it.key.is_text) => {
                 let entry = |it: &'n Entry| {
                     path.push(&it.key.text);
@@ -78,9 +79,9 @@ impl Interpolation<'_> {
     }
 
     fn text(&mut self, text: &str, place: Place, path: &[&str]) -> Node {
-        let (done, unknown) = self.substitute(text);
+        let (substitution, unknown) = self.substitute(text);
         let mut search = Search::default();
-        for it in &done.uses {
+        for it in &substitution.uses {
             let span = search.place(text, &it.range, place, self.source);
             self.uses.push(VariableUse {
                 name: it.name.clone(),
@@ -99,7 +100,7 @@ impl Interpolation<'_> {
             });
         }
         let joined = path.join(".");
-        let value = match done.result {
+        let value = match substitution.result {
             Ok(value) if !unknown.is_empty() => {
                 self.unknown.extend(unknown);
                 let is_tag = matches!(path, ["services", _, "image"]) && has_known_name(&value);
@@ -112,10 +113,10 @@ impl Interpolation<'_> {
                 return Node::new(Value::Text(text.to_owned()), Place { written, ..place });
             }
         };
-        let written = if done.uses.is_empty() {
+        let written = if substitution.uses.is_empty() {
             Written::Encoded
         } else {
-            Written::Interpolated { unset: done.unset }
+            Written::Interpolated { unset: substitution.unset }
         };
         let changed = value != text;
         let place = Place { written: if changed { written } else { place.written }, ..place };
@@ -124,7 +125,8 @@ impl Interpolation<'_> {
         match cast.read(&value) {
             Ok(value) => Node::new(value.into(), place),
             Err(reason) => {
-                let from = done.uses.iter().find(|it| !it.set).or(done.uses.first());
+                let from =
+                    substitution.uses.iter().find(|it| !it.set).or(substitution.uses.first());
                 let fact = Fact::Cast {
                     wanted: word(cast),
                     empty: value.is_empty(),
@@ -153,18 +155,19 @@ impl Interpolation<'_> {
                 Some(format!("${{{name}}}"))
             }
         };
-        let mut done = interpolation::substitute(text, &|name| lookup(name, false));
-        if (is_open || environment.given().others) && done.uses.iter().any(|it| !it.set) {
+        let mut substitution = interpolation::substitute(text, &|name| lookup(name, false));
+        if (is_open || environment.given().others) && substitution.uses.iter().any(|it| !it.set) {
             // A default is the likeliest value, unless it is empty.
             let has_default = |it: &interpolation::VariableUse| {
                 matches!(it.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset))
                     && !(is_open && it.argument.is_empty())
             };
-            let lacking = done.uses.iter().filter(|it| !it.set && !has_default(it));
+            let lacking = substitution.uses.iter().filter(|it| !it.set && !has_default(it));
             let lacking: BTreeSet<_> = lacking.map(|it| it.name.clone()).collect();
-            done = interpolation::substitute(text, &|name| lookup(name, lacking.contains(name)));
+            substitution =
+                interpolation::substitute(text, &|name| lookup(name, lacking.contains(name)));
         }
-        (done, unknown.into_inner())
+        (substitution, unknown.into_inner())
     }
 
     /// Returns whether there is evidence that the deploy sets a variable.
@@ -235,7 +238,7 @@ fn has_known_name(image: &str) -> bool {
     })
 }
 
-/// What a typed field wants, in words.
+/// Describes the expected type for an error message.
 fn word(cast: Cast) -> &'static str {
     match cast {
         Cast::Integer => "a whole number",

@@ -1,4 +1,5 @@
-//! Files → stack, in Docker's order: read all, then each file by itself, then merge.
+//! Loads a stack in Docker's order: parses all files, validates and decodes each one, then merges
+//! them.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -17,21 +18,21 @@ use crate::value::release::Release;
 use crate::value::{duration, port};
 use crate::yaml::{self, Document, Node, Value};
 
-/// What to load.
+/// The files and the environment from which a stack is loaded.
 pub struct Input<'a> {
     /// The files, in the order in which they are merged.
     pub files: &'a [SourceId],
-    /// The folder of the first file: absolute.
+    /// The absolute path of the first file's directory.
     pub working_dir: &'a Path,
     /// The process environment.
     pub environment: &'a Environment,
-    /// Whether variables are put in.
+    /// Whether to substitute variables.
     pub interpolate: bool,
     pub disk: &'a dyn Files,
 }
 
-/// Loads a stack. Never fails: what is wrong is in the result. Texts of env files are added to
-/// the sources.
+/// Loads a stack, and adds its env files to `sources`. Never fails: errors are collected in
+/// [`Stack::problems`].
 pub fn load(sources: &mut Sources, input: &Input) -> Stack {
     if let Some(loader) = input.environment.loader() {
         return loader.load(sources, input);
@@ -141,7 +142,7 @@ fn find_supplier(stack: &mut Stack, disk: &dyn Files) {
     }
 }
 
-/// What the reading of a text found.
+/// Adds the YAML errors of a document to `problems`.
 fn read_problems(document: &Document, release: Release, problems: &mut Vec<Problem>) {
     for error in &document.errors {
         let fact = Fact::Syntax {
@@ -154,7 +155,7 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
         };
         problems.push(Problem::at(fact, error.span).refused(release, Step::Read));
     }
-    // One answer names them all.
+    // Docker lists all duplicate keys in one message, which is attached to the first.
     let mut answer = document.duplicates_sentence().cloned();
     for it in &document.duplicates {
         let answer = answer.take();
@@ -256,7 +257,7 @@ fn decode(
     decoder.sections(file.tree())
 }
 
-/// The service that a violation lies in.
+/// Returns the name of the service that contains a violation.
 fn service_of(violation: &check::Violation) -> Option<String> {
     match violation.path.as_slice() {
         [check::Segment::Key(section), check::Segment::Key(name), ..] if section == "services" => {

@@ -1,4 +1,5 @@
-//! Trees → what the user declared, and everything wrong with the declaration. Never fails.
+//! Loads stack files into a typed model, and collects every problem instead of stopping at the
+//! first.
 
 mod answer;
 pub mod beside;
@@ -52,29 +53,29 @@ use crate::value::day::Day;
 use crate::value::release::Release;
 use crate::yaml::{Document, Node};
 
-/// The stack as declared, its files merged.
+/// A loaded stack, with its files merged.
 #[derive(Clone, Debug, Default)]
 pub struct Stack {
     pub files: Vec<File>,
-    /// The client that reads it.
+    /// The release of the Docker client whose behavior is modeled.
     pub release: Release,
-    /// The day on which it is read, where that is known.
+    /// The current date, if it is known.
     pub today: Option<Day>,
-    /// The version of the schema, as `3.13`.
+    /// The schema version, such as `3.13`.
     pub version: String,
-    /// In the order of the file; by name after a merge of several files, as Docker has them.
+    /// The services in file order, or sorted by name if several files were merged, as in Docker.
     pub services: Vec<Named<Service>>,
     pub networks: Vec<Named<Network>>,
     pub volumes: Vec<Named<Volume>>,
     pub secrets: Vec<Named<FileObject>>,
     pub configs: Vec<Named<FileObject>>,
-    /// `x-…` at the top of the first file.
+    /// The top-level `x-` extensions of the first file.
     pub extras: Vec<Named<Node>>,
-    /// The texts of the env files.
+    /// The sources of the env files.
     pub env_files: Vec<SourceId>,
-    /// Where a secret is given away, once it has been looked for: see [`exposure::find`].
+    /// The secrets in plain text. Empty until it is set from [`exposure::find`].
     pub exposures: Vec<exposure::Exposure>,
-    /// What files beside the stack say, once they have been read: see [`beside::read`].
+    /// Facts about related files. Empty until it is set from [`beside::read`].
     pub beside: beside::Beside,
     /// The name of the stack, and facts about the files of its configs and secrets.
     #[doc(hidden)]
@@ -82,12 +83,12 @@ pub struct Stack {
     /// Facts about the images, from lookups and Dockerfiles.
     #[doc(hidden)]
     pub images: images::StackImages,
-    /// What is known of the other stacks in the swarm.
+    /// The other stacks in the same swarm.
     pub neighbors: Arc<neighbors::Neighbors>,
     /// Every use of a variable.
     pub variables: Vec<VariableUse>,
     pub problems: Vec<Problem>,
-    /// What Docker refuses because a variable is not set: the text may well be right.
+    /// Problems that occur only because a variable is unset, so the file itself may be correct.
     pub incomplete: Vec<Problem>,
     /// The spans of the strings that contain an unknown value, sorted.
     #[doc(hidden)]
@@ -107,10 +108,10 @@ pub struct Stack {
     /// The effects of the deploy tool.
     #[doc(hidden)]
     pub tool: loader::ToolEffects,
-    /// The folder that relative paths start from.
+    /// The directory against which relative paths are resolved.
     pub working_dir: String,
-    /// Where in `services` each name is: filled when the first is looked up, from when on the
-    /// services stay as they are.
+    /// Each service's index in `services`, by name. Built on the first lookup, after which
+    /// `services` must not change.
     places: OnceLock<FxHashMap<String, usize>>,
 }
 
@@ -118,14 +119,14 @@ pub struct Stack {
 #[derive(Clone, Debug)]
 pub struct File {
     pub source: SourceId,
-    /// As written: before variables are put in.
+    /// The document before interpolation.
     pub document: Arc<Document>,
-    /// With variables put in; none where the file has no variable.
+    /// The tree after interpolation, or `None` if nothing was interpolated.
     pub interpolated: Option<Node>,
 }
 
 impl File {
-    /// The tree as Docker validates it.
+    /// Returns the tree that Docker validates, which is the interpolated one if there is one.
     pub fn tree(&self) -> &Node {
         self.interpolated.as_ref().unwrap_or(&self.document.root)
     }
@@ -160,15 +161,15 @@ impl Stack {
         self.variables.iter().filter(is_open).filter(|it| self.is_unknown(it.place.span))
     }
 
-    /// Whether a part of a file cannot be read.
+    /// Whether any file has a YAML syntax error.
     pub fn is_broken(&self) -> bool {
         self.files.iter().any(|it| !it.document.errors.is_empty())
     }
 
-    /// The service of a name.
+    /// Returns the service with this name.
     pub fn service(&self, name: &str) -> Option<&Named<Service>> {
         let places = self.places.get_or_init(|| {
-            // The first of a name counts.
+            // Reversed, so that the first service wins if a name is repeated.
             let all = self.services.iter().enumerate().rev();
             all.map(|(at, it)| (it.name.value.clone(), at)).collect()
         });

@@ -40,7 +40,7 @@ pub struct Service {
     pub env_file: Texts,
     pub expose: Texts,
     pub external_links: Texts,
-    /// `host:address`
+    /// Entries of the form `host:address`.
     pub extra_hosts: Texts,
     pub hostname: Option<Text>,
     pub healthcheck: Option<Healthcheck>,

@@ -13,9 +13,9 @@ use crate::stack::{Network, Service, Stack};
 pub struct Neighbors(pub Vec<Neighbor>);
 
 impl Neighbors {
-    /// Their services.
+    /// Returns the services of all other stacks.
     pub fn services(&self) -> impl Iterator<Item = &NeighborService> {
-        // A list: whoever filters it would have the iterators in it compiled anew.
+        // Collecting gives callers a simple iterator type, which reduces the generated code.
         let all: Vec<_> = self.0.iter().flat_map(|it| &it.stack.services).collect();
         all.into_iter()
     }
@@ -28,7 +28,7 @@ pub struct Neighbor {
     pub tie: Tie,
 }
 
-/// What says that 2 stacks run in the same swarm; the strongest reason is the greatest.
+/// The evidence that two stacks run in the same swarm, ordered from weakest to strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tie {
     /// The user names both in one command.
@@ -39,14 +39,15 @@ pub enum Tie {
     Nodes,
 }
 
-/// What other stacks know of a stack. Its places are of no use to them.
+/// The parts of a stack that other stacks are checked against. Its spans are not valid in their
+/// sources.
 #[derive(Debug, Default)]
 pub struct NeighborStack {
     pub name: String,
     /// The first file that declares it.
     pub file: String,
     pub services: Vec<NeighborService>,
-    /// The networks that its deploy creates under a name of their own.
+    /// The networks that the stack creates with an explicit `name`.
     pub networks: BTreeSet<String>,
     /// The subnets of the networks that its deploy creates, each with the network's name in the swarm.
     pub subnets: Vec<(String, String)>,
@@ -76,7 +77,7 @@ pub struct NeighborService {
     pub names: BTreeSet<(String, String)>,
 }
 
-/// What the neighbors of a stack need to know of it.
+/// Extracts the parts of a stack that its neighbors are checked against.
 pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
     let service = |it: &Named<Service>| {
         let names = names(it, stack).into_iter().map(|(network, name)| (network, name.to_owned()));
@@ -99,7 +100,7 @@ pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
     }
 }
 
-/// The names of the networks that a deploy creates under a name of their own.
+/// Returns the names of the networks that a deploy creates with an explicit `name`.
 pub fn created(stack: &Stack) -> impl Iterator<Item = &Text> {
     let used = |it: &&Named<Network>| {
         let networks = stack.services.iter().flat_map(|it| &it.networks);
@@ -110,7 +111,8 @@ pub fn created(stack: &Stack) -> impl Iterator<Item = &Text> {
     names.filter(|it| !it.value.is_empty() && !it.place.is_unset())
 }
 
-/// The names that a service has on networks whose name in the swarm is known, with that name.
+/// Returns each DNS name of a service on an external or explicitly named network, as a pair of the
+/// network's name in the swarm and the DNS name.
 pub fn names<'a>(service: &'a Named<Service>, stack: &Stack) -> Vec<(String, &'a str)> {
     let mut found = Vec::new();
     for attached in &service.networks {

@@ -1,21 +1,23 @@
-//! Where in a source the parts of a value stand that is written with escapes.
+//! Locates parts of a YAML value in the source when escapes or line folding have shifted their
+//! offsets.
 
 use std::ops::Range;
 
 use crate::source::{Place, Span, Written};
 
-/// Looks for parts of a value, each after the one before, among the characters that encode it.
+/// Finds successive parts of a decoded value in its source text. Parts must be requested in order.
 #[derive(Default)]
 pub struct Search {
-    /// How far the value and its characters have been read.
+    /// The offset in the value at which the last part ended. `written` is the same offset in the
+    /// source.
     value: usize,
     written: usize,
     failed: bool,
 }
 
 impl Search {
-    /// The place of a part of a value: exact where it stands verbatim or can be found in `source`,
-    /// the text of the file; else the whole value.
+    /// Returns the span of the byte range `part` of `value`, or of the whole value if the part
+    /// cannot be found. `source` is the text of the file.
     pub fn place(&mut self, value: &str, part: &Range<usize>, at: Place, source: &str) -> Span {
         if at.written != Written::Encoded {
             return at.part(part.start, part.end);
@@ -25,7 +27,8 @@ impl Search {
         found.map_or(at.span, |it| at.span.part(it.start, it.end))
     }
 
-    /// Where the characters hold a part of the value: the same occurrence of the same text.
+    /// Returns the range of `part` in `written`, by finding the same occurrence of the same
+    /// substring. After one failure, always returns `None`.
     pub(super) fn next(
         &mut self,
         value: &str,

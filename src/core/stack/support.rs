@@ -1,5 +1,5 @@
-//! Keys that are forbidden, unsupported, deprecated or ignored: their presence counts, whatever
-//! the value.
+//! Reports service keys that are forbidden, unsupported, deprecated or ignored, regardless of their
+//! values.
 
 use crate::stack::decode::key_text;
 use crate::stack::fact::Fact;
@@ -8,7 +8,7 @@ use crate::stack::problem::{FileStep, Problem, Step};
 use crate::value::release::Release;
 use crate::yaml::{Entry, Node};
 
-/// Keys for which Docker refuses the file.
+/// Reports the keys for which Docker refuses the file.
 pub(super) fn forbidden(root: &Node, file: usize, release: Release, problems: &mut Vec<Problem>) {
     for (service, entry) in service_entries(root) {
         let Some(Usage::Forbidden(advice)) = usage(&entry.key.text) else { continue };
@@ -19,14 +19,14 @@ pub(super) fn forbidden(root: &Node, file: usize, release: Release, problems: &m
     }
 }
 
-/// Keys that Docker drops, with or without a word.
+/// Reports the keys that Docker drops, silently or with a warning.
 pub(super) fn unsupported(root: &Node, problems: &mut Vec<Problem>) {
     for (service, entry) in service_entries(root) {
         let key = entry.key.text.clone();
         let fact = match usage(&key) {
             Some(Usage::Unsupported) => Fact::UnsupportedKey { key },
             Some(Usage::Deprecated(advice)) => Fact::DeprecatedKey { key, advice },
-            // The mapping of `docker compose` is refused before it could be dropped.
+            // The schema refuses Compose's mapping form, so the key is never merely ignored.
             Some(Usage::Ignored) if key == "depends_on" && entry.node.as_map().is_some() => {
                 continue;
             }

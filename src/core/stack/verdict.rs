@@ -1,21 +1,22 @@
-//! What Docker would answer, out of everything that is wrong.
+//! Selects the error that Docker would print from all problems of a stack.
 
 use crate::sentence::Sentence;
 use crate::source::Span;
 use crate::stack::answer::{Together, whole};
 use crate::stack::problem::{FileStep, Problem, Refusal, Step};
 
-/// Docker's answer.
+/// The error with which Docker refuses a stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     pub step: Step,
     #[deprecated(note = "see `Verdict::sentence`")]
     pub text: String,
-    /// The place that it is about; none where that is no text.
+    /// The location of the error, or `None` if it concerns the stack name.
     pub at: Option<Span>,
 }
 
-/// The refusal that `docker stack deploy` prints: the earliest. None where it accepts.
+/// Returns the error that `docker stack deploy` prints, which is the earliest one, or `None` if it
+/// accepts the stack.
 pub fn verdict<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Verdict> {
     let mut refused: Vec<(&Problem, &Refusal)> =
         problems.into_iter().filter_map(|it| Some((it, it.refusal.as_ref()?))).collect();
@@ -23,7 +24,7 @@ pub fn verdict<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Ve
     refused.retain(|it| it.1.step == step);
     let weight = refused.iter().map(|it| it.1.weight).max()?;
     let mut chosen = *refused.iter().find(|it| it.1.weight == weight)?;
-    // What cannot be decoded is collected, and a crash meanwhile ends it.
+    // Docker collects decoding errors before printing them, so a crash in the same step wins.
     if chosen.0.together() == Together::Decoding
         && let Some(crash) = refused.iter().find(|it| it.0.is_crash())
     {
@@ -31,13 +32,13 @@ pub fn verdict<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Ve
     }
     let (problem, refusal) = chosen;
     let together = problem.together();
-    let is_told = |it: &Problem| match together {
+    let is_printed = |it: &Problem| match together {
         Together::Alone => std::ptr::eq(it, problem),
         Together::Decoding => it.together() == together && it.service == problem.service,
         Together::Forbidden => it.together() == together,
     };
-    let told = refused.iter().filter(|it| is_told(it.0));
-    let mut lines: Vec<_> = told.map(|(problem, refusal)| problem.line(refusal)).collect();
+    let printed = refused.iter().filter(|it| is_printed(it.0));
+    let mut lines: Vec<_> = printed.map(|(problem, refusal)| problem.line(refusal)).collect();
     if together == Together::Forbidden {
         lines.sort();
         lines.dedup();
@@ -46,7 +47,7 @@ pub fn verdict<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Ve
     Some(Verdict::new(step, text, (step != Step::Name).then_some(problem.span)))
 }
 
-/// The refusal that `docker stack config` prints; it stops before images are read.
+/// Like [`verdict`], for `docker stack config`, which stops before images are parsed.
 pub fn config_verdict<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Verdict> {
     let verdict = verdict(problems).filter(|it| it.step < Step::Image)?;
     if matches!(verdict.step, Step::File(_, FileStep::Forbidden)) {
@@ -62,14 +63,15 @@ impl Verdict {
         Self { step, text: text.into(), at }
     }
 
-    /// What Docker prints.
+    /// Returns Docker's error message.
     pub fn sentence(&self) -> &Sentence {
         Sentence::of(&self.text)
     }
 }
 
 impl Step {
-    /// The stage's name: `name`, `load`, `networks`, `secrets`, `configs`, `services`, `manager`.
+    /// Returns the name of the stage: `name`, `load`, `networks`, `secrets`, `configs`, `services`
+    /// or `manager`.
     pub fn stage(self) -> &'static str {
         match self {
             Self::Name => "name",

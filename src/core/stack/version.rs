@@ -1,4 +1,4 @@
-//! `version`: which schema a file is held against.
+//! Reads `version`, which selects the schema for a file.
 
 use crate::source::Place;
 use crate::stack::fact::Fact;
@@ -11,14 +11,14 @@ use crate::stack::keys::NEWEST;
 /// A file's version, as Docker reads it.
 #[derive(Clone, Debug)]
 pub(super) struct Version {
-    /// As Docker prints it: missing, empty and `3` are the newest.
+    /// The version as Docker prints it. A missing or empty version, and `3`, become the newest.
     pub text: String,
-    /// Of a version that Docker knows.
+    /// The minor version, or `None` if Docker does not support the version.
     pub minor: Option<u8>,
     place: Place,
 }
 
-/// The version of a file, before variables are put in.
+/// Returns the version of a file. Docker reads it before interpolation.
 pub(super) fn of(root: &Node) -> Version {
     let node = root.get("version");
     let text = node.map_or(String::new(), |it| crate::stack::decode::go_value(&it.value));
@@ -29,7 +29,7 @@ pub(super) fn of(root: &Node) -> Version {
     Version { text, minor, place: node.map_or(root.place, |it| it.place) }
 }
 
-/// The text is compared, so `3.08` is unknown.
+/// Parses a supported minor version. Docker compares strings, so `3.08` is not supported.
 fn known(minor: &str) -> Option<u8> {
     let number: u8 = minor.parse().ok()?;
     (number <= NEWEST && number.to_string() == minor).then_some(number)

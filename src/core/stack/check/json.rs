@@ -1,4 +1,4 @@
-//! Trees as JSON, into which Docker turns them before it looks at the schema.
+//! Models the conversion of YAML to JSON, which Docker does before schema validation.
 
 use crate::source::Span;
 use crate::stack::fact::Fact;
@@ -7,18 +7,18 @@ use crate::stack::problem::{FileStep, Problem, Step};
 use crate::value::release::Release;
 use crate::yaml::{Entry, Node, Value};
 
-/// What Docker's schema says of a file that is no mapping with texts as keys.
+/// Docker's error for a file whose root is not a mapping with string keys.
 pub(super) const TOP_LEVEL: &str = "top-level object must be a mapping";
 
-/// Each place that has no form in JSON, in the order in which Docker would meet them: it prints the
-/// first.
+/// Returns the nodes that cannot be converted to JSON, in Docker's traversal order. Docker reports
+/// only the first.
 pub fn unprintable(root: &Node) -> Vec<(Span, Fact)> {
-    // Nearly no file has one, and then the order does not matter.
+    // Sorting is only needed for two or more problems, which is rare.
     let found = search(root, false);
     if found.len() < 2 { found } else { search(root, true) }
 }
 
-/// Looks at the entries of mappings as they are written, or in the order of their keys.
+/// Collects the unconvertible nodes. If `is_sorted` is set, visits mapping entries in key order.
 fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
     let mut found = Vec::new();
     let mut waiting = vec![root];
@@ -48,7 +48,7 @@ fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
     found
 }
 
-/// The same, each with what Docker says.
+/// Like [`unprintable`], but returns Docker's error messages.
 #[deprecated(note = "see `unprintable`")]
 pub fn json_problems(root: &Node) -> Vec<(Span, String)> {
     let step = Step::File(0, FileStep::Encode);
@@ -67,7 +67,7 @@ fn go(number: f64) -> &'static str {
     }
 }
 
-/// Whether the zone of a time is a whole day away.
+/// Whether a timestamp's UTC offset is 24 hours, which Go cannot write as JSON.
 fn has_hour_24(end: &str) -> bool {
     end.contains("+24:") || end.contains("-24:")
 }
@@ -78,7 +78,8 @@ fn sorted(entries: &[Entry]) -> Vec<&Entry> {
     entries
 }
 
-/// A text that is the same for two trees that are equal as JSON, numbers compared by value.
+/// Serializes a tree so that trees that are equal as JSON give equal strings. Numbers are compared
+/// by value.
 pub(super) fn canonical(node: &Node) -> String {
     enum Step<'a> {
         Node(&'a Node),
@@ -127,7 +128,7 @@ pub(super) fn canonical(node: &Node) -> String {
     text
 }
 
-/// A text between quotes, so that `"1"` is not `1`.
+/// Appends a quoted string, so that `"1"` differs from `1`.
 fn quote(it: &str, text: &mut String) {
     text.push('"');
     for char in it.chars() {

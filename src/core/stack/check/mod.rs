@@ -1,4 +1,4 @@
-//! What Docker's schema refuses: every place of a tree that breaks it, with Docker's own words.
+//! Validates a tree against Docker's schema, and reports every violation with Docker's own message.
 
 mod json;
 mod number;
@@ -14,67 +14,67 @@ use crate::yaml::{Key, Node};
 pub use json::json_problems;
 pub use json::unprintable;
 
-/// Scalars whose grammar the schema checks.
+/// Validators for the string formats of the schema.
 #[derive(Clone, Copy, Debug)]
 pub struct Formats {
-    /// Whether Go reads a text as a duration.
+    /// Whether a string is a valid Go duration.
     pub duration: fn(&str) -> bool,
-    /// Whether Docker reads a text as a port or a range of ports.
+    /// Whether a string is a valid port or port range.
     pub port: fn(&str) -> bool,
 }
 
-/// A place that breaks the schema.
+/// A violation of the schema.
 #[derive(Clone, Debug)]
 pub struct Violation {
-    /// The characters that are wrong: an unknown key's, or the value's.
+    /// The span of the unknown key or the invalid value.
     pub span: Span,
     pub place: Place,
-    /// Where it is, as Docker names it: the mapping that has the unknown key or lacks one, the list
-    /// with the duplicate, else the value itself.
+    /// The path that Docker reports. For an unknown key, a missing key or a duplicate item, this is
+    /// the enclosing mapping or list.
     pub path: Vec<Segment>,
     pub kind: ViolationKind,
-    /// What Docker prints if it picks this one: `services.web Additional property x is not
-    /// allowed`.
+    /// Docker's message if it reports this violation, such as `services.web Additional property x
+    /// is not allowed`.
     pub docker: String,
-    /// How deep Docker takes it to be: the parts of its path when split at every dot.
+    /// The number of dot-separated parts in the path. Like Docker, this counts dots inside names.
     pub depth: usize,
-    /// Whether Docker takes it for a wrong type, which wins over others as deep.
+    /// Whether Docker treats this as a type error, which it prefers to other errors of equal depth.
     pub is_type: bool,
 }
 
-/// A step of a path.
+/// One segment of a path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Segment {
     Key(String),
     Index(usize),
 }
 
-/// What is wrong.
+/// The kind of a schema violation.
 #[derive(Clone, Debug)]
 pub enum ViolationKind {
-    /// A key that the mapping does not have, at least not in this version.
+    /// A key that this mapping does not allow in the file's version.
     UnknownKey {
         key: String,
         record: &'static Record,
-        /// The minor version that brought it.
+        /// The minor version that introduced the key, if any did.
         needs: Option<u8>,
     },
-    /// A name that an object must not have.
+    /// A user-chosen name that does not match the required pattern.
     InvalidName {
         key: String,
         names: Names,
     },
-    /// A value of another type.
+    /// A value of the wrong type.
     WrongType {
-        /// All types that will do here, whatever Docker says.
+        /// All allowed types. Docker's message may name only some of them.
         expected: Vec<Type>,
         found: Type,
     },
-    /// A mapping without a key it must have.
+    /// A required key is missing.
     MissingKey {
         key: &'static str,
     },
-    /// An item that stands in the list before.
+    /// A list item that repeats an earlier one.
     DuplicateItem {
         index: usize,
         first_index: usize,
@@ -88,21 +88,21 @@ pub enum ViolationKind {
     BelowMinimum,
 }
 
-/// Everything in a tree that breaks the schema of `3.minor`. Keys that are no texts are left out:
-/// see [`unprintable`]; so are forbidden keys: see [`forbidden`].
+/// Returns all violations of the schema of version `3.minor`. Non-string keys are left to
+/// [`unprintable`], and forbidden keys to [`forbidden`].
 pub fn check(root: &Node, minor: u8, formats: &Formats) -> Vec<Violation> {
     walk::walk(root, minor, formats)
 }
 
-/// Which one Docker prints: the deepest; among those a wrong type; among those the first. Where
-/// several are left, Docker picks one at random.
+/// Returns the index of the violation that Docker prints: the deepest, preferring type errors.
+/// Docker breaks remaining ties at random, and this returns the first.
 pub fn dockers_choice(violations: &[Violation]) -> Option<usize> {
     let weight = |it: &Violation| (it.depth, it.is_type);
     let best = violations.iter().map(weight).max()?;
     violations.iter().position(|it| weight(it) == best)
 }
 
-/// A key of a service that makes Docker refuse the file before it looks at anything else.
+/// A service key that Docker refuses before it validates the file.
 #[derive(Clone, Copy, Debug)]
 pub struct Forbidden<'a> {
     pub service: &'a Key,
@@ -112,7 +112,7 @@ pub struct Forbidden<'a> {
     pub docker: &'static str,
 }
 
-/// The forbidden keys of all services, in the order of the text.
+/// Returns the forbidden keys of all services, in source order.
 pub fn forbidden(root: &Node) -> Vec<Forbidden<'_>> {
     let services = root.get("services").and_then(Node::as_map);
     let services = services.into_iter().flat_map(|it| &it.entries);

@@ -1,12 +1,12 @@
-//! Numbers as Docker's schema sees them: as the text of their JSON.
+//! Number conversions that match Docker's schema validator.
 
-/// Whether a number is whole, however it is written.
+/// Whether a number is finite and has no fractional part.
 pub(super) fn is_whole(number: f64) -> bool {
     number.is_finite() && number.fract() == 0.0
 }
 
-/// The numerator of a number as a fraction in lowest terms, which is what the check of ports reads:
-/// `80.5` is `161/2`. Nothing above 64 bits, which no port is.
+/// Returns the numerator of `number` as a reduced fraction, which is what Docker validates as a
+/// port: `80.5` is `161/2`. Returns `None` if it does not fit in 64 bits.
 pub(super) fn numerator(number: f64) -> Option<String> {
     let text = format!("{number:e}");
     let (mantissa, exponent) = text.split_once('e')?;
@@ -21,7 +21,7 @@ pub(super) fn numerator(number: f64) -> Option<String> {
     i64::try_from(numerator).is_ok().then(|| numerator.to_string())
 }
 
-/// What is left of `digits` when the fraction `digits / 10^power` is reduced.
+/// Returns the numerator of the reduced fraction `digits / 10^power`.
 fn reduce(digits: i128, power: u64) -> i128 {
     if digits == 0 {
         return 0;

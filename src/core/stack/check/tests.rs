@@ -1,4 +1,4 @@
-//! Small stacks and what is wrong with them.
+//! Tests of schema validation on small stacks.
 
 use serde_json::Value as Json;
 
@@ -15,7 +15,7 @@ const FORMATS: Formats = Formats {
     port: |it| it.parse::<u16>().is_ok() || it.split_once(':').is_some(),
 };
 
-/// Reads JSON, which has the forms of a stack file without its places.
+/// Builds a tree without source locations from JSON.
 fn tree(json: &str) -> Node {
     node(serde_json::from_str(json).expect("the test's own JSON"))
 }
@@ -48,7 +48,8 @@ fn found(json: &str, minor: u8) -> Vec<Violation> {
     check(&tree(json), minor, &FORMATS)
 }
 
-/// Docker's answers, recorded; none where it goes on to the next stage.
+/// Minor versions, stacks and the errors recorded from Docker. `None` means that the schema accepts
+/// the stack.
 const ANSWERS: &[(u8, &str, Option<&str>)] = &[
     (13, r#"{"services": {"web": {"image": "nginx"}}}"#, None),
     (13, r#"{"x-a": 1, "services": {"web": {"x-b": [], "deploy": null}}}"#, None),
@@ -152,7 +153,7 @@ const ANSWERS: &[(u8, &str, Option<&str>)] = &[
              be one of the following: \"start-first\", \"stop-first\"",
         ),
     ),
-    // A wrong type wins over another mistake as deep, and a dot in a name counts as a step.
+    // A type error wins over another error of equal depth, and a dot in a name adds to the depth.
     (
         13,
         r#"{"services": {"a.b": {"imag": 1}, "web": {"user": 1}}}"#,
@@ -163,7 +164,7 @@ const ANSWERS: &[(u8, &str, Option<&str>)] = &[
         r#"{"services": {"a.b.c": {"imag": 1}, "web": {"user": 1}}}"#,
         Some("services.a.b.c Additional property imag is not allowed"),
     ),
-    // With many mistakes inside, Docker denies that a mapping was meant.
+    // If a mapping has many errors, Docker reports a type error for another alternative instead.
     (
         13,
         r#"{"services": {"web": {"ports": [{"a": 1, "b": 1}]}}}"#,
@@ -183,7 +184,7 @@ const ANSWERS: &[(u8, &str, Option<&str>)] = &[
 ];
 
 #[test]
-fn docker_answers_the_same() {
+fn errors_match_docker() {
     for &(minor, stack, expected) in ANSWERS {
         let found = found(stack, minor);
         let chosen = dockers_choice(&found).map(|it| found[it].docker.as_str());
@@ -240,7 +241,7 @@ fn every_mistake_is_found() {
 }
 
 #[test]
-fn values_without_a_form_in_json_are_named_in_dockers_order() {
+fn reports_values_that_json_cannot_represent() {
     let stack = r##"{"x-b": {"#1": 0}, "x-a": [{"#2": {"#3": 0}}]}"##;
     let problems = unprintable(&tree(stack));
     let is_key = |it: &(_, Fact)| matches!(it.1, Fact::KeyNotText { is_top: false });
@@ -262,7 +263,7 @@ fn forbidden_keys_are_found_whatever_they_hold() {
     assert_eq!(keys.collect::<Vec<_>>(), ["web.extends", "db.cpuset"]);
 }
 
-/// Gives every key and value of a tree its own place, counted in the order of the text.
+/// Gives every key and value a distinct span, numbered in source order.
 fn place(node: &mut Node, next: &mut usize) {
     let mut span = || {
         *next += 1;
@@ -283,8 +284,8 @@ fn place(node: &mut Node, next: &mut usize) {
 }
 
 #[test]
-fn a_mistake_is_found_where_it_stands() {
-    // Places: 0 the file, 1 `services`, 3 `web`, 5 and 6 the first key and its value.
+fn violations_have_a_span_and_a_path() {
+    // Offsets: 0 is the root, 1 `services`, 3 `web`, and 5 and 6 the first key and its value.
     for (service, expected, path) in [
         (r#"{"nonsense": 1}"#, (5, None), "services web"),
         (r#"{"tty": 1}"#, (6, None), "services web tty"),
@@ -312,7 +313,7 @@ fn a_mistake_is_found_where_it_stands() {
 }
 
 #[test]
-fn deep_trees_and_long_lists_are_no_burden() {
+fn handles_deep_trees_and_long_lists() {
     let mut deep = Node::new(Value::Float(f64::NAN), Place::default());
     for _ in 0..2_000 {
         deep = Node::new(Value::List(vec![deep]), Place::default());

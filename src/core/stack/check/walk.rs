@@ -1,9 +1,9 @@
-//! Walks a tree along the table of keys and notes what does not fit.
+//! Walks a tree along the table of keys and collects schema violations.
 //!
-//! Docker's library gives points to each part that it looks at, and where several shapes are
-//! allowed and none fits, it reports what is wrong with the one that has the most points. So a
-//! mapping with many mistakes may be answered with `must be a list`. The points are counted here
-//! to know Docker's answer; what is reported is always what is wrong with the shape that was meant.
+//! Docker's validator scores each value. If none of several alternatives matches, it reports the
+//! errors of the one with the highest score, so a mapping with many errors can get
+//! `must be a list`. This module reproduces the scores only to predict Docker's message. The
+//! violation itself always describes the alternative that has the value's type.
 
 use std::collections::HashMap;
 
@@ -14,7 +14,7 @@ use crate::stack::check::{Formats, Segment, Violation, ViolationKind};
 use crate::stack::keys::{KeyDoc, MapShape, Others, Record, Shape, TOP, Type};
 use crate::yaml::{Key, Map, Node, Value};
 
-/// The points of a value whose type does not fit, and of every other mistake.
+/// The score of a type error or any other violation.
 const MISTAKE: i64 = -2;
 
 pub(super) fn walk(root: &Node, minor: u8, formats: &Formats) -> Vec<Violation> {
@@ -37,7 +37,7 @@ enum Step<'a> {
 }
 
 impl<'a> Walk<'a> {
-    /// Notes what is wrong with a value. Gives its points.
+    /// Validates `node` against `shape` and returns its score.
     fn shape(&mut self, node: &'a Node, shape: &'static Shape) -> i64 {
         match shape {
             Shape::Changed { before, since, after } => {
@@ -77,14 +77,15 @@ impl<'a> Walk<'a> {
         if self.found.len() == before {
             return own_points(node);
         }
-        // The first of those with the most points wins; the others have a wrong type each.
+        // Docker reports the first alternative with the highest score. Each of the other
+        // alternatives scores exactly one type error.
         let other = match (meant, alternatives.len()) {
             (0, 2..) if score < MISTAKE => Some(1),
             (1.., _) if score <= MISTAKE => Some(0),
             _ => None,
         };
         if let Some(other) = other {
-            let docker = self.say(&must_be(alternatives[other].types()));
+            let docker = self.message(&must_be(alternatives[other].types()));
             let depth = self.depth();
             for it in &mut self.found[before..] {
                 it.docker.clone_from(&docker);
@@ -216,11 +217,12 @@ impl<'a> Walk<'a> {
         self.note(place, &text, kind)
     }
 
-    /// `expected` is what would do, `said` what Docker asks for.
-    fn wrong_type(&mut self, node: &Node, expected: Vec<Type>, said: &[Type], found: Type) {
+    /// Records a type error. `expected` lists all allowed types, and `named` those in Docker's
+    /// message.
+    fn wrong_type(&mut self, node: &Node, expected: Vec<Type>, named: &[Type], found: Type) {
         let kind = ViolationKind::WrongType { expected, found };
-        self.note(node.place, &must_be(said), kind);
-        // Docker looks at the top level before it looks at the schema.
+        self.note(node.place, &must_be(named), kind);
+        // Docker checks the type of the root separately, with its own message.
         if let Some(it) = self.found.last_mut().filter(|it| it.path.is_empty()) {
             TOP_LEVEL.clone_into(&mut it.docker);
         }
@@ -235,7 +237,7 @@ impl<'a> Walk<'a> {
             span: place.span,
             place,
             path: path.collect(),
-            docker: self.say(text),
+            docker: self.message(text),
             depth: self.depth(),
             is_type: matches!(kind, ViolationKind::WrongType { .. }),
             kind,
@@ -243,7 +245,7 @@ impl<'a> Walk<'a> {
         MISTAKE
     }
 
-    fn say(&self, text: &str) -> String {
+    fn message(&self, text: &str) -> String {
         format!("{} {text}", self.field())
     }
 
@@ -251,7 +253,7 @@ impl<'a> Walk<'a> {
         self.field().split('.').count()
     }
 
-    /// The path as Docker writes it.
+    /// Returns the current path in Docker's notation.
     fn field(&self) -> String {
         if self.path.is_empty() {
             return "(root)".to_owned();
@@ -277,7 +279,7 @@ fn type_of(node: &Node) -> Type {
     }
 }
 
-/// The points of a value by itself.
+/// Returns the base score of a value, without its children.
 fn own_points(node: &Node) -> i64 {
     if matches!(node.value, Value::Null | Value::Bool(_)) { 3 } else { 4 }
 }
@@ -292,7 +294,7 @@ fn must_be(types: &[Type]) -> String {
     }
 }
 
-/// A number in a list of ports, as Docker reads it.
+/// Returns the string that Docker validates for a number in a list of ports.
 fn as_port(node: &Node) -> Option<String> {
     match node.value {
         Value::Int(it) => Some(it.to_string()),

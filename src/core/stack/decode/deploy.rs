@@ -1,4 +1,4 @@
-//! `deploy`.
+//! Decodes the `deploy` section of a service.
 
 use crate::source::Spanned;
 use crate::stack::decode::number::{float, signed};
@@ -11,7 +11,7 @@ use crate::value::{constraint, size};
 use crate::yaml::{Node, Value};
 
 impl Decoder<'_> {
-    /// None for null, which is as good as absent.
+    /// Returns `None` for null, which Docker treats as absent.
     pub(super) fn deploy(&mut self, node: &Node) -> Option<Deploy> {
         let of = &Fields::of(node, "Deploy")?;
         Some(Deploy {
@@ -65,7 +65,7 @@ impl Decoder<'_> {
         })
     }
 
-    /// Bytes.
+    /// Decodes a size such as `512M` into bytes.
     pub(super) fn size(&mut self, of: &Fields, key: &str, field: &str) -> Option<Spanned<i64>> {
         let text = self.text(of, key, field)?;
         match size::read(&text) {

@@ -1,4 +1,5 @@
-//! Environment variables and build arguments: the file's own, the shell's, the env files'.
+//! Decodes environment variables and build arguments, including values from the shell and from env
+//! files.
 
 use std::collections::HashMap;
 use std::io;
@@ -12,7 +13,7 @@ use crate::stack::model::{Text, Texts, Variable};
 use crate::value::env_file;
 use crate::yaml::Value;
 
-/// What the variables are for.
+/// Whether variables are a service's environment or build arguments.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Scope {
     Service,
@@ -20,8 +21,8 @@ pub(super) enum Scope {
 }
 
 impl Decoder<'_> {
-    /// The variables written under a key; later ones win. A service's empty ones take the
-    /// shell's value.
+    /// Decodes the variables under `key`. The last duplicate wins. A service's variable without a
+    /// value takes it from the shell.
     pub(super) fn variables(&mut self, of: &Fields, key: &str, scope: Scope) -> Vec<Variable> {
         let mut found = Vec::new();
         match of.get(key).map(|it| &it.value) {
@@ -62,7 +63,7 @@ impl Decoder<'_> {
         }
     }
 
-    /// The env files' variables and over them the written ones.
+    /// Merges the variables of env files with those of the stack file, which take precedence.
     pub(super) fn environment(&mut self, files: &Texts, written: Vec<Variable>) -> Vec<Variable> {
         let mut all = Vec::new();
         for (at, file) in files.iter().enumerate() {
@@ -93,7 +94,7 @@ impl Decoder<'_> {
                 let is_ignored = self.disk.is_ignored(Path::new(&path));
                 let fact = Fact::EnvFileMissing { path: file.value.clone(), reason, is_ignored };
                 if is_ours {
-                    self.tell(fact, file.place);
+                    self.report(fact, file.place);
                 } else {
                     self.refuse(fact, file.place, path);
                 }
@@ -101,7 +102,7 @@ impl Decoder<'_> {
             }
         };
         let lines = env_file::parse(&bytes);
-        // Docker may refuse a line: what the others give away is told all the same.
+        // Register the file even if a line is invalid, so that it is still searched for secrets.
         let source = String::from_utf8(bytes).ok().map(|text| self.env_source(&path, text));
         let lines = match lines {
             Ok(lines) => lines,
@@ -123,7 +124,8 @@ impl Decoder<'_> {
         self.environment.unknown().files.explains(error, Path::new(path), self.disk)
     }
 
-    /// The source of an env file. Services often share one: what is found in it is told once.
+    /// Adds an env file to the sources only once, so that a file shared by services is not reported
+    /// twice.
     fn env_source(&mut self, path: &str, text: String) -> SourceId {
         let known = self.env_files.iter().find(|&&it| self.sources.get(it).name == path).copied();
         known.unwrap_or_else(|| {
@@ -133,7 +135,8 @@ impl Decoder<'_> {
         })
     }
 
-    /// A line of an env file; a name alone takes the shell's value, or is nothing.
+    /// Converts a line of an env file. A bare name takes its value from the shell, and is dropped
+    /// if it is not set there.
     fn env_line(&self, line: env_file::Variable, source: SourceId, via: Span) -> Option<Variable> {
         let from_shell = line.value.is_none();
         let shell = || self.environment.get(&line.name).cloned();
@@ -156,7 +159,7 @@ impl Decoder<'_> {
     }
 }
 
-/// Of several variables with one name the last, at the place of the first.
+/// Removes duplicate names, keeping the last value at the position of the first.
 fn last_of_each_name(variables: Vec<Variable>) -> Vec<Variable> {
     let mut found: Vec<Variable> = Vec::with_capacity(variables.len());
     let mut places: HashMap<String, usize> = HashMap::with_capacity(variables.len());

@@ -1,4 +1,4 @@
-//! The fields of one record, read as Docker's decoder reads them.
+//! Reads the fields of a mapping with the conversions and errors of Docker's decoder.
 
 use rustc_hash::FxHashMap;
 
@@ -11,12 +11,12 @@ use crate::stack::model::{Flag, Labels, Text, Texts};
 use crate::value::{Misfit, duration, number};
 use crate::yaml::{self, Map, Node, Value};
 
-/// A record and the path that the decoder's messages give it.
+/// A mapping, and its path in the messages of Docker's decoder.
 #[derive(Clone)]
 pub(in crate::stack) struct Fields<'n> {
     pub map: &'n Map,
     pub path: String,
-    /// Whether keys in another case count, as they do where the schema lets any key pass.
+    /// Whether keys match case-insensitively. This matters only if the schema allows unknown keys.
     pub any_case: bool,
 }
 
@@ -36,14 +36,15 @@ impl<'n> Fields<'n> {
         })
     }
 
-    /// The path of a field.
+    /// Returns the path of `field` for error messages.
     pub(in crate::stack) fn path(&self, field: &str) -> String {
         if self.path.is_empty() { field.to_owned() } else { format!("{}.{field}", self.path) }
     }
 }
 
 impl Decoder<'_> {
-    /// The text of a node; another type is refused in the decoder's words, which tell the path.
+    /// Returns a node's string, or `None` for null. Any other type is reported as an error at
+    /// `path`.
     pub(super) fn node_text(&mut self, node: &Node, path: impl FnOnce() -> String) -> Option<Text> {
         match &node.value {
             Value::Text(text) => Some(Spanned::new(text.clone(), node.place)),
@@ -55,7 +56,7 @@ impl Decoder<'_> {
         }
     }
 
-    /// Refuses a text that does not follow its grammar, at the characters to blame.
+    /// Reports a string with invalid syntax, narrowing the span to the offending characters.
     pub(super) fn refuse_value(
         &mut self,
         text: &str,
@@ -114,7 +115,8 @@ impl Decoder<'_> {
         }
     }
 
-    /// The texts of a list; single values are left out, as are items of another type.
+    /// Returns the strings of a list. The result is empty if the value is not a list, and items of
+    /// other types are skipped.
     pub(super) fn texts(&mut self, of: &Fields, key: &str, field: &str) -> Texts {
         let Some(items) = of.get(key).and_then(Node::as_list) else { return Vec::new() };
         let text = |(at, item): (usize, &Node)| {
@@ -123,7 +125,7 @@ impl Decoder<'_> {
         items.iter().enumerate().filter_map(text).collect()
     }
 
-    /// One text or a list of them.
+    /// Decodes a string or a list of strings.
     pub(super) fn text_or_texts(&mut self, of: &Fields, key: &str, field: &str) -> Option<Texts> {
         match &of.get(key)?.value {
             Value::Text(_) => self.text(of, key, field).map(|it| vec![it]),
@@ -132,7 +134,7 @@ impl Decoder<'_> {
         }
     }
 
-    /// Nanoseconds.
+    /// Decodes a Go duration into nanoseconds.
     pub(super) fn duration(&mut self, of: &Fields, key: &str, field: &str) -> Option<Spanned<i64>> {
         let text = self.text(of, key, field)?;
         match duration::read(&text) {
@@ -145,7 +147,7 @@ impl Decoder<'_> {
         }
     }
 
-    /// Labels, options: a mapping of scalars, or a list of `key=value`.
+    /// Decodes labels or options, given as a mapping of scalars or a list of `key=value`.
     pub(super) fn labels(&mut self, of: &Fields, key: &str) -> Option<Labels> {
         let node = of.get(key)?;
         let mut labels = Labels::new();
@@ -163,7 +165,7 @@ impl Decoder<'_> {
                     let Some(text) = self.list_item(item) else { continue };
                     let (name, value) = self.split(&text);
                     let value = value.unwrap_or_else(|| Spanned::new(String::new(), text.place));
-                    // Of two with one name the last wins.
+                    // The last duplicate wins.
                     let place = *at.entry(name.value.clone()).or_insert(labels.len());
                     let label = Named { name, value };
                     if let Some(old) = labels.get_mut(place) {
@@ -178,7 +180,8 @@ impl Decoder<'_> {
         Some(labels)
     }
 
-    /// An item of a list that stands for a mapping; a timestamp kills Docker here.
+    /// Returns an item of a mapping's list form, such as `KEY=value`. Reports a timestamp, which
+    /// crashes Docker.
     pub(super) fn list_item(&mut self, item: &Node) -> Option<Text> {
         if let Value::Timestamp(_) = item.value {
             let (found, fault) = ("time.Time".to_owned(), Undecodable::Crash(Crash::Item));
@@ -189,7 +192,7 @@ impl Decoder<'_> {
     }
 }
 
-/// The text that Docker makes of a scalar where it wants text: none of null and of collections.
+/// Converts a scalar to a string as Docker does. Returns `None` for null, lists and mappings.
 pub(super) fn scalar_text(node: &Node) -> Option<String> {
     match &node.value {
         Value::Text(text) => Some(text.clone()),

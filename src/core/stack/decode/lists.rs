@@ -1,4 +1,4 @@
-//! Lists of a service that stand in a short and a long form: secrets, configs, networks, hosts.
+//! Decodes a service's secrets, configs, networks and extra hosts, in short and long syntax.
 
 use rustc_hash::FxHashSet;
 
@@ -11,7 +11,7 @@ use crate::value::extra_host;
 use crate::yaml::{Node, Value};
 
 impl Decoder<'_> {
-    /// The service's secrets or configs.
+    /// Decodes a service's `secrets` or `configs`.
     pub(super) fn file_references(
         &mut self,
         of: &Fields,
@@ -41,7 +41,7 @@ impl Decoder<'_> {
         found
     }
 
-    /// The networks of a service; in list form without options.
+    /// Decodes a service's `networks`. Entries in list form have no options.
     pub(super) fn attachments(&mut self, of: &Fields) -> Vec<Named<Option<Attachment>>> {
         let mut found: Vec<Named<Option<Attachment>>> = Vec::new();
         match of.get("networks").map(|it| &it.value) {
@@ -77,7 +77,7 @@ impl Decoder<'_> {
         })
     }
 
-    /// `host:address`, from a list or from a mapping; the mapping's come sorted.
+    /// Decodes `extra_hosts` into `host:address` strings. Entries of a mapping are sorted.
     pub(super) fn extra_hosts(&mut self, of: &Fields) -> Texts {
         match of.get("extra_hosts").map(|it| &it.value) {
             Some(Value::List(items)) => {
@@ -106,7 +106,8 @@ impl Decoder<'_> {
     }
 }
 
-/// Docker prints numbers here with a verb for text, and so shows Go's complaint.
+/// Formats one entry of the mapping. Docker formats numbers with `%s`, so they appear as Go's
+/// `%!s(int=1)`.
 fn host_line(host: &str, node: &Node) -> Option<String> {
     match &node.value {
         Value::Null => None,

@@ -1,5 +1,6 @@
-//! One file's tree → typed sections. Reports what only the decoder of Docker's CLI refuses, in
-//! its order and words; what the schema refuses is left out in silence, for it is reported already.
+//! Decodes one file's tree into typed sections. Reports the errors of the Docker CLI's decoder, in
+//! its order and wording. Values that violate the schema are skipped, because they have already
+//! been reported.
 
 mod deploy;
 mod environment;
@@ -37,7 +38,7 @@ pub(super) struct Sections {
     pub extras: Vec<Named<Node>>,
 }
 
-/// What decoding needs to know, and where it reports.
+/// The inputs for decoding one file, and the lists that collect its results.
 pub(super) struct Decoder<'a> {
     pub file: usize,
     /// The minor version of the schema.
@@ -46,12 +47,12 @@ pub(super) struct Decoder<'a> {
     pub working_dir: &'a Path,
     pub disk: &'a dyn Files,
     pub sources: &'a mut Sources,
-    /// The texts of env files, as they are added to the sources.
+    /// The env files that have been added to `sources`.
     pub env_files: &'a mut Vec<SourceId>,
     /// The absolute paths of the env files that only the deploy has.
     pub files_elsewhere: &'a mut BTreeSet<String>,
     pub problems: &'a mut Vec<Problem>,
-    /// Places that are reported already.
+    /// The start and end offsets of spans that already have an error.
     pub reported: FxHashSet<(usize, usize)>,
     pub step: FileStep,
     /// The service being decoded.
@@ -89,8 +90,8 @@ impl Decoder<'_> {
         sections
     }
 
-    /// Reports what Docker refuses, of a field by Docker's own name for it: it stops at once, or
-    /// once the service is decoded.
+    /// Reports an error for which Docker refuses the file, unless the span already has one. `field`
+    /// is Docker's name for the field.
     pub(super) fn refuse(&mut self, fact: Fact, place: Place, field: impl Into<String>) {
         if !self.is_reported(place) {
             let (release, step) = (self.environment.release(), Step::File(self.file, self.step));
@@ -100,8 +101,9 @@ impl Decoder<'_> {
         }
     }
 
-    /// Reports what Docker takes, as far as is known here.
-    pub(super) fn tell(&mut self, fact: Fact, place: Place) {
+    /// Reports a problem for which Docker is not known to refuse the file, unless the span already
+    /// has an error.
+    pub(super) fn report(&mut self, fact: Fact, place: Place) {
         if !self.is_reported(place) {
             let mut problem = Problem::new(fact, place);
             problem.service.clone_from(&self.service);
@@ -109,7 +111,7 @@ impl Decoder<'_> {
         }
     }
 
-    /// Reports what Docker takes, though not as meant.
+    /// Reports a value that Docker accepts but changes or ignores.
     pub(super) fn note(&mut self, fact: Fact, place: Place) {
         let mut problem = Problem::new(fact, place);
         problem.service.clone_from(&self.service);
@@ -120,23 +122,23 @@ impl Decoder<'_> {
         self.reported.contains(&(place.span.start(), place.span.end()))
     }
 
-    /// The working folder, as text.
+    /// Returns the working directory as a string.
     pub(super) fn folder(&self) -> String {
         self.working_dir.to_string_lossy().into_owned()
     }
 
-    /// A relative path, from the working folder on, as Go joins it.
+    /// Resolves `path` against the working directory, as Go does.
     pub(super) fn absolute(&self, path: &str) -> String {
         crate::value::path::resolve(path, &self.folder())
     }
 }
 
-/// The entries of a top-level section.
+/// Returns the entries of a top-level section.
 fn entries<'n>(tree: &'n Node, section: &str) -> &'n [Entry] {
     tree.get(section).and_then(Node::as_map).map_or(&[], |map| &map.entries)
 }
 
-/// The `x-` entries of a mapping.
+/// Returns the `x-` extension entries of a mapping.
 fn extras(node: &Node) -> Vec<Named<Node>> {
     let entries = node.as_map().map_or(&[][..], |map| &map.entries);
     let extra = entries.iter().filter(|it| it.key.text.starts_with("x-"));
@@ -147,7 +149,7 @@ fn named<T>(entry: &Entry, value: T) -> Named<T> {
     Named { name: key_text(entry), value }
 }
 
-/// A key with its place.
+/// Returns an entry's key with its location.
 pub(super) fn key_text(entry: &Entry) -> Spanned<String> {
     let place = Place { via: entry.key.via, ..Place::at(entry.key.span) };
     Spanned::new(entry.key.text.clone(), place)

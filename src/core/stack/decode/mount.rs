@@ -1,4 +1,4 @@
-//! `volumes` of a service, short and long.
+//! Decodes a service's `volumes`, in short and long syntax.
 
 use crate::source::{Spanned, Written};
 use crate::stack::decode::number::signed;
@@ -97,7 +97,8 @@ impl Decoder<'_> {
         VolumeOptions { nocopy: is_true(&nocopy), subpath }
     }
 
-    /// Makes the sources of bind mounts absolute, after all else of the service is read.
+    /// Makes the sources of bind mounts absolute. Docker does this after decoding the rest of the
+    /// service.
     pub(super) fn resolve_bind_sources(&mut self, mounts: &mut [Mount]) {
         for it in mounts {
             if text(it.kind.as_ref()) != "bind" {

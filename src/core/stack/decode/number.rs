@@ -1,4 +1,4 @@
-//! Numbers, converted as Go converts them: wider values wrap, fractions are cut.
+//! Converts numbers as Go does: integers wrap around, and fractions are truncated.
 
 use crate::source::Spanned;
 use crate::stack::decode::{Decoder, Fields};
@@ -7,7 +7,7 @@ use crate::value::number;
 use crate::yaml::{Node, Value};
 
 impl Decoder<'_> {
-    /// An unsigned number of 64 bits.
+    /// Decodes a 64-bit unsigned integer, and reports negative values.
     pub(super) fn unsigned(&mut self, of: &Fields, key: &str, field: &str) -> Option<Spanned<u64>> {
         self.unsigned_of(of, key, field, 64)
     }
@@ -32,7 +32,8 @@ impl Decoder<'_> {
         None
     }
 
-    /// An unsigned number of 32 bits; Docker cuts what does not fit.
+    /// Decodes a 32-bit unsigned integer. Docker silently truncates larger values, which is
+    /// reported.
     pub(super) fn unsigned32(
         &mut self,
         of: &Fields,
@@ -48,14 +49,14 @@ impl Decoder<'_> {
         Some(Spanned::new(narrow, wide.place))
     }
 
-    /// A signed number of 64 bits.
+    /// Decodes a 64-bit signed integer.
     pub(super) fn signed(of: &Fields, key: &str) -> Option<Spanned<i64>> {
         let node = of.get(key)?;
         signed(node).map(|it| Spanned::new(it, node.place))
     }
 }
 
-/// A node's number as a signed one of 64 bits.
+/// Converts a numeric node to `i64`.
 pub(super) fn signed(node: &Node) -> Option<i64> {
     match node.value {
         Value::Int(it) => Some(it),
@@ -65,7 +66,7 @@ pub(super) fn signed(node: &Node) -> Option<i64> {
     }
 }
 
-/// As a number for a ratio.
+/// Converts a numeric node to `f64`.
 pub(super) fn float(node: &Node) -> Option<f64> {
     match node.value {
         Value::Int(it) => Some(it as f64),
@@ -75,8 +76,7 @@ pub(super) fn float(node: &Node) -> Option<f64> {
     }
 }
 
-/// As an amd64 processor converts for Go: out of range gives the smallest number, and without a
-/// sign the middle one.
+/// Converts as Go does on amd64, where a value out of range becomes `i64::MIN`.
 fn float_to_signed(it: f64) -> i64 {
     const END: f64 = 9_223_372_036_854_775_808.0;
     if (-END..END).contains(&it) { it as i64 } else { i64::MIN }
@@ -92,7 +92,7 @@ fn float_to_unsigned(it: f64) -> u64 {
     }
 }
 
-/// Go's name of a value's type.
+/// Returns Go's name for the type of a value.
 pub(super) fn type_name(value: &Value) -> &'static str {
     match value {
         Value::Null => "nil",
@@ -107,7 +107,7 @@ pub(super) fn type_name(value: &Value) -> &'static str {
     }
 }
 
-/// A value as Go prints it.
+/// Formats a value as Go's `%v` does.
 pub(in crate::stack) fn go_value(value: &Value) -> String {
     match value {
         Value::Null => "<nil>".to_owned(),

@@ -1,4 +1,4 @@
-//! Networks, volumes, secrets and configs of the stack.
+//! Decodes the top-level networks, volumes, secrets and configs.
 
 use crate::source::Spanned;
 use crate::stack::decode::number::type_name;
@@ -20,7 +20,8 @@ impl Decoder<'_> {
                 Value::List(_) => "slice",
                 other => type_name(other),
             };
-            // A network's name that is none lets any shape pass the schema.
+            // The schema does not validate a network whose name is invalid, so any type can get
+            // here.
             let (found, fault) = (found.to_owned(), Undecodable::Mapping);
             self.refuse(Fact::Undecodable { found, fault }, node.place, path);
             return it;
@@ -109,7 +110,7 @@ impl Decoder<'_> {
                 self.refuse(Fact::DriverAndFile, place, &entry.key.text);
             }
         } else {
-            // An absent file leaves the folder itself.
+            // Without `file`, the path resolves to the working directory.
             let file = it.file.take().unwrap_or_else(|| Spanned::new(String::new(), node.place));
             let path = self.absolute(&file.value);
             it.file = Some(Spanned::new(path, file.place));
@@ -117,7 +118,7 @@ impl Decoder<'_> {
         it
     }
 
-    /// Whether an object is external, and its name in the swarm.
+    /// Returns the `external` flag of an object, and its name in the swarm.
     fn external(
         &mut self,
         of: &Fields,
@@ -132,7 +133,7 @@ impl Decoder<'_> {
         let inner = of.get("external").and_then(|it| it.get("name"));
         let inner = inner.and_then(|it| self.node_text(it, || "External.Name".to_owned()));
         let inner = inner.filter(|it| !it.value.is_empty());
-        // A name that lacks its variable is not known, whatever Docker makes of it.
+        // If the name depends on an unset variable, keep it marked as unknown even if it is empty.
         let unknown = name.as_ref().map(|it| it.place).filter(|it| it.is_unset());
         let own = name.filter(|it| !it.value.is_empty());
         let name = match (inner, own) {
@@ -157,7 +158,7 @@ impl Decoder<'_> {
         (external, Some(name))
     }
 
-    /// A cluster volume's sizes become numbers of bytes.
+    /// Normalizes `x-cluster-spec`: sizes become byte counts, and segments become mappings.
     fn cluster_spec(&mut self, spec: &Node, volume: &str) -> Node {
         let mut spec = spec.clone();
         let Value::Map(map) = &mut spec.value else { return spec };
@@ -192,7 +193,7 @@ fn external_flag(of: &Fields) -> Flag {
     }
 }
 
-/// Lists of `name=value` under `segments` become mappings.
+/// Converts lists of `name=value` under `segments` to mappings.
 fn segments(requirements: &mut Node) {
     let Value::Map(map) = &mut requirements.value else { return };
     for topologies in &mut map.entries {

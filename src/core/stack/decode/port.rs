@@ -1,4 +1,4 @@
-//! `ports`, short and long.
+//! Decodes a service's `ports`, in short and long syntax.
 
 use crate::source::Spanned;
 use crate::stack::decode::fields::scalar_text;
@@ -47,7 +47,7 @@ impl Decoder<'_> {
         // An unknown published port or address leaves the target known.
         let text =
             if item.place.is_unset() { replace_placeholders(&text, "") } else { (&text).into() };
-        // The schema has refused what does not parse.
+        // Schema validation has already reported an invalid port.
         let Ok(short) = port::read_as(&text, self.environment.release()) else { return };
         if let Some(address) = &short.ignored_address {
             let place = item.place.inner(&address.range);

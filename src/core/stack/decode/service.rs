@@ -1,4 +1,4 @@
-//! One service, field by field in the order in which Docker's decoder reports.
+//! Decodes a service, in the order in which Docker's decoder reports errors.
 
 use crate::source::{Named, Spanned};
 use crate::stack::decode::environment::Scope;

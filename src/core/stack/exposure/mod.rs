@@ -1,5 +1,5 @@
-//! Where the texts of a stack file stand that may give a secret away. What an alias or a merge key
-//! pulls in is looked at once, where it is written.
+//! Searches a stack's files for secrets in plain text. Values shared through an alias or a merge
+//! key are reported once, at their anchor.
 
 use std::path::Path;
 
@@ -12,16 +12,16 @@ use crate::stack::model::is_true;
 use crate::stack::search::Search;
 use crate::yaml::{Document, Entry, Node, Value};
 
-/// Deeper trees than this are not looked into.
+/// The maximum nesting depth that is searched.
 const DEPTH: usize = 64;
 
-/// A leak and where it stands.
+/// A secret in plain text, and its location in the stack.
 #[derive(Clone, Debug)]
 pub struct Exposure {
     pub section: Section,
-    /// The service whose text it is.
+    /// The service that contains the secret, if any.
     pub service: Option<String>,
-    /// The leaked characters, or the whole value where they stand there encoded.
+    /// The span of the secret, or of the whole value if escapes hide its exact position.
     pub span: Span,
     pub leak: Leak,
 }
@@ -37,10 +37,10 @@ pub enum Section {
     BuildArg,
     /// Options of a log, volume or network driver.
     DriverOption,
-    /// The content of a config, in the stack file or beside it.
+    /// The content of a config, inline or in its own file.
     Config,
     EnvFile,
-    /// A value under `x-…`, which services pull in.
+    /// A value under an `x-` extension key, which services can use through an alias.
     Extension,
     Comment,
     /// Anywhere else.
@@ -63,11 +63,11 @@ impl Section {
     }
 }
 
-/// The largest config that is read to look for secrets, in bytes: Swarm takes no larger one.
+/// The maximum size of a config that is searched, in bytes. Swarm refuses larger ones.
 const LARGEST_CONFIG: u64 = 1_024_000;
 
-/// The leaks of a stack: its files, its env files, and the files of its configs, whose texts are
-/// added to the sources.
+/// Returns the exposed secrets in the stack files, env files and config files. Config files with a
+/// secret are added to `sources`.
 pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Exposure> {
     let mut found = Vec::new();
     for file in &stack.files {
@@ -103,7 +103,7 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
     found
 }
 
-/// The leaks of a stack file, in the order of its sections; `source` is its text.
+/// Returns the exposed secrets of one stack file, whose text is `source`.
 pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
     let mut walk = Walk { source, service: None, found: Vec::new() };
     for entry in entries(&document.root) {
@@ -129,7 +129,7 @@ pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
     walk.found
 }
 
-/// The leaks of a file beside the stack file: an env file, or the content of a config.
+/// Returns the exposed secrets of an env file or a config file.
 pub fn in_file(source: SourceId, text: &str, section: Section) -> Vec<Exposure> {
     let leaks = secret::find(&Text { name: None, value: text, context: section.context() });
     let exposure = |leak: Leak| Exposure {
@@ -141,7 +141,7 @@ pub fn in_file(source: SourceId, text: &str, section: Section) -> Vec<Exposure> 
     leaks.into_iter().map(exposure).collect()
 }
 
-/// The entries of a mapping that are written in it.
+/// Returns the entries of a mapping, except those from aliases and merge keys.
 fn entries(node: &Node) -> impl Iterator<Item = &Entry> {
     let all = node.as_map().map_or(&[][..], |map| &map.entries);
     all.iter().filter(|it| it.key.via.is_none() && it.node.place.via.is_none())
@@ -154,7 +154,7 @@ struct Walk<'a> {
 }
 
 impl<'a> Walk<'a> {
-    /// Looks at what stands under a key; `parent` is the key that it stands under itself.
+    /// Searches the value of `entry`. `parent` is the key of the enclosing mapping.
     fn node(&mut self, entry: &Entry, section: Section, parent: &str, depth: usize) {
         let (key, node) = (entry.key.text.as_str(), &entry.node);
         match (parent, key) {
@@ -178,7 +178,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// A value, or a list of values and of mappings.
+    /// Searches a scalar, or a list of scalars and mappings.
     fn values(&mut self, key: &str, node: &Node, section: Section) {
         let Some(items) = node.as_list() else { return self.scalar(Some(key), node, section) };
         for item in items.iter().filter(|it| it.place.via.is_none()) {
@@ -192,7 +192,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// A mapping of names to values, or a list of `name=value`.
+    /// Searches a mapping of names to values, or a list of `name=value`.
     fn pairs(&mut self, node: &Node, section: Section) {
         for it in entries(node) {
             self.scalar(Some(&it.key.text), &it.node, section);
@@ -212,7 +212,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// A command line: one text, or a list of words.
+    /// Searches a command, given as a string or a list of arguments.
     fn words(&mut self, node: &Node, section: Section) {
         if node.place.via.is_some() {
             return;
@@ -220,7 +220,7 @@ impl<'a> Walk<'a> {
         let Some(items) = node.as_list() else { return self.scalar(None, node, section) };
         let kind = items.first().and_then(Node::as_text).unwrap_or_default();
         let is_unread = section == Section::Healthcheck && !kind.starts_with("CMD");
-        // No program has such a name: somebody meant a command line.
+        // A program name with spaces was meant as a command line, so parse it as one.
         let is_line = |it: &Node| {
             (items.len() == 1 || is_unread) && it.as_text().is_some_and(|it| it.contains(' '))
         };
@@ -244,7 +244,7 @@ impl<'a> Walk<'a> {
         match &node.value {
             Value::Null | Value::Bool(_) | Value::List(_) | Value::Map(_) => {}
             Value::Text(text) => self.text(name, text, (node.place, 0), section),
-            // Numbers and times count as they are written.
+            // Search numbers and timestamps as they are written in the source.
             _ => {
                 let start = node.span().start();
                 let place = Place { written: Written::verbatim(start), ..node.place };
@@ -253,7 +253,8 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// A text; it begins so many bytes after the beginning of the value at the place.
+    /// Searches `text`. `at` is the location of the YAML value and the offset of `text` in that
+    /// value.
     fn text(&mut self, name: Option<&str>, text: &str, at: (Place, usize), section: Section) {
         let mut search = Search::default();
         for leak in secret::find(&Text { name, value: text, context: section.context() }) {
@@ -297,7 +298,7 @@ mod tests {
     use crate::source::SourceId;
     use crate::yaml::parse;
 
-    /// The sections and the leaked characters.
+    /// Returns the section and the source text of each leak.
     fn leaks(text: &str) -> Vec<(Section, &str)> {
         let document = parse(SourceId::default(), text);
         let found = in_document(&document, text);
@@ -305,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn each_section_is_looked_at_in_its_own_way() {
+    fn finds_leaks_in_each_section() {
         for (text, section) in [
             ("services: {a: {environment: {DB_PASSWORD: word17x}}}", Section::Environment),
             ("services: {a: {environment: ['DB_PASSWORD=word17x']}}", Section::Environment),
@@ -352,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_pulled_in_is_reported_where_it_is_written() {
+    fn aliased_values_are_reported_once_at_the_anchor() {
         let text = "
 x-env: &env
   DB_PASSWORD: word17x
@@ -367,7 +368,7 @@ services:
     }
 
     #[test]
-    fn comments_and_declarations_are_no_values() {
+    fn ignores_names_in_comments_and_declarations() {
         for text in [
             "# DB_PASSWORD=word17x\nservices: {}",
             "secrets: {db_password: {file: ./password.txt}}",

@@ -1,4 +1,4 @@
-//! `volumes` of a service: what is mounted into its containers.
+//! The keys of a service's `volumes`.
 
 use crate::stack::keys::shape::{BOOL, Record, SET, Shape, TEXT, Unknown, key};
 

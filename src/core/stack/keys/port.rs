@@ -1,4 +1,4 @@
-//! `ports`: what a service publishes.
+//! The keys of a service's `ports`.
 
 use crate::stack::keys::shape::{INTEGER, Record, Shape, TEXT, Type, key};
 

@@ -1,30 +1,30 @@
-//! How one field of an override meets the same field of the base.
+//! The rules for merging one field of an override file into the base.
 
 use crate::source::{Named, Spanned};
 use crate::stack::model::{Flag, Labels, Text, Variable};
 
-/// Text wins unless empty.
+/// Replaces the base, unless the override is empty.
 pub(super) fn text(base: &mut Option<Text>, over: Option<Text>) {
     if let Some(over) = over.filter(|it| !it.value.is_empty()) {
         *base = Some(over);
     }
 }
 
-/// True wins; false never undoes it.
+/// Merges a boolean. `false` in the override does not undo `true` in the base.
 pub(super) fn flag(base: &mut Flag, over: Flag) {
     if let Some(over) = over.filter(|it| it.value || base.is_none()) {
         *base = Some(over);
     }
 }
 
-/// A number of Go's pointer type wins, zero included.
+/// Merges a number that is a pointer in Go, so that zero also overrides the base.
 pub(super) fn pointer<T>(base: &mut Option<Spanned<T>>, over: Option<Spanned<T>>) {
     if over.is_some() {
         *base = over;
     }
 }
 
-/// A number wins unless it is zero, which stays only where the base has none.
+/// Replaces the base, unless the override is zero and the base has a value.
 pub(super) fn number<T: Default + PartialEq>(
     base: &mut Option<Spanned<T>>,
     over: Option<Spanned<T>>,
@@ -34,12 +34,12 @@ pub(super) fn number<T: Default + PartialEq>(
     }
 }
 
-/// The override's items follow.
+/// Appends the override's items.
 pub(super) fn append<T>(base: &mut Vec<T>, over: Vec<T>) {
     base.extend(over);
 }
 
-/// The override's items follow, where either has a list at all.
+/// Appends the override's items. The result is `None` only if both are.
 pub(super) fn append_optional<T>(base: &mut Option<Vec<T>>, over: Option<Vec<T>>) {
     match (base.as_mut(), over) {
         (Some(base), Some(over)) => base.extend(over),
@@ -48,19 +48,19 @@ pub(super) fn append_optional<T>(base: &mut Option<Vec<T>>, over: Option<Vec<T>>
     }
 }
 
-/// The whole list wins unless empty.
+/// Replaces the whole list, unless the override is empty.
 pub(super) fn list<T>(base: &mut Option<Vec<T>>, over: Option<Vec<T>>) {
     if let Some(over) = over.filter(|it| !it.is_empty() || base.is_none()) {
         *base = Some(over);
     }
 }
 
-/// By name; empty values win as well.
+/// Merges labels by name. Empty values also override the base.
 pub(super) fn labels(base: &mut Labels, over: Labels) {
     by_name(base, over);
 }
 
-/// By name, each entry replaced whole.
+/// Merges entries by name, replacing each entry as a whole.
 pub(super) fn by_name<T>(base: &mut Vec<Named<T>>, over: Vec<Named<T>>) {
     for it in over {
         match base.iter_mut().find(|old| old.name.value == it.name.value) {
@@ -70,7 +70,7 @@ pub(super) fn by_name<T>(base: &mut Vec<Named<T>>, over: Vec<Named<T>>) {
     }
 }
 
-/// By name; an empty value replaces no text, and null replaces only nothing.
+/// Merges variables by name. An empty or null value does not override a non-empty value.
 pub(super) fn variables(base: &mut Vec<Variable>, over: Vec<Variable>) {
     let mut at: std::collections::HashMap<String, usize> =
         base.iter().enumerate().map(|(at, it)| (it.name.value.clone(), at)).collect();
@@ -89,8 +89,9 @@ pub(super) fn variables(base: &mut Vec<Variable>, over: Vec<Variable>) {
     }
 }
 
-/// By a key, each entry replaced whole; sorted by the key. Entries of one key collapse to the
-/// last. The base's alone stay as they are where the override has none, unless `always`.
+/// Merges entries by `key`, keeps the last entry for each key, and sorts the result. If the base is
+/// empty, the override is used unchanged. If the override is empty, the base is sorted and
+/// deduplicated only if `always` is set.
 pub(super) fn keyed<T, K: Ord>(
     base: &mut Vec<T>,
     over: Vec<T>,
@@ -104,7 +105,7 @@ pub(super) fn keyed<T, K: Ord>(
     if over.is_empty() && !always {
         return;
     }
-    // The last of a key comes first, and stays.
+    // Reverse first, so that the stable sort and `dedup_by` keep the last entry for each key.
     let all = std::mem::take(base).into_iter().chain(over).rev();
     let mut all: Vec<(K, T)> = all.map(|it| (key(&it), it)).collect();
     all.sort_by(|one, other| one.0.cmp(&other.0));

@@ -1,5 +1,5 @@
-//! Several files → one, with the rules of Docker's merge, oddities included
-//! (docker/cli `cli/compose/loader/merge.go`).
+//! Merges stack files by Docker's rules, including its quirks (docker/cli
+//! `cli/compose/loader/merge.go`).
 
 mod field;
 mod service;
@@ -7,7 +7,7 @@ mod service;
 use crate::source::Named;
 use crate::stack::decode::Sections;
 
-/// Merges files in order. The services of several files come sorted by name.
+/// Merges files in order. If there are several, the services are sorted by name.
 pub(super) fn merge(files: Vec<Sections>) -> Sections {
     let mut files = files.into_iter();
     let Some(mut base) = files.next() else { return Sections::default() };
@@ -38,7 +38,7 @@ fn services(
     base.sort_by(|a, b| a.name.value.cmp(&b.name.value));
 }
 
-/// Definitions of one name are replaced whole.
+/// Merges top-level objects by name, replacing each definition as a whole.
 fn replace<T>(base: &mut Vec<Named<T>>, over: Vec<Named<T>>) {
     for it in over {
         match base.iter_mut().find(|old| old.name.value == it.name.value) {

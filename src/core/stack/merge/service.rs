@@ -1,4 +1,4 @@
-//! A service of an override over the service of the same name.
+//! Merges a service of an override file into the base service of the same name.
 
 use crate::source::Named;
 use crate::stack::merge::field;
@@ -70,7 +70,7 @@ pub(super) fn merge(base: &mut Service, over: Service) {
     extras(&mut base.extras, over.extras);
 }
 
-/// Merges what both have; takes what one has.
+/// Calls `merge` if both sides have a value, and otherwise keeps the one that does.
 fn inside<T>(base: &mut Option<T>, over: Option<T>, merge: fn(&mut T, T)) {
     match (base.as_mut(), over) {
         (Some(base), Some(over)) => merge(base, over),
@@ -79,7 +79,8 @@ fn inside<T>(base: &mut Option<T>, over: Option<T>, merge: fn(&mut T, T)) {
     }
 }
 
-/// Lists grow, mappings merge, all else is replaced unless it is empty.
+/// Merges `x-` extensions: appends lists, merges mappings, and replaces other values unless the
+/// override is empty.
 fn extras(base: &mut Vec<Named<crate::yaml::Node>>, over: Vec<Named<crate::yaml::Node>>) {
     for it in over {
         match base.iter_mut().find(|old| old.name.value == it.name.value) {
@@ -141,8 +142,8 @@ fn healthcheck(base: &mut Healthcheck, over: Healthcheck) {
     field::flag(&mut base.disable, over.disable);
 }
 
-/// Options add up when the driver is the same or one side names none, and then only where the
-/// base has some; else the override's logging counts alone.
+/// Replaces the logging section if the two sides name different drivers. Otherwise merges the
+/// options, but, like Docker, only if the base already has some.
 fn logging(base: &mut Logging, over: Logging) {
     let (old, new) = (text(base.driver.as_ref()), text(over.driver.as_ref()));
     if old.is_empty() || new.is_empty() || old == new {
@@ -159,7 +160,8 @@ fn logging(base: &mut Logging, over: Logging) {
     }
 }
 
-/// A mapping replaces aliases whole and loses its driver options; a list or null changes nothing.
+/// Merges a service's networks. An override's mapping replaces the aliases, and its `driver_opts`
+/// are ignored. An entry in list form, or null, changes nothing.
 fn networks(base: &mut Vec<Named<Option<Attachment>>>, over: Vec<Named<Option<Attachment>>>) {
     for it in over {
         let Some(old) = base.iter_mut().find(|old| old.name.value == it.name.value) else {

@@ -1,4 +1,4 @@
-//! The kinds of problems as programs know them: with reasons in words, made from the [`Fact`].
+//! Deprecated problem types with reasons as strings, derived from [`Fact`] for compatibility.
 
 #![expect(deprecated, reason = "all of it is kept for programs that know it")]
 
@@ -10,7 +10,7 @@ use crate::stack::fault::Misread;
 use crate::stack::problem::{Object, Problem};
 use crate::stack::refused::{self, Amount, Choice, Templated};
 
-/// What is wrong.
+/// The kind of a problem.
 #[deprecated(note = "see `Fact`")]
 #[derive(Clone, Debug)]
 pub enum Kind {
@@ -59,7 +59,7 @@ pub enum Kind {
     InvalidStackName { name: String },
 }
 
-/// What the manager refuses.
+/// The part of a spec that the manager refuses.
 #[deprecated(note = "see `refused::Refused`")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refused {
@@ -83,7 +83,7 @@ pub enum Refused {
     Ingress,
 }
 
-/// Scalars with a grammar.
+/// The kinds of string value that have their own syntax.
 #[deprecated(note = "see `fault::Misread`")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grammar {
@@ -229,7 +229,7 @@ impl From<&refused::Refused> for Refused {
 }
 
 impl Problem {
-    /// What the refusals have in common that Docker prints in one answer.
+    /// Returns a key that is shared by the errors that Docker prints in one message.
     pub(super) fn group(&self) -> String {
         match self.together() {
             Together::Alone if matches!(self.fact, Fact::DuplicateKey { .. }) => "yaml".to_owned(),

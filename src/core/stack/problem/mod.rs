@@ -1,4 +1,4 @@
-//! What is wrong with a declaration, and when in a deploy Docker refuses it.
+//! A problem in a stack, and the step of a deploy at which Docker refuses it.
 
 mod kind;
 
@@ -9,54 +9,54 @@ use crate::source::{Place, Span};
 use crate::stack::fact::Fact;
 use crate::value::release::Release;
 
-/// One thing that Docker refuses, drops or changes.
+/// A part of a stack that Docker refuses, drops or changes.
 #[derive(Clone, Debug)]
 pub struct Problem {
-    /// What is wrong.
+    /// The kind of problem and its details.
     pub fact: Fact,
     #[deprecated(note = "see `Problem::fact`")]
     #[expect(deprecated, reason = "programs know it by this type")]
     pub kind: Kind,
     pub span: Span,
-    /// The alias or merge key that pulled the text in from elsewhere.
+    /// The alias or merge key through which the value is used, if any.
     pub via: Option<Span>,
-    /// The service it belongs to.
+    /// The service that contains the problem, if any.
     pub service: Option<String>,
-    /// Docker's own answer, where it refuses.
+    /// How Docker refuses the stack, or `None` if it accepts it.
     pub refusal: Option<Refusal>,
-    /// Whether the value lacks a variable that is not set: then it says nothing about the file.
+    /// Whether the value depends on an unset variable, so that the file itself may be correct.
     pub lacks_variable: bool,
 }
 
-/// That Docker refuses, and of what field. Why is the problem's [`Fact`], and the sentence is made
-/// from both: see [`Problem::answer`].
+/// When and for which field Docker refuses a stack. [`Problem::answer`] combines this with the
+/// [`Fact`] into Docker's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
-    /// When in a deploy it says so: the earliest refusal is the one that people see.
+    /// The step at which Docker fails. It prints only the error of the earliest step.
     pub step: Step,
-    /// The client that refuses.
+    /// The release of the Docker client, which affects the wording.
     pub release: Release,
-    /// What Docker calls the field, such as `Deploy.Resources.Limits.memory`; of a file its path.
-    /// Empty where it names none.
+    /// Docker's name for the field, such as `Deploy.Resources.Limits.memory`, or the path of a
+    /// file. Empty if the message has neither.
     pub field: String,
     #[deprecated(note = "see `Problem::answer`")]
     pub text: String,
-    /// Among the refusals of one step the heaviest is printed.
+    /// The priority within a step. Docker prints the error with the highest weight.
     pub weight: usize,
     #[deprecated(note = "see `verdict`, which knows what is printed together")]
     pub group: String,
 }
 
-/// A moment of a deploy, in order.
+/// The steps of a deploy, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
-    /// The stack's name.
+    /// The stack name is validated.
     Name,
-    /// Reading YAML, all files.
+    /// All files are parsed as YAML.
     Read,
-    /// One file: its number, and what is done with it.
+    /// The file with this index is processed.
     File(usize, FileStep),
-    /// The services' image references.
+    /// The image references are parsed.
     Image,
     /// External networks are looked up.
     Networks,
@@ -65,11 +65,11 @@ pub enum Step {
     Configs,
     /// Services are converted.
     Services,
-    /// The manager checks what it is sent.
+    /// The manager validates the specs.
     Manager,
 }
 
-/// What is done with one file, in order.
+/// The steps of processing one file, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FileStep {
     Version,
@@ -84,7 +84,7 @@ pub enum FileStep {
     Configs,
 }
 
-/// Which kind of top-level object.
+/// The kind of a top-level object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Object {
     Network,
@@ -94,7 +94,7 @@ pub enum Object {
 }
 
 impl Object {
-    /// `network`, `volume`, `secret`, `config`.
+    /// Returns the lowercase name of the kind, such as `network`.
     pub fn word(self) -> &'static str {
         match self {
             Self::Network => "network",
@@ -123,19 +123,19 @@ impl Problem {
         Self::new(fact, Place::at(span))
     }
 
-    /// The problem as one for which a client refuses the stack.
+    /// Marks the problem as one for which Docker refuses the stack at `step`.
     pub fn refused(self, release: Release, step: Step) -> Self {
         self.refused_at(release, step, String::new())
     }
 
-    /// The same, of a field that Docker names.
+    /// Like [`refused`](Self::refused), with the field name that Docker's message includes.
     pub fn refused_at(mut self, release: Release, step: Step, field: String) -> Self {
         let (text, group) = (String::new(), String::new());
         self.refusal = Some(Refusal { step, release, field, text, weight: 0, group });
         self.in_dockers_words()
     }
 
-    /// The same, heavier than other refusals of its step.
+    /// Sets the priority of the refusal among those of the same step.
     pub fn weighing(mut self, weight: usize) -> Self {
         if let Some(refusal) = &mut self.refusal {
             refusal.weight = weight;
@@ -148,7 +148,7 @@ impl Problem {
         self.in_dockers_words()
     }
 
-    /// Fills in what Docker says, which may name the service.
+    /// Updates the deprecated `text` and `group` fields, which depend on the service.
     fn in_dockers_words(mut self) -> Self {
         let Some(refusal) = &self.refusal else { return self };
         let words = (self.line(refusal), self.group());

@@ -31,7 +31,7 @@ pub enum Refused {
     },
     /// A key has a value that is not one of its choices.
     Word(Choice, String),
-    /// A CPU amount is below the minimum of a million billionths.
+    /// A CPU amount is below the minimum of 0.001.
     Cpus {
         nano_cpus: i64,
     },

@@ -48,7 +48,8 @@ fn update_config(it: &UpdateConfig) -> Item {
     out.word("failure_action", it.failure_action.as_ref());
     out.text("monitor", &nonzero(&it.monitor).unwrap_or_default());
     if let Some(it) = it.max_failure_ratio.as_ref().filter(|it| it.value != 0.0) {
-        // The shortest digits of the narrow number are those of the wide one that they spell.
+        // Widen through the decimal form, so that the `f32` 0.1 prints as `0.1` and not
+        // `0.10000000149`.
         let ratio = it.value.to_string().parse().unwrap_or_default();
         out.always("max_failure_ratio", Item::Float(ratio));
     }

@@ -13,7 +13,7 @@ use crate::value::duration;
 use crate::yaml::emit::{self, Item};
 use crate::yaml::{Node, Value};
 
-/// What `docker stack config` prints.
+/// Returns the output of `docker stack config` for the stack.
 pub fn show(stack: &Stack) -> String {
     let mut out = Fields::default();
     out.text("version", &stack.version);
@@ -40,7 +40,7 @@ impl Fields {
         self.0.push((key.to_owned(), item));
     }
 
-    /// Leaves out what is empty.
+    /// Adds a field unless its value is empty, like Go's `omitempty`.
     fn some(&mut self, key: &str, item: Item) {
         let empty = match &item {
             Item::Null | Item::Bool(false) | Item::Int(0) => true,
@@ -82,7 +82,7 @@ impl Fields {
         self.some(key, sorted(it.iter().map(value).collect()));
     }
 
-    /// A duration of Go's pointer type: zero is shown.
+    /// Adds a duration that is a pointer in Go, so that zero is printed too.
     fn duration(&mut self, key: &str, it: Option<&crate::source::Spanned<i64>>) {
         if let Some(it) = it {
             self.text(key, &duration::format(it.value));
@@ -104,7 +104,7 @@ fn name<T>(it: &Named<T>) -> String {
     it.name.value.clone()
 }
 
-/// A mapping of free keys, in the order in which Docker's library prints them.
+/// Builds a mapping with its keys in the order of Docker's YAML library.
 fn sorted(mut entries: Vec<(String, Item)>) -> Item {
     entries.sort_by(|a, b| emit::natural(&a.0, &b.0));
     Item::Map(entries)
@@ -114,7 +114,7 @@ fn labels(it: &Labels) -> Item {
     sorted(it.iter().map(|it| (name(it), Item::text(&it.value.value))).collect())
 }
 
-/// A tree as it stands.
+/// Converts a tree for printing, with sorted keys.
 fn node(it: &Node) -> Item {
     match &it.value {
         Value::Null => Item::Null,
@@ -173,7 +173,7 @@ fn volume(it: &Volume) -> Item {
     out.item()
 }
 
-/// As `node`, with the order of the file kept.
+/// Like [`node`], but keeps the keys in file order.
 fn node_in_order(it: &Node) -> Item {
     match &it.value {
         Value::Map(map) => {
