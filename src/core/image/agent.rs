@@ -1,4 +1,4 @@
-//! Programs that work for the node on which they run. Checked on 2026-12-23 against their manuals.
+//! Images that serve the node on which they run. Checked on 2026-12-23 against their manuals.
 
 use crate::image::repository;
 
@@ -37,7 +37,8 @@ const SOCKET_PROXIES: &[&str] = &[
     "tecnativa/docker-socket-proxy",
 ];
 
-/// Whether an image needs one task on every node; `reads_node` says whether files of the node are mounted.
+/// Whether an image needs one task on every node. `reads_node` is whether the service mounts files
+/// of the node.
 pub fn is_node_agent(image: &str, reads_node: bool) -> bool {
     let image = repository(image);
     AGENTS.contains(&image) || reads_node && COLLECTORS.contains(&image)

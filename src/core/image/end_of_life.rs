@@ -1,4 +1,4 @@
-//! Versions of images that get no more fixes, and since when.
+//! End-of-life dates of image versions.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -8,10 +8,10 @@ use serde::Deserialize;
 use crate::image::{repository, tag, version};
 use crate::value::day::Day;
 
-/// `end_of_life.toml`.
+/// The contents of `end_of_life.toml`.
 #[derive(Debug, Deserialize)]
 struct Table {
-    /// The day on which the sources said so.
+    /// The date on which the table was checked against its sources.
     checked: Day,
     product: Vec<Product>,
 }
@@ -19,7 +19,7 @@ struct Table {
 #[derive(Debug, Deserialize)]
 struct Product {
     images: Vec<String>,
-    /// The page that has the days.
+    /// The URL of the page that lists the dates.
     #[cfg_attr(not(test), expect(dead_code, reason = "for those who look after the table"))]
     source: String,
     /// The last day of support by version, as in `2026-11-12`.
@@ -29,31 +29,31 @@ struct Product {
 fn table() -> &'static Table {
     static TABLE: OnceLock<Table> = OnceLock::new();
     TABLE.get_or_init(|| {
-        // A test reads it, too.
+        // A test ensures that the file parses, so the fallback is never used.
         let none = Table { checked: Day::at(std::time::Duration::ZERO), product: Vec::new() };
         toml::from_str(include_str!("end_of_life.toml")).unwrap_or(none)
     })
 }
 
-/// The day on which the table was right.
+/// Returns the date on which the end-of-life table was last checked.
 pub fn checked() -> Day {
     table().checked
 }
 
-/// The last day of support of the version that an image's tag names, if that day has passed. Without
-/// `today`, the day on which the table was checked counts.
+/// Returns the last day of support for the version in the image's tag, if it is before `today`.
+/// `today` defaults to the date on which the table was checked.
 pub fn ended_by(image: &str, today: Option<Day>) -> Option<&'static str> {
     let (name, found) = (repository(image), version(tag(image)?));
     let product = table().product.iter().find(|it| it.images.iter().any(|it| it == name))?;
-    // The row that says most of the version counts.
+    // The most specific matching version wins.
     let fits = |row: &str| Some(version(row)).filter(|it| found.starts_with(it)).map(|it| it.len());
     let rows = product.ends.iter().filter_map(|(row, day)| Some((fits(row)?, day.as_str())));
     let (_, day) = rows.max_by_key(|it| it.0)?;
     (*day < *today.unwrap_or(table().checked).to_string()).then_some(day)
 }
 
-/// The versions of an image that still get fixes on a day, the newest first; none where the table does not
-/// have the image.
+/// Returns the versions of an image that are still supported on `today`, newest first. Empty if the
+/// image is not in the table.
 pub(super) fn supported(name: &str, today: Option<Day>) -> Vec<&'static str> {
     let product = table().product.iter().find(|it| it.images.iter().any(|it| it == name));
     let today = today.unwrap_or(table().checked).to_string();
@@ -63,7 +63,7 @@ pub(super) fn supported(name: &str, today: Option<Day>) -> Vec<&'static str> {
     found
 }
 
-/// The images that the table has.
+/// Returns the names of all images in the table.
 pub(super) fn images() -> impl Iterator<Item = &'static str> {
     table().product.iter().flat_map(|it| &it.images).map(String::as_str)
 }
@@ -79,7 +79,7 @@ mod tests {
     use crate::value::day::Day;
 
     #[test]
-    fn versions_end() {
+    fn reports_versions_past_their_end_of_life() {
         toml::from_str::<Table>(include_str!("end_of_life.toml")).expect("the table can be read");
         let on = |image: &str, today: &str| ended_by(image, Some(today.parse().expect("a day")));
         let today = "2026-12-01";
@@ -99,18 +99,18 @@ mod tests {
         ] {
             assert_eq!(on(image, today), Some(day), "{image}");
         }
-        // What follows the newest version of a line goes on.
+        // Supported versions, and floating tags that follow one, have not ended.
         for image in ["postgres:17", "postgres", "postgres:115", "redis:7", "alpine:3", "python:3"]
         {
             assert_eq!(on(image, today), None, "{image}");
         }
-        // The last day still counts.
+        // A version is still supported on its last day.
         assert_eq!(on("postgres:14", "2026-11-12"), None);
         assert_eq!(on("postgres:14", "2026-11-13"), Some("2026-11-12"));
     }
 
     #[test]
-    fn the_table_says_where_it_is_from() {
+    fn every_product_has_a_source_and_valid_dates() {
         for it in &table().product {
             assert!(it.source.starts_with("https://") && !it.ends.is_empty(), "{it:?}");
             assert!(it.ends.values().all(|it| it.parse::<Day>().is_ok()), "{it:?}");

@@ -1,5 +1,5 @@
-//! Which variable of an image takes the path of a file instead of the value. Checked on 2026-12-18
-//! against the start scripts and the manuals of the images.
+//! The `_FILE` variables with which images read a value from a file. Checked on 2026-12-18 against
+//! their entrypoint scripts and manuals.
 
 use std::sync::OnceLock;
 
@@ -7,25 +7,25 @@ use rustc_hash::FxHashMap;
 
 use crate::image::{repository, tag, version};
 
-/// What an image does about one variable.
+/// An image's support for reading one variable from a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileVariable {
-    /// The variable that takes a path; `None` where the image is known to have none.
+    /// The variable that takes a path, or `None` if the image is known not to have one.
     pub name: Option<String>,
-    /// Whether it was seen in the image's own start script or source.
+    /// Whether this was confirmed in the image's entrypoint script or source code.
     pub verified: bool,
-    /// What happens if the plain variable is set as well; where no variable takes a path, what
-    /// happens if `not` is set.
+    /// The behavior if the plain variable is also set. If `name` is `None`, the behavior if `not`
+    /// is set.
     pub both: Both,
-    /// The file modes that the image accepts, all if there is none: `0400`.
+    /// The file modes that the image accepts, such as `0400`. Empty if it accepts any.
     pub modes: &'static [&'static str],
     /// The user that must be able to read the file.
     pub uid: Option<u32>,
-    /// A variable that looks right and does not work.
+    /// A plausible variable name that the image does not support.
     pub not: Option<&'static str>,
 }
 
-/// What an image does with a variable and its file variable both set.
+/// An image's behavior if both a variable and its `_FILE` variant are set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Both {
     /// The container stops.
@@ -44,7 +44,7 @@ struct Row {
     modes: Vec<&'static str>,
     uid: Option<u32>,
     not: Option<&'static str>,
-    /// The first version that does so.
+    /// The first image version to which the row applies.
     since: Vec<u32>,
 }
 
@@ -78,13 +78,14 @@ pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
     })
 }
 
-/// Whether a version is an older one. `3` is the last of its kind, and older than no `3.9`.
+/// Whether `version` is certainly older than `other`. The tag `3` follows the newest 3.x, so it is
+/// not older than `3.9`.
 fn is_before(version: &[u32], other: &[u32]) -> bool {
     let differs = version.iter().zip(other).find(|(here, there)| here != there);
     differs.is_some_and(|(here, there)| here < there)
 }
 
-/// The variables of an image that take a value, each with the one that takes the path of a file.
+/// Returns the image's variables that have a `_FILE` variant, each paired with that variant.
 pub fn file_variables(image: &str) -> Vec<(&'static str, &'static str)> {
     let image = repository(image);
     let known = table().images.get(image).into_iter().flat_map(Rows::all);
@@ -96,11 +97,11 @@ pub fn file_variables(image: &str) -> Vec<(&'static str, &'static str)> {
 #[derive(Default)]
 struct Table {
     images: FxHashMap<&'static str, Rows>,
-    /// Those of many images, such as `linuxserver/*`, each with what the names begin with.
+    /// Rows for image patterns such as `linuxserver/*`, each with its name prefix.
     families: Vec<(&'static str, Row)>,
 }
 
-/// The rows of one image, read when somebody asks for them.
+/// The rows of one image, parsed on first use.
 #[derive(Default)]
 struct Rows {
     lines: Vec<&'static str>,
@@ -113,7 +114,7 @@ impl Rows {
     }
 }
 
-/// The rows that speak of an image, those that name it first.
+/// Returns the rows that apply to an image, exact matches before patterns.
 fn rows_of(image: &str) -> impl Iterator<Item = &'static Row> {
     let table = table();
     let families = table.families.iter().filter(move |(start, _)| image.starts_with(start));
@@ -181,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn patterns_give_names() {
+    fn patterns_expand_to_variable_names() {
         for (image, variable, file) in [
             ("grafana/grafana:11", "GF_SMTP_PASSWORD", "GF_SMTP_PASSWORD__FILE"),
             ("grafana/grafana", "GF_AUTH_X_SECRET", "GF_AUTH_X_SECRET__FILE"),
@@ -192,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn images_without_one_say_so() {
+    fn records_unsupported_variables_and_restrictions() {
         let found = file_variable("rabbitmq:4", "RABBITMQ_DEFAULT_PASS").expect("a row");
         assert_eq!((found.name, found.verified), (None, true));
         assert_eq!(found.not, Some("RABBITMQ_DEFAULT_PASS_FILE"));

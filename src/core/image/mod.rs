@@ -1,5 +1,5 @@
-//! Facts about well-known images, in tables: where they keep data, which ports they serve, which
-//! versions have ended. What a table does not hold is not known.
+//! Tables of facts about well-known images, such as data directories, ports and end-of-life dates.
+//! Nothing is assumed about images that are not listed.
 
 mod agent;
 #[doc(hidden)]
@@ -41,13 +41,13 @@ pub use traefik::{Unknown, labels as traefik_labels, unknown_option};
 pub use unchecked::accepts_any_certificate;
 pub use version::version;
 
-/// The name of an image without tag, digest and the address of Docker Hub or of a place that copies its
-/// official images.
+/// Returns an image's name without its tag, its digest, and the host of Docker Hub or a mirror of
+/// it.
 pub fn repository(image: &str) -> &str {
     without_registry(name_and_tag(image).0)
 }
 
-/// The same of a name without tag and digest.
+/// Removes the host of Docker Hub or a mirror, and `library/`, from a name without tag or digest.
 fn without_registry(name: &str) -> &str {
     let Some(slash) = name.bytes().position(|it| it == b'/') else { return name };
     let rest = &name[slash + 1..];
@@ -64,10 +64,10 @@ fn without_registry(name: &str) -> &str {
     }
 }
 
-/// Both as they are written, without the digest.
+/// Splits an image reference into its name and tag, dropping the digest.
 fn name_and_tag(image: &str) -> (&str, Option<&str>) {
     let (mut end, mut colon) = (image.len(), None);
-    // Many rules ask for the name of each service.
+    // Use a single pass, because many rules call this for every service.
     for (at, byte) in image.bytes().enumerate() {
         match byte {
             b'/' => colon = None,
@@ -85,7 +85,7 @@ fn name_and_tag(image: &str) -> (&str, Option<&str>) {
     }
 }
 
-/// The name of an image with the registry that it comes from: `docker.io/library/nginx`.
+/// Returns an image's name with its registry, such as `docker.io/library/nginx`.
 pub fn full_name(image: &str) -> String {
     let name = repository(image);
     match name.split_once('/') {

@@ -1,8 +1,9 @@
-//! Which version an image is whose tag names none.
+//! The major versions that tags such as `latest` currently point to.
 
 use crate::image::{name_and_tag, without_registry};
 
-/// Image, the tags besides `latest` that follow its newest version, the major number of that.
+/// Each image, its tags other than `latest` that follow the newest version, and the newest major
+/// version.
 ///
 /// Checked on 2026-08-22 against <https://github.com/docker-library/official-images>.
 const NEWEST: &[(&str, &[&str], u32)] = &[
@@ -11,13 +12,15 @@ const NEWEST: &[(&str, &[&str], u32)] = &[
     ("traefik", &[], 3),
 ];
 
-/// The newest major version of an image, where its tag follows that; none where a digest holds it.
+/// Returns the newest major version of an image if its tag follows that version. Returns `None` if
+/// it is pinned by a digest.
 pub fn newest(image: &str) -> Option<u32> {
     let (name, tag) = name_and_tag(image);
     newest_of(image, without_registry(name), tag)
 }
 
-/// The same of an image whose name, as [`repository`](crate::image::repository) gives it, and tag are known.
+/// Like [`newest`], for callers that already have the [`repository`](crate::image::repository) and
+/// the tag.
 pub(super) fn newest_of(image: &str, name: &str, tag: Option<&str>) -> Option<u32> {
     let (_, tags, major) = NEWEST.iter().find(|it| it.0 == name)?;
     let is_followed = tag.is_none_or(|it| it == "latest" || tags.contains(&it));

@@ -1,11 +1,11 @@
-//! What people write about images: their names and versions, the variables and options that they read.
+//! Completion candidates: image names, versions, variables and options.
 
 use crate::image::product::Kind;
 use crate::image::products::PRODUCTS;
 use crate::image::{end_of_life, newest, repository};
 use crate::value::day::Day;
 
-/// The images that the tables know, databases and other usual parts of a stack first.
+/// Returns the names of known images, with databases and other common services first.
 pub fn names() -> Vec<&'static str> {
     let mut products: Vec<_> = PRODUCTS.iter().collect();
     products.sort_by_key(|it| it.kind == Kind::Other);
@@ -17,7 +17,7 @@ pub fn names() -> Vec<&'static str> {
     found
 }
 
-/// The versions of an image that are known to get fixes on a day, the newest first.
+/// Returns the versions of an image that are supported on `today`, newest first.
 pub fn versions(name: &str, today: Option<Day>) -> Vec<String> {
     let known = end_of_life::supported(name, today);
     if known.is_empty() {

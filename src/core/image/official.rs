@@ -1,10 +1,10 @@
-//! The images that Docker Hub has without anybody's name before them.
+//! The names of Docker Hub's official images, which have no namespace.
 
 use std::sync::OnceLock;
 
 use rustc_hash::FxHashSet;
 
-/// Whether Docker Hub has an official image of a name, or had one.
+/// Whether `name` is a current or former official image on Docker Hub.
 ///
 /// Checked on 2026-08-22 against <https://github.com/docker-library/official-images>.
 pub fn is_official(name: &str) -> bool {

@@ -1,13 +1,14 @@
-//! Servers that let everyone in unless they are told to ask for a password.
+//! Servers that require no authentication by default.
 
 use crate::image::repository;
 
-/// Such a server, and how it is told.
+/// A server without authentication by default, and the settings that may enable it.
 struct Open {
     image: &'static str,
-    /// Parts of the command, in lower case. A file of settings may tell it as well.
+    /// Lowercase substrings of arguments that enable authentication or name a config file that
+    /// might.
     options: &'static [&'static str],
-    /// Beginnings of variables.
+    /// Prefixes of variables that enable authentication.
     variables: &'static [&'static str],
 }
 
@@ -27,8 +28,8 @@ const OPEN: &[Open] = &[
     },
 ];
 
-/// Web pages and APIs that everyone can use who reaches them. Checked on 2026-12-23 against the manuals
-/// of the programs.
+/// Web interfaces and APIs without authentication by default. Checked on 2026-12-23 against the
+/// manuals of the programs.
 const PAGES: &[Open] = &[
     Open { image: "amir20/dozzle", options: &["--auth-provider"], variables: &["DOZZLE_AUTH_"] },
     Open { image: "axllent/mailpit", options: &["--ui-auth"], variables: &["MP_UI_AUTH"] },
@@ -98,7 +99,7 @@ const PAGE_PORTS: &[(&str, u32)] = &[
     ("zipkin", 9411),
 ];
 
-/// The port of the page that [`is_open_page`] is about.
+/// Returns the default port of the web interface that [`is_open_page`] checks.
 pub fn page_port(image: &str) -> Option<u32> {
     let program = repository(image).rsplit('/').next()?;
     PAGE_PORTS.iter().find(|(name, _)| *name == program).map(|(_, port)| *port)
@@ -113,7 +114,8 @@ const CADVISOR: Open = Open {
 const PROMETHEUS: Open =
     Open { image: "prom/prometheus", options: &["web.config.file"], variables: &[] };
 
-/// Whether a server of this image lets everyone in, started with this command and these variables.
+/// Whether this image's server runs without authentication, given its command and the names of its
+/// variables.
 pub fn is_open<'a>(
     image: &str,
     command: impl Iterator<Item = &'a str>,
@@ -144,7 +146,8 @@ fn is_one_of<'a>(
         it.image == name || on_quay.is_some() && it.image.strip_prefix("prom/") == on_quay
     };
     let Some(open) = table.iter().find(is_it) else { return false };
-    let asks = |word: &str| open.options.iter().any(|it| word.to_ascii_lowercase().contains(it));
-    let is_told = |name: &str| open.variables.iter().any(|it| name.starts_with(it));
-    !command.any(asks) && !variables.any(is_told)
+    let is_auth_option =
+        |word: &str| open.options.iter().any(|it| word.to_ascii_lowercase().contains(it));
+    let is_auth_variable = |name: &str| open.variables.iter().any(|it| name.starts_with(it));
+    !command.any(is_auth_option) && !variables.any(is_auth_variable)
 }

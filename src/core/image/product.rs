@@ -1,4 +1,4 @@
-//! What is known about one image.
+//! Looks up facts about a well-known image.
 
 use std::sync::OnceLock;
 
@@ -8,41 +8,41 @@ use crate::image::newest::newest_of;
 use crate::image::products::PRODUCTS;
 use crate::image::{name_and_tag, version, without_registry};
 
-/// An image that many stacks run, under all its names. Every figure is that of the image's own
-/// Dockerfile and start script; where they differ between variants, nothing is said.
+/// A well-known product and its images. The values come from the Dockerfile and entrypoint script,
+/// and are left unset if they differ between variants.
 #[derive(Debug)]
 pub struct Product {
-    /// As people write them, without registry where that is Docker Hub, without tag.
+    /// The image names without a tag, and without a registry if it is Docker Hub.
     pub names: &'static [&'static str],
     pub kind: Kind,
-    /// What it speaks on its ports, such as `PostgreSQL`.
+    /// The protocol on its ports, such as `PostgreSQL`.
     pub speaks: &'static str,
-    /// The ports that its clients use, TCP.
+    /// The TCP ports that clients connect to.
     pub ports: &'static [u32],
-    /// Where it keeps what must not be lost, and from which major version on.
+    /// The directories of persistent data, each with the first major version that uses it.
     pub data: &'static [(u32, &'static str)],
-    /// Whether two processes on one data folder destroy it, or the second one stops.
+    /// Whether a second process on the same data directory corrupts it or fails to start.
     pub single_writer: bool,
     pub curl: Tool,
     pub wget: Tool,
-    /// Seconds until it serves for the first time on an ordinary machine; 0 where that is short.
+    /// The typical duration of the first start, in seconds, or 0 if it is short.
     pub boot: u32,
 }
 
-/// What an image is for.
+/// The purpose of an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Keeps data that clients rely on.
+    /// Stores data that clients rely on.
     Database,
-    /// Keeps data, and its members vote: losing most of them stops it.
+    /// Stores data in a cluster that stops if it loses the majority of its members.
     Quorum,
-    /// Keeps messages.
+    /// Stores messages.
     Queue,
-    /// Keeps what can be made again.
+    /// Stores data that can be recreated.
     Cache,
-    /// Keeps what people put in: their builds, files and accounts.
+    /// An application that stores user data, such as builds, files and accounts.
     Keeper,
-    /// Reverse proxies and load balancers: they see clients.
+    /// A reverse proxy or load balancer, which clients connect to directly.
     Proxy,
     Other,
 }
@@ -52,7 +52,7 @@ pub enum Kind {
 pub enum Tool {
     Unknown,
     Absent,
-    /// Only variants on Alpine have it, as a part of `BusyBox`.
+    /// Only Alpine variants have it, as part of BusyBox.
     OnAlpine,
     /// In every variant.
     Present,
@@ -64,11 +64,12 @@ pub struct Known<'a> {
     pub product: &'static Product,
     /// The tag, as written.
     pub tag: Option<&'a str>,
-    /// The newest major version, where the tag follows that.
+    /// The newest major version, if the tag follows it.
     newest: Option<u32>,
 }
 
-/// What is known about an image, which may be written with registry, tag and digest.
+/// Looks up an image, which may include a registry, tag and digest. Returns `None` if it is not in
+/// the table.
 pub fn known(image: &str) -> Option<Known<'_>> {
     let (name, tag) = name_and_tag(image);
     let name = without_registry(name);
@@ -76,7 +77,7 @@ pub fn known(image: &str) -> Option<Known<'_>> {
     Some(Known { product, tag, newest: newest_of(image, name, tag) })
 }
 
-/// The products by each of their names.
+/// Returns the products, indexed by each of their names.
 fn by_name() -> &'static FxHashMap<&'static str, &'static Product> {
     static NAMES: OnceLock<FxHashMap<&str, &Product>> = OnceLock::new();
     NAMES.get_or_init(|| {
@@ -85,8 +86,8 @@ fn by_name() -> &'static FxHashMap<&'static str, &'static Product> {
     })
 }
 
-/// The product that keeps its data in a folder of its own name, where two processes destroy it: an
-/// image of another name that has data there is built on it.
+/// Returns the single-writer product that stores its data in `folder`, if the path is specific to
+/// it, such as `/var/lib/mysql`. This identifies images derived from the product.
 pub fn keeping(folder: &str) -> Option<Known<'static>> {
     let is_named =
         ["/usr/share/", "/var/lib/", "/var/opt/"].iter().any(|it| folder.starts_with(it));
@@ -95,10 +96,10 @@ pub fn keeping(folder: &str) -> Option<Known<'static>> {
     Some(Known { product, tag: None, newest: None })
 }
 
-/// Ports that little else than the product uses.
+/// Ports that are rarely used by anything but one product.
 const WELL_KNOWN: &[u32] = &[1433, 2379, 3306, 5432, 6379, 9042, 9200, 11211, 27017];
 
-/// The product whose clients use a port, where it holds data and little else uses that port.
+/// Returns the data store that a well-known port identifies.
 pub fn serving(port: u32) -> Option<&'static Product> {
     if !WELL_KNOWN.contains(&port) {
         return None;
@@ -108,13 +109,13 @@ pub fn serving(port: u32) -> Option<&'static Product> {
 }
 
 impl Known<'_> {
-    /// The major version; none where the tag does not say.
+    /// Returns the major version, or `None` if the tag does not contain one.
     pub fn major(&self) -> Option<u32> {
         version(self.tag?).first().copied()
     }
 
-    /// Where this version keeps its data; none where it keeps none, or where that depends on a
-    /// version that the tag does not name.
+    /// Returns the data directory. Returns `None` if the product has none, or if it depends on a
+    /// version that the tag does not reveal.
     pub fn data(&self) -> Option<&'static str> {
         let paths = self.product.data;
         match paths {
@@ -158,7 +159,7 @@ impl Known<'_> {
         }
     }
 
-    /// Whether the image keeps data that nobody wants to lose.
+    /// Whether the image stores data that must not be lost.
     pub fn is_keeper(&self) -> bool {
         self.is_stateful() || self.product.kind == Kind::Keeper
     }
@@ -174,7 +175,7 @@ mod tests {
     use super::{PRODUCTS, WELL_KNOWN, keeping, known, serving};
 
     #[test]
-    fn folders_say_what_keeps_data_there() {
+    fn data_directories_identify_products() {
         assert_eq!(keeping("/var/lib/mysql").map(|it| it.product.speaks), Some("MySQL"));
         assert!(keeping("/data").is_none());
     }
@@ -191,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn the_place_of_data_depends_on_the_version() {
+    fn the_data_directory_depends_on_the_version() {
         let data = |image| known(image).and_then(|it| it.data());
         assert_eq!(data("postgres:17"), Some("/var/lib/postgresql/data"));
         assert_eq!(data("postgres:18-alpine"), Some("/var/lib/postgresql"));
@@ -214,7 +215,7 @@ mod tests {
         }
         assert_eq!(serving(5432).map(|it| it.speaks), Some("PostgreSQL"));
         assert!(WELL_KNOWN.iter().all(|it| serving(*it).is_some()));
-        // Home Assistant is there as often as ClickHouse.
+        // Home Assistant uses this port as well as ClickHouse, so it identifies neither.
         assert!(serving(8123).is_none());
     }
 }

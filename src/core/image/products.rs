@@ -3,7 +3,7 @@
 
 use crate::image::product::{Kind, Product, Tool};
 
-/// What the other rows leave out.
+/// The default values for the rows of the table.
 const PLAIN: Product = Product {
     names: &[],
     kind: Kind::Other,
@@ -27,7 +27,7 @@ pub(super) const PRODUCTS: &[Product] = &[
         names: &["postgres", "postgis/postgis", "pgvector/pgvector"],
         speaks: "PostgreSQL",
         ports: &[5432],
-        // docker-library/postgres#1259: one folder per major version below the volume.
+        // Since 18, the volume has one directory per major version (docker-library/postgres#1259).
         data: &[(0, "/var/lib/postgresql/data"), (18, "/var/lib/postgresql")],
         curl: Tool::Absent,
         wget: Tool::OnAlpine,
@@ -231,7 +231,7 @@ pub(super) const PRODUCTS: &[Product] = &[
         names: &["bitnami/kafka", "bitnamilegacy/kafka"],
         speaks: "Kafka",
         ports: &[9092],
-        // Its manual mounts the folder above the one for Kafka.
+        // Bitnami's manual mounts the parent of Kafka's directory.
         data: &[(0, "/bitnami")],
         boot: 20,
         ..QUORUM
@@ -379,7 +379,7 @@ pub(super) const PRODUCTS: &[Product] = &[
     },
     Product { names: &["vaultwarden/server"], data: &[(0, "/data")], ..KEEPER },
     Product { names: &["louislam/uptime-kuma"], data: &[(0, "/app/data")], ..KEEPER },
-    // They may keep all that counts in a database.
+    // These can store all important data in an external database, so they are not keepers.
     Product {
         names: &["grafana/grafana", "grafana/grafana-enterprise", "grafana/grafana-oss"],
         data: &[(0, "/var/lib/grafana")],

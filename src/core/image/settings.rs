@@ -1,14 +1,14 @@
-//! Which files of settings and which scripts the images read. Checked on 2026-12-23 against their
-//! Dockerfiles, their start scripts and the manuals of the programs.
+//! The config files and startup scripts that images read. Checked on 2026-12-23 against their
+//! Dockerfiles, entrypoint scripts and manuals.
 
 use crate::image::repository;
 
-/// A file of settings and where an image looks for it.
+/// A config file and the paths at which an image reads it.
 struct Reads {
     images: &'static [&'static str],
-    /// The ends of the paths that are meant to be this file.
+    /// The file names that identify this config file.
     names: &'static [&'static str],
-    /// Where the image looks, none where it reads only a file that its command names.
+    /// The default paths. Empty if the image only reads a file that its command names.
     paths: &'static [&'static str],
 }
 
@@ -41,7 +41,7 @@ const READS: &[Reads] = &[
     },
 ];
 
-/// A directory of settings and the ends of the names that an image reads there.
+/// A config directory and the file name suffixes that an image reads from it.
 struct Directory {
     images: &'static [&'static str],
     path: &'static str,
@@ -62,19 +62,19 @@ const DIRECTORIES: &[Directory] = &[
     },
 ];
 
-/// What to do about a file that an image does not read.
+/// The change that makes an image read a config file that it currently ignores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unread {
-    /// The image looks here.
+    /// The file must be mounted at this path.
     Path(&'static str),
     /// The command has to name the file.
     Command,
-    /// The name has to end so.
+    /// The file name must have this suffix.
     End(&'static str),
 }
 
-/// Why an image does not read a file of settings at a path; none where it does, or where that is not known. The
-/// command may name the file, which the caller looks at.
+/// Returns why an image ignores the config file at `path`, or `None` if it reads it or this is
+/// unknown. The caller must check whether the command names the file.
 pub fn unread(image: &str, path: &str) -> Option<Unread> {
     let image = repository(image);
     let (folder, name) = path.rsplit_once('/')?;
@@ -91,11 +91,12 @@ pub fn unread(image: &str, path: &str) -> Option<Unread> {
     }
 }
 
-/// Where an image runs scripts at its start, but only those with the permission to execute them.
+/// Images that run only executable startup scripts, with the directory and the suffixes of those
+/// scripts.
 const EXECUTED: &[(&[&str], &str, &[&str])] =
     &[(&["nginx", "nginxinc/nginx-unprivileged"], "/docker-entrypoint.d/", &[".sh", ".envsh"])];
 
-/// Whether an image ignores a start script without the permission to execute it.
+/// Whether the image skips the startup script at `path` unless it is executable.
 pub fn wants_executable(image: &str, path: &str) -> bool {
     let image = repository(image);
     EXECUTED.iter().any(|(images, folder, ends)| {
@@ -104,11 +105,11 @@ pub fn wants_executable(image: &str, path: &str) -> bool {
     })
 }
 
-/// Programs that write into their own file of settings.
+/// Images, and the arguments that start a program that rewrites its own config file.
 const WRITERS: &[(&[&str], &[&str])] =
     &[(&["redis", "valkey/valkey"], &["redis-sentinel", "valkey-sentinel", "--sentinel"])];
 
-/// Whether a word of the command starts a program that writes into its file of settings.
+/// Whether the command argument `word` starts a program that rewrites its config file.
 pub fn writes_settings(image: &str, word: &str) -> bool {
     let image = repository(image);
     WRITERS.iter().any(|(images, words)| images.contains(&image) && words.contains(&word))

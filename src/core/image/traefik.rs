@@ -1,5 +1,5 @@
-//! What Traefik reads in labels: every option from version 2 to 3.7. Checked on 2026-12-23 against its
-//! reference of dynamic configuration with labels.
+//! The label options of Traefik 2 to 3.7. Checked on 2026-12-23 against its reference of dynamic
+//! configuration with labels.
 
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -160,7 +160,7 @@ pub fn option_since(label: &str) -> Option<(&'static str, [u32; 2])> {
     Some((option.rsplit('.').next()?, *version))
 }
 
-/// Below this, plugins have options that only they know.
+/// The section of a plugin, below which any option is allowed.
 const PLUGIN: &str = "http.middlewares.*.plugin.*";
 
 /// The words that can follow each section.
@@ -189,8 +189,8 @@ fn tree() -> &'static Tree {
     })
 }
 
-/// Every label that Traefik reads, without the word before its first dot. A `*` is a name that the user
-/// chooses.
+/// Returns every label that Traefik reads, without the `traefik.` prefix. A `*` is a name that the
+/// user chooses.
 pub fn labels() -> impl Iterator<Item = String> {
     OPTIONS.iter().flat_map(|(section, options)| {
         let options = options.split_ascii_whitespace().filter(|it| *it != "*");
@@ -201,14 +201,14 @@ pub fn labels() -> impl Iterator<Item = String> {
 /// An option that Traefik does not have.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Unknown {
-    /// The place of the word in the label.
+    /// The byte range of the unknown word in the label.
     pub range: Range<usize>,
-    /// The words that Traefik knows there; none below an option.
+    /// The words that are valid at this position. Empty if the label should have ended before it.
     pub known: &'static [&'static str],
 }
 
-/// The first word that Traefik does not know in a label in lower case. Labels outside of the sections for
-/// routing are for others.
+/// Returns the first word of a lowercase label that Traefik does not know. Only labels in the
+/// `http`, `tcp` and `udp` sections are checked.
 pub fn unknown_option(label: &str) -> Option<Unknown> {
     let (root, rest) = label.split_once('.')?;
     if !["http.", "tcp.", "udp."].iter().any(|it| rest.starts_with(it)) {

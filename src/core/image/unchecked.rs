@@ -1,7 +1,7 @@
 //! Options and variables that make programs accept any certificate. Checked on 2026-12-23 against the
 //! manuals of the programs.
 
-/// A setting in lower case without its dashes, and the values that turn the check off.
+/// Lowercase setting names without leading dashes, and the values that disable verification.
 const SETTINGS: &[(&str, &[&str])] = &[
     ("git_ssl_no_verify", ON),
     ("gf_auth_generic_oauth_tls_skip_verify_insecure", ON),

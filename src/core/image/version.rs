@@ -1,14 +1,15 @@
-//! The version that a tag names.
+//! Parses the version in an image tag.
 
-/// The numbers that a tag begins with, such as 16 and 3 of `16.3-alpine`, `v2.11` or `pg16.3`; none
-/// where it names no version.
+/// Returns the version numbers at the start of a tag, such as `[16, 3]` for `16.3-alpine` or
+/// `pg16.3`. Empty if the tag has no version.
 pub fn version(tag: &str) -> Vec<u32> {
-    // `timescale/timescaledb:2.14.2-pg16` and `pgvector/pgvector:0.8.0-pg17` run that PostgreSQL.
+    // In tags such as `timescale/timescaledb:2.14.2-pg16`, the PostgreSQL version is the relevant
+    // one.
     let of_server = tag.split('-').find_map(|it| it.strip_prefix("pg"));
     let text = of_server.unwrap_or(tag);
     let text = text.strip_prefix(['v', 'V']).unwrap_or(text);
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-    // `3ab7f` is no version.
+    // A commit hash such as `3ab7f` is not a version.
     if text[end..].starts_with(|c: char| c.is_ascii_alphanumeric()) {
         return Vec::new();
     }
