@@ -117,7 +117,7 @@ fn parts_have_byte_ranges() {
 }
 
 #[test]
-fn some_constraints_no_node_can_meet() {
+fn detects_unsatisfiable_constraints() {
     for text in [
         "node.name==a",
         "node.labels.!=a",

@@ -1,4 +1,4 @@
-//! Variables in a text, such as `${TAG:-latest}`, replaced with Docker's oddities.
+//! Substitutes variables such as `${TAG:-latest}` in a string, including Docker's quirks.
 
 mod scan;
 
@@ -6,49 +6,51 @@ use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
 
-use scan::{Found, Scanner};
+use scan::{DollarSyntax, Scanner};
 
 use crate::value::quote::quote;
 
-/// What becomes of a text, and which variables have a part in it.
+/// The result of interpolating a string, and the variables that it uses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Substitution {
     pub result: Result<String, Error>,
-    /// Every variable, in the order of the text.
+    /// Every use of a variable, in source order.
     pub uses: Vec<VariableUse>,
-    /// What is wrong but goes unsaid, because a later variable makes Docker forget it; nothing
-    /// stands in its place.
+    /// Errors that Docker discards because a later expression succeeds or fails. Each failed
+    /// expression becomes an empty string.
     pub lost: Vec<Error>,
-    /// The result differs from the text. Only then Docker turns it into a number or boolean.
+    /// Whether the result differs from the input. Docker converts a string to a number or boolean
+    /// only if it does.
     pub changed: bool,
-    /// A variable has neither a value nor a default.
+    /// Whether any variable has neither a value nor a default.
     pub unset: bool,
 }
 
-/// One variable in a text.
+/// One use of a variable in a string.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VariableUse {
-    /// What Docker looks up. With two operators in one expression it may not be what one thinks:
-    /// `${V:?a-b}` is variable `V:?a` with the default `b`.
+    /// The name that Docker looks up. It can be surprising if there are two operators: `${V:?a-b}`
+    /// is the variable `V:?a` with the default `b`.
     pub name: String,
     /// The name up to the first operator.
     pub written: String,
-    /// The bytes of the whole expression, from `$` to the end.
+    /// The byte range of the whole expression, including the `$`.
     pub range: Range<usize>,
-    /// The bytes of [`VariableUse::written`].
+    /// The byte range of [`VariableUse::written`].
     pub name_range: Range<usize>,
     pub operator: Option<Operator>,
-    /// What stands after the operator: a default or a message.
+    /// The default or the error message after the operator.
     pub argument: String,
-    /// Whether the expression has braces. Without them an operator reaches to the next `}`.
+    /// Whether the expression has braces. Without them, an operator's argument extends to the next
+    /// `}`.
     pub braced: bool,
-    /// Whether the variable is set, be it to nothing.
+    /// Whether the variable is set, even to an empty string.
     pub set: bool,
-    /// Whether the variable gives no text: unset, or empty where the operator minds that.
+    /// Whether the variable is unset, or is empty and the operator treats empty as unset.
     pub value_missing: bool,
 }
 
-/// What a variable's expression says about the lack of a value.
+/// The operator that handles a variable without a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operator {
     /// `:-`: a default for an unset or empty variable.
@@ -62,11 +64,11 @@ pub enum Operator {
 }
 
 impl Operator {
-    /// In the order in which Docker looks for them in an expression.
+    /// All operators, in the order in which Docker searches an expression for them.
     const ALL: [Self; 4] =
         [Self::DefaultIfEmpty, Self::DefaultIfUnset, Self::RequireNonEmpty, Self::RequireSet];
 
-    /// The operator's characters.
+    /// Returns the operator as it is written, such as `:-`.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::DefaultIfEmpty => ":-",
@@ -77,25 +79,27 @@ impl Operator {
     }
 }
 
-/// Why a text cannot be used.
+/// An interpolation error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Error {
     pub kind: ErrorKind,
-    /// The bytes of the expression at fault.
+    /// The byte range of the failed expression.
     pub range: Range<usize>,
 }
 
-/// What is wrong with an expression.
+/// The kind of an interpolation error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ErrorKind {
-    /// A `$` that neither begins an expression nor is doubled. Docker shows the whole text.
+    /// A `$` that is not escaped and does not start a valid expression. Docker prints the whole
+    /// string.
     Format { text: Arc<str> },
-    /// A variable that must have a value has none.
+    /// A required variable has no value.
     Required { name: String, message: String },
 }
 
 impl Error {
-    /// Docker's words for a value at a path such as `services.web.image`, list items being `[]`.
+    /// Returns Docker's message for the value at `path`, such as `services.web.image`. A list item
+    /// is written as `[]`.
     pub fn message(&self, path: &str) -> String {
         let shown = quote(&self.to_string());
         format!(
@@ -115,7 +119,8 @@ impl fmt::Display for Error {
     }
 }
 
-/// Replaces the variables of a text; `lookup` gives a variable's value if it is set.
+/// Substitutes the variables in `text`. `lookup` returns a variable's value, or `None` if it is
+/// unset.
 pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substitution {
     let mut out = Substitution {
         result: Ok(String::new()),
@@ -125,25 +130,25 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
         unset: false,
     };
     let (mut result, mut copied) = (String::new(), 0);
-    // Docker keeps the outcome of the last expression only; `$$` does not count as one.
+    // Docker keeps only the error of the last expression. `$$` is not an expression.
     let mut error: Option<Error> = None;
     let mut whole: Option<Arc<str>> = None;
     for (range, found) in Scanner::new(text) {
         result.push_str(text.get(copied..range.start).unwrap_or_default());
         copied = range.end;
         let outcome = match found {
-            Found::Dollar => {
+            DollarSyntax::Dollar => {
                 result.push('$');
                 continue;
             }
-            Found::Expression { expression, name_end, braced } => {
+            DollarSyntax::Expression { expression, name_end, braced } => {
                 let (variable, outcome) = evaluate(text, expression, name_end, lookup);
                 let variable = VariableUse { range: range.clone(), braced, ..variable };
                 out.unset |= !variable.set && variable.operator.is_none();
                 out.uses.push(variable);
                 outcome
             }
-            Found::Nothing => {
+            DollarSyntax::Invalid => {
                 let text = whole.get_or_insert_with(|| Arc::from(text)).clone();
                 Err(ErrorKind::Format { text })
             }
@@ -160,7 +165,7 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
     out
 }
 
-/// The value of one expression: the text after `$`, without braces.
+/// Evaluates one expression, whose range excludes the `$` and the braces.
 fn evaluate(
     text: &str,
     expression: Range<usize>,

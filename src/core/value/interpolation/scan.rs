@@ -1,22 +1,22 @@
-//! Where the expressions of a text stand: `$NAME`, `${NAME}`, `$$`, and every other `$`.
+//! Finds each `$NAME`, `${NAME}`, `$$` and stray `$` in a string.
 
 use std::ops::Range;
 
-/// What a `$` begins.
-pub(super) enum Found {
-    /// `$$`, which stands for one.
+/// The syntax that a `$` introduces.
+pub(super) enum DollarSyntax {
+    /// `$$`, an escaped dollar sign.
     Dollar,
-    /// A name with or without an operator, and where the name ends.
+    /// A variable with an optional operator. `name_end` is the offset after its name.
     Expression { expression: Range<usize>, name_end: usize, braced: bool },
-    /// Anything else. Only the `$` itself counts as found.
-    Nothing,
+    /// Invalid syntax. The match covers only the `$`.
+    Invalid,
 }
 
-/// Walks over the `$` of a text, left to right, in linear time.
+/// Iterates over the `$` signs of a string, in linear time.
 pub(super) struct Scanner<'a> {
     text: &'a str,
     at: usize,
-    /// The first `}` at or after some place behind; `None` is not yet looked for.
+    /// The result of the last search for `}`, cached so that scanning stays linear.
     brace: Option<usize>,
 }
 
@@ -29,7 +29,8 @@ impl<'a> Scanner<'a> {
         self.text.get(from..).unwrap_or_default()
     }
 
-    /// A name at `start`, with an operator and all up to the next `}` or the end.
+    /// Parses a name at `start` and its optional operator, whose argument extends to the next `}`
+    /// or the end. Returns the expression's range and the end of the name.
     fn expression(&mut self, start: usize) -> Option<(Range<usize>, usize)> {
         let rest = self.rest(start);
         let length = rest
@@ -46,7 +47,7 @@ impl<'a> Scanner<'a> {
         Some((start..end, name_end))
     }
 
-    /// The next `}` from `from` on, or the end of the text.
+    /// Returns the offset of the first `}` at or after `from`, or the length of the string.
     fn next_brace(&mut self, from: usize) -> usize {
         let known = self.brace.filter(|it| *it >= from);
         let brace = known
@@ -57,24 +58,26 @@ impl<'a> Scanner<'a> {
 }
 
 impl Iterator for Scanner<'_> {
-    type Item = (Range<usize>, Found);
+    type Item = (Range<usize>, DollarSyntax);
 
     fn next(&mut self) -> Option<Self::Item> {
         let start = self.at + self.rest(self.at).find('$')?;
         let after = start + 1;
         let (end, found) = match self.text.as_bytes().get(after) {
-            Some(b'$') => (after + 1, Found::Dollar),
+            Some(b'$') => (after + 1, DollarSyntax::Dollar),
             Some(b'{') => match self.expression(after + 1) {
-                Some((expression, name_end)) if self.rest(expression.end).starts_with('}') => {
-                    (expression.end + 1, Found::Expression { expression, name_end, braced: true })
-                }
-                _ => (after, Found::Nothing),
+                Some((expression, name_end)) if self.rest(expression.end).starts_with('}') => (
+                    expression.end + 1,
+                    DollarSyntax::Expression { expression, name_end, braced: true },
+                ),
+                _ => (after, DollarSyntax::Invalid),
             },
             _ => match self.expression(after) {
-                Some((expression, name_end)) => {
-                    (expression.end, Found::Expression { expression, name_end, braced: false })
-                }
-                None => (after, Found::Nothing),
+                Some((expression, name_end)) => (
+                    expression.end,
+                    DollarSyntax::Expression { expression, name_end, braced: false },
+                ),
+                None => (after, DollarSyntax::Invalid),
             },
         };
         self.at = end;
@@ -82,7 +85,8 @@ impl Iterator for Scanner<'_> {
     }
 }
 
-/// Letters and the underscore; two more letters are what Go takes for `s` and `k` in other case.
+/// Whether `c` can start a name. Go's case-insensitive matching also accepts `ſ` and the Kelvin
+/// sign.
 fn is_letter(c: char) -> bool {
     c.is_ascii_alphabetic() || matches!(c, '_' | '\u{17f}' | '\u{212a}')
 }

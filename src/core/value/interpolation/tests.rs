@@ -1,4 +1,4 @@
-//! Recorded texts and what Docker makes of them.
+//! Compares interpolation with results recorded from Docker.
 
 use super::{Operator, Substitution, substitute};
 
@@ -29,7 +29,7 @@ fn run(text: &str) -> Substitution {
     substitute(text, &lookup)
 }
 
-/// The text, and either the result or what stands between the quotes of Docker's refusal.
+/// Each input with its result, or with the quoted part of Docker's error.
 const RECORDED: &[(&str, Result<&str, &str>)] = &[
     ("$FOO", Ok("foo")),
     ("$$FOO", Ok("$FOO")),
@@ -161,7 +161,7 @@ const RECORDED: &[(&str, Result<&str, &str>)] = &[
 ];
 
 #[test]
-fn recorded_texts_are_replaced_as_by_docker() {
+fn substitution_matches_docker() {
     for (text, expected) in RECORDED {
         let found = run(text);
         let result = found.result.as_ref().map(String::as_str).map_err(ToString::to_string);
@@ -191,15 +191,15 @@ fn a_later_expression_makes_docker_forget_an_error() {
 }
 
 #[test]
-fn every_variable_is_told_with_its_place() {
+fn every_variable_has_a_byte_range() {
     let found = run("é$FOO-x}${UNSET:-d}${EMPTY:?m}$UNSET");
-    let told: Vec<_> = found
+    let uses: Vec<_> = found
         .uses
         .iter()
         .map(|it| (it.name.as_str(), it.range.clone(), it.operator, it.set, it.value_missing))
         .collect();
     assert_eq!(
-        told,
+        uses,
         [
             ("FOO", 2..8, Some(Operator::DefaultIfUnset), true, false),
             ("UNSET", 9..20, Some(Operator::DefaultIfEmpty), false, true),
@@ -228,7 +228,7 @@ fn a_second_operator_takes_part_of_the_name() {
 }
 
 #[test]
-fn long_texts_take_linear_time() {
+fn long_strings_take_linear_time() {
     for piece in ["${A-", "$A-", "$", "${", "$$"] {
         let text = piece.repeat(200_000);
         assert!(run(&text).uses.len() <= 1);
