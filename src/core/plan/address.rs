@@ -1,5 +1,8 @@
-//! Addresses of overlay networks: each task takes one, each service one for itself, each node that
-//! runs a task one for its load balancer. What an update replaces holds two for a while.
+//! Counts the IP addresses that overlay networks need.
+//!
+//! Each task takes one address, each service takes one as its virtual IP, and each node that runs a
+//! task takes one for its load balancer. During an update, an old task and its replacement briefly
+//! hold one each.
 
 use crate::cluster::{Cluster, Network};
 use crate::plan::service::{Service, is_running};
@@ -13,57 +16,58 @@ use std::collections::BTreeSet;
 /// The name of the routing mesh's network.
 pub const INGRESS: &str = "ingress";
 
-/// The addresses of one overlay network.
+/// The address usage of one overlay network.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Addresses {
-    /// The network's real name.
+    /// The network's full name in the swarm.
     pub name: String,
-    /// Places of the attached services in the plan's list.
+    /// The attached services, as indices into the plan's services.
     pub services: Vec<usize>,
-    /// As written, such as `10.5.0.0/24`; none where Swarm chooses it.
+    /// The configured subnet, such as `10.5.0.0/24`, or `None` if Swarm chooses it.
     pub subnet: Option<String>,
-    /// How many there are to give; none where the subnet cannot be read.
+    /// The number of assignable addresses, or `None` if the subnet is invalid.
     pub size: Option<u64>,
-    /// One for each task, pending or not.
+    /// The addresses used by tasks, including pending ones.
     pub tasks: u64,
-    /// One for each service that has a virtual address.
+    /// The addresses used as virtual IPs of services.
     pub services_with_address: u64,
-    /// One for each node that runs a task of the network.
+    /// The addresses used by load balancers: one for each node that runs a task on this network.
     pub nodes: u64,
-    /// How many more are needed while all services of the stack are updated at once.
+    /// The extra addresses needed while all services of the stack are updated concurrently.
     pub surge: u64,
 }
 
 impl Addresses {
-    /// Taken when nothing is updated.
+    /// Returns the number of addresses in use outside of an update.
     pub fn used(&self) -> u64 {
         self.tasks + self.services_with_address + self.nodes
     }
 
-    /// Left when nothing is updated; none where the size is not known.
+    /// Returns the number of free addresses outside of an update, or `None` if the size is unknown.
     pub fn free(&self) -> Option<u64> {
         Some(self.size?.saturating_sub(self.used()))
     }
 
-    /// Whether tasks stay `New` without a word, because there is no address for them.
+    /// Whether the network has too few addresses. Tasks without one stay in the `New` state, with
+    /// no error message.
     pub fn is_exhausted(&self) -> bool {
         self.size.is_some_and(|it| self.used() > it)
     }
 
-    /// Whether an update waits for addresses.
+    /// Whether an update would have to wait for free addresses.
     pub fn is_short_in_update(&self) -> bool {
         self.size.is_some_and(|it| self.used() + self.surge > it)
     }
 }
 
-/// The addresses of every overlay network that a service of the stack is attached to.
+/// Returns the address usage of each overlay network that a service of the stack is attached to.
 pub(super) fn addresses(services: &[Service], specs: &Specs, cluster: &Cluster) -> Vec<Addresses> {
     let stack = services.iter().filter(|it| it.key.is_some());
     let names: BTreeSet<&str> = stack.flat_map(|it| networks(it.spec)).collect();
     names.into_iter().filter_map(|it| network(it, services, specs, cluster)).collect()
 }
 
-/// The same for services as they are scheduled, with nothing settled.
+/// Returns the address usage of the stack's overlay networks from a schedule, without a full plan.
 pub fn addresses_of(schedule: &Schedule, specs: &Specs, cluster: &Cluster) -> Vec<Addresses> {
     let keys: FxHashMap<&str, &str> =
         specs.services.iter().map(|(key, it)| (it.name.as_str(), key.as_str())).collect();
@@ -74,7 +78,7 @@ pub fn addresses_of(schedule: &Schedule, specs: &Specs, cluster: &Cluster) -> Ve
     addresses(&services.collect::<Vec<_>>(), specs, cluster)
 }
 
-/// The networks of a service; the routing mesh is one of them.
+/// Returns the networks of a service, including `ingress` if it publishes through the routing mesh.
 fn networks(spec: &ServiceSpec) -> impl Iterator<Item = &str> {
     let attached = spec.task_template.networks.iter().map(|it| it.target.as_str());
     let endpoint = spec.endpoint_spec.as_ref().filter(|it| it.mode != "dnsrr");
@@ -91,7 +95,7 @@ fn network(
     let found: Option<&Named<Network>> =
         cluster.networks.iter().flatten().find(|it| it.name.value == name);
     let made = specs.networks.get(name);
-    // A network that exists is never changed by a deploy.
+    // A deploy never changes an existing network, so the cluster's settings take precedence.
     let driver = match (found, made) {
         (Some(it), _) => it.driver.value.as_str(),
         (None, Some(it)) => it.driver.as_str(),

@@ -1,25 +1,25 @@
-//! What a plan assumes of containers: how long they take to start and to stop.
+//! Assumed durations for pulling, starting and stopping containers.
 
 use crate::rollout::Behaviour;
 use crate::swarm::images;
 use crate::swarm::spec::{HealthConfig, PortConfig, ServiceSpec};
 
-/// What nobody knows before, in milliseconds.
+/// Durations that cannot be derived from the stack file, in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Assumptions {
-    /// To pull an image.
+    /// The time to pull an image.
     pub pull: u64,
-    /// From a container's start until it can do its work.
+    /// The time from starting a container until it is ready.
     pub start: u64,
-    /// From the signal until a container is gone. Docker sends it [`WITHDRAWAL`] after it was told
-    /// to, where the task is in a network.
+    /// The time from the stop signal until the container exits. For a task on a network, Docker
+    /// first waits for [`WITHDRAWAL`] before it sends the signal.
     pub stop: u64,
-    /// From the time a job's container can do its work until it has ended.
+    /// The time from when a job's container is ready until it exits.
     pub work: u64,
 }
 
-/// How long a node lets others hear that a task goes before it signals its container, in
-/// milliseconds: fixed in Docker.
+/// The time that Docker waits between withdrawing a task from its networks and signaling its
+/// container, in milliseconds. It is not configurable.
 pub const WITHDRAWAL: u64 = 2_000;
 
 impl Default for Assumptions {
@@ -28,7 +28,7 @@ impl Default for Assumptions {
     }
 }
 
-/// How long a container of the service takes where all goes well.
+/// Returns the timing of a container of this service that does not fail.
 pub fn usual(spec: &ServiceSpec, it: Assumptions) -> Behaviour {
     let container = &spec.task_template.container_spec;
     let grace = container.stop_grace_period.map_or(10_000, |it| (it / 1_000_000).max(0) as u64);
@@ -37,14 +37,15 @@ pub fn usual(spec: &ServiceSpec, it: Assumptions) -> Behaviour {
     Behaviour { prepare: it.pull, start, stop: wait + it.stop.min(grace), fault: None }
 }
 
-/// Whether its tasks answer in a network that Docker looks after.
+/// Whether the service's tasks are attached to a Swarm network, including `ingress`.
 fn is_in_network(spec: &ServiceSpec) -> bool {
     let ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports);
     spec.task_template.networks.iter().any(|it| it.target != "bridge")
         || ports.into_iter().any(PortConfig::is_ingress)
 }
 
-/// A container with a health check runs once a check went well; the first comes after an interval.
+/// Returns the milliseconds until a container that is ready after `start` passes its first health
+/// check. Checks run only at the end of each interval, so the time is rounded up.
 fn healthy(check: &HealthConfig, start: u64) -> u64 {
     if check.test.first().is_some_and(|it| it == "NONE") {
         return start;

@@ -1,40 +1,40 @@
-//! How many more replicas of a service fit, and what runs out first.
+//! Computes how many more replicas of a service fit, and which resource runs out first.
 
 use crate::plan::Addresses;
 use crate::plan::service::Service;
 use crate::scheduler::{Demand, NodeState, Room, Schedule};
 use crate::swarm::spec::Mode;
 
-/// The room that a service has to grow.
+/// The capacity for scaling a service up.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Capacity {
-    /// The service's place in the plan's list.
+    /// An index into the plan's services.
     pub service: usize,
-    /// How many more replicas fit; none where nothing sets a limit.
+    /// The number of additional replicas that fit, or `None` if there is no limit.
     pub more: Option<u64>,
-    /// What runs out, and on how many nodes first; the most frequent first.
+    /// Each limit with the number of nodes that reach it first, sorted by descending count.
     pub limits: Vec<(Limit, usize)>,
 }
 
-/// What replicas need and nodes run out of.
+/// A resource or setting that limits the number of replicas.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Limit {
     Cpus,
     Memory,
-    /// A kind of resource, such as `GPU`.
+    /// A generic resource, such as `GPU`.
     Generic(String),
-    /// A port of the nodes.
+    /// A port that is published in host mode.
     HostPort(u32),
     MaxReplicas,
-    /// A volume that one task or node may use.
+    /// A cluster volume that only one task or node can use.
     Volume,
-    /// A network has no more addresses.
+    /// The addresses of the named network.
     Addresses(String),
-    /// No node may run the service.
+    /// No node is eligible for the service.
     NoNode,
 }
 
-/// The room of every replicated service of the stack.
+/// Returns the capacity of each replicated service of the stack.
 pub(super) fn capacities(
     services: &[Service],
     schedule: &Schedule,
@@ -65,7 +65,7 @@ fn capacity(
     };
     for Room { node, own_tasks, is_free } in schedule.candidates(scheduled) {
         let state = &schedule.state.nodes[node as usize];
-        match tightest(&scheduled.demand, state, own_tasks.into()) {
+        match tightest_limit(&scheduled.demand, state, own_tasks.into()) {
             Some((room, limit)) => {
                 let room = if is_free { room } else { 0 };
                 more = more.map(|it| it.saturating_add(room));
@@ -96,8 +96,9 @@ fn capacity(
     Some(Capacity { service: index, more, limits })
 }
 
-/// What runs out first on one node, and after how many more tasks; none where nothing does.
-fn tightest(demand: &Demand, node: &NodeState, own: u64) -> Option<(u64, Limit)> {
+/// Returns how many more tasks fit on a node that runs `own` of them, and the limit that they reach
+/// first. Returns `None` if there is no limit.
+fn tightest_limit(demand: &Demand, node: &NodeState, own: u64) -> Option<(u64, Limit)> {
     let mut least: Option<(u64, Limit)> = None;
     let mut take = |room: u64, limit: Limit| {
         if least.as_ref().is_none_or(|it| (room, &limit) < (it.0, &it.1)) {

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::plan::{Outcome, Plan, effort, settle};
+use crate::plan::{Outcome, Plan, budget, place};
 use crate::scheduler::{Choice, Next, Options, Standing};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
@@ -28,13 +28,13 @@ impl Plan<'_> {
         if competing.len() < 2 {
             return Vec::new();
         }
-        let settled = settle::after(&self.services, self.cluster, &BTreeMap::new());
+        let settled = place::settled_cluster(&self.services, self.cluster, &BTreeMap::new());
         let specs: Vec<&ServiceSpec> = self.services.iter().map(|it| it.spec).collect();
         let options = Options::of(&Specs::default(), self.cluster);
         let mut lost = failure.nodes.clone();
         lost.sort_unstable();
         lost.dedup();
-        let size = effort::size(&settled, &self.services);
+        let size = budget::size(&settled, &self.services);
         let random_orders = (MAX_WORK / size.max(1)).min(MAX_ORDERS);
         let mut ranges: BTreeMap<usize, (usize, usize)> = BTreeMap::new();
         for (choice, rounds) in

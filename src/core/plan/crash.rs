@@ -1,4 +1,4 @@
-//! What happens when the new version of a service crashes.
+//! Simulates an update whose new version crashes.
 
 use crate::cluster::TaskState;
 use crate::plan::service::Service;
@@ -8,39 +8,39 @@ use crate::sentence::Sentence;
 use crate::swarm::spec::ServiceSpec;
 use std::rc::Rc;
 
-/// How an update ends whose tasks crash.
+/// The result of an update whose new tasks crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Crash {
     pub state: UpdateState,
-    /// Swarm's words.
+    /// Swarm's status message for the update.
     #[deprecated(note = "see `Crash::message`")]
     pub message: String,
     pub min_running: u64,
-    /// Tasks of the version before that run in the end.
+    /// The number of tasks of the previous version that are running at the end.
     pub old_running: u64,
 }
 
 #[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Crash {
-    /// Swarm's words.
+    /// Returns Swarm's status message for the update.
     pub fn message(&self) -> &Sentence {
         Sentence::of(&self.message)
     }
 }
 
-/// What the new version's crashes lead to. Swarm may start a task again before it rolls the service
-/// back or after it; the worse of the two is told.
+/// Simulates the crashing update. With `failure_action: rollback`, Swarm can restart a failed task
+/// before or after it begins the rollback, so this tries both and reports the lower availability.
 pub(super) fn crash(
     old: &[&ServiceSpec],
     service: &Service,
-    play: impl Fn(Choice) -> Timeline,
+    simulate: impl Fn(Choice) -> Timeline,
 ) -> Crash {
-    let usual = crashed(old, service, &play(Choice::ByName));
+    let usual = crashed(old, service, &simulate(Choice::ByName));
     let config = service.spec.update_config.as_ref();
     if config.is_none_or(|it| it.failure_action != "rollback") {
         return usual;
     }
-    let other = crashed(old, service, &play(Choice::Reverse));
+    let other = crashed(old, service, &simulate(Choice::Reverse));
     let min_running = usual.min_running.min(other.min_running);
     Crash { min_running, ..usual }
 }
@@ -61,7 +61,8 @@ fn crashed(old: &[&ServiceSpec], service: &Service, timeline: &Timeline) -> Cras
     }
 }
 
-/// The containers where those of an image, which a service is to have, end with an error after a second.
+/// Makes the containers of `image` fail after one second. Their other timings are those of
+/// `service`.
 pub(super) fn crashing(mut containers: Containers, service: &str, image: &str) -> Containers {
     let fault = Fault { kind: FaultKind::Crash, after: 1_000, first: None };
     let usual = containers.of(service, "");

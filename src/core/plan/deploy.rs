@@ -1,271 +1,303 @@
-//! A deploy over services that run: each is updated as its own settings say, all at the same time.
-//! Where their tasks are in the end depends on the way there, so it is played through.
+//! Simulates a deploy that replaces running tasks.
+//!
+//! A single pass of the scheduler is enough for new tasks, but not for replacements. All services
+//! are updated concurrently, each with its own `update_config`, so the node that a replacement gets
+//! depends on which old tasks still hold their resources at that moment. This module therefore
+//! runs the whole deploy through [`rollout`] and reads the final tasks from the timeline.
 
-use crate::cluster::{Cluster, Service as Running, TaskState};
+use crate::cluster::{self, Cluster, TaskState};
 use crate::plan::assumptions::{Assumptions, usual};
-use crate::plan::before::Before;
-use crate::plan::older;
+use crate::plan::existing::{self, ExistingService};
 use crate::plan::service::{Service, is_pending, is_running};
 use crate::rollout::{self, Containers, Course, Effect, Left, Place, Scenario, Timeline};
 use crate::scheduler::{Choice, Fate, Options, Task};
-use crate::source::Named;
-use crate::swarm::spec::ServiceSpec;
+use crate::swarm::spec::{Mode, ServiceSpec};
 use crate::value::constraint;
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
 
-/// The services of a stack that run already, by name.
-pub(super) type Befores = BTreeMap<String, Before>;
+/// The maximum number of nodes and tasks for which a rollout is simulated.
+const MAX_SIMULATED_SIZE: usize = 20_000;
+/// The number of nodes and tasks that all random orders together may visit.
+const RANDOM_ORDER_BUDGET: usize = 20_000;
+/// The maximum number of random orders to simulate.
+const MAX_RANDOM_ORDERS: usize = 12;
 
-/// The most nodes and tasks for which a deploy is played through.
-const MOST: usize = 20_000;
+/// The deployed services that are already running, by name.
+pub(super) type ExistingServices = BTreeMap<String, ExistingService>;
 
-/// What runs of the services, where the inventory knows it.
-pub(super) fn befores(wanted: &[&ServiceSpec], cluster: &Cluster) -> Befores {
+/// Compares each of the `wanted` specs with the running service of the same name.
+///
+/// The result is empty if the cluster's tasks are unknown, because there is then nothing to replace.
+pub(super) fn existing_services(wanted: &[&ServiceSpec], cluster: &Cluster) -> ExistingServices {
+    let mut services = ExistingServices::new();
     if cluster.tasks.is_none() {
-        return Befores::new();
+        return services;
     }
     let wanted: FxHashMap<&str, &ServiceSpec> =
-        wanted.iter().map(|it| (it.name.as_str(), *it)).collect();
-    let running = cluster.services.iter().flatten();
-    let pairs = running.filter_map(|it| Some((it, *wanted.get(it.name.value.as_str())?)));
-    let before = |it: &Named<Running>, new: &ServiceSpec| Before {
-        older: older::of(&new.name, cluster, new),
-        ..Before::of(&it.value, new)
-    };
-    pairs.map(|(it, new)| (new.name.clone(), before(it, new))).collect()
+        wanted.iter().map(|spec| (spec.name.as_str(), *spec)).collect();
+    for running in cluster.services.iter().flatten() {
+        let Some(new) = wanted.get(running.name.value.as_str()) else { continue };
+        let outdated = existing::outdated_tasks(&new.name, cluster, new);
+        let service = ExistingService { outdated, ..ExistingService::new(&running.value, new) };
+        services.insert(new.name.clone(), service);
+    }
+    services
 }
 
-/// Swarm's words where it refuses what a deploy changes of a service that the inventory lists.
+/// Returns Swarm's error message if it would refuse to update a running service to `wanted`.
 pub fn refusal(wanted: &ServiceSpec, cluster: &Cluster) -> Option<&'static str> {
-    befores(&[wanted], cluster).remove(&wanted.name)?.refused
+    existing_services(&[wanted], cluster).remove(&wanted.name)?.refused
 }
 
-/// Whether the deploy replaces any task, and is small enough to be played through.
-pub(super) fn is_played(befores: &Befores, wanted: &[&ServiceSpec], cluster: &Cluster) -> bool {
-    let count = |it: &crate::cluster::Task| usize::try_from(it.count).unwrap_or(usize::MAX);
-    let tasks = cluster.tasks.iter().flatten().map(count).fold(0, usize::saturating_add);
-    let size = tasks.saturating_add(cluster.nodes.len()).saturating_add(wanted_tasks(wanted));
-    size <= MOST && wanted.iter().any(|it| replaces(befores, it, cluster))
+/// Returns how many random orders to simulate for `size` nodes and tasks.
+pub(super) fn random_order_count(size: usize) -> usize {
+    (RANDOM_ORDER_BUDGET / size.max(1)).min(MAX_RANDOM_ORDERS)
 }
 
-fn wanted_tasks(wanted: &[&ServiceSpec]) -> usize {
-    let replicas = |it: &&ServiceSpec| match &it.mode {
-        crate::swarm::spec::Mode::Replicated(it) => it.replicas.unwrap_or(1) as usize,
-        _ => 0,
-    };
-    wanted.iter().map(replicas).fold(0, usize::saturating_add)
-}
-
-/// Whether tasks that run do not stay.
-fn replaces(befores: &Befores, spec: &ServiceSpec, cluster: &Cluster) -> bool {
-    let Some(before) = befores.get(&spec.name).filter(|it| it.refused.is_none()) else {
-        return false;
-    };
-    let own = cluster.tasks.iter().flatten().filter(|it| it.service.value == spec.name);
-    let mut own = own.filter(|it| it.state <= TaskState::Running);
-    if before.older.iter().any(|it| it.replaced() > 0) {
-        return true;
-    }
-    match before.effect {
-        // Every deploy runs a job again.
-        _ if spec.mode.is_job() => own.next().is_some(),
-        Effect::Keep => false,
-        Effect::Replace => own.next().is_some(),
-        Effect::KeepWhereAllowed => {
-            let placement = spec.task_template.placement.as_ref();
-            let texts = placement.map_or(&[][..], |it| &it.constraints);
-            let parsed: Result<Vec<_>, _> = texts.iter().map(|it| constraint::read(it)).collect();
-            let parsed = parsed.unwrap_or_default();
-            own.filter_map(|it| cluster.nodes.get(it.node_index?)).any(|node| {
-                let facts = node.facts();
-                !parsed.iter().all(|it| it.matches(&facts))
-            })
-        }
-    }
-}
-
-/// Whether the service has to be updated for its tasks to be what they are to be.
-fn is_updated(before: &Before, spec: &ServiceSpec) -> bool {
-    let is_changed = before.is_touched() || spec.mode.is_job();
-    before.refused.is_none() && is_changed
-}
-
-/// Everything that a deploy is played with.
+/// The input of a simulated deploy.
 pub(super) struct Deploy<'d> {
+    /// The specs that the deploy sends.
     pub(super) wanted: &'d [&'d ServiceSpec],
-    pub(super) befores: &'d Befores,
+    pub(super) existing: &'d ExistingServices,
+    /// The cluster before the deploy.
     pub(super) cluster: &'d Cluster,
     pub(super) options: &'d Options,
     pub(super) assumptions: Assumptions,
 }
 
 impl Deploy<'_> {
-    /// Notes which services may as well end up otherwise: slots, services and equal nodes come in
-    /// random order. Gives the courses that were tried.
-    pub(super) fn vary(&self, services: &mut [Service], size: usize) -> Vec<Timeline> {
-        let lots = lots(size).max(2);
+    /// Whether the deploy replaces a task and is small enough to simulate.
+    pub(super) fn should_simulate(&self) -> bool {
+        self.size() <= MAX_SIMULATED_SIZE && self.wanted.iter().any(|it| self.replaces_tasks(it))
+    }
+
+    /// Returns the number of nodes, existing tasks and requested replicas.
+    fn size(&self) -> usize {
+        let count = |task: &cluster::Task| usize::try_from(task.count).unwrap_or(usize::MAX);
+        let tasks = self.cluster.tasks.iter().flatten().map(count);
+        let replicas = self.wanted.iter().map(|spec| match &spec.mode {
+            Mode::Replicated(mode) => mode.replicas.unwrap_or(1) as usize,
+            _ => 0,
+        });
+        tasks.chain(replicas).fold(self.cluster.nodes.len(), usize::saturating_add)
+    }
+
+    /// Whether deploying `spec` replaces at least one task that has not ended.
+    fn replaces_tasks(&self, spec: &ServiceSpec) -> bool {
+        let Some(service) = self.existing.get(&spec.name).filter(|it| it.refused.is_none()) else {
+            return false;
+        };
+        if service.outdated.iter().any(|tasks| tasks.replaced() > 0) {
+            return true;
+        }
+        let mut tasks = (self.cluster.tasks.iter().flatten())
+            .filter(|task| task.service.value == spec.name && task.state <= TaskState::Running);
+        match service.effect {
+            // Every deploy runs a job again, even if its spec is unchanged.
+            _ if spec.mode.is_job() => tasks.next().is_some(),
+            Effect::Keep => false,
+            Effect::Replace => tasks.next().is_some(),
+            // Only the placement changed, so a task is replaced only if its node no longer matches.
+            Effect::KeepWhereAllowed => {
+                let placements = spec.task_template.placement.iter();
+                let expressions = placements.flat_map(|placement| &placement.constraints);
+                let constraints: Result<Vec<_>, _> =
+                    expressions.map(|text| constraint::read(text)).collect();
+                let constraints = constraints.unwrap_or_default();
+                tasks.filter_map(|task| self.cluster.nodes.get(task.node_index?)).any(|node| {
+                    let facts = node.facts();
+                    !constraints.iter().all(|constraint| constraint.matches(&facts))
+                })
+            }
+        }
+    }
+
+    /// Simulates the deploy in random orders and returns their timelines. `size` is the number of
+    /// nodes and tasks.
+    ///
+    /// Swarm handles services, slots and equally good nodes in random order. Each service that ends
+    /// with a different distribution than it has in `services` gets `varies` set. The orders are
+    /// only a sample: a set flag is certain, but an unset one proves nothing.
+    pub(super) fn simulate_random_orders(
+        &self,
+        services: &mut [Service],
+        size: usize,
+    ) -> Vec<Timeline> {
         let containers = self.containers();
-        let places: Vec<_> = services.iter().map(places).collect();
-        let mut other = services.to_vec();
-        let play = |lot| self.play(None, &containers, Choice::random(lot as u64));
-        let timelines: Vec<_> = (0..lots).map(play).collect();
+        let timelines: Vec<Timeline> = (0..random_order_count(size).max(2))
+            .map(|seed| self.simulate(None, &containers, Choice::random(seed as u64)))
+            .collect();
+        let planned: Vec<_> = services.iter().map(tasks_per_node).collect();
+        let mut alternatives = services.to_vec();
         for timeline in &timelines {
-            take_over(&mut other, timeline, self.cluster);
-            for ((service, other), before) in services.iter_mut().zip(&other).zip(&places) {
-                service.varies |= self::places(other) != *before;
+            apply_timeline(&mut alternatives, timeline, self.cluster);
+            for (index, service) in services.iter_mut().enumerate() {
+                service.varies |= tasks_per_node(&alternatives[index]) != planned[index];
             }
         }
         timelines
     }
 
-    /// Plays the deploy through, in one of the orders that Swarm may take. One service may have another
-    /// spec than it is to have.
-    pub(super) fn play(
+    /// Simulates the deploy in the order that `choice` selects. If `substitute` is given, it is
+    /// deployed instead of the wanted spec with the same name.
+    pub(super) fn simulate(
         &self,
-        other: Option<&ServiceSpec>,
+        substitute: Option<&ServiceSpec>,
         containers: &Containers,
         choice: Choice,
     ) -> Timeline {
-        let all = self.wanted.iter().copied();
-        let all: BTreeMap<&str, &ServiceSpec> = all
-            .map(|it| other.filter(|other| other.name == it.name).unwrap_or(it))
-            .map(|it| (it.name.as_str(), it))
+        let targets: BTreeMap<&str, &ServiceSpec> = (self.wanted.iter().copied())
+            .map(|spec| substitute.filter(|other| other.name == spec.name).unwrap_or(spec))
+            .map(|spec| (spec.name.as_str(), spec))
             .collect();
-        let wanted: Vec<&ServiceSpec> = (all.values().copied())
-            .filter(|it| self.befores.get(&it.name).is_none_or(|before| is_updated(before, it)))
+        let created_or_updated: Vec<&ServiceSpec> = (targets.values().copied())
+            .filter(|spec| self.existing.get(&spec.name).is_none_or(|it| needs_update(it, spec)))
             .collect();
-        let running = self.cluster.services.iter().flatten();
-        let running = running.map(|it| match self.befores.get(&it.name.value) {
-            Some(before) if before.refused.is_some() => &it.value.spec,
-            Some(before) if is_updated(before, all[it.name.value.as_str()]) => &before.spec,
-            // What changes no task is as it is to be from the start.
-            Some(_) => all[it.name.value.as_str()],
-            None => &it.value.spec,
+
+        let services = || self.cluster.services.iter().flatten();
+        let initial_specs = services().map(|running| {
+            let name = running.name.value.as_str();
+            match self.existing.get(name).filter(|service| service.refused.is_none()) {
+                Some(service) if needs_update(service, targets[name]) => &service.spec,
+                // The change replaces no task, so the new spec can apply from the start.
+                Some(_) => targets[name],
+                None => &running.value.spec,
+            }
         });
-        // Tasks of a service that nobody described are as they are to be.
-        let described: FxHashSet<&str> =
-            self.cluster.services.iter().flatten().map(|it| it.name.value.as_str()).collect();
-        let listed: FxHashSet<&str> =
-            self.cluster.tasks.iter().flatten().map(|it| it.service.value.as_str()).collect();
-        let assumed = wanted.iter().copied().filter(|it| {
-            !described.contains(it.name.as_str()) && listed.contains(it.name.as_str())
+        // An inventory can list tasks without their service. Assume that they are up to date.
+        let described: FxHashSet<&str> = services().map(|it| it.name.value.as_str()).collect();
+        let with_tasks: FxHashSet<&str> =
+            self.cluster.tasks.iter().flatten().map(|task| task.service.value.as_str()).collect();
+        let assumed_specs = created_or_updated.iter().copied().filter(|spec| {
+            !described.contains(spec.name.as_str()) && with_tasks.contains(spec.name.as_str())
         });
-        let running = running.chain(assumed).collect();
-        let networks = &self.options.networks;
-        let scenario =
-            Scenario::of_deploy(self.cluster, running, &wanted, networks, containers.clone());
-        let touched = self.befores.values().filter(|it| it.is_touched());
-        let older = touched.flat_map(|it| &it.older);
-        let older: Vec<_> = older.flat_map(|it| it.starts(&scenario, self.cluster)).collect();
-        rollout::play_on(&scenario, &older, choice)
+
+        let scenario = Scenario::of_deploy(
+            self.cluster,
+            initial_specs.chain(assumed_specs).collect(),
+            &created_or_updated,
+            &self.options.networks,
+            containers.clone(),
+        );
+        let outdated: Vec<_> = (self.existing.values())
+            .filter(|service| service.may_replace_tasks())
+            .flat_map(|service| &service.outdated)
+            .flat_map(|tasks| tasks.in_scenario(&scenario, self.cluster))
+            .collect();
+        rollout::play_on(&scenario, &outdated, choice)
     }
 
-    /// How long the containers of every service take.
+    /// Returns the assumed timing of each service's containers.
     pub(super) fn containers(&self) -> Containers {
-        let times = |it: &&ServiceSpec| (it.name.clone(), usual(it, self.assumptions));
-        let services = self.wanted.iter().map(times).collect();
-        Containers { services, ..Containers::default() }
+        let timing = |spec: &&ServiceSpec| (spec.name.clone(), usual(spec, self.assumptions));
+        Containers { services: self.wanted.iter().map(timing).collect(), ..Containers::default() }
     }
 }
 
-/// How many nodes and tasks are looked at in all to find other courses.
-const WORK: usize = 20_000;
-/// The most other courses.
-const MOST_LOTS: usize = 12;
-
-/// How many other courses there is time for, with so many nodes and tasks.
-pub(super) fn lots(size: usize) -> usize {
-    (WORK / size.max(1)).min(MOST_LOTS)
+/// Whether Swarm accepts `spec` and starts an update or, for a job, another run.
+fn needs_update(service: &ExistingService, spec: &ServiceSpec) -> bool {
+    service.refused.is_none() && (service.may_replace_tasks() || spec.mode.is_job())
 }
 
-/// How many tasks of a service each node has in the end; those that wait have none.
-fn places(service: &Service) -> BTreeMap<Option<u32>, usize> {
+/// Counts the running tasks of a service on each node, and its pending tasks under `None`.
+///
+/// Slots are interchangeable, so two placements with the same counts are equivalent.
+fn tasks_per_node(service: &Service) -> BTreeMap<Option<u32>, usize> {
     let mut counts: BTreeMap<Option<u32>, usize> = BTreeMap::new();
-    for it in service.tasks.iter().filter(|it| is_running(it) || is_pending(it)) {
-        *counts.entry(it.node.filter(|_| is_running(it))).or_default() += 1;
+    for task in service.tasks.iter().filter(|task| is_running(task) || is_pending(task)) {
+        *counts.entry(task.node.filter(|_| is_running(task))).or_default() += 1;
     }
     counts
 }
 
-/// Gives the services the tasks that they have when the deploy has been played through.
-pub(super) fn take_over(services: &mut [Service], timeline: &Timeline, cluster: &Cluster) {
-    let starts = starts(timeline);
-    // The first of a name counts.
-    let courses = timeline.services.iter().enumerate().rev();
-    let courses: FxHashMap<&str, (u32, &Course)> =
-        courses.map(|(at, it)| (it.service.as_str(), (at as u32, it))).collect();
+/// Replaces the tasks of each service with those that it has at the end of `timeline`.
+pub(super) fn apply_timeline(services: &mut [Service], timeline: &Timeline, cluster: &Cluster) {
+    let initial_tasks = initial_tasks(timeline);
+    // Reversed, so that the first of several services with the same name wins.
+    let summaries: FxHashMap<&str, (u32, &Course)> = (timeline.services.iter().enumerate().rev())
+        .map(|(index, summary)| (summary.service.as_str(), (index as u32, summary)))
+        .collect();
     for service in services {
-        let Some((at, course)) = courses.get(service.name) else { continue };
-        let before = starts.get(at).map_or(&[][..], Vec::as_slice);
-        service.tasks = tasks(course, timeline, before, cluster);
-        let message = course.left.iter().find(|it| is_waiting(it) && it.node.is_none());
-        service.say(message.map(Left::sentence));
+        let Some((index, summary)) = summaries.get(service.name) else { continue };
+        let initial = initial_tasks.get(index).map_or(&[][..], Vec::as_slice);
+        service.tasks = final_tasks(summary, timeline, initial, cluster);
+        let unbound = summary.left.iter().find(|task| is_unassigned(task) && task.node.is_none());
+        service.set_message(unbound.map(Left::sentence));
         if let Some(change) = &mut service.change {
             change.replaced = service.tasks.iter().filter(|it| it.fate == Fate::Replaced).count();
         }
     }
 }
 
-/// A task at the start.
-struct Old {
-    task: u32,
+/// A task that existed before the deploy.
+struct InitialTask {
+    /// An index into [`Timeline::tasks`].
+    index: u32,
     node: u32,
     state: TaskState,
 }
 
-/// The tasks at the start, by service.
-fn starts(timeline: &Timeline) -> BTreeMap<u32, Vec<Old>> {
-    let mut starts: BTreeMap<u32, Vec<Old>> = BTreeMap::new();
-    for (task, (name, &(node, state))) in (0..).zip(timeline.tasks.iter().zip(&timeline.starts)) {
-        starts.entry(name.service).or_default().push(Old { task, node, state });
+/// Returns the tasks that existed before the deploy, by index into [`Timeline::services`].
+fn initial_tasks(timeline: &Timeline) -> BTreeMap<u32, Vec<InitialTask>> {
+    let mut by_service: BTreeMap<u32, Vec<InitialTask>> = BTreeMap::new();
+    for (index, (name, &(node, state))) in (0..).zip(timeline.tasks.iter().zip(&timeline.starts)) {
+        by_service.entry(name.service).or_default().push(InitialTask { index, node, state });
     }
-    starts
+    by_service
 }
 
-fn is_waiting(it: &Left) -> bool {
-    it.state < TaskState::Assigned
+fn is_unassigned(task: &Left) -> bool {
+    task.state < TaskState::Assigned
 }
 
-fn tasks(course: &Course, timeline: &Timeline, before: &[Old], cluster: &Cluster) -> Vec<Task> {
-    let slot = |place: Place| match place {
-        Place::Slot(slot) => Some(slot),
-        Place::Node(_) => None,
-    };
-    let of = |place, node, fate| Task {
-        slot: slot(place),
-        node,
-        fate,
-        ties: 0,
-        resources: Box::default(),
+/// Returns the tasks of one service with their fates, sorted by slot and then by node.
+///
+/// Only the two ends of the timeline matter: a task that was both created and stopped during the
+/// deploy is omitted.
+fn final_tasks(
+    summary: &Course,
+    timeline: &Timeline,
+    initial: &[InitialTask],
+    cluster: &Cluster,
+) -> Vec<Task> {
+    let new_task = |place, node, fate| {
+        let slot = match place {
+            Place::Slot(slot) => Some(slot),
+            Place::Node(_) => None,
+        };
+        Task { slot, node, fate, ties: 0, resources: Box::default() }
     };
     let mut tasks = Vec::new();
-    let mut taken = FxHashSet::default();
-    let mut stays = FxHashSet::default();
-    for it in course.left.iter().filter(|it| it.state <= TaskState::Running) {
-        taken.insert(it.place);
-        let fate = if is_waiting(it) {
-            // The words of those that may go anywhere are the same for all of them.
-            let own = it.node.map(|_| String::from(it.sentence()).into());
-            Fate::Pending(own)
-        } else if (it.task as usize) < timeline.starts.len() {
-            stays.insert(it.task);
+    let mut occupied = FxHashSet::default();
+    let mut kept = FxHashSet::default();
+    for task in summary.left.iter().filter(|task| task.state <= TaskState::Running) {
+        occupied.insert(task.place);
+        let fate = if is_unassigned(task) {
+            // Tasks that are not bound to a node share the message of their service.
+            Fate::Pending(task.node.map(|_| String::from(task.sentence()).into()))
+        } else if (task.task as usize) < timeline.starts.len() {
+            // The timeline lists the initial tasks first, so this is one of them.
+            kept.insert(task.task);
             Fate::Kept
         } else {
             Fate::Placed
         };
-        tasks.push(of(it.place, it.node, fate));
+        tasks.push(new_task(task.place, task.node, fate));
     }
-    for it in before.iter().filter(|it| !stays.contains(&it.task)) {
-        let place = timeline.tasks[it.task as usize].place;
-        let fate = match () {
-            () if it.state > TaskState::Running => Fate::Ended,
-            () if cluster.nodes[it.node as usize].is_lost() => Fate::Leaving,
-            () if taken.contains(&place) => Fate::Replaced,
-            () => Fate::Removed,
+    for task in initial.iter().filter(|task| !kept.contains(&task.index)) {
+        let place = timeline.tasks[task.index as usize].place;
+        let fate = if task.state > TaskState::Running {
+            Fate::Ended
+        } else if cluster.nodes[task.node as usize].is_lost() {
+            Fate::Leaving
+        } else if occupied.contains(&place) {
+            Fate::Replaced
+        } else {
+            Fate::Removed
         };
-        tasks.push(of(place, Some(it.node), fate));
+        tasks.push(new_task(place, Some(task.node), fate));
     }
-    tasks.sort_by_key(|it| (it.slot, it.node));
+    tasks.sort_by_key(|task| (task.slot, task.node));
     tasks
 }

@@ -1,51 +1,53 @@
-//! What a changed field does to running tasks: a table to be checked against SwarmKit's
-//! `manager/orchestrator/task.go` (what makes a task dirty) and `manager/controlapi` (what is
-//! refused). The longest row that a field begins with holds.
+//! Tables that give the effect of changing each field of a spec.
+//!
+//! They follow SwarmKit's `manager/orchestrator/task.go`, which decides whether a task is replaced,
+//! and `manager/controlapi`, which rejects updates. The row with the longest matching prefix
+//! applies.
 
 use serde_json::{Map, Value};
 
 use crate::plan::diff::Keyed;
 
-/// What becomes of a change.
+/// The effect of changing a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// It holds at once, and no task notices.
+    /// The change applies immediately and does not affect tasks.
     InPlace,
-    /// Tasks come or go; the others stay.
+    /// Tasks are added or removed. The others keep running.
     Scale,
-    /// Tasks stay where the node meets the new constraints, if nothing else of the task changes.
+    /// A task is kept if its node meets the new constraints and nothing else in it changes.
     WhereAllowed,
     /// Every task is replaced.
     Restart,
-    /// The manager refuses the update.
+    /// The manager rejects the update.
     Refused,
-    /// Docker does not send it, or the manager does not look at it.
+    /// Docker does not send the change, or the manager ignores it.
     Ignored,
 }
 
-/// How a value is written in a stack file.
+/// The unit of a value in a spec, which determines how it is displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// As it is.
+    /// A value that needs no conversion.
     Plain,
     /// Nanoseconds.
     Duration,
     /// Bytes.
     Bytes,
-    /// Billionths of a processor.
+    /// Billionths of a CPU.
     Cpus,
     /// Permission bits.
     Mode,
-    /// The hash of a content; nothing of it is shown.
+    /// The hash of a secret's or config's content. The content itself is never shown.
     Content,
 }
 
-/// One field and all below it.
+/// The entry for a field and all fields nested in it.
 #[derive(Clone, Copy, Debug)]
 pub struct Row {
-    /// By the Engine API's names; a list's items and an object's free keys are `[]`.
+    /// The path in the Engine API. `[]` matches any list item or user-defined key.
     pub field: &'static str,
-    /// By the keys of a stack file.
+    /// The field's name in a stack file.
     pub name: &'static str,
     pub effect: Effect,
     pub unit: Unit,
@@ -58,12 +60,12 @@ const fn row(field: &'static str, name: &'static str, effect: Effect, unit: Unit
 use Effect::{Ignored, InPlace, Refused, Restart, Scale, WhereAllowed};
 use Unit::{Bytes, Content, Cpus, Duration, Mode, Plain};
 
-/// Of a service.
+/// The table for services.
 pub static SERVICE: &[Row] = &[
     row("Labels", "deploy.labels", InPlace, Plain),
     row("Mode", "deploy.mode", Refused, Plain),
     row("Mode.Replicated.Replicas", "deploy.replicas", Scale, Plain),
-    // A job runs again with every update, whatever is in it.
+    // Every update runs a job again, whatever it changes.
     row("Mode.ReplicatedJob.MaxConcurrent", "deploy.replicas at once", Restart, Plain),
     row("Mode.ReplicatedJob.TotalCompletions", "deploy.replicas", Restart, Plain),
     row("UpdateConfig", "deploy.update_config", InPlace, Plain),
@@ -91,7 +93,7 @@ pub static SERVICE: &[Row] = &[
         Restart,
         Bytes,
     ),
-    // These two are set by hand.
+    // A stack file cannot set these two, but a manual update can.
     row("TaskTemplate.Resources.SwapBytes", "swap", Restart, Bytes),
     row("TaskTemplate.Resources.MemorySwappiness", "swappiness", Restart, Plain),
     row("TaskTemplate.Resources.Reservations", "deploy.resources.reservations", Restart, Plain),
@@ -158,7 +160,7 @@ pub static SERVICE: &[Row] = &[
     row("TaskTemplate", "", Restart, Plain),
 ];
 
-/// Of a network that exists.
+/// The table for existing networks.
 pub static NETWORK: &[Row] = &[
     row("Options", "driver_opts", Ignored, Plain),
     row("IPAM.Driver", "ipam.driver", Ignored, Plain),
@@ -166,7 +168,7 @@ pub static NETWORK: &[Row] = &[
     row("", "", Ignored, Plain),
 ];
 
-/// Of a secret or a config that exists.
+/// The table for existing secrets and configs.
 pub static OBJECT: &[Row] = &[
     row("Labels", "labels", InPlace, Plain),
     row("Data", "content", Refused, Content),
@@ -174,7 +176,7 @@ pub static OBJECT: &[Row] = &[
     row("", "", Ignored, Plain),
 ];
 
-/// The row that a field falls under.
+/// Returns the row with the longest path that is a prefix of `field`.
 pub fn find(table: &'static [Row], field: &str) -> Option<&'static Row> {
     let is_under = |row: &&Row| {
         let rest = field.strip_prefix(row.field);
@@ -183,7 +185,8 @@ pub fn find(table: &'static [Row], field: &str) -> Option<&'static Row> {
     table.iter().filter(is_under).max_by_key(|it| it.field.len())
 }
 
-/// Whether a value is what holds where nothing is said. To the manager it is another spec.
+/// Whether `value` is the field's default. The manager still treats an explicit default as
+/// different from an absent value.
 pub fn is_default(field: &str, value: &Value) -> bool {
     match field.strip_prefix("TaskTemplate.").unwrap_or_default() {
         "RestartPolicy.Condition" => value == "any",
@@ -194,7 +197,7 @@ pub fn is_default(field: &str, value: &Value) -> bool {
     }
 }
 
-/// What the items of a list, or the free keys of an object, are told apart by.
+/// Returns how the items of a list or map field are identified, or `None` for other fields.
 pub fn keyed(field: &str) -> Option<Keyed> {
     let last = field.rsplit('.').next().unwrap_or_default();
     match last {
@@ -225,7 +228,7 @@ mod tests {
     use crate::swarm::spec::ServiceSpec;
     use serde_json::{Value, json};
 
-    /// A service with something in every field that the table has.
+    /// Returns a service spec that sets every field in the table.
     fn full() -> Value {
         let text = r#"{
             "Name": "shop_web",
@@ -260,7 +263,7 @@ mod tests {
         serde_json::from_str(text).expect("JSON")
     }
 
-    /// The paths of all leaves, without what is in lists.
+    /// Collects the paths of all leaves. A list counts as a leaf.
     fn leaves(value: &Value, path: &str, found: &mut Vec<String>) {
         match value {
             Value::Object(map) => map.iter().for_each(|(key, it)| {
@@ -285,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn the_table_says_what_swarmkit_does() {
+    fn table_agrees_with_the_rollout_model() {
         let spec = |it| serde_json::from_value::<ServiceSpec>(it).expect("a spec");
         let mut paths = Vec::new();
         leaves(&full(), "", &mut paths);
@@ -304,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_row_holds() {
+    fn longest_matching_row_applies() {
         let name = |field: &str| find(SERVICE, field).map(|it| it.name);
         assert_eq!(name("UpdateConfig.Delay"), Some("deploy.update_config.delay"));
         assert_eq!(name("UpdateConfig.Order"), Some("deploy.update_config"));

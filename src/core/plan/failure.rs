@@ -1,9 +1,11 @@
-//! What happens when nodes are lost: which tasks move where, which stay pending, what data they
-//! leave behind. Without a quorum nothing moves at all; and what moved never moves back.
+//! Simulates the loss of nodes: which tasks move, which stay pending, and which data they leave
+//! behind.
+//!
+//! Without a quorum, no task moves. Tasks do not move back when a node returns.
 
 use crate::cluster::{Cluster, NodeStatus};
 use crate::plan::assumptions::{self, Assumptions};
-use crate::plan::data::left_behind;
+use crate::plan::local_data::left_behind;
 use crate::plan::service::{Service, is_running};
 use crate::plan::{Policy, Quorum};
 use crate::scheduler::{Next, Options, Standing};
@@ -11,32 +13,32 @@ use crate::sentence::Sentence;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The loss of some nodes and what follows from it.
+/// The loss of one or more nodes, and its consequences.
 #[derive(Clone, Debug)]
 pub struct Failure {
     pub lost: Lost,
-    /// The nodes' places in the list of nodes.
+    /// The indices of the lost nodes.
     pub nodes: Vec<u32>,
-    /// Managers that still hear each other.
+    /// The number of managers that are still reachable.
     pub managers: usize,
-    /// Whether the swarm can still decide anything.
+    /// Whether the remaining managers have a quorum.
     pub has_quorum: bool,
     /// The tasks that ran on the lost nodes.
     pub moves: Vec<Move>,
-    /// The services that had tasks there.
+    /// The services that had tasks on the lost nodes.
     pub hits: Vec<Hit>,
 }
 
-/// What is lost.
+/// The nodes that are lost in a failure.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Lost {
     Node(u32),
     Zone(String),
-    /// A machine with several nodes on it.
+    /// A physical host that runs several nodes.
     Host(String),
     /// Two managers.
     Managers(u32, u32),
-    /// What the user asked for: nodes that go down, nodes that are drained.
+    /// The nodes that the user asked to take down or drain.
     Asked {
         down: Vec<u32>,
         drain: Vec<u32>,
@@ -46,37 +48,37 @@ pub enum Lost {
 /// A task on a lost node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
-    /// The service's place in the plan's list.
+    /// An index into the plan's services.
     pub service: usize,
     pub slot: Option<u64>,
     pub from: u32,
     pub outcome: Outcome,
-    /// Whether it finds no node as others have as many tasks of the service as they may.
+    /// Whether the task stays pending because other nodes have reached `max_replicas_per_node`.
     pub is_limited: bool,
-    /// Volumes and directories that stay on the lost node, with what was written there.
+    /// The volumes and directories whose data stays on the lost node.
     pub left_behind: Vec<String>,
 }
 
-/// What becomes of a task whose node is lost.
+/// The fate of a task whose node is lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     To(u32),
-    /// It finds no node; with Swarm's words, and whether there are nodes that may run it but have no
-    /// room.
+    /// No node accepts the task. Holds Swarm's message, and whether eligible nodes exist but are
+    /// full.
     Pending(#[deprecated(note = "see `Outcome::message`")] String, bool),
-    /// Nobody decides where it goes.
+    /// The task is not rescheduled because the managers have no quorum.
     NoQuorum,
-    /// A job's task: nobody looks for it before its node is back, or a day has passed.
+    /// The task belongs to a job, and Swarm waits until its node returns or a day has passed.
     NotMoved,
-    /// The restart policy makes no other.
+    /// The restart policy does not allow a replacement.
     NotRestarted,
-    /// It belonged to that node.
+    /// The task belongs to a global service, so it has no replacement on another node.
     Gone,
 }
 
 #[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Outcome {
-    /// Swarm's words for a task that finds no node.
+    /// Returns Swarm's message if the task stays pending.
     pub fn message(&self) -> Option<&Sentence> {
         match self {
             Self::Pending(message, _) => Some(Sentence::of(message)),
@@ -85,28 +87,28 @@ impl Outcome {
     }
 }
 
-/// How many tasks of a service run.
+/// The number of running tasks of one service before, during and after a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hit {
-    /// The service's place in the plan's list.
+    /// An index into the plan's services.
     pub service: usize,
     pub before: usize,
-    /// Before anything is replaced: Swarm notices after about a quarter of a minute.
+    /// The number immediately after the loss, before Swarm detects it about 15 seconds later.
     pub at_once: usize,
-    /// When everything is replaced that can be.
+    /// The number after all possible replacements have started.
     pub after: usize,
-    /// When that is, in milliseconds from the loss; none where nothing is replaced.
+    /// The milliseconds from the loss until the replacements run, or `None` if there are none.
     pub back_after: Option<u64>,
 }
 
-/// Until Swarm takes a node for lost that says nothing any more, in milliseconds: three times the
-/// five seconds between its signs of life.
-const NOTICED: u64 = 15_000;
-/// Between the loss and the next task's start where the restart policy does not say.
-const DELAY: u64 = 5_000;
+/// The time until Swarm marks an unresponsive node as down, in milliseconds: three heartbeats of
+/// five seconds.
+const DETECTION_DELAY: u64 = 15_000;
+/// The default `restart_policy.delay`, in milliseconds.
+const DEFAULT_RESTART_DELAY: u64 = 5_000;
 
 impl Failure {
-    /// Whether everything runs again, with its data.
+    /// Whether the quorum holds and every lost task, except global ones, runs again with its data.
     pub fn is_survived(&self) -> bool {
         let stays = |it: &Move| match it.outcome {
             Outcome::To(_) => it.left_behind.is_empty(),
@@ -117,66 +119,68 @@ impl Failure {
     }
 }
 
-/// The swarm in which the stack runs, to be tried out.
-pub(super) struct Trial<'t, 'a> {
+/// Simulates node losses on the cluster as it is after the deploy.
+pub(super) struct FailureSimulator<'t, 'a> {
     settled: &'t Cluster,
     services: &'t [Service<'a>],
     quorum: &'t Quorum,
     assumptions: Assumptions,
     standing: Standing<'t>,
-    /// For each node the running tasks there, by the places of the services and the tasks.
+    /// The running tasks of each node, as pairs of service index and task index.
     tasks: Vec<Vec<(usize, usize)>>,
-    /// What the loss of nodes has in common for each service.
-    facts: Vec<Facts>,
+    /// Values for each service that are the same for every loss.
+    facts: Vec<ServiceFacts>,
 }
 
-/// What is asked of a service at each loss.
-struct Facts {
+/// Precomputed values of a service.
+struct ServiceFacts {
     running: usize,
     left_behind: Vec<String>,
 }
 
-/// The most nodes and tasks that all failures together look at.
-const MOST_WORK: usize = 50_000_000;
+/// The budget for all failures together: their number times the number of nodes and tasks.
+const FAILURE_BUDGET: usize = 50_000_000;
 
-/// The most managers of which pairs are lost: Swarm is run with seven at most.
-const PAIRED: usize = 30;
+/// The maximum number of managers for which every pair is tried. Real swarms rarely exceed seven.
+const MAX_PAIRED_MANAGERS: usize = 30;
 
-/// What would be lost one after the other, and how many failures are left out: those of single
-/// workers, where there are too many. What the policy wants survived is never left out. `size` counts nodes
+/// Returns the losses to simulate and the number that were skipped. `size` is the number of nodes
 /// and tasks.
+///
+/// If there are too many losses, those of single workers are skipped first. A loss that the policy
+/// covers is never skipped.
 pub(super) fn candidates(cluster: &Cluster, size: usize, policy: &Policy) -> (Vec<Lost>, usize) {
-    let room = MOST_WORK / size.max(1);
+    let room = FAILURE_BUDGET / size.max(1);
     let zones: BTreeSet<&str> =
         cluster.nodes.iter().filter_map(|it| Some(it.zone.as_ref()?.value.as_str())).collect();
-    let mut found = Vec::new();
+    let mut losses = Vec::new();
     if zones.len() > 1 {
-        found.extend(zones.into_iter().map(|it| Lost::Zone(it.to_owned())));
+        losses.extend(zones.into_iter().map(|it| Lost::Zone(it.to_owned())));
     }
     let mut hosts: BTreeMap<&str, usize> = BTreeMap::new();
     for it in cluster.nodes.iter().filter_map(|it| it.host.as_ref()) {
         *hosts.entry(&it.value).or_default() += 1;
     }
     let hosts = hosts.into_iter().filter(|it| it.1 > 1);
-    found.extend(hosts.map(|it| Lost::Host(it.0.to_owned())));
+    losses.extend(hosts.map(|it| Lost::Host(it.0.to_owned())));
     let managers = Quorum::of(cluster).reachable;
-    found.extend(managers.iter().map(|it| Lost::Node(*it)));
-    let paired = &managers[..managers.len().min(PAIRED)];
+    losses.extend(managers.iter().map(|it| Lost::Node(*it)));
+    let paired = &managers[..managers.len().min(MAX_PAIRED_MANAGERS)];
     for (at, one) in paired.iter().enumerate() {
-        found.extend(paired[at + 1..].iter().map(|other| Lost::Managers(*one, *other)));
+        losses.extend(paired[at + 1..].iter().map(|other| Lost::Managers(*one, *other)));
     }
     let is_left = |it: &u32| {
         let is_there = cluster.nodes[*it as usize].state.value != NodeStatus::Down;
         is_there && managers.binary_search(it).is_err()
     };
-    found.extend((0..cluster.nodes.len() as u32).filter(is_left).map(Lost::Node));
-    let rest = room.min(found.len())..;
-    let left_out = found.extract_if(rest, |it| policy.covering(it, cluster).is_none()).count();
-    found.sort();
-    (found, left_out)
+    losses.extend((0..cluster.nodes.len() as u32).filter(is_left).map(Lost::Node));
+    let rest = room.min(losses.len())..;
+    let left_out = losses.extract_if(rest, |it| policy.covering(it, cluster).is_none()).count();
+    losses.sort();
+    (losses, left_out)
 }
 
-impl<'t, 'a> Trial<'t, 'a> {
+impl<'t, 'a> FailureSimulator<'t, 'a> {
     pub(super) fn new(
         settled: &'t Cluster,
         services: &'t [Service<'a>],
@@ -193,8 +197,10 @@ impl<'t, 'a> Trial<'t, 'a> {
                 }
             }
         }
-        let facts =
-            |it: &Service| Facts { running: it.running(), left_behind: left_behind(it.spec) };
+        let facts = |it: &Service| ServiceFacts {
+            running: it.running(),
+            left_behind: left_behind(it.spec),
+        };
         Self {
             settled,
             services,
@@ -206,7 +212,7 @@ impl<'t, 'a> Trial<'t, 'a> {
         }
     }
 
-    /// Plays one loss through.
+    /// Simulates one loss.
     pub(super) fn lose(&mut self, lost: Lost) -> Failure {
         let (down, drain) = self.nodes(&lost);
         let nodes: Vec<u32> = down.iter().chain(&drain).copied().collect();
@@ -222,25 +228,25 @@ impl<'t, 'a> Trial<'t, 'a> {
         }
         hit.sort_unstable();
         let gone: Vec<u32> = gone.into_iter().collect();
-        let follows = if has_quorum { self.standing.lose(&gone) } else { BTreeMap::new() };
+        let successors = if has_quorum { self.standing.lose(&gone) } else { BTreeMap::new() };
         let down: BTreeSet<u32> = down.into_iter().collect();
         for tasks in hit.chunk_by(|a, b| a.0 == b.0) {
-            self.note(tasks, &down, &follows, &mut failure);
+            self.record_moves(tasks, &down, &successors, &mut failure);
         }
         failure
     }
 
-    /// Notes what becomes of the lost tasks of one service.
-    fn note(
+    /// Adds the outcomes of one service's lost tasks to `failure`.
+    fn record_moves(
         &self,
         tasks: &[(usize, usize)],
         down: &BTreeSet<u32>,
-        follows: &BTreeMap<(usize, u64), Next>,
+        successors: &BTreeMap<(usize, u64), Next>,
         failure: &mut Failure,
     ) {
         let Some(&(index, _)) = tasks.first() else { return };
         let service = &self.services[index];
-        let Facts { running: before, left_behind } = &self.facts[index];
+        let ServiceFacts { running: before, left_behind } = &self.facts[index];
         let (mut moved, mut hit) = (0, 0);
         for task in tasks.iter().map(|it| &service.tasks[it.1]) {
             let Some(from) = task.node else { continue };
@@ -248,17 +254,19 @@ impl<'t, 'a> Trial<'t, 'a> {
             let outcome = match &service.spec.mode {
                 _ if !failure.has_quorum => Outcome::NoQuorum,
                 Mode::ReplicatedJob(_) if down.contains(&from) => Outcome::NotMoved,
-                // It goes on to its end there.
+                // On a drained node, a job's task runs to completion.
                 Mode::ReplicatedJob(_) => continue,
                 Mode::Global(_) | Mode::GlobalJob(_) => Outcome::Gone,
-                Mode::Replicated(_) => match task.slot.and_then(|it| follows.get(&(index, it))) {
-                    Some(Next::On(node)) => Outcome::To(*node),
-                    Some(Next::Waits { message, is_full, is_limited: limited }) => {
-                        is_limited = *limited;
-                        Outcome::Pending(message.into(), *is_full)
+                Mode::Replicated(_) => {
+                    match task.slot.and_then(|it| successors.get(&(index, it))) {
+                        Some(Next::On(node)) => Outcome::To(*node),
+                        Some(Next::Waits { message, is_full, is_limited: limited }) => {
+                            is_limited = *limited;
+                            Outcome::Pending(message.into(), *is_full)
+                        }
+                        None => Outcome::NotRestarted,
                     }
-                    None => Outcome::NotRestarted,
-                },
+                }
             };
             hit += 1;
             moved += usize::from(matches!(outcome, Outcome::To(_)));
@@ -282,13 +290,14 @@ impl<'t, 'a> Trial<'t, 'a> {
         }
     }
 
-    /// How long it takes until another task runs. It is made ready while the delay passes, or while
-    /// the one on a drained node stops.
+    /// Returns the milliseconds until a replacement task runs. Swarm prepares it during the restart
+    /// delay or, on a drained node, while the old task stops.
     fn back_after(&self, spec: &ServiceSpec, is_down: bool) -> u64 {
         let usual = assumptions::usual(spec, self.assumptions);
         let delay = spec.task_template.restart_policy.as_ref().and_then(|it| it.delay);
-        let delay = delay.map_or(DELAY, |it| u64::try_from(it).unwrap_or_default() / 1_000_000);
-        let (noticed, delay) = if is_down { (NOTICED, delay) } else { (0, usual.stop) };
+        let delay = delay
+            .map_or(DEFAULT_RESTART_DELAY, |it| u64::try_from(it).unwrap_or_default() / 1_000_000);
+        let (noticed, delay) = if is_down { (DETECTION_DELAY, delay) } else { (0, usual.stop) };
         noticed.saturating_add(delay.max(usual.prepare)).saturating_add(usual.start)
     }
 

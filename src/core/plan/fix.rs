@@ -1,63 +1,63 @@
-//! What would give waiting tasks a node: the nearest changes, each tried out.
+//! Finds small changes that let pending tasks be placed, and verifies them by simulation.
 
 use crate::cluster::{Availability, Cluster, Node};
 use crate::plan::assumptions::Assumptions;
 use crate::plan::pending::Reason;
 use crate::plan::place;
 use crate::plan::service::Service;
-use crate::scheduler::{Bare, FILTERS, Lack, Options};
+use crate::scheduler::{EmptyCluster, FILTERS, Lack, Options};
 use crate::source::{Named, Place, Spanned};
 use crate::swarm::spec::{Mode, Reservations, ServiceSpec};
 use crate::value::constraint::{self, Key, Operator};
 
-/// A change and what it leaves waiting.
+/// A fix and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
     pub fix: Fix,
-    /// How many tasks of the service it leaves without a node.
+    /// The number of the service's tasks that are still pending with the fix.
     pub leaves: usize,
 }
 
-/// A change of the swarm or of the stack.
+/// A change to the swarm or the stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fix {
-    /// Let the nodes take tasks again.
+    /// Set the availability of the nodes to `active`.
     Activate { nodes: Vec<u32> },
-    /// Give nodes these labels.
+    /// Add the labels to the nodes.
     Label { nodes: Vec<u32>, labels: Vec<(String, String)> },
-    /// Reserve no more than so many billionths of a processor for each task.
+    /// Lower the CPU reservation to `most`, in billionths of a CPU.
     Cpus { now: i64, most: i64 },
-    /// Reserve no more than so many bytes for each task.
+    /// Lower the memory reservation to `most` bytes.
     Memory { now: i64, most: i64 },
-    /// Let a node run so many tasks of the service.
+    /// Raise `max_replicas_per_node` to `least`.
     MaxReplicas { now: u64, least: u64 },
-    /// Add nodes like one that is there.
+    /// Add `count` copies of the node with index `like`.
     Nodes { count: usize, like: u32 },
-    /// Run no more replicas than fit.
+    /// Lower the number of replicas to `most`.
     Replicas { now: u64, most: u64 },
-    /// Run fewer replicas of another service, by its place in the plan's list.
+    /// Lower the number of replicas of another service, given as an index into the plan's services.
     OtherReplicas { service: usize, now: u64, most: u64 },
-    /// Stop the old task before the new one starts; so many of all run then at least.
+    /// Update with `stop-first`. At least `least` of the `of` tasks then keep running.
     StopFirst { least: u64, of: u64 },
     /// Replace one task at a time.
     OneAtATime,
     /// Keep another service off a node.
     KeepOff { service: usize, node: u32 },
-    /// Reserve no more than so many billionths of a processor for each task of a service.
+    /// Like `Cpus`, for the service with this index.
     CpusOf { service: usize, now: i64, most: i64 },
-    /// Reserve no more than so many bytes for each task of a service.
+    /// Like `Memory`, for the service with this index.
     MemoryOf { service: usize, now: i64, most: i64 },
     /// Deploy a service before the others.
     DeployFirst { service: usize },
 }
 
-/// The most nodes that a fix changes or adds.
-const MOST_NODES: usize = 5;
+/// The maximum number of nodes that a fix changes or adds.
+const MAX_NODES: usize = 5;
 
-/// Whatever is tried out.
+/// Tries fixes for pending tasks by placing the stack again with each of them.
 pub(super) struct PendingFixes<'a> {
     wanted: &'a [&'a ServiceSpec],
-    bare: Bare<'a>,
+    empty: EmptyCluster<'a>,
     options: &'a Options,
     assumptions: Assumptions,
 }
@@ -69,32 +69,38 @@ impl<'a> PendingFixes<'a> {
         options: &'a Options,
         assumptions: Assumptions,
     ) -> Self {
-        Self { wanted, bare: Bare::with(cluster, wanted, options), options, assumptions }
+        Self {
+            wanted,
+            empty: EmptyCluster::for_services(cluster, wanted, options),
+            options,
+            assumptions,
+        }
     }
 
-    /// What helps a service, the best first.
+    /// Returns the fixes that help a service, sorted by the number of tasks that stay pending.
     pub(super) fn remedies(&self, service: &Service, reasons: &[Reason]) -> Vec<Remedy> {
-        let mut found: Vec<Remedy> = Vec::new();
+        let mut remedies: Vec<Remedy> = Vec::new();
         let before = service.waiting();
-        found.extend(self.activate(service, reasons));
-        found.extend(self.label(service, reasons));
-        found.extend(self.reserve(service, reasons));
-        found.extend(self.max_replicas(service, reasons));
-        found.extend(self.add(service, reasons));
-        found.retain(|it| it.leaves < before);
-        found.extend(fewer_replicas(service));
-        found.sort_by_key(|it| it.leaves);
-        found
+        remedies.extend(self.activate(service, reasons));
+        remedies.extend(self.label(service, reasons));
+        remedies.extend(self.lower_reservations(service, reasons));
+        remedies.extend(self.max_replicas(service, reasons));
+        remedies.extend(self.add_nodes(service, reasons));
+        remedies.retain(|it| it.leaves < before);
+        remedies.extend(fewer_replicas(service));
+        remedies.sort_by_key(|it| it.leaves);
+        remedies
     }
 
-    /// How many tasks wait with another spec or cluster.
-    fn try_out(&self, name: &str, spec: Option<&ServiceSpec>, bare: &Bare) -> usize {
+    /// Returns the number of pending tasks of service `name` on this cluster, optionally with a
+    /// changed spec.
+    fn count_pending(&self, name: &str, spec: Option<&ServiceSpec>, empty: &EmptyCluster) -> usize {
         let wanted: Vec<&ServiceSpec> = self
             .wanted
             .iter()
             .map(|it| spec.filter(|spec| spec.name == it.name).unwrap_or(it))
             .collect();
-        place::waiting(name, &wanted, bare, self.options, self.assumptions)
+        place::waiting(name, &wanted, empty, self.options, self.assumptions)
     }
 
     fn activate(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
@@ -114,9 +120,9 @@ impl<'a> PendingFixes<'a> {
             .filter_map(|it| if let Lack::Constraint { text } = it { label(text) } else { None })
             .collect();
         nodes.retain(|it| first.nodes.contains(it));
-        // A label that means something else there is better left alone.
+        // Prefer nodes on which no existing label would be overwritten.
         let has = |it: &u32| {
-            let node = &self.bare.cluster.nodes[*it as usize];
+            let node = &self.empty.cluster.nodes[*it as usize];
             labels.iter().any(|(name, _)| node.labels.contains_key(name))
         };
         nodes.sort_by_key(|it| (has(it), *it));
@@ -125,7 +131,8 @@ impl<'a> PendingFixes<'a> {
         Some(Remedy { fix: Fix::Label { nodes, labels }, leaves })
     }
 
-    /// Changes one node after the other until nothing waits.
+    /// Applies `change` to one node after another until no task is pending. Returns the shortest
+    /// prefix of `nodes` with the best result, and the number of tasks that stay pending.
     fn change_nodes(
         &self,
         service: &Service,
@@ -133,11 +140,12 @@ impl<'a> PendingFixes<'a> {
         change: impl Fn(&mut Node),
     ) -> Option<(Vec<u32>, usize)> {
         nodes.first()?;
-        let mut cluster = self.bare.cluster.clone();
+        let mut cluster = self.empty.cluster.clone();
         let mut best = None;
-        for (count, it) in nodes.iter().take(MOST_NODES).enumerate() {
+        for (count, it) in nodes.iter().take(MAX_NODES).enumerate() {
             change(&mut cluster.nodes[*it as usize].value);
-            let leaves = self.try_out(service.name, None, &self.bare.on(&cluster));
+            let leaves =
+                self.count_pending(service.name, None, &self.empty.with_nodes_of(&cluster));
             if best.as_ref().is_none_or(|(_, least)| leaves < *least) {
                 best = Some((nodes[..=count].to_vec(), leaves));
             }
@@ -148,46 +156,46 @@ impl<'a> PendingFixes<'a> {
         best
     }
 
-    /// The most that can be reserved so that everything fits.
-    fn reserve(&self, service: &Service, reasons: &[Reason]) -> Vec<Remedy> {
+    /// Suggests the largest CPU or memory reservation with which all tasks fit.
+    fn lower_reservations(&self, service: &Service, reasons: &[Reason]) -> Vec<Remedy> {
         let resources = service.spec.task_template.resources.as_ref();
         let Some(reserved) = resources.and_then(|it| it.reservations.as_ref()) else {
             return Vec::new();
         };
         let lacks = || reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
-        let mut found = Vec::new();
+        let mut remedies = Vec::new();
         if lacks().any(|it| matches!(it, Lack::Cpus { .. })) {
             let set = |it: &mut Reservations, most| it.nano_cpus = most;
             let now = reserved.nano_cpus;
-            if let Some(most) = self.most(service, now, 10_000_000, set) {
-                found.push(Remedy { fix: Fix::Cpus { now, most }, leaves: 0 });
+            if let Some(most) = self.largest_reservation(service, now, 10_000_000, set) {
+                remedies.push(Remedy { fix: Fix::Cpus { now, most }, leaves: 0 });
             }
         }
         if lacks().any(|it| matches!(it, Lack::Memory { .. })) {
             let set = |it: &mut Reservations, most| it.memory_bytes = most;
             let now = reserved.memory_bytes;
-            if let Some(most) = self.most(service, now, 16 << 20, set) {
-                found.push(Remedy { fix: Fix::Memory { now, most }, leaves: 0 });
+            if let Some(most) = self.largest_reservation(service, now, 16 << 20, set) {
+                remedies.push(Remedy { fix: Fix::Memory { now, most }, leaves: 0 });
             }
         }
-        found
+        remedies
     }
 
-    /// The greatest reservation, in steps, with which nothing waits; none where there is none.
-    fn most(
+    /// Returns the largest multiple of `step` that can be reserved without pending tasks, if any.
+    fn largest_reservation(
         &self,
         service: &Service,
         now: i64,
         step: i64,
         set: impl Fn(&mut Reservations, i64),
     ) -> Option<i64> {
-        greatest(now, step, |most| {
+        largest_fitting(now, step, |most| {
             let mut spec = service.spec.clone();
             let resources = spec.task_template.resources.as_mut();
             if let Some(it) = resources.and_then(|it| it.reservations.as_mut()) {
                 set(it, most);
             }
-            self.try_out(service.name, Some(&spec), &self.bare) == 0
+            self.count_pending(service.name, Some(&spec), &self.empty) == 0
         })
     }
 
@@ -201,7 +209,7 @@ impl<'a> PendingFixes<'a> {
         for least in now + 1..=now.saturating_add(8).min(service.wanted()) {
             let mut spec = service.spec.clone();
             spec.task_template.placement.as_mut()?.max_replicas = least;
-            let leaves = self.try_out(service.name, Some(&spec), &self.bare);
+            let leaves = self.count_pending(service.name, Some(&spec), &self.empty);
             if best.as_ref().is_none_or(|it| leaves < it.leaves) {
                 best = Some(Remedy { fix: Fix::MaxReplicas { now, least }, leaves });
             }
@@ -212,21 +220,22 @@ impl<'a> PendingFixes<'a> {
         best
     }
 
-    /// Adds nodes like the largest of those that lack nothing but room.
-    fn add(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
+    /// Suggests adding copies of the largest node that is eligible but full.
+    fn add_nodes(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
         let is_full = |it: &&Reason| it.refusals.iter().all(|it| FILTERS[it.filter].changes);
         let nodes = reasons.iter().filter(is_full).flat_map(|it| &it.nodes);
         let size = |it: &&u32| {
-            let node = &self.bare.cluster.nodes[**it as usize];
+            let node = &self.empty.cluster.nodes[**it as usize];
             let amount = |it: &Option<Spanned<i64>>| it.as_ref().map_or(i64::MAX, |it| it.value);
             (amount(&node.memory_bytes), amount(&node.nano_cpus), std::cmp::Reverse(**it))
         };
         let like = *nodes.max_by_key(size)?;
-        let mut cluster = self.bare.cluster.clone();
+        let mut cluster = self.empty.cluster.clone();
         let mut best: Option<Remedy> = None;
-        for count in 1..=service.waiting().min(MOST_NODES) {
-            cluster.nodes.push(another(&self.bare.cluster.nodes[like as usize], count));
-            let leaves = self.try_out(service.name, None, &self.bare.on(&cluster));
+        for count in 1..=service.waiting().min(MAX_NODES) {
+            cluster.nodes.push(copy_of_node(&self.empty.cluster.nodes[like as usize], count));
+            let leaves =
+                self.count_pending(service.name, None, &self.empty.with_nodes_of(&cluster));
             if best.as_ref().is_none_or(|it| leaves < it.leaves) {
                 best = Some(Remedy { fix: Fix::Nodes { count, like }, leaves });
             }
@@ -238,7 +247,7 @@ impl<'a> PendingFixes<'a> {
     }
 }
 
-/// As many replicas as run: the one fix that needs no try.
+/// Suggests lowering the replicas to the number that runs. This fix needs no simulation.
 pub(super) fn fewer_replicas(service: &Service) -> Option<Remedy> {
     let is_own = service.key.is_some() && matches!(service.spec.mode, Mode::Replicated(_));
     let (now, most) = (service.wanted(), service.running() as u64);
@@ -246,8 +255,9 @@ pub(super) fn fewer_replicas(service: &Service) -> Option<Remedy> {
     (is_own && (1..now).contains(&most)).then_some(Remedy { fix, leaves: 0 })
 }
 
-/// The greatest amount below `now`, in steps, that fits; none where not even one step does.
-pub(super) fn greatest(now: i64, step: i64, fits: impl Fn(i64) -> bool) -> Option<i64> {
+/// Returns the largest multiple of `step` below `now` that `fits`, or `None` if even one step does
+/// not. The binary search assumes that if an amount fits, every smaller one does.
+pub(super) fn largest_fitting(now: i64, step: i64, fits: impl Fn(i64) -> bool) -> Option<i64> {
     let (mut low, mut high) = (1, now / step);
     if high <= low || !fits(low * step) {
         return None;
@@ -259,7 +269,7 @@ pub(super) fn greatest(now: i64, step: i64, fits: impl Fn(i64) -> bool) -> Optio
     Some(low * step)
 }
 
-/// The nodes that lack nothing else, and do lack it.
+/// Returns the nodes that reject the task only for reasons that match the predicate.
 fn nodes_that_lack(reasons: &[Reason], is: impl Fn(&Lack) -> bool) -> Vec<u32> {
     let only = |it: &&Reason| {
         let mut lacks = it.refusals.iter().flat_map(|it| &it.lacks).peekable();
@@ -268,7 +278,7 @@ fn nodes_that_lack(reasons: &[Reason], is: impl Fn(&Lack) -> bool) -> Vec<u32> {
     reasons.iter().filter(only).flat_map(|it| it.nodes.iter().copied()).collect()
 }
 
-/// The label that meets a constraint.
+/// Returns the label that satisfies a `node.labels.NAME == value` constraint.
 fn label(text: &str) -> Option<(String, String)> {
     let it = constraint::read(text).ok().filter(|it| it.operator == Operator::Equal)?;
     match it.key {
@@ -277,8 +287,8 @@ fn label(text: &str) -> Option<(String, String)> {
     }
 }
 
-/// A new node that is like one that is there.
-pub(super) fn another(node: &Named<Node>, number: usize) -> Named<Node> {
+/// Returns a copy of `node` that is named `new-<number>`.
+pub(super) fn copy_of_node(node: &Named<Node>, number: usize) -> Named<Node> {
     let name = Spanned::new(format!("new-{number}"), Place::default());
     let value = Node {
         id: name.clone(),

@@ -1,4 +1,4 @@
-//! How a job of the stack would go: its tasks end, and others take their turn.
+//! Simulates the stack's jobs, whose tasks start as earlier ones complete.
 
 use crate::cluster::TaskState;
 use crate::plan::assumptions::{Assumptions, usual};
@@ -9,22 +9,22 @@ use crate::swarm::spec::Mode;
 /// One run of a job.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Job {
-    /// The service's place in the plan's list.
+    /// An index into the plan's services.
     pub service: usize,
-    /// How many tasks may run at a time.
+    /// The maximum number of concurrent tasks.
     pub at_once: u64,
-    /// How many tasks have to end well.
+    /// The number of tasks that must complete.
     pub total: u64,
-    /// How many end well, if each does its work.
+    /// The number of tasks that complete, assuming that none fails.
     pub completed: u64,
-    /// Milliseconds until the last one has ended; none where some never find a node.
+    /// The milliseconds until the last task completes, or `None` if some never get a node.
     pub done_at: Option<u64>,
 }
 
-/// The most tasks of a job that is played through.
-const MOST_TASKS: u64 = 2_000;
+/// The maximum number of tasks of a job to simulate.
+const MAX_TASKS: u64 = 2_000;
 
-/// The runs of all jobs of the stack, beside everything else that runs.
+/// Simulates each job of the stack while all other services are running.
 pub(super) fn jobs(services: &[Service], settled: &Settled, assumptions: Assumptions) -> Vec<Job> {
     let own = services.iter().enumerate();
     let own = own.filter(|(_, it)| it.key.is_some() && it.spec.mode.is_job());
@@ -44,7 +44,7 @@ fn job(
         let all = (service.running() + service.waiting()) as u64;
         (all, all)
     };
-    if total > MOST_TASKS {
+    if total > MAX_TASKS {
         return None;
     }
     let work = Fault { kind: FaultKind::Complete, after: assumptions.work, first: None };

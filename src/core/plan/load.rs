@@ -1,36 +1,36 @@
-//! What the tasks of a plan reserve on each node.
+//! Sums the reservations and limits of the tasks on each node.
 
 use crate::cluster::{Amount, Cluster, Node};
 use crate::plan::service::{Service, is_running};
 use crate::scheduler::{Demand, Options};
 
-/// What is reserved on one node, and what its tasks may use.
+/// The reservations and limits of the tasks on one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Load {
-    /// Billionths of a processor.
+    /// CPU, in billionths of a core.
     pub cpus: Share,
-    /// Bytes.
+    /// Memory, in bytes.
     pub memory: Share,
-    /// Kinds of other resources, in the node's own order.
+    /// The generic resources by kind, in the order in which the node lists them.
     pub generic: Vec<(String, Share)>,
-    /// Tasks of the services of the plan.
+    /// The number of running tasks.
     pub tasks: u32,
-    /// How many of them may use as much memory as they like.
+    /// The number of running tasks without a memory limit.
     pub unlimited: u32,
 }
 
-/// A part of something.
+/// The usage of one resource on a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Share {
-    /// None where it is not known.
+    /// The node's capacity, or `None` if it is unknown.
     pub total: Option<i64>,
     pub reserved: i64,
-    /// The sum of what tasks are limited to.
+    /// The sum of the tasks' limits.
     pub limit: i64,
 }
 
 impl Share {
-    /// What is left, negative where too much is reserved.
+    /// Returns the unreserved amount, which is negative if the node is overcommitted.
     pub fn free(&self) -> Option<i64> {
         Some(self.total?.saturating_sub(self.reserved))
     }

@@ -1,53 +1,55 @@
-//! What a deploy would do: where each task goes, what stays pending and what would help, what the
-//! nodes are left with, and what happens when one of them goes. Facts; `output` words them.
+//! Predicts the result of a deploy: where each task runs, which tasks stay pending and how to fix
+//! that, the load on each node, and what happens when nodes fail.
+//!
+//! Start with [`plan`]. It places the tasks, simulates the rolling updates and jobs, simulates the
+//! loss of nodes, and checks the results against the [`Policy`]. This module returns only data;
+//! messages are written by `output` in the main crate.
+//!
+//! [`plan`]: crate::plan::plan
+//! [`Policy`]: crate::plan::Policy
 
 mod address;
 mod assumptions;
-mod before;
-mod brief;
+mod budget;
 mod capacity;
 mod chance;
 mod crash;
-mod data;
 mod deploy;
 pub mod diff;
 pub mod effect;
-mod effort;
+mod existing;
 mod failure;
 mod fix;
-mod headroom;
 mod job;
-mod kept;
 mod load;
+mod local_data;
 mod lookup;
-mod older;
 mod order;
 mod pending;
 mod place;
-mod play;
 mod policy;
 mod problem;
-mod progress;
 mod quorum;
 mod rejected;
 mod service;
-mod settle;
-mod sorted;
+mod stored_spec;
 mod subnet;
 #[cfg(test)]
 mod tests;
+mod timeline_index;
 mod update;
+mod update_fixes;
+mod update_simulation;
 mod what_if;
 mod why;
 
 pub use address::{Addresses, INGRESS, addresses_of};
 pub use assumptions::{Assumptions, WITHDRAWAL, usual};
-pub use brief::brief;
+#[doc(hidden)]
+pub use budget::too_many_tasks;
 pub use capacity::{Capacity, Limit};
 pub use crash::Crash;
 pub use deploy::refusal;
-#[doc(hidden)]
-pub use effort::too_many_tasks;
 pub use failure::{Failure, Hit, Lost, Move, Outcome};
 pub use fix::{Fix, Remedy};
 pub use job::Job;
@@ -56,7 +58,6 @@ pub use order::Waits;
 pub use pending::{Pending, Reason, grouped};
 pub use policy::{Breach, Policy, Survive};
 pub use problem::{Cause, Problem};
-pub use progress::{Progress, Stage};
 pub use quorum::Quorum;
 pub use service::{Change, Down, Service, is_pending, is_running};
 pub use update::{Happens, Step, Track, Update};
@@ -65,81 +66,83 @@ pub use why::{Spread, Why};
 
 use crate::cluster::Cluster;
 use crate::plan::deploy::Deploy;
-use crate::plan::failure::Trial;
+use crate::plan::failure::FailureSimulator;
 use crate::plan::fix::PendingFixes;
 use crate::plan::place::Placed;
 use crate::rollout::Settled;
-use crate::scheduler::{self, Bare, Options, OrderMatters};
+use crate::scheduler::{self, EmptyCluster, Options, OrderMatters};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
-/// What to plan.
+/// The input of [`plan`].
 #[derive(Clone, Copy, Debug)]
 pub struct Request<'a> {
     /// The stack's name.
     pub stack: &'a str,
     pub specs: &'a Specs,
     pub cluster: &'a Cluster,
-    /// What the settings want it to hold.
+    /// The availability requirements to check.
     pub policy: &'a Policy,
-    /// What happens to the nodes afterwards.
+    /// The nodes to take down or drain after the deploy.
     pub what_if: &'a WhatIf,
     pub assumptions: Assumptions,
 }
 
-/// Everything that can be said of a deploy.
+/// The predicted result of a deploy.
 #[derive(Clone, Debug)]
 pub struct Plan<'a> {
     pub stack: &'a str,
     pub cluster: &'a Cluster,
-    /// The stack's services by name, then those that run beside them.
+    /// The stack's services sorted by name, followed by the other services in the swarm.
     pub services: Vec<Service<'a>>,
-    /// What the nodes are left with, in the order of the cluster's nodes.
+    /// The load on each node, in the order of the cluster's nodes.
     pub loads: Vec<Load>,
-    /// The services of which tasks stay pending.
+    /// The services that have pending tasks.
     pub pending: Vec<Pending>,
-    /// Orders of deploying the services of which one leaves more tasks waiting.
+    /// A better and a worse order of deploying the services, if the order affects how many tasks
+    /// fit.
     pub order: Option<OrderMatters>,
-    /// Why a task waits in the worse one.
+    /// The reason that a task stays pending in the worse order.
     pub order_waits: Option<Waits>,
-    /// What would make that order matter no more.
+    /// The fixes that make the order irrelevant.
     pub order_remedies: Vec<Remedy>,
     pub quorum: Quorum,
-    /// What happens when each node, each zone, each pair of managers is lost.
+    /// The result of losing each node, zone, host and pair of managers.
     pub failures: Vec<Failure>,
-    /// How many failures were not looked at, the cluster being large.
+    /// The number of failures that were skipped because the cluster is too large.
     pub failures_left_out: usize,
-    /// What happens when the nodes are lost that the user named.
+    /// The result of losing the nodes in [`Request::what_if`].
     pub what_if: Option<Failure>,
-    /// Addresses of the overlay networks that the stack uses.
+    /// The address usage of the stack's overlay networks.
     pub addresses: Vec<Addresses>,
-    /// How far the stack's replicated services can grow.
+    /// The capacity for scaling up each replicated service of the stack.
     pub capacities: Vec<Capacity>,
-    /// How the replacement of each service's tasks would go.
+    /// The simulated rolling update of each service.
     pub updates: Vec<Update>,
-    /// How each job of the stack would go.
+    /// The simulated run of each job of the stack.
     pub jobs: Vec<Job>,
     pub assumptions: Assumptions,
-    /// What the settings want and the plan does not hold.
+    /// The violations of the policy.
     pub breaches: Vec<Breach>,
-    /// Whether the cluster is so large that only one course was looked at.
+    /// Whether the plan covers only one order and skips the slower simulations, as it does for very
+    /// large clusters.
     pub is_abridged: bool,
 }
 
-/// The most nodes and tasks for which many courses are tried.
-const LARGE: usize = 20_000;
+/// The maximum number of nodes and tasks for a full plan. Larger plans are abridged.
+const MAX_FULL_PLAN_SIZE: usize = 20_000;
 
-/// Plans a deploy. Pure: the same request gives the same plan.
+/// Plans a deploy. The result is deterministic.
 pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
     watched(request, &|_| {})
 }
 
-/// Plans a deploy, and tells how far it is.
+/// Like [`plan`], but reports its progress to `watch`.
 pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> {
     in_order(request, scheduler::Deploy::Together, watch)
 }
 
-/// The same, with the timing in which the services reach the scheduler. Sequential services are
-/// deployed in the order of their keys.
+/// Like [`watched`], with the timing in which the services reach the scheduler. Sequential services
+/// are deployed in the order of their keys.
 #[doc(hidden)]
 pub fn in_order<'a>(
     request: &Request<'a>,
@@ -152,7 +155,7 @@ pub fn in_order<'a>(
     let options = Options { deploy: timing, ..Options::of(specs, cluster) };
     let mut placed = place::of_stack(request, &wanted, &options);
     let size = placed.size();
-    let is_abridged = size > LARGE;
+    let is_abridged = size > MAX_FULL_PLAN_SIZE;
     let mut order = None;
     if !is_abridged && placed.timeline.is_none() {
         place::varies(&wanted, cluster, &options, &mut placed.services);
@@ -161,15 +164,16 @@ pub fn in_order<'a>(
     let order_waits = order.as_ref().and_then(|it| order::waits(&wanted, cluster, &options, it));
     let order_remedies = order.as_ref().map(|it| order::remedies(&wanted, cluster, &options, it));
     if placed.timeline.is_some() && !is_abridged {
-        let Placed { services, befores, .. } = &mut placed;
+        let Placed { services, existing, .. } = &mut placed;
         let (wanted, options) = (&wanted, &options);
-        placed.others =
-            Deploy { wanted, befores, cluster, options, assumptions }.vary(services, size);
+        placed.random_timelines = Deploy { wanted, existing, cluster, options, assumptions }
+            .simulate_random_orders(services, size);
     }
     let loads = load::loads(cluster, &placed.services, &options);
     let addresses = address::addresses(&placed.services, specs, cluster);
     let specs = placed.specs();
-    let schedule = Bare::with(&placed.settled, &specs, &options).schedule(&specs, &options);
+    let schedule =
+        EmptyCluster::for_services(&placed.settled, &specs, &options).schedule(&specs, &options);
     let has_fixes = !is_abridged && placed.services.iter().any(|it| it.waiting() > 0);
     let fixes = has_fixes.then(|| PendingFixes::new(&wanted, cluster, &options, assumptions));
     let pending = pending::pending(&placed, &schedule, fixes.as_ref());
@@ -182,13 +186,13 @@ pub fn in_order<'a>(
     } else {
         let deploy = Deploy {
             wanted: &wanted,
-            befores: &placed.befores,
+            existing: &placed.existing,
             cluster,
             options: &options,
             assumptions,
         };
         let settled = Settled::new(&placed.settled, &schedule, &options.networks);
-        let updates = play::updates(&placed, &deploy, &schedule, &settled, watch);
+        let updates = update_simulation::updates(&placed, &deploy, &schedule, &settled, watch);
         (updates, job::jobs(&placed.services, &settled, assumptions))
     };
     drop(schedule);
@@ -200,14 +204,14 @@ pub fn in_order<'a>(
         service.rejected = rejected::of(service, cluster);
     }
     let (candidates, failures_left_out) = failure::candidates(cluster, size, policy);
-    let mut trial = Trial::new(&settled, &services, &options, &quorum, assumptions);
+    let mut simulator = FailureSimulator::new(&settled, &services, &options, &quorum, assumptions);
     let of = candidates.len();
     let mut failures: Vec<Failure> = Vec::with_capacity(of);
     for it in candidates {
         watch(Progress { stage: Stage::Losses, done: failures.len(), of });
-        failures.push(trial.lose(it));
+        failures.push(simulator.lose(it));
     }
-    let what_if = what_if.lost().map(|it| trial.lose(it));
+    let what_if = what_if.lost().map(|it| simulator.lose(it));
     let breaches = policy::breaches(policy, cluster, &services, &failures, &updates);
     Plan {
         stack,
@@ -232,7 +236,7 @@ pub fn in_order<'a>(
     }
 }
 
-/// The cluster once these specs are deployed to it.
+/// Returns the cluster as it is after deploying `specs`.
 pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
     let wanted: Vec<&ServiceSpec> = specs.services.values().collect();
     let options = Options::of(specs, &cluster);
@@ -242,8 +246,63 @@ pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
 }
 
 impl Plan<'_> {
-    /// The name of a node by its place.
+    /// Returns the name of the node at `index`, or an empty string if there is no such node.
     pub fn node(&self, index: u32) -> &str {
         self.cluster.nodes.get(index as usize).map_or("", |it| it.name.value.as_str())
     }
+}
+
+/// Plans only the placement of tasks and the updates that the deploy itself makes, in the default
+/// order. Unlike [`plan`], it skips node failures, remedies, future updates and crash
+/// simulations.
+pub fn brief<'a>(request: &Request<'a>) -> Plan<'a> {
+    let Request { stack, specs, cluster, assumptions, .. } = *request;
+    let wanted: Vec<&ServiceSpec> = specs.services.values().collect();
+    let options = Options::of(specs, cluster);
+    let placed = place::of_stack(request, &wanted, &options);
+    let all = placed.specs();
+    let schedule = scheduler::schedule(&all, &placed.settled, &options);
+    let pending = pending::pending(&placed, &schedule, None);
+    drop(schedule);
+    Plan {
+        stack,
+        cluster,
+        updates: update_simulation::of_deploy(&placed),
+        services: placed.services,
+        loads: Vec::new(),
+        pending,
+        order: None,
+        order_waits: None,
+        order_remedies: Vec::new(),
+        quorum: Quorum::of(cluster),
+        failures: Vec::new(),
+        failures_left_out: 0,
+        what_if: None,
+        addresses: Vec::new(),
+        capacities: Vec::new(),
+        jobs: Vec::new(),
+        assumptions,
+        breaches: Vec::new(),
+        is_abridged: true,
+    }
+}
+
+/// The current stage of planning, and how many of its items are done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress {
+    pub stage: Stage,
+    pub done: usize,
+    /// The total number of items, or 0 if it is unknown.
+    pub of: usize,
+}
+
+/// The slow stages of planning.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stage {
+    /// Placing the tasks.
+    Placing,
+    /// Simulating the update of each service.
+    Updates,
+    /// Simulating each loss of nodes.
+    Losses,
 }

@@ -1,6 +1,6 @@
-//! Why tasks stay pending: Swarm's sentence, and every reason on every node.
+//! Explains pending tasks, with Swarm's message and all reasons for which each node rejects them.
 
-use crate::plan::effort::most_fixed;
+use crate::plan::budget::max_fixed_services;
 use crate::plan::fix::{self, PendingFixes, Remedy};
 use crate::plan::place::Placed;
 use crate::plan::service::{Service, is_pending, is_running};
@@ -10,17 +10,17 @@ use crate::swarm::spec::Mode;
 use rustc_hash::FxHashMap;
 use std::collections::BTreeSet;
 
-/// A service of which tasks stay pending.
+/// A service that has pending tasks.
 #[derive(Clone, Debug)]
 pub struct Pending {
-    /// Its place in the plan's list of services.
+    /// An index into the plan's services.
     pub service: usize,
-    /// Swarm's words, and for how many tasks it says them.
+    /// Swarm's messages, each with the number of tasks that it applies to.
     #[deprecated(note = "see `Pending::messages`")]
     pub messages: Vec<(String, usize)>,
-    /// What each node says to one more task, the nearest first.
+    /// The reasons for which nodes reject another task, starting with the easiest to fix.
     pub reasons: Vec<Reason>,
-    /// What would help, the best first.
+    /// The possible fixes, starting with the best.
     pub remedies: Vec<Remedy>,
 }
 
@@ -31,22 +31,22 @@ impl Pending {
         Self { service, messages, reasons, remedies: Vec::new() }
     }
 
-    /// Swarm's words, each with the number of tasks that they are about.
+    /// Returns Swarm's messages, each with the number of tasks that it applies to.
     pub fn messages(&self) -> impl Iterator<Item = (&Sentence, usize)> {
         self.messages.iter().map(|(it, tasks)| (Sentence::of(it), *tasks))
     }
 }
 
-/// Nodes that refuse a task for the same reasons.
+/// A group of nodes that reject a task for the same reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reason {
-    /// The nodes' places in the list of nodes.
+    /// The indices of the nodes.
     pub nodes: Vec<u32>,
-    /// Every filter that does not admit them; Swarm counts the first only.
+    /// All filters that reject these nodes. Swarm's message counts only the first.
     pub refusals: Vec<Refusal>,
 }
 
-/// The services of which tasks wait once the schedule is settled.
+/// Explains each service that has pending tasks. Also finds remedies if `fixes` is given.
 pub(super) fn pending(
     placed: &Placed,
     schedule: &Schedule,
@@ -67,14 +67,14 @@ pub(super) fn pending(
             }
         }
         let Some(scheduled) = schedule.service_at(index, service.name) else { continue };
-        // Tasks of global services have their node already.
+        // A task of a global service is bound to a node, so only that node matters.
         let own: Vec<u32> = waiting.iter().filter_map(|it| it.node).collect();
         let reasons = reasons(schedule, scheduled, &own);
         found.push(Pending::new(index, messages, reasons));
     }
     let Some(fixes) = fixes else { return found };
-    let most = most_fixed(&placed.settled, &placed.services);
-    for (turn, at) in turns(&found).into_iter().enumerate() {
+    let most = max_fixed_services(&placed.settled, &placed.services);
+    for (turn, at) in fix_order(&found).into_iter().enumerate() {
         let it = &mut found[at];
         let service = &placed.services[it.service];
         it.remedies = if turn < most {
@@ -86,9 +86,9 @@ pub(super) fn pending(
     found
 }
 
-/// The places in the order in which fixes are tried: a service for each filter that is nearest to admitting
-/// one, then a second one for each, and so on.
-fn turns(found: &[Pending]) -> Vec<usize> {
+/// Returns the indices of `found` in the order in which to try fixes. It goes round-robin over the
+/// filters that block the services, so that a limited budget covers every kind of problem.
+fn fix_order(found: &[Pending]) -> Vec<usize> {
     let mut seen = [0; FILTERS.len()];
     let mut turns: Vec<(usize, usize)> = Vec::new();
     for (at, it) in found.iter().enumerate() {
@@ -101,19 +101,20 @@ fn turns(found: &[Pending]) -> Vec<usize> {
     turns.into_iter().map(|it| it.1).collect()
 }
 
-/// What the nodes say to the extra task of an update: of a global service, those that run it.
+/// Returns why nodes reject the extra task of an update. For a global service, only the nodes that
+/// run it are checked.
 pub(super) fn of_next(schedule: &Schedule, service: &Service) -> Vec<Reason> {
     let Some(scheduled) = schedule.service(service.name) else { return Vec::new() };
     let is_global = matches!(service.spec.mode, Mode::Global(_));
     let running = service.tasks.iter().filter(|it| is_global && is_running(it));
     let own: BTreeSet<u32> = running.filter_map(|it| it.node).collect();
     let mut reasons = reasons(schedule, scheduled, &own.into_iter().collect::<Vec<_>>());
-    // Those that only have no room are what the update waits for.
+    // List the nodes that are only full first, because the update is waiting for them.
     reasons.sort_by_key(|it| it.refusals.iter().any(|it| !FILTERS[it.filter].changes));
     reasons
 }
 
-/// What the nodes say to one more task; all nodes where none are named.
+/// Returns why `nodes` reject another task of the service. Checks all nodes if `nodes` is empty.
 fn reasons(schedule: &Schedule, service: &Scheduled, nodes: &[u32]) -> Vec<Reason> {
     let all: Vec<u32> = (0..schedule.state.nodes.len() as u32).collect();
     let nodes = if nodes.is_empty() { &all } else { nodes };
@@ -122,7 +123,7 @@ fn reasons(schedule: &Schedule, service: &Scheduled, nodes: &[u32]) -> Vec<Reaso
     reasons
 }
 
-/// Nodes that say the same, in the order in which they are first found.
+/// Groups nodes with identical refusals, in order of first appearance.
 #[doc(hidden)]
 pub fn grouped(verdicts: impl IntoIterator<Item = Verdict>) -> Vec<Reason> {
     let mut reasons: Vec<Reason> = Vec::new();
@@ -138,7 +139,7 @@ pub fn grouped(verdicts: impl IntoIterator<Item = Verdict>) -> Vec<Reason> {
     reasons
 }
 
-/// How much would have to change.
+/// Returns a score for how much would have to change for these nodes to accept the task.
 fn distance(reason: &Reason) -> usize {
     let lacks = reason.refusals.iter().flat_map(|it| &it.lacks);
     let weigh = |it: &Lack| match it {

@@ -1,50 +1,50 @@
-//! Where the tasks are when nothing moves any more: tasks that are removed leave room for others.
+//! Computes the final placement of all tasks, after removed tasks have released their resources.
 
-use crate::cluster::Cluster;
 use crate::cluster::running::{RunningService, Shortfall};
+use crate::cluster::{Cluster, Service as Running, Task, TaskState};
 use crate::plan::Request;
 use crate::plan::assumptions::Assumptions;
-use crate::plan::deploy::{self, Befores, Deploy};
-use crate::plan::effort;
-use crate::plan::older::Older;
-use crate::plan::service::{Change, Down, Service, is_pending};
-use crate::plan::settle;
+use crate::plan::budget;
+use crate::plan::deploy::{self, Deploy, ExistingServices};
+use crate::plan::existing::OutdatedTasks;
+use crate::plan::service::{Change, Down, Service, is_pending, is_running};
 use crate::rollout::{Effect, Timeline};
-use crate::scheduler::{self, Bare, Choice, Fate, Options, Schedule};
+use crate::scheduler::{self, Choice, EmptyCluster, Fate, Options, Schedule};
+use crate::source::{Named, Place, Span, Spanned};
 use crate::swarm::spec::ServiceSpec;
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
 
-/// The services with their tasks, and the cluster as it is then.
+/// The services with their final tasks, and the resulting cluster.
 pub(super) struct Placed<'a> {
     pub(super) services: Vec<Service<'a>>,
     pub(super) settled: Cluster,
-    /// What ran before of the services that are deployed.
-    pub(super) befores: Befores,
-    /// How the deploy goes, where it replaces any task.
+    /// The deployed services that were already running.
+    pub(super) existing: ExistingServices,
+    /// The simulated rollout, if the deploy replaces any task.
     pub(super) timeline: Option<Timeline>,
-    /// The same in other orders that Swarm may take, as far as they were tried.
-    pub(super) others: Vec<Timeline>,
+    /// The rollout in random orders, if any were simulated.
+    pub(super) random_timelines: Vec<Timeline>,
 }
 
 impl Placed<'_> {
-    /// The specs of all services, in order.
+    /// Returns the specs of all services, in order.
     pub(super) fn specs(&self) -> Vec<&ServiceSpec> {
         self.services.iter().map(|it| it.spec).collect()
     }
 
-    /// How many nodes and tasks there are.
+    /// Returns the number of nodes plus the number of tasks.
     pub(super) fn size(&self) -> usize {
-        effort::size(&self.settled, &self.services)
+        budget::size(&self.settled, &self.services)
     }
 
-    /// How many tasks of the service find no node.
+    /// Returns the number of pending tasks of a service.
     pub(super) fn waiting(&self, name: &str) -> usize {
         self.services.iter().find(|it| it.name == name).map_or(0, Service::waiting)
     }
 }
 
-/// Deploys the services of a stack, and gives each its name in the stack file.
+/// Places the services of a stack and sets the stack file key of each.
 pub(super) fn of_stack<'a>(
     request: &Request<'a>,
     wanted: &[&'a ServiceSpec],
@@ -57,7 +57,7 @@ pub(super) fn of_stack<'a>(
     placed
 }
 
-/// Deploys the services, and lets removed tasks make room for those that wait.
+/// Places the services. Pending tasks can use the resources that removed tasks release.
 pub(super) fn place<'a>(
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
@@ -67,93 +67,94 @@ pub(super) fn place<'a>(
     place_on(None, wanted, cluster, options, assumptions)
 }
 
-/// The same; with the bare nodes of the cluster it is faster, and does not count the ties of tasks.
+/// Like [`place`], but faster if given the precomputed empty cluster. Ties between nodes are then
+/// not counted.
 pub(super) fn place_on<'a>(
-    bare: Option<&Bare>,
+    empty: Option<&EmptyCluster>,
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
     options: &Options,
     assumptions: Assumptions,
 ) -> Placed<'a> {
-    let (wanted, befores) = accepted(wanted, cluster);
-    let first = match bare {
+    let (wanted, existing) = accepted_specs(wanted, cluster);
+    let first = match empty {
         Some(it) => it.schedule(&wanted, options),
         None => scheduler::schedule(&wanted, cluster, options),
     };
-    let deploy = Deploy { wanted: &wanted, befores: &befores, cluster, options, assumptions };
-    let (services, timeline) = run(&specs(&wanted, cluster), &deploy, &first);
-    let old = timeline.as_ref().map(|it| old(it, &befores)).unwrap_or_default();
-    let settled = settle::after(&services, cluster, &old);
-    Placed { services, settled, befores, timeline, others: Vec::new() }
+    let deploy = Deploy { wanted: &wanted, existing: &existing, cluster, options, assumptions };
+    let (services, timeline) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
+    let old = timeline.as_ref().map(|it| stalled_specs(it, &existing)).unwrap_or_default();
+    let settled = settled_cluster(&services, cluster, &old);
+    Placed { services, settled, existing, timeline, random_timelines: Vec::new() }
 }
 
-/// How many tasks of one service find no node in that deploy.
+/// Returns the number of pending tasks of service `name`, without building the resulting cluster.
 pub(super) fn waiting(
     name: &str,
     wanted: &[&ServiceSpec],
-    bare: &Bare,
+    empty: &EmptyCluster,
     options: &Options,
     assumptions: Assumptions,
 ) -> usize {
-    let cluster = bare.cluster;
-    let (wanted, befores) = accepted(wanted, cluster);
-    let first = bare.try_out(&wanted, options, Choice::ByName);
+    let cluster = empty.cluster;
+    let (wanted, existing) = accepted_specs(wanted, cluster);
+    let first = empty.try_out(&wanted, options, Choice::ByName);
     // In an empty swarm no task is replaced or removed, so nothing changes later.
-    if befores.is_empty()
+    if existing.is_empty()
         && cluster.tasks.as_ref().is_none_or(Vec::is_empty)
         && let Some(service) = wanted.iter().position(|it| it.name == name)
     {
         return first.pending(service);
     }
     let first = first.finish();
-    let deploy = Deploy { wanted: &wanted, befores: &befores, cluster, options, assumptions };
-    let (services, _) = run(&specs(&wanted, cluster), &deploy, &first);
+    let deploy = Deploy { wanted: &wanted, existing: &existing, cluster, options, assumptions };
+    let (services, _) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
     services.iter().find(|it| it.name == name).map_or(0, Service::waiting)
 }
 
-/// The specs that the services have after the deploy, which are the old ones where Swarm refuses it; and
-/// what ran before.
-fn accepted<'a>(
+/// Returns the specs that are in effect after the deploy, and the services that were already
+/// running. A service keeps its old spec if Swarm rejects the update.
+fn accepted_specs<'a>(
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
-) -> (Vec<&'a ServiceSpec>, Befores) {
-    let befores = deploy::befores(wanted, cluster);
+) -> (Vec<&'a ServiceSpec>, ExistingServices) {
+    let existing = deploy::existing_services(wanted, cluster);
     let kept = |it: &&'a ServiceSpec| {
-        let is_refused = befores.get(&it.name).is_some_and(|it| it.refused.is_some());
+        let is_refused = existing.get(&it.name).is_some_and(|it| it.refused.is_some());
         let running = if is_refused { cluster.service(&it.name) } else { None };
         running.map_or(*it, |it| &it.value.spec)
     };
-    (wanted.iter().map(kept).collect(), befores)
+    (wanted.iter().map(kept).collect(), existing)
 }
 
-/// The services with the tasks that they have in the end, from the first schedule on; and how the deploy
-/// goes, where it replaces any task.
-fn run<'a>(
+/// Computes the final tasks of each service, starting from the `first` schedule. Also returns the
+/// rollout if the deploy replaces any task.
+fn final_tasks<'a>(
     specs: &BTreeMap<&str, &'a ServiceSpec>,
     deploy: &Deploy,
     first: &Schedule,
 ) -> (Vec<Service<'a>>, Option<Timeline>) {
-    let Deploy { wanted, befores, cluster, options, .. } = *deploy;
+    let Deploy { existing, cluster, options, .. } = *deploy;
     let mut services: Vec<Service<'a>> =
         first.services.iter().filter_map(|it| Some(Service::of(it, specs.get(it.name)?))).collect();
     for service in &mut services {
-        service.change = befores.get(service.name).map(|before| Change {
+        service.change = existing.get(service.name).map(|before| Change {
             fields: before.fields.clone(),
             image: before.spec.task_template.container_spec.image.clone(),
-            // As many as are known without playing the deploy through.
-            replaced: before.older.iter().map(Older::replaced).sum(),
+            // A lower bound. The rollout simulation below sets the exact number.
+            replaced: before.outdated.iter().map(OutdatedTasks::replaced).sum(),
             is_partly_known: before.is_short
                 || before.effect == Effect::Keep && !knows_versions(cluster, service.name),
             refused: before.refused,
         });
     }
-    let timeline = deploy::is_played(befores, wanted, cluster).then(|| {
-        let timeline = deploy.play(None, &deploy.containers(), Choice::ByName);
-        deploy::take_over(&mut services, &timeline, cluster);
+    let timeline = deploy.should_simulate().then(|| {
+        let timeline = deploy.simulate(None, &deploy.containers(), Choice::ByName);
+        deploy::apply_timeline(&mut services, &timeline, cluster);
         timeline
     });
     for service in &mut services {
-        service.down = down(service, cluster);
+        service.down = current_shortfall(service, cluster);
     }
     let is_freed =
         |it: &Service| it.tasks.iter().any(|it| matches!(it.fate, Fate::Removed | Fate::Leaving));
@@ -162,21 +163,22 @@ fn run<'a>(
         && services.iter().any(|it| it.waiting() > 0)
     {
         let all: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
-        let settled = settle::after(&services, cluster, &BTreeMap::new());
+        let settled = settled_cluster(&services, cluster, &BTreeMap::new());
         let second = scheduler::schedule(&all, &settled, options);
-        take_over(&mut services, &second);
+        apply_second_schedule(&mut services, &second);
     }
     (services, timeline)
 }
 
-/// Whether it is known of which version its tasks are.
+/// Whether the version of each task of the service is known.
 fn knows_versions(cluster: &Cluster, service: &str) -> bool {
     let running = cluster.running.as_ref().and_then(|it| it.services.get(service));
     running.is_none_or(RunningService::knows_versions)
 }
 
-/// That tasks which the deploy leaves alone do not run now. Those that find no node are told of anyway.
-fn down(service: &Service, cluster: &Cluster) -> Option<Down> {
+/// Returns the shortfall of a service that the deploy leaves alone but that is not fully running.
+/// Services with pending tasks are skipped, because they are reported separately.
+fn current_shortfall(service: &Service, cluster: &Cluster) -> Option<Down> {
     let is_kept = service.change.as_ref().is_some_and(|it| it.replaced == 0);
     let running = cluster.running.as_ref()?.services.get(service.name)?;
     if !is_kept || service.spec.mode.is_job() || service.waiting() > 0 {
@@ -186,12 +188,15 @@ fn down(service: &Service, cluster: &Cluster) -> Option<Down> {
     (desired > 0).then_some(Down { running, tasks: desired, error })
 }
 
-/// Services of which most tasks are what they were, their update having come to a halt.
-fn old<'b>(timeline: &Timeline, befores: &'b Befores) -> BTreeMap<&'b str, &'b ServiceSpec> {
+/// Returns the old specs of the services whose update stalled with most tasks on the old version.
+fn stalled_specs<'b>(
+    timeline: &Timeline,
+    existing: &'b ExistingServices,
+) -> BTreeMap<&'b str, &'b ServiceSpec> {
     let mut old = BTreeMap::new();
     for course in &timeline.services {
         let current = course.left.iter().filter(|it| it.is_current).count();
-        let Some((name, before)) = befores.get_key_value(&course.service) else { continue };
+        let Some((name, before)) = existing.get_key_value(&course.service) else { continue };
         if before.effect == Effect::Replace && current * 2 < course.left.len() {
             old.insert(name.as_str(), &before.spec);
         }
@@ -199,8 +204,8 @@ fn old<'b>(timeline: &Timeline, befores: &'b Befores) -> BTreeMap<&'b str, &'b S
     old
 }
 
-/// Specs by the service's name: those deployed win over those that run.
-fn specs<'a>(
+/// Returns all specs by service name. A deployed spec overrides the running one.
+fn specs_by_name<'a>(
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
 ) -> BTreeMap<&'a str, &'a ServiceSpec> {
@@ -209,12 +214,12 @@ fn specs<'a>(
     running.chain(wanted.iter().map(|it| (it.name.as_str(), *it))).collect()
 }
 
-/// Gives tasks that waited the place that they find in the end.
-fn take_over(services: &mut [Service], second: &Schedule) {
+/// Assigns pending tasks to the nodes that they get in the `second` schedule.
+fn apply_second_schedule(services: &mut [Service], second: &Schedule) {
     for (service, later) in services.iter_mut().zip(&second.services) {
         let mut found: FxHashMap<_, _> = FxHashMap::default();
         for task in later.tasks.iter().filter(|it| it.fate == Fate::Placed) {
-            // Tasks of global services have no slot but a node.
+            // A task of a global service is identified by its node instead of a slot.
             let node = task.node.filter(|_| task.slot.is_none());
             found.insert((task.slot, node), task);
         }
@@ -223,20 +228,80 @@ fn take_over(services: &mut [Service], second: &Schedule) {
                 task.clone_from(it);
             }
         }
-        service.say(later.sentence().cloned());
+        service.set_message(later.sentence().cloned());
     }
 }
 
-/// Notes which services Swarm may as well place otherwise.
+/// Sets `varies` on each service that Swarm could place differently.
 pub(super) fn varies(
     wanted: &[&ServiceSpec],
     cluster: &Cluster,
     options: &Options,
     services: &mut [Service],
 ) {
-    let schedule = Bare::of(cluster).schedule(wanted, options);
+    let schedule = EmptyCluster::new(cluster).schedule(wanted, options);
     let varies = scheduler::varies(wanted, cluster, options, &schedule);
     for (service, varies) in services.iter_mut().zip(varies) {
         service.varies = varies;
     }
+}
+
+/// Returns the cluster in which `services` run as planned.
+///
+/// `old` overrides the specs of services whose tasks are still on the previous version.
+pub(super) fn settled_cluster(
+    services: &[Service],
+    cluster: &Cluster,
+    old: &BTreeMap<&str, &ServiceSpec>,
+) -> Cluster {
+    let names: FxHashSet<&str> = services.iter().map(|it| it.name).collect();
+    let mut tasks: Vec<Task> = Vec::new();
+    for it in cluster.tasks.iter().flatten() {
+        // Ended tasks determine whether a slot is restarted, and tasks of unknown services still
+        // add to the load of their node.
+        let is_known = names.contains(it.service.value.as_str());
+        if !is_known || it.state > TaskState::Running {
+            tasks.push(it.clone());
+        }
+    }
+    for service in services {
+        for task in &service.tasks {
+            let Some(node) = task.node else { continue };
+            let state = match task.fate {
+                _ if is_running(task) => TaskState::Running,
+                // Record it as shut down, so that its slot does not look unused.
+                Fate::Leaving => TaskState::Shutdown,
+                _ => continue,
+            };
+            tasks.push(Task {
+                service: unspanned(service.name),
+                node: Spanned::default(),
+                node_index: Some(node as usize),
+                slot: task.slot,
+                count: 1,
+                state,
+                desired: state,
+                span: Span::default(),
+            });
+        }
+    }
+    let running = |it: &Service| Named {
+        name: unspanned(it.name),
+        value: Running {
+            spec: old.get(it.name).copied().unwrap_or(it.spec).clone(),
+            ..Running::default()
+        },
+    };
+    Cluster {
+        nodes: cluster.nodes.clone(),
+        volumes: cluster.volumes.clone(),
+        networks: cluster.networks.clone(),
+        services: Some(services.iter().map(running).collect()),
+        tasks: Some(tasks),
+        ..Cluster::default()
+    }
+}
+
+fn unspanned(text: &str) -> Spanned<String> {
+    Spanned::new(text.to_owned(), Place::default())
 }

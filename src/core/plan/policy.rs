@@ -1,19 +1,20 @@
-//! What the settings want a plan to hold: failures to survive, tasks that always run.
+//! Checks a plan against availability requirements: failures to survive and minimum task counts.
 
 use crate::cluster::Cluster;
 use crate::plan::service::Service;
 use crate::plan::{Failure, Lost, Update};
 use std::collections::BTreeMap;
 
-/// What a plan has to hold.
+/// The availability requirements for a plan.
 #[derive(Clone, Debug, Default)]
 pub struct Policy {
     pub survive: Vec<Survive>,
-    /// The fewest tasks that may run at any time, by the service's name or its name in the file.
+    /// The minimum number of running tasks, by the service's full name or its key in the stack
+    /// file.
     pub min_available: BTreeMap<String, u64>,
 }
 
-/// A loss after which everything has to run again.
+/// A kind of loss that the stack must recover from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Survive {
     AnyNode,
@@ -25,13 +26,13 @@ pub enum Survive {
     Zone(String),
 }
 
-/// What a plan does not hold.
+/// A violation of the policy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Breach {
-    /// A failure, by its place in the plan's list, is not survived.
+    /// The stack does not survive a failure, given as an index into the plan's failures.
     Failure { policy: String, failure: usize },
-    /// Fewer tasks run than wanted: once deployed, or in a failure. For so many milliseconds, where
-    /// that ends.
+    /// Too few tasks run after the deploy or during a failure. `lasts` is the duration in
+    /// milliseconds, or `None` if the service does not recover.
     Available {
         service: usize,
         wanted: u64,
@@ -39,23 +40,24 @@ pub enum Breach {
         failure: Option<usize>,
         lasts: Option<u64>,
     },
-    /// Fewer tasks run than wanted while the service is updated, and for how many milliseconds.
+    /// Too few tasks run during an update. `lasts` is the duration in milliseconds, or `None` if
+    /// the service does not recover.
     Update { service: usize, wanted: u64, least: u64, lasts: Option<u64> },
 }
 
 impl Policy {
-    /// The first entry of `survive` that is about a loss.
+    /// Returns the first entry of `survive` that covers a loss.
     pub(super) fn covering(&self, lost: &Lost, cluster: &Cluster) -> Option<&Survive> {
         self.survive.iter().find(|it| it.covers(lost, cluster))
     }
 }
 
 impl Survive {
-    /// The words of the settings that name no node.
+    /// The keywords for `survive`. Any other value names a node or zone.
     pub const WORDS: [&str; 5] =
         ["any-node", "any-manager", "any-two-managers", "any-zone", "any-host"];
 
-    /// Reads a word, or the name of a node or zone of the cluster.
+    /// Parses a keyword, or the name of a node or zone of the cluster.
     pub fn read(text: &str, cluster: &Cluster) -> Option<Self> {
         let is_zone = |text: &str| {
             cluster.nodes.iter().any(|it| it.zone.as_ref().is_some_and(|it| it.value == text))
@@ -72,7 +74,7 @@ impl Survive {
         }
     }
 
-    /// As in the settings.
+    /// Returns the value as it is written in the settings.
     pub fn word(&self) -> &str {
         match self {
             Self::AnyNode => "any-node",
@@ -96,7 +98,8 @@ impl Survive {
             | (Self::AnyHost, Lost::Host(_)) => true,
             (Self::AnyManager, Lost::Node(it)) => is_manager(*it),
             (Self::Node(name), Lost::Node(it)) => {
-                // Only a node with this name is worth the search: another may have it, too, and come first.
+                // Compare the names first to avoid a linear search. The search is still needed,
+                // because an earlier node can have the same name.
                 let node = &cluster.nodes[*it as usize];
                 [&node.name, &node.id, &node.hostname].iter().any(|it| it.value == *name)
                     && cluster.node(name) == Some(*it as usize)
@@ -107,7 +110,7 @@ impl Survive {
     }
 }
 
-/// Everything that the plan does not hold.
+/// Returns all violations of the policy.
 pub(super) fn breaches(
     policy: &Policy,
     cluster: &Cluster,

@@ -1,41 +1,43 @@
-//! What speaks against a deploy, and whether it fails for that. `plan` and `diff` take their verdict and
-//! their exit code from here, and the rules of `check` say of the same facts the same.
+//! Lists the problems of a plan and decides which are fatal.
+//!
+//! The verdicts and exit codes of `plan` and `diff` come from here, and the rules of `check` must
+//! agree with them.
 
 use crate::plan::{Plan, Service, Update};
 
-/// What a problem is about.
+/// The kind of a problem, ordered from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
     /// The managers have no quorum, and Swarm refuses every deploy.
     NoQuorum,
-    /// Swarm refuses what the deploy changes of a service.
+    /// Swarm rejects the update of a service.
     Refused,
     /// The nodes reject the tasks of a service.
     Rejected,
-    /// Tasks of the stack find no node.
+    /// Tasks of the stack stay pending.
     Pending,
     /// The update of a service that the deploy makes waits forever.
     UpdateStuck,
-    /// The same of the next update, once the deploy is done.
+    /// The next update of a service after this deploy would wait forever.
     NextUpdateStuck,
     /// A network has fewer addresses than its tasks need.
     NoAddresses,
-    /// The plan does not hold what the settings want.
+    /// The plan violates the policy.
     Policy,
-    /// Not everything runs again without the nodes that the user named.
+    /// The stack does not recover from losing the nodes that the user named.
     NotSurvived,
     /// Whether all tasks find a node depends on the order in which Docker deploys the services.
     OrderMatters,
     /// A network has too few addresses for the extra tasks of an update.
     AddressesInUpdate,
-    /// Tasks that the deploy leaves alone do not run now.
+    /// Tasks that the deploy does not change are not running now.
     NotRunning,
-    /// Tasks of other services, which run in the swarm already, find no node.
+    /// Tasks of services outside the stack stay pending.
     OthersPending,
 }
 
 impl Cause {
-    /// Whether the deploy fails for it; else it is a risk.
+    /// Whether this problem makes the deploy fail. Other problems are only risks.
     pub const fn is_fatal(self) -> bool {
         !matches!(
             self,
@@ -44,16 +46,17 @@ impl Cause {
     }
 }
 
-/// Something that speaks against a deploy.
+/// A problem with a deploy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Problem {
     pub cause: Cause,
-    /// Its place in the plan's list that the cause is about: services, updates, networks.
+    /// An index into the plan's services, updates or addresses, depending on the cause. Otherwise
+    /// 0.
     pub at: usize,
 }
 
 impl Plan<'_> {
-    /// Everything that speaks against the deploy, the worst first.
+    /// Returns all problems, starting with the most severe.
     pub fn problems(&self) -> Vec<Problem> {
         let mut found = Vec::new();
         let mut add = |cause: Cause, at: usize| found.push(Problem { cause, at });
@@ -94,24 +97,25 @@ impl Plan<'_> {
         found
     }
 
-    /// Whether the deploy comes to its end, everything runs then, and holds what the settings want.
+    /// Whether the plan has no fatal problem.
     pub fn succeeds(&self) -> bool {
         !self.problems().iter().any(|it| it.cause.is_fatal())
     }
 
-    /// How many tasks of the stack find no node.
+    /// Returns the number of the stack's tasks that stay pending.
     pub fn waiting(&self) -> usize {
         let own = (0..self.services.len()).filter(|it| self.services[*it].key.is_some());
         own.map(|it| self.missing(it)).sum()
     }
 
-    /// How many tasks of a service are missing: those of a job that ends only wait for their turn.
+    /// Returns the number of missing tasks of a service. If a job finishes, its pending tasks are
+    /// only queued and do not count.
     fn missing(&self, at: usize) -> usize {
         let ends = self.job_of(at).is_some_and(|it| it.done_at.is_some());
         if ends { 0 } else { self.services[at].missing() }
     }
 
-    /// Whether an update waits forever, though the service's tasks run.
+    /// Whether an update waits forever although the service has all of its tasks.
     fn is_stuck(&self, it: &Update) -> bool {
         it.never_ends() && self.services.get(it.service).map_or(0, Service::missing) == 0
     }

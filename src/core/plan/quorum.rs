@@ -1,24 +1,24 @@
-//! The managers' arithmetic: more than half of all of them must hear each other.
+//! Raft quorum: more than half of all managers must be reachable.
 
 use crate::cluster::{Cluster, NodeStatus};
 use crate::value::constraint::Role;
 use std::collections::BTreeMap;
 
-/// How the managers stand. Without any in the inventory nothing is known of them.
+/// The managers of a cluster. If the inventory lists none, the quorum is assumed to hold.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Quorum {
-    /// The managers' places in the list of nodes.
+    /// The node indices of all managers.
     pub managers: Vec<u32>,
-    /// Those that the others hear.
+    /// The node indices of the reachable managers.
     pub reachable: Vec<u32>,
-    /// Zones with their reachable managers.
+    /// The reachable managers in each zone.
     pub zones: BTreeMap<String, Vec<u32>>,
-    /// Machines under the nodes with their reachable managers.
+    /// The reachable managers on each physical host.
     pub hosts: BTreeMap<String, Vec<u32>>,
 }
 
 impl Quorum {
-    /// The managers of a cluster.
+    /// Collects the managers of a cluster.
     pub fn of(cluster: &Cluster) -> Self {
         let mut quorum = Self::default();
         for (index, node) in (0_u32..).zip(&cluster.nodes) {
@@ -40,12 +40,12 @@ impl Quorum {
         quorum
     }
 
-    /// How many managers are needed.
+    /// Returns the number of managers that form a quorum.
     pub fn needed(&self) -> usize {
         self.managers.len() / 2 + 1
     }
 
-    /// Whether the swarm can decide anything.
+    /// Whether enough managers are reachable.
     pub fn is_kept(&self) -> bool {
         self.is_kept_with(self.reachable.len())
     }
@@ -54,32 +54,32 @@ impl Quorum {
         self.managers.is_empty() || reachable >= self.needed()
     }
 
-    /// How many more managers may be lost.
+    /// Returns how many more managers can be lost without losing the quorum.
     pub fn spare(&self) -> usize {
         self.reachable.len().saturating_sub(self.needed())
     }
 
-    /// The managers that are left without these nodes.
+    /// Returns the number of reachable managers after losing these nodes.
     pub fn without(&self, lost: &[u32]) -> usize {
         self.reachable.iter().filter(|it| !lost.contains(it)).count()
     }
 
-    /// Whether the swarm can decide anything without these nodes.
+    /// Whether the quorum holds after losing these nodes.
     pub fn survives(&self, lost: &[u32]) -> bool {
         self.is_kept_with(self.without(lost))
     }
 
-    /// Zones that take the quorum with them.
+    /// Returns the zones whose loss would break the quorum.
     pub fn deciding_zones(&self) -> impl Iterator<Item = &str> {
         self.zones.iter().filter(|it| self.decide(it.1)).map(|it| it.0.as_str())
     }
 
-    /// Whether the quorum is lost with these managers.
+    /// Whether the quorum holds now but would break without these managers.
     pub fn decide(&self, managers: &[u32]) -> bool {
         self.is_kept() && !self.survives(managers)
     }
 
-    /// Machines that bear several managers.
+    /// Returns the hosts that run more than one reachable manager.
     pub fn shared_hosts(&self) -> impl Iterator<Item = (&str, &[u32])> {
         let shared = self.hosts.iter().filter(|it| it.1.len() > 1);
         shared.map(|(name, managers)| (name.as_str(), managers.as_slice()))
@@ -91,7 +91,7 @@ mod tests {
     use super::Quorum;
 
     #[test]
-    fn more_than_half_of_the_managers_decide() {
+    fn quorum_needs_more_than_half_of_the_managers() {
         for (managers, needed, spare) in
             [(1, 1, 0), (2, 2, 0), (3, 2, 1), (4, 3, 1), (5, 3, 2), (6, 4, 2), (7, 4, 3)]
         {

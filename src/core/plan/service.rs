@@ -7,66 +7,67 @@ use crate::swarm::node::Rejection;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashSet;
 
-/// A service and where its tasks are once the deploy is settled.
+/// A service and the final placement of its tasks.
 #[derive(Clone, Debug)]
 pub struct Service<'a> {
-    /// Its real name.
+    /// The service's full name in the swarm.
     pub name: &'a str,
-    /// Its name in the stack file; none for services that are not of the stack.
+    /// The service's key in the stack file, or `None` if it is not part of the stack.
     pub key: Option<&'a str>,
     pub spec: &'a ServiceSpec,
-    /// By slot, then by node.
+    /// The tasks, sorted by slot and then by node.
     pub tasks: Vec<Task>,
-    /// Swarm's words for those of its tasks that may go to any node and find none.
+    /// Swarm's message for the pending tasks that are not bound to a node.
     #[deprecated(note = "see `Service::sentence_of`")]
     pub message: Option<String>,
-    /// Whether Swarm may as well spread the tasks otherwise; it draws lots among equals.
+    /// Whether Swarm's random choices could distribute the tasks differently.
     pub varies: bool,
-    /// Replicas beyond the number that can be planned, which are left out.
+    /// The number of replicas that are omitted from `tasks` because the plan is too large.
     pub beyond: u64,
-    /// What the deploy changes of it; none where it is new, or not of the stack.
+    /// The changes that the deploy makes, or `None` if the service is new or not part of the stack.
     pub change: Option<Change>,
-    /// That tasks which the deploy leaves alone do not run now.
+    /// Set if the deploy leaves the tasks unchanged but some of them are not running now.
     pub down: Option<Down>,
-    /// Why its tasks are where they are; none where it is not of the stack, and in large clusters.
+    /// The reasons for the placement. `None` outside the stack and in abridged plans.
     pub why: Option<Why>,
-    /// Why nodes reject the tasks that Swarm gives them: no container can start.
+    /// The reason that nodes refuse to create the service's containers, if they do.
     pub rejected: Option<Rejection>,
 }
 
-/// How many tasks of a service run now, of how many that are to run.
+/// The running and desired task counts of a service that is not fully running.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Down {
     pub running: u64,
     pub tasks: u64,
-    /// Why the others do not, in Docker's words, where any of them failed.
+    /// Docker's error message for a failed task, if there is one.
     pub error: Option<String>,
 }
 
-/// What a deploy changes of a service that runs.
+/// The changes that a deploy makes to a running service.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Change {
-    /// What is different, by the keys of a stack file. Nothing of the service's own labels, and of
-    /// how it is updated, matters to its tasks.
+    /// The stack file keys whose values change. Service labels and update settings are omitted,
+    /// because they do not affect tasks.
     pub fields: Vec<&'static str>,
-    /// The image before.
+    /// The image before the deploy.
     pub image: String,
-    /// How many tasks are replaced by others.
+    /// The number of tasks that are replaced.
     pub replaced: usize,
-    /// Whether the inventory tells only a part of the service: what else changes is not known.
+    /// Whether the running service is only partly known, so that there may be other changes.
     pub is_partly_known: bool,
-    /// Swarm's words where it refuses the change. The service stays as it is, and the deploy ends.
+    /// Swarm's error message if it rejects the change. The service then stays unchanged and the
+    /// deploy fails.
     pub refused: Option<&'static str>,
 }
 
 #[expect(deprecated, reason = "the text is kept as programs know it")]
 impl<'a> Service<'a> {
-    /// Swarm's words for those of its tasks that may go to any node and find none.
+    /// Returns Swarm's message for the pending tasks that are not bound to a node.
     pub fn sentence(&self) -> Option<&Sentence> {
         self.message.as_ref().map(Sentence::of)
     }
 
-    pub(super) fn say(&mut self, sentence: Option<Sentence>) {
+    pub(super) fn set_message(&mut self, sentence: Option<Sentence>) {
         self.message = sentence.map(Into::into);
     }
 
@@ -86,7 +87,7 @@ impl<'a> Service<'a> {
         }
     }
 
-    /// How many tasks there are to be at a time.
+    /// Returns the desired number of concurrent tasks.
     pub fn wanted(&self) -> u64 {
         match &self.spec.mode {
             Mode::Replicated(it) => it.replicas.unwrap_or(1),
@@ -94,13 +95,13 @@ impl<'a> Service<'a> {
         }
     }
 
-    /// How many tasks have a node.
+    /// Returns the number of tasks that have a node.
     pub fn running(&self) -> usize {
         self.tasks.iter().filter(|it| is_running(it)).count()
     }
 
-    /// How many of the wanted tasks do not run. The extra task that an update with `start-first` waits for
-    /// is not one of them: the old task still runs in its place.
+    /// Returns the number of desired tasks that do not run. The extra task of a stuck `start-first`
+    /// update does not count, because the old task in its slot is still running.
     pub fn missing(&self) -> usize {
         if self.waiting() == 0 {
             return 0;
@@ -113,12 +114,12 @@ impl<'a> Service<'a> {
         waiting.filter(|it| !running.contains(&place(it))).count()
     }
 
-    /// How many tasks stay pending, those of a halted update among them.
+    /// Returns the number of pending tasks, including those of a stuck update.
     pub fn waiting(&self) -> usize {
         self.tasks.iter().filter(|it| is_pending(it)).count()
     }
 
-    /// Swarm's words for a task that stays pending.
+    /// Returns Swarm's message for `task`, or `None` if it is not pending.
     pub fn sentence_of(&self, task: &Task) -> Option<Sentence> {
         task.fate.message(self.message.as_deref()).map(Sentence::from)
     }
@@ -128,24 +129,24 @@ impl<'a> Service<'a> {
         task.fate.message(self.message.as_deref())
     }
 
-    /// How many tasks the deploy replaces though the file changes nothing about them: an update that did
-    /// not come to its end goes on.
+    /// Returns the number of replaced tasks if the file changes nothing but the deploy resumes an
+    /// unfinished update.
     pub fn resumes(&self) -> Option<usize> {
         let change = self.change.as_ref().filter(|it| it.fields.is_empty() && it.replaced > 0)?;
         (!self.spec.mode.is_job()).then_some(change.replaced)
     }
 
-    /// Whether Swarm refuses what the deploy changes.
+    /// Whether Swarm rejects the update of this service.
     pub fn is_refused(&self) -> bool {
         self.change.as_ref().is_some_and(|it| it.refused.is_some())
     }
 
-    /// Its name where space is short: the one of the stack file.
+    /// Returns the key in the stack file, or the full name for a service outside the stack.
     pub fn short_name(&self) -> &'a str {
         self.key.unwrap_or(self.name)
     }
 
-    /// `replicated`, `global`, `replicated-job`, `global-job`.
+    /// Returns `replicated`, `global`, `replicated-job` or `global-job`.
     pub fn mode(&self) -> &'static str {
         match &self.spec.mode {
             Mode::Replicated(_) => "replicated",
@@ -156,12 +157,12 @@ impl<'a> Service<'a> {
     }
 }
 
-/// Whether a task runs once everything is settled.
+/// Whether a task is running after the deploy.
 pub fn is_running(task: &Task) -> bool {
     matches!(task.fate, Fate::Kept | Fate::Placed)
 }
 
-/// Whether a task finds no node.
+/// Whether a task stays pending.
 pub fn is_pending(task: &Task) -> bool {
     matches!(task.fate, Fate::Pending(..))
 }

@@ -1,14 +1,14 @@
-//! How many addresses a subnet has to give.
+//! Computes the number of assignable addresses in a subnet.
 
 use crate::swarm::spec::{IpamConfig, NetworkSpec};
 use std::net::Ipv4Addr;
 
-/// A range of addresses.
+/// An IPv4 subnet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Subnet {
-    /// As written.
+    /// The subnet as the user wrote it.
     pub(super) text: String,
-    /// How many tasks, services and nodes get an address; none where it cannot be read.
+    /// The number of assignable addresses, or `None` if the subnet is invalid.
     pub(super) size: Option<u64>,
 }
 
@@ -21,7 +21,7 @@ impl Subnet {
     }
 }
 
-/// What a network of a stack is given; nothing where Swarm chooses. Only IPv4 runs out.
+/// Returns the configured IPv4 subnets of a network. IPv6 subnets are too large to run out.
 pub(super) fn of_network(network: &NetworkSpec) -> Vec<Subnet> {
     let ipam = network.ipam.as_ref().and_then(|it| it.config.as_ref());
     ipam.into_iter().flatten().filter_map(of_config).collect()
@@ -31,7 +31,7 @@ fn of_config(config: &IpamConfig) -> Option<Subnet> {
     let subnet = Subnet::of(&config.subnet).filter(|_| !config.subnet.is_empty())?;
     let within = range(&config.ip_range).zip(range(&config.subnet));
     let Some(((low, high, _), (first, last, _))) = within else { return Some(subnet) };
-    // The subnet's first and last address are never given, and the gateway takes one.
+    // The subnet's first and last addresses are reserved, and the gateway takes one more.
     let low = if low == first { low + 1 } else { low };
     let high = if high == last { high.saturating_sub(1) } else { high };
     let gateway: Option<Ipv4Addr> = config.gateway.parse().ok();
@@ -41,13 +41,14 @@ fn of_config(config: &IpamConfig) -> Option<Subnet> {
     Some(Subnet { size: Some(size), ..subnet })
 }
 
-/// What a prefix of this length has to give: all but the first, the last and the gateway.
+/// Returns the number of assignable addresses for a prefix length: all except the first, the last
+/// and the gateway.
 pub(super) fn addresses(prefix: u32) -> Option<u64> {
     let bits = 32_u32.checked_sub(prefix)?;
     Some((1_u64 << bits).saturating_sub(3))
 }
 
-/// The first and the last address, and the prefix's length.
+/// Parses CIDR notation into the first address, the last address and the prefix length.
 fn range(text: &str) -> Option<(u64, u64, u32)> {
     let (address, length) = text.split_once('/')?;
     let address: Ipv4Addr = address.parse().ok()?;
@@ -63,7 +64,7 @@ mod tests {
     use crate::swarm::spec::IpamConfig;
 
     #[test]
-    fn a_subnet_gives_all_but_three() {
+    fn subnet_reserves_three_addresses() {
         let size = |text| Subnet::of(text).and_then(|it| it.size);
         assert_eq!(size("10.0.3.0/24"), Some(253));
         assert_eq!(size("10.0.0.0/22"), Some(1021));
@@ -75,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn a_range_gives_what_lies_in_it() {
+    fn ip_range_limits_the_assignable_addresses() {
         let size = |range: &str, gateway: &str| {
             let config = IpamConfig {
                 subnet: "10.1.0.0/16".to_owned(),

@@ -1,4 +1,4 @@
-//! The work of a plan grows as the swarm does, and not with its square.
+//! Tests that the work of planning grows linearly with the number of services.
 
 use crate::cluster::{Cluster, inventory};
 use crate::plan::{Assumptions, Policy, Request, WhatIf, deployed, plan};
@@ -11,7 +11,8 @@ fn specs(services: usize, image: &str, nano_cpus: usize) -> Specs {
     let service = |at| {
         let name = format!("service-{at:04}");
         let reserved = json!({ "NanoCPUs": nano_cpus, "MemoryBytes": 32 << 20 });
-        // Other orders are tried until each service has moved in one. With one that cannot, all are tried.
+        // The search for other orders stops once every service has moved. Pinning one service
+        // forces the worst case.
         let constraints = if at == 0 { vec!["node.hostname==n0"] } else { Vec::new() };
         let spec = json!({
             "Name": name,
@@ -35,7 +36,7 @@ fn nodes() -> Cluster {
     cluster
 }
 
-/// How often a plan places a group of tasks.
+/// Plans a deploy and returns how many groups of tasks the scheduler placed.
 fn work(specs: &Specs, cluster: &Cluster, waiting: usize) -> u64 {
     let before = groups_so_far();
     let (policy, what_if) = (Policy::default(), WhatIf::default());
@@ -53,7 +54,7 @@ fn work(specs: &Specs, cluster: &Cluster, waiting: usize) -> u64 {
 }
 
 #[test]
-fn three_times_the_services_are_three_times_the_work() {
+fn work_grows_linearly_with_services() {
     let works = |services| {
         let (first, second) =
             (specs(services, "web:1", 10_000_000), specs(services, "web:2", 10_000_000));
@@ -67,14 +68,14 @@ fn three_times_the_services_are_three_times_the_work() {
 }
 
 #[test]
-fn and_so_they_are_where_a_fifth_of_them_finds_no_room() {
+fn work_grows_linearly_with_pending_services() {
     let works = |count| work(&specs(count, "web:1", 100_000_000_000 / count), &nodes(), count / 5);
     let (few, many) = (works(100), works(300));
     assert!((many as f64) < 3.3 * few as f64, "{few}, {many}");
 }
 
 #[test]
-fn and_where_no_two_of_those_that_wait_reserve_the_same() {
+fn work_grows_linearly_with_distinct_reservations() {
     let works = |count| {
         let mut specs = specs(count, "web:1", 100_000_000_000 / count);
         for (it, bytes) in specs.services.values_mut().zip(0..) {

@@ -1,47 +1,50 @@
-//! The replacement of a service's tasks: order, duration, lowest availability, dead ends.
+//! The result of a simulated rolling update: its steps, duration, lowest availability and dead
+//! ends.
 
 use crate::plan::crash::Crash;
-use crate::plan::data::left_behind;
 use crate::plan::fix::Remedy;
+use crate::plan::local_data::left_behind;
 use crate::plan::pending::Reason;
-use crate::plan::sorted::Sorted;
+use crate::plan::timeline_index::TimelineIndex;
 use crate::rollout::{self, Course, DeadEnd, DeadEndKind, Place};
 use crate::swarm::spec::ServiceSpec;
 
-/// The update of one service, all others staying as they are.
+/// The rolling update of one service.
 #[derive(Clone, Debug)]
 pub struct Update {
-    /// The service's place in the plan's list.
+    /// An index into the plan's services.
     pub service: usize,
     pub start_first: bool,
-    /// Whether the deploy makes it; else it is the next one, whatever it will change.
+    /// Whether this deploy makes the update. If not, it is a hypothetical future update.
     pub is_deploy: bool,
-    /// How many tasks are replaced at a time.
+    /// The number of tasks that are replaced concurrently.
     pub at_once: u64,
     pub course: Course,
     pub dead_ends: Vec<DeadEnd>,
-    /// What happens to which task, in order.
+    /// The events of the tasks, in chronological order.
     pub steps: Vec<Step>,
-    /// When each task ran, by place.
+    /// The intervals in which tasks ran, for each slot or node.
     pub tracks: Vec<Track>,
-    /// What happens when the new version ends with an error after a second.
+    /// The result if the new version crashes after one second.
     pub crash: Crash,
-    /// What each node says to one more task, where it waits without limit; the nearest first.
+    /// If the update is stuck, the reasons for which nodes reject its task. Nodes that are only
+    /// full come first.
     pub reasons: Vec<Reason>,
-    /// What would let it end then.
+    /// If the update is stuck, the fixes that let it finish.
     pub remedies: Vec<Remedy>,
-    /// Whether it waits for room, and a smaller reservation in the new version would be no help.
+    /// Whether the update waits for resources, and a smaller reservation in the new version would
+    /// not help.
     pub less_is_no_help: bool,
-    /// Volumes and directories to which an old task and the next one may write at a time.
+    /// The volumes and directories that an old task and its replacement can write to concurrently.
     pub shared: Vec<String>,
 }
 
 impl Update {
-    /// What a timeline says of it; none where the manager refused it.
+    /// Extracts a service's update from a timeline, or returns `None` if no update started.
     pub(super) fn of(
         service: usize,
         spec: &ServiceSpec,
-        timeline: &Sorted,
+        timeline: &TimelineIndex,
         crash: Crash,
     ) -> Option<Self> {
         let course = timeline.course(&spec.name)?.clone();
@@ -68,7 +71,8 @@ impl Update {
         })
     }
 
-    /// For how long fewer tasks than these run, in milliseconds; none where it stays so.
+    /// Returns the milliseconds during which fewer than `wanted` tasks run, or `None` if the
+    /// service does not recover.
     pub fn below(&self, wanted: u64) -> Option<u64> {
         let (mut running, mut since, mut below) = (self.course.initial_running, 0, 0);
         for it in &self.steps {
@@ -78,41 +82,41 @@ impl Update {
         (running >= wanted).then_some(below)
     }
 
-    /// Whether it waits without limit.
+    /// Whether the update waits forever.
     pub fn never_ends(&self) -> bool {
         self.dead_ends.iter().any(|it| it.kind != DeadEndKind::Overlap)
     }
 }
 
-/// One thing that happens in an update.
+/// An event of one task during an update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
     /// Milliseconds from the start.
     pub at: u64,
     pub place: Place,
     pub what: Happens,
-    /// How many tasks of the service run from then on.
+    /// The number of running tasks of the service after this step.
     pub running: u64,
 }
 
-/// What happens to a task.
+/// The kind of a [`Step`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Happens {
-    /// The old one is told to stop.
+    /// The old task is asked to stop.
     Stops,
-    /// The old one is gone.
+    /// The old task has stopped.
     Stopped,
-    /// The new one is made, and its image is pulled.
+    /// The new task is created, and its image is pulled.
     Made,
-    /// The new one does its work.
+    /// The new task is running.
     Runs,
     Fails,
 }
 
-/// The times at which tasks of one place ran.
+/// The intervals in which tasks ran in one slot, or on one node for a global service.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Track {
     pub place: Place,
-    /// From when until when, and whether it was the new version.
+    /// The start and end of each interval in milliseconds, and whether the task was a new one.
     pub runs: Vec<(u64, u64, bool)>,
 }

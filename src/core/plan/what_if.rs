@@ -1,4 +1,4 @@
-//! What the user asks about the nodes: some that go, some that come.
+//! Hypothetical changes that the user requests: nodes that go down, are drained or are added.
 
 use crate::cluster::{Cluster, Node, Platform};
 use crate::plan::Lost;
@@ -7,50 +7,56 @@ use crate::value::constraint::Role;
 use crate::value::{cpus, size};
 use std::collections::BTreeMap;
 
-/// Nodes that are lost once the stack runs.
+/// The nodes to take down or drain after the deploy.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WhatIf {
-    /// Places of nodes that go down.
+    /// The indices of the nodes that go down.
     pub down: Vec<u32>,
-    /// Places of nodes that are drained.
+    /// The indices of the nodes that are drained.
     pub drain: Vec<u32>,
 }
 
 impl WhatIf {
     pub(super) fn lost(&self) -> Option<Lost> {
-        let asks = !self.down.is_empty() || !self.drain.is_empty();
-        asks.then(|| Lost::Asked { down: self.down.clone(), drain: self.drain.clone() })
+        let is_requested = !self.down.is_empty() || !self.drain.is_empty();
+        is_requested.then(|| Lost::Asked { down: self.down.clone(), drain: self.drain.clone() })
     }
 }
 
-/// The most nodes that one text adds.
-const MOST: usize = 1_000;
+/// The maximum number of nodes that one call of [`add_nodes`] adds.
+const MAX_ADDED_NODES: usize = 1_000;
 
-/// Adds nodes such as `4cpu8GiB`, `2x4cpu8GiB,storage=ssd,zone=a` or `3x2cpu4GiB,manager`: how many,
-/// how large, and after commas labels or the role. `zone` is the zone, too.
+/// Adds nodes from a description such as `4cpu8GiB`, `2x4cpu8GiB,storage=ssd,zone=a` or
+/// `3x2cpu4GiB,manager`: an optional count, a size, and then labels or a role. The `zone` label
+/// also sets the node's zone.
 ///
-/// Refuses a text with what is wrong with it.
+/// Returns a message for the user if the description is invalid.
 pub fn add_nodes(cluster: &mut Cluster, text: &str) -> Result<(), String> {
     let mut parts = text.split(',').map(str::trim);
     let shape = parts.next().unwrap_or_default();
     let (count, shape) = match shape.split_once('x') {
         Some((count, shape)) => {
-            let count = count.parse().ok().filter(|it| (1..=MOST).contains(it));
-            (count.ok_or_else(|| format!("`{text}`: add between 1 and {MOST} nodes"))?, shape)
+            let count = count.parse().ok().filter(|it| (1..=MAX_ADDED_NODES).contains(it));
+            (
+                count.ok_or_else(|| {
+                    format!("`{text}`: add between 1 and {MAX_ADDED_NODES} nodes")
+                })?,
+                shape,
+            )
         }
         None => (1, shape),
     };
     let wrong = || format!("`{text}`: write it as `2x4cpu8GiB`, with labels as `,storage=ssd`");
-    let (processors, memory) = shape.split_once("cpu").ok_or_else(wrong)?;
-    let nano_cpus = cpus::read(processors).ok().filter(|it| *it > 0).ok_or_else(wrong)?;
+    let (cores, memory) = shape.split_once("cpu").ok_or_else(wrong)?;
+    let nano_cpus = cpus::read(cores).ok().filter(|it| *it > 0).ok_or_else(wrong)?;
     let memory = size::read(memory.trim_start_matches('s')).ok();
     let memory_bytes = memory.filter(|it| *it > 0).ok_or_else(wrong)?;
     let default = |it: &Option<Spanned<String>>, or: &str| {
         it.as_ref().map_or_else(|| or.to_owned(), |it| it.value.clone())
     };
     let mut node = Node {
-        nano_cpus: Some(here(nano_cpus)),
-        memory_bytes: Some(here(memory_bytes)),
+        nano_cpus: Some(unspanned(nano_cpus)),
+        memory_bytes: Some(unspanned(memory_bytes)),
         platform: Some(Platform {
             os: default(&cluster.defaults.os, "linux"),
             arch: default(&cluster.defaults.arch, "x86_64"),
@@ -61,12 +67,12 @@ pub fn add_nodes(cluster: &mut Cluster, text: &str) -> Result<(), String> {
         match part.split_once('=') {
             Some((name, value)) if !name.is_empty() => {
                 if name == "zone" {
-                    node.zone = Some(here(value.to_owned()));
+                    node.zone = Some(unspanned(value.to_owned()));
                 }
                 node.labels.extend(BTreeMap::from([(name.to_owned(), value.to_owned())]));
             }
-            None if part == "manager" => node.role = here(Role::Manager),
-            None if part == "worker" => node.role = here(Role::Worker),
+            None if part == "manager" => node.role = unspanned(Role::Manager),
+            None if part == "worker" => node.role = unspanned(Role::Worker),
             _ => return Err(format!("`{text}`: `{part}` is neither NAME=VALUE nor a role")),
         }
     }
@@ -80,14 +86,14 @@ pub fn add_nodes(cluster: &mut Cluster, text: &str) -> Result<(), String> {
                 break;
             }
         }
-        let name = here(name);
+        let name = unspanned(name);
         let value = Node { id: name.clone(), hostname: name.clone(), ..node.clone() };
         cluster.nodes.push(Named { name, value });
     }
     Ok(())
 }
 
-fn here<T>(value: T) -> Spanned<T> {
+fn unspanned<T>(value: T) -> Spanned<T> {
     Spanned::new(value, Place::default())
 }
 
@@ -98,7 +104,7 @@ mod tests {
     use crate::value::constraint::Role;
 
     #[test]
-    fn nodes_are_added_by_their_shape() {
+    fn adds_nodes_from_a_description() {
         let mut cluster = Cluster::default();
         assert_eq!(add_nodes(&mut cluster, "2x4cpu8GiB,storage=ssd,zone=a"), Ok(()));
         assert_eq!(add_nodes(&mut cluster, "0.5cpus512m,manager"), Ok(()));
@@ -119,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn other_texts_are_refused() {
+    fn rejects_invalid_descriptions() {
         for text in ["", "4", "0x4cpu8g", "9999x1cpu1g", "4cpu", "xcpu8g", "4cpu8g,boss", "-1cpu8g"]
         {
             let mut cluster = Cluster::default();

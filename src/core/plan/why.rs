@@ -1,5 +1,5 @@
-//! Why the tasks of a service are where they are: what leaves which nodes, what the tasks are spread
-//! over, and which of the nodes that may run them have no room.
+//! Explains the placement of a service: which nodes are excluded and why, which labels its tasks
+//! are spread over, and which eligible nodes are full.
 
 use crate::plan::pending::{self, Reason};
 use crate::plan::service::{Service, is_running};
@@ -8,58 +8,60 @@ use crate::scheduler::{FILTERS, Lack, Preference, Room, Schedule, Scheduled};
 use crate::swarm::spec::Mode;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What narrowed the choice of nodes, once everything is settled.
+/// The factors that determined the placement of a service's tasks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Why {
-    /// The nodes that may run it, whether they have room or not.
+    /// The eligible nodes, including those that are full.
     pub candidates: Vec<u32>,
-    /// Nodes that lack nothing else, but take no tasks: drained, paused, not ready.
+    /// The number of nodes that are excluded only because they are drained, paused or not ready.
     pub closed: usize,
-    /// Constraints that turn nodes away, and how many each does.
+    /// Each constraint that excludes nodes, with the number of nodes.
     pub constraints: Vec<(String, usize)>,
-    /// What else nodes lack for good, such as a plugin, and how many do.
+    /// Each other permanent reason for exclusion, such as a missing plugin, with the number of
+    /// nodes.
     pub lacks: Vec<(Lack, usize)>,
     pub spread: Vec<Spread>,
-    /// Nodes that may run it, have fewer of its tasks than others, and have no room for one more.
+    /// The eligible nodes that have fewer of the service's tasks than others because they are full.
     pub full: Vec<Reason>,
-    /// Whether all of its tasks run already and stay where they are.
+    /// Whether all tasks are already running and stay on their nodes.
     pub stays: bool,
 }
 
-/// A label over whose values tasks are spread.
+/// The distribution of tasks for one `spread` preference.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Spread {
-    /// Such as `node.labels.zone`.
+    /// The label, such as `node.labels.zone`.
     pub label: String,
-    /// The values that candidates have, with the tasks there. Nodes without the label have an empty
-    /// one.
+    /// The number of tasks for each label value of the eligible nodes. A missing label is an empty
+    /// string.
     pub values: BTreeMap<String, usize>,
-    /// Values of nodes none of which may run it: Swarm divides the tasks among those, too, and what
-    /// comes back goes to the others unevenly.
+    /// The values that only ineligible nodes have. Swarm assigns them a share of the tasks too, and
+    /// redistributes that share unevenly.
     pub idle: Vec<String>,
 }
 
-/// Why the tasks of a service of the stack are where they are in the end.
+/// Explains the placement of the service at index `place`. Returns `None` if it is not part of the
+/// stack or its update is rejected.
 pub(super) fn of(place: usize, service: &Service, schedule: &Schedule) -> Option<Why> {
-    let is_told = service.key.is_some() && !service.is_refused();
-    let scheduled = schedule.service_at(place, service.name).filter(|_| is_told)?;
+    let is_explained = service.key.is_some() && !service.is_refused();
+    let scheduled = schedule.service_at(place, service.name).filter(|_| is_explained)?;
     Some(why(service, schedule, scheduled))
 }
 
 fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
     let mut why = Why::default();
     let mut constraints: BTreeMap<String, usize> = BTreeMap::new();
-    let mut roomless: Vec<Room> = Vec::new();
+    let mut full: Vec<Room> = Vec::new();
     let mut most = 0;
     for it in schedule.candidates(scheduled) {
         why.candidates.push(it.node);
         most = most.max(it.own_tasks);
-        roomless.extend((!it.is_free).then_some(it));
+        full.extend((!it.is_free).then_some(it));
     }
     for (node, count) in schedule.state.excluded(&scheduled.demand) {
         let verdict = schedule.verdict(scheduled, node);
         let lasting = verdict.refusals.iter().filter(|it| !FILTERS[it.filter].changes);
-        // What a drained node lacks besides says more than that it is drained.
+        // If a drained node also fails another filter, report that filter instead.
         why.closed += count * usize::from(lasting.clone().all(|it| it.name() == "ready"));
         for lack in lasting.flat_map(|it| &it.lacks) {
             match lack {
@@ -72,13 +74,13 @@ fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
             }
         }
     }
-    // In the order of the stack file.
-    let told = scheduled.demand.constraints.iter().map(ToString::to_string);
-    why.constraints = told.filter_map(|it| constraints.remove_entry(&it)).collect();
+    // Keep the order of the stack file.
+    let written = scheduled.demand.constraints.iter().map(ToString::to_string);
+    why.constraints = written.filter_map(|it| constraints.remove_entry(&it)).collect();
     why.spread = spread(service, schedule, scheduled, &why.candidates);
     if matches!(service.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_)) {
-        roomless.retain(|it| most > 0 && (it.own_tasks == 0 || it.own_tasks + 1 < most));
-        why.full = pending::grouped(roomless.iter().map(|it| schedule.verdict(scheduled, it.node)));
+        full.retain(|it| most > 0 && (it.own_tasks == 0 || it.own_tasks + 1 < most));
+        why.full = pending::grouped(full.iter().map(|it| schedule.verdict(scheduled, it.node)));
     }
     let mut running = service.tasks.iter().filter(|it| is_running(it)).peekable();
     why.stays = running.peek().is_some() && running.all(|it| it.fate == Fate::Kept);

@@ -13,21 +13,21 @@ use std::sync::Arc;
 
 /// A cluster with its initial scheduler state. Cloning it is cheaper than building it again.
 #[derive(Clone)]
-pub(crate) struct Bare<'a> {
+pub(crate) struct EmptyCluster<'a> {
     pub(crate) cluster: &'a Cluster,
     pub(super) state: State<'a>,
     /// The precomputed demand of each service, keyed by the address of its spec.
     demands: Arc<FxHashMap<usize, Arc<Demand<'a>>>>,
 }
 
-impl<'a> Bare<'a> {
-    pub(crate) fn of(cluster: &'a Cluster) -> Self {
+impl<'a> EmptyCluster<'a> {
+    pub(crate) fn new(cluster: &'a Cluster) -> Self {
         Self { cluster, state: State::new(cluster), demands: Arc::default() }
     }
 
-    /// Like [`Self::of`], but also precomputes the demands and filter results of `services`. All
+    /// Like [`Self::new`], but also precomputes the demands and filter results of `services`. All
     /// later deploys must use the same `options.networks`.
-    pub(crate) fn with(
+    pub(crate) fn for_services(
         cluster: &'a Cluster,
         services: &[&'a ServiceSpec],
         options: &'a Options,
@@ -42,12 +42,12 @@ impl<'a> Bare<'a> {
     }
 
     /// Returns the state for a cluster with different nodes, and keeps the precomputed demands.
-    pub(crate) fn on(&self, cluster: &'a Cluster) -> Self {
+    pub(crate) fn with_nodes_of(&self, cluster: &'a Cluster) -> Self {
         Self { cluster, state: State::new(cluster), demands: self.demands.clone() }
     }
 
     /// Returns the state for a cluster that has the same nodes but different tasks.
-    pub(crate) fn later(&self, cluster: &'a Cluster) -> Self {
+    pub(crate) fn with_tasks_of(&self, cluster: &'a Cluster) -> Self {
         Self { cluster, ..self.clone() }
     }
 

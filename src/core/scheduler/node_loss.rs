@@ -2,7 +2,7 @@
 
 use crate::cluster::{Cluster, TaskState};
 use crate::scheduler::choice::Choice;
-use crate::scheduler::empty_cluster::Bare;
+use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::existing::{ExistingTask, MAX_TASKS, is_restarted};
 use crate::scheduler::explain::no_suitable_node;
 use crate::scheduler::filter::ADMITTED;
@@ -60,7 +60,7 @@ impl<'a> Standing<'a> {
         options: &'a Options,
         choice: Choice,
     ) -> Self {
-        let mut run = Run::new(services, Bare::of(cluster), options, choice);
+        let mut run = Run::new(services, EmptyCluster::new(cluster), options, choice);
         let mut tasks = vec![Vec::new(); cluster.nodes.len()];
         for (service, entry) in run.services.iter().enumerate() {
             for (task, old) in entry.old.iter().enumerate().filter(|(_, old)| old.live) {

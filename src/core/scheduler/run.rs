@@ -6,7 +6,7 @@
 use crate::cluster::{Cluster, TaskState};
 use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
-use crate::scheduler::empty_cluster::Bare;
+use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::existing::{self, ExistingTask, MAX_TASKS};
 use crate::scheduler::explain::{no_suitable_node, refused_by};
 use crate::scheduler::group::RejectionCounts;
@@ -25,7 +25,7 @@ pub fn schedule<'a>(
     cluster: &'a Cluster,
     options: &'a Options,
 ) -> Schedule<'a> {
-    Run::new(services, Bare::of(cluster), options, Choice::ByName).deploy(options).finish()
+    Run::new(services, EmptyCluster::new(cluster), options, Choice::ByName).deploy(options).finish()
 }
 
 /// The largest number of services for which pending tasks are retried after each service, as in
@@ -55,11 +55,11 @@ pub(crate) struct Run<'a> {
 impl<'a> Run<'a> {
     pub(super) fn new(
         services: &[&'a ServiceSpec],
-        bare: Bare<'a>,
+        empty: EmptyCluster<'a>,
         options: &'a Options,
         choice: Choice,
     ) -> Self {
-        let cluster = bare.cluster;
+        let cluster = empty.cluster;
         // The names are needed only if the cluster already has services or tasks.
         let sought =
             if cluster.services.is_some() || cluster.tasks.is_some() { services } else { &[] };
@@ -86,8 +86,8 @@ impl<'a> Run<'a> {
             Service {
                 old: old.remove(&spec.name).unwrap_or_default(),
                 one_by_one: options.one_by_one.contains(&spec.name),
-                old_demand: before.map(|it| bare.demand(it, options)),
-                ..Service::new(spec, bare.demand(spec, options), index < services.len(), options)
+                old_demand: before.map(|it| empty.demand(it, options)),
+                ..Service::new(spec, empty.demand(spec, options), index < services.len(), options)
             }
         });
         let services: Vec<Service> = services.collect();
@@ -99,7 +99,7 @@ impl<'a> Run<'a> {
         }
         let mut run = Self {
             cluster,
-            state: State { has_many_services: services.len() > MANY_SERVICES, ..bare.state },
+            state: State { has_many_services: services.len() > MANY_SERVICES, ..empty.state },
             services,
             by_name,
             ranks,

@@ -3,7 +3,7 @@
 use crate::cluster::Cluster;
 use crate::scheduler::choice::Choice;
 use crate::scheduler::contention::is_contention_free;
-use crate::scheduler::empty_cluster::Bare;
+use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::run::{Run, Service};
 use crate::scheduler::schedule::{Deploy, Options, Schedule};
 use crate::swarm::spec::ServiceSpec;
@@ -25,10 +25,10 @@ pub fn varies(
     schedule: &Schedule,
 ) -> Vec<bool> {
     let mut varies = vec![false; schedule.services.len()];
-    let bare = Bare::with(cluster, services, options);
+    let empty = EmptyCluster::for_services(cluster, services, options);
     let orders = (0..RANDOM_ORDERS).map(Choice::random);
     for choice in std::iter::once(Choice::Reverse).chain(orders) {
-        let other = bare.try_out(services, options, choice);
+        let other = empty.try_out(services, options, choice);
         for (index, service) in schedule.services.iter().enumerate() {
             let other = &other.services[index];
             varies[index] =
@@ -46,9 +46,11 @@ pub fn by_lot<'a>(
     services: &[&'a ServiceSpec],
     cluster: &'a Cluster,
     options: &'a Options,
-    lot: u64,
+    seed: u64,
 ) -> Schedule<'a> {
-    Run::new(services, Bare::of(cluster), options, Choice::random(lot)).deploy(options).finish()
+    Run::new(services, EmptyCluster::new(cluster), options, Choice::random(seed))
+        .deploy(options)
+        .finish()
 }
 
 /// Two deploy orders that leave different numbers of tasks pending.
@@ -83,12 +85,12 @@ pub fn order_matters(
         return None;
     }
     let options = Options { deploy: Deploy::Sequential, ..options.clone() };
-    let bare = &Bare::with(cluster, services, &options);
+    let empty = &EmptyCluster::for_services(cluster, services, &options);
     let tried: Vec<Trial> = orders(services)
         .into_iter()
-        .map(|order| Trial::of(order, services, bare, &options, Choice::ByName))
+        .map(|order| Trial::of(order, services, empty, &options, Choice::ByName))
         .collect();
-    matters(&tried).or_else(|| compare_random_trials(services, bare, &options))
+    matters(&tried).or_else(|| compare_random_trials(services, empty, &options))
 }
 
 /// Returns the deploy orders to try, starting with the order by name: all permutations for a small
@@ -99,9 +101,9 @@ fn orders(services: &[&ServiceSpec]) -> Vec<Vec<usize>> {
     if services.len() <= MAX_PERMUTED_SERVICES {
         return permutations(&by_name);
     }
-    let lots = (0..RANDOM_ORDERS).map(Choice::random);
+    let random = (0..RANDOM_ORDERS).map(Choice::random);
     let mut found: Vec<Vec<usize>> = Vec::new();
-    for mut choice in [Choice::ByName, Choice::Reverse].into_iter().chain(lots) {
+    for mut choice in [Choice::ByName, Choice::Reverse].into_iter().chain(random) {
         let mut order = by_name.clone();
         choice.arrange(&mut order);
         if !found.contains(&order) {
@@ -140,12 +142,12 @@ impl Trial {
     fn of(
         order: Vec<usize>,
         services: &[&ServiceSpec],
-        bare: &Bare,
+        empty: &EmptyCluster,
         options: &Options,
         choice: Choice,
     ) -> Self {
         let ordered: Vec<_> = order.iter().map(|&it| services[it]).collect();
-        let schedule = bare.try_out(&ordered, options, choice);
+        let schedule = empty.try_out(&ordered, options, choice);
         let waits = order.iter().zip(&schedule.services).map(|(at, it)| (*at, it.pending()));
         let mut waiting: Vec<_> = waits.filter(|it| it.1 > 0).collect();
         waiting.sort_unstable();
@@ -181,25 +183,25 @@ const CONFIRMATIONS: u64 = 16;
 /// order that does well with every tried seed.
 fn compare_random_trials(
     services: &[&ServiceSpec],
-    bare: &Bare,
+    empty: &EmptyCluster,
     options: &Options,
 ) -> Option<OrderMatters> {
-    let by_lot = |order: &[usize], lot: u64| {
-        Trial::of(order.to_vec(), services, bare, options, Choice::random(lot))
+    let by_lot = |order: &[usize], seed: u64| {
+        Trial::of(order.to_vec(), services, empty, options, Choice::random(seed))
     };
     let mut tried: Vec<Trial> = Vec::new();
-    let mut lots = if services.len() > 1 { MAX_RANDOM_TRIALS } else { 0 };
-    while tried.len() < lots {
-        let lot = RANDOM_ORDERS + tried.len() as u64;
+    let mut trial_count = if services.len() > 1 { MAX_RANDOM_TRIALS } else { 0 };
+    while tried.len() < trial_count {
+        let seed = RANDOM_ORDERS + tried.len() as u64;
         let mut order: Vec<usize> = (0..services.len()).collect();
-        Choice::random(lot).arrange(&mut order);
-        let trial = by_lot(&order, lot);
-        lots =
-            lots.min(MAX_RANDOM_TRIALS * 100 / (trial.tasks + bare.cluster.nodes.len()).max(100));
+        Choice::random(seed).arrange(&mut order);
+        let trial = by_lot(&order, seed);
+        trial_count = trial_count
+            .min(MAX_RANDOM_TRIALS * 100 / (trial.tasks + empty.cluster.nodes.len()).max(100));
         tried.push(trial);
     }
     let mut found = matters(&tried)?;
-    let worst = |order: &[usize]| (0..CONFIRMATIONS).map(|lot| by_lot(order, lot).pending).max();
+    let worst = |order: &[usize]| (0..CONFIRMATIONS).map(|seed| by_lot(order, seed).pending).max();
     // The best trial may owe its result to the seed and not to the order, so confirm it.
     let better = tried.iter().filter(|it| it.pending == found.better_pending).map(|it| &it.order);
     let safe =

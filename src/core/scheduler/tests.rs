@@ -4,7 +4,7 @@ use crate::cluster::{
     Amount, Availability, Cluster, Generic, Node, NodeStatus, Platform, Task as OldTask, TaskState,
 };
 use crate::scheduler::contention::is_contention_free;
-use crate::scheduler::empty_cluster::Bare;
+use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::filter::Candidate;
 use crate::scheduler::group::{self, Group};
 use crate::scheduler::rejection_cache::RejectionCache;
@@ -349,10 +349,11 @@ fn a_random_order_favors_none_of_many_equal_nodes() {
     let cpus: Vec<i64> =
         (0..1_100).map(|it| if (110..150).contains(&it) { 9 } else { 0 }).collect();
     let (cluster, options) = (sized(&cpus), Options::default());
-    let (bare, stack) = (Bare::of(&cluster), [&replicas("a", 20, 1), &replicas("b", 2, 1)]);
+    let (empty, stack) =
+        (EmptyCluster::new(&cluster), [&replicas("a", 20, 1), &replicas("b", 2, 1)]);
     let mut counts: BTreeMap<u32, u32> = BTreeMap::new();
     for seed in 0..2_000 {
-        let run = bare.try_out(&stack, &options, Choice::random(seed));
+        let run = empty.try_out(&stack, &options, Choice::random(seed));
         for (node, tasks) in run.services[1].live.all() {
             assert_eq!((tasks, run.services[0].live.on(node)), (1, 0));
             *counts.entry(node).or_default() += 1;

@@ -1,62 +1,64 @@
-//! What is different between two JSON values: the smallest parts that are, each with its path.
-//! Knows nothing of Docker but which lists have items with a key, so that a list in another order,
-//! or one changed item, is told as that.
+//! A structural diff of two JSON values, which reports the smallest changed parts with their paths.
+//!
+//! The caller specifies which lists have keyed items, so that a reordered list or a single changed
+//! item is not reported as a change of the whole list.
 
 use rustc_hash::FxHashMap;
 use serde_json::{Map, Value};
 
-/// One difference.
+/// A single difference between two JSON values.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Difference {
-    /// By the Engine API's names, such as `TaskTemplate.ContainerSpec.Env[LOG_LEVEL]`.
+    /// The path in Engine API names, such as `TaskTemplate.ContainerSpec.Env[LOG_LEVEL]`.
     pub path: String,
-    /// The same without what is in brackets: what the difference is a case of.
+    /// The path with empty brackets, such as `TaskTemplate.ContainerSpec.Env[]`.
     pub field: String,
-    /// What is in the brackets, such as a variable's name.
+    /// The contents of the brackets in `path`, such as a variable's name.
     pub keys: Vec<String>,
-    /// None where there was nothing.
+    /// The old value, or `None` if the value was added.
     pub old: Option<Value>,
-    /// None where there is nothing any more.
+    /// The new value, or `None` if the value was removed.
     pub new: Option<Value>,
-    /// Whether the items are the same in another order; `old` and `new` are then their keys.
+    /// Whether the items of a list were reordered. If so, `old` and `new` are lists of their keys.
     pub is_order: bool,
 }
 
-/// How the items of a list, or the entries of an object, are told apart.
+/// Specifies how to identify the items of a list or the entries of an object.
 #[derive(Clone, Copy, Debug)]
 pub enum Keyed {
-    /// An object whose keys are data, such as labels.
+    /// An object with user-defined keys, such as labels.
     Map,
     /// A list of `NAME=value`.
     Pairs,
-    /// A list of texts, each its own key.
+    /// A list of strings, each of which is its own key.
     Words,
-    /// A list of objects, told apart by these fields.
+    /// A list of objects that are identified by these fields.
     By(&'static [&'static str]),
     /// A list of published ports: `8080:80/tcp`.
     Ports,
 }
 
-/// Compares two values. `keyed` says what the list or object of a field is keyed by.
+/// Returns the differences between two values. `keyed` returns how the items of a field are
+/// identified.
 pub(super) fn compare(
     old: &Value,
     new: &Value,
     keyed: &dyn Fn(&str) -> Option<Keyed>,
 ) -> Vec<Difference> {
-    let mut work = Work { keyed, found: Vec::new() };
-    work.values(&At::default(), Some(old), Some(new));
-    work.found
+    let mut comparison = Comparison { keyed, found: Vec::new() };
+    comparison.values(&FieldPath::default(), Some(old), Some(new));
+    comparison.found
 }
 
-/// A place in both values.
+/// The path of the values that are being compared. See [`Difference`] for the fields.
 #[derive(Clone, Default)]
-struct At {
+struct FieldPath {
     path: String,
     field: String,
     keys: Vec<String>,
 }
 
-impl At {
+impl FieldPath {
     fn field(&self, name: &str) -> Self {
         let dot = if self.path.is_empty() { "" } else { "." };
         Self {
@@ -76,25 +78,25 @@ impl At {
     }
 }
 
-struct Work<'a> {
+struct Comparison<'a> {
     keyed: &'a dyn Fn(&str) -> Option<Keyed>,
     found: Vec<Difference>,
 }
 
-impl Work<'_> {
-    fn values(&mut self, at: &At, old: Option<&Value>, new: Option<&Value>) {
+impl Comparison<'_> {
+    fn values(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>) {
         let keyed = (self.keyed)(&at.field);
         let is_map = matches!(keyed, Some(Keyed::Map));
-        let (old, new) = (said(old, is_map), said(new, is_map));
+        let (old, new) = (non_empty(old, is_map), non_empty(new, is_map));
         if old == new {
             return;
         }
         let nothing = Value::Null;
         let (a, b) = (old.unwrap_or(&nothing), new.unwrap_or(&nothing));
         match keyed {
-            // A section without anything in it is one all the same.
+            // An empty section differs from an absent one.
             _ if is_empty(a) && b.is_null() || a.is_null() && is_empty(b) => {
-                self.tell(at, old, new, false);
+                self.record(at, old, new, false);
             }
             Some(Keyed::Map) if is_object(a) && is_object(b) => {
                 self.objects(a, b, |name| at.item(name));
@@ -103,11 +105,11 @@ impl Work<'_> {
                 self.lists(at, keyed, a, b);
             }
             _ if is_object(a) && is_object(b) => self.objects(a, b, |name| at.field(name)),
-            _ => self.tell(at, old, new, false),
+            _ => self.record(at, old, new, false),
         }
     }
 
-    fn objects(&mut self, old: &Value, new: &Value, at: impl Fn(&str) -> At) {
+    fn objects(&mut self, old: &Value, new: &Value, at: impl Fn(&str) -> FieldPath) {
         let empty = Map::new();
         let (a, b) = (old.as_object().unwrap_or(&empty), new.as_object().unwrap_or(&empty));
         for (name, value) in a {
@@ -118,10 +120,15 @@ impl Work<'_> {
         }
     }
 
-    fn lists(&mut self, at: &At, keyed: Keyed, old: &Value, new: &Value) {
+    fn lists(&mut self, at: &FieldPath, keyed: Keyed, old: &Value, new: &Value) {
         let (a, b) = (items(old, keyed), items(new, keyed));
         let (Some(a), Some(b)) = (a, b) else {
-            return self.tell(at, said(Some(old), false), said(Some(new), false), false);
+            return self.record(
+                at,
+                non_empty(Some(old), false),
+                non_empty(Some(new), false),
+                false,
+            );
         };
         let in_b: FxHashMap<&str, &Value> = b.iter().map(|(key, it)| (key.as_str(), it)).collect();
         let in_a: FxHashMap<&str, &Value> = a.iter().map(|(key, it)| (key.as_str(), it)).collect();
@@ -137,27 +144,27 @@ impl Work<'_> {
         };
         let (before, after) = (kept(&a, &in_b), kept(&b, &in_a));
         if before != after {
-            self.tell(at, Some(&before.into()), Some(&after.into()), true);
+            self.record(at, Some(&before.into()), Some(&after.into()), true);
         }
     }
 
-    /// What came or went as a whole is told as a whole.
-    fn items(&mut self, at: &At, old: Option<&Value>, new: Option<&Value>) {
+    /// Compares two list items. An added or removed item is a single difference.
+    fn items(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>) {
         match (old, new) {
             (Some(_), Some(_)) => self.values(at, old, new),
-            _ => self.tell(at, old, new, false),
+            _ => self.record(at, old, new, false),
         }
     }
 
-    fn tell(&mut self, at: &At, old: Option<&Value>, new: Option<&Value>, is_order: bool) {
-        let At { path, field, keys } = at.clone();
+    fn record(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>, is_order: bool) {
+        let FieldPath { path, field, keys } = at.clone();
         let (old, new) = (old.cloned(), new.cloned());
         self.found.push(Difference { path, field, keys, old, new, is_order });
     }
 }
 
-/// Absent, null and empty are one to Docker in lists, and in objects whose keys are data.
-fn said(value: Option<&Value>, is_map: bool) -> Option<&Value> {
+/// Returns `None` for null, an empty list or an empty map, which Docker treats as absent.
+fn non_empty(value: Option<&Value>, is_map: bool) -> Option<&Value> {
     value.filter(|it| match it {
         Value::Null => false,
         Value::Array(items) => !items.is_empty(),
@@ -177,7 +184,7 @@ fn is_list(value: &Value) -> bool {
     value.is_array() || value.is_null()
 }
 
-/// The items with their keys; none where two have the same key, or one has none.
+/// Returns the items with their keys, or `None` if a key is missing or duplicated.
 fn items(list: &Value, keyed: Keyed) -> Option<Vec<(String, Value)>> {
     let mut seen = std::collections::BTreeSet::new();
     let mut found = Vec::new();
@@ -187,7 +194,7 @@ fn items(list: &Value, keyed: Keyed) -> Option<Vec<(String, Value)>> {
             Keyed::Words => (item.as_str()?.to_owned(), item.clone()),
             Keyed::Pairs => match item.as_str()?.split_once('=') {
                 Some((name, value)) => (name.to_owned(), value.into()),
-                // Docker takes the variable away that the image has.
+                // A name without a value unsets the variable that the image defines.
                 None => (item.as_str()?.to_owned(), Value::Bool(false)),
             },
             Keyed::By(fields) => (key(item, fields), item.clone()),
@@ -201,7 +208,7 @@ fn items(list: &Value, keyed: Keyed) -> Option<Vec<(String, Value)>> {
     Some(found)
 }
 
-/// The fields that tell an item apart, those that are there.
+/// Joins the values of an item's key fields with `/`, skipping absent ones.
 fn key(item: &Value, fields: &[&str]) -> String {
     let parts = fields.iter().filter_map(|field| {
         let mut value = item;
@@ -240,8 +247,8 @@ mod tests {
         }
     }
 
-    /// Path, old, new of each difference.
-    fn told(old: &Value, new: &Value) -> Vec<String> {
+    /// Formats each difference as its path, old value and new value.
+    fn differences(old: &Value, new: &Value) -> Vec<String> {
         let word = |it: Option<Value>| it.map_or("-".to_owned(), |it| it.to_string());
         let all = compare(old, new, &keyed).into_iter();
         all.map(|it| {
@@ -252,20 +259,23 @@ mod tests {
     }
 
     #[test]
-    fn one_variable_is_one_difference() {
+    fn reports_each_variable_separately() {
         let old = json!({ "Env": ["A=1", "B=2", "C"] });
         let new = json!({ "Env": ["A=1", "B=3", "D="] });
-        assert_eq!(told(&old, &new), ["Env[B] \"2\" \"3\"", "Env[C] false -", "Env[D] - \"\""]);
+        assert_eq!(
+            differences(&old, &new),
+            ["Env[B] \"2\" \"3\"", "Env[C] false -", "Env[D] - \"\""]
+        );
     }
 
     #[test]
-    fn another_order_is_told_as_that() {
+    fn reports_reordered_items() {
         let old = json!({ "Mounts": [{ "Target": "/a", "Source": "x" }, { "Target": "/b" }] });
         let new = json!({ "Mounts": [{ "Target": "/b" }, { "Target": "/a", "Source": "x" }] });
-        assert_eq!(told(&old, &new), ["order Mounts [\"/a\",\"/b\"] [\"/b\",\"/a\"]"]);
+        assert_eq!(differences(&old, &new), ["order Mounts [\"/a\",\"/b\"] [\"/b\",\"/a\"]"]);
         let new = json!({ "Mounts": [{ "Target": "/a", "Source": "y" }, { "Target": "/c" }] });
         assert_eq!(
-            told(&old, &new),
+            differences(&old, &new),
             [
                 "Mounts[/a].Source \"x\" \"y\"",
                 "Mounts[/b] {\"Target\":\"/b\"} -",
@@ -275,28 +285,28 @@ mod tests {
     }
 
     #[test]
-    fn nothing_and_empty_are_the_same_but_for_sections() {
+    fn empty_equals_absent_except_for_sections() {
         let old = json!({ "Labels": {}, "Env": null, "Mounts": [] });
-        assert_eq!(told(&old, &json!({})), [""; 0]);
-        assert_eq!(told(&json!({}), &old), [""; 0]);
-        assert_eq!(told(&json!({}), &json!({ "Check": {} })), ["Check - {}"]);
-        assert_eq!(told(&json!({ "Check": {} }), &json!({ "Check": null })), ["Check {} -"]);
+        assert_eq!(differences(&old, &json!({})), [""; 0]);
+        assert_eq!(differences(&json!({}), &old), [""; 0]);
+        assert_eq!(differences(&json!({}), &json!({ "Check": {} })), ["Check - {}"]);
+        assert_eq!(differences(&json!({ "Check": {} }), &json!({ "Check": null })), ["Check {} -"]);
     }
 
     #[test]
-    fn what_comes_into_being_is_told_by_its_parts() {
+    fn reports_each_field_of_a_new_section() {
         let new =
             json!({ "Check": { "Test": ["CMD", "x"], "Retries": 3 }, "Labels": { "a": "b" } });
         assert_eq!(
-            told(&json!({}), &new),
+            differences(&json!({}), &new),
             ["Check.Test - [\"CMD\",\"x\"]", "Check.Retries - 3", "Labels[a] - \"b\""]
         );
     }
 
     #[test]
-    fn a_list_whose_keys_are_not_keys_is_told_as_a_whole() {
+    fn compares_a_list_with_duplicate_keys_as_a_whole() {
         let old = json!({ "Words": ["a", "a"] });
         let new = json!({ "Words": ["a"] });
-        assert_eq!(told(&old, &new), ["Words [\"a\",\"a\"] [\"a\"]"]);
+        assert_eq!(differences(&old, &new), ["Words [\"a\",\"a\"] [\"a\"]"]);
     }
 }

@@ -1,8 +1,10 @@
-//! What `docker stack deploy` would change of what runs: step by step, in Docker's order, with the
-//! consequence of each changed field. Facts; `output` and `rules` word them.
+//! Computes what `docker stack deploy` would change in a running swarm: each step in Docker's
+//! order, with the effect of each changed field.
+//!
+//! This module returns only data. Messages are written by `output` and `rules` in the main crate.
 
 mod compare;
-mod left;
+mod leftovers;
 mod normal;
 mod note;
 mod objects;
@@ -10,7 +12,6 @@ mod place;
 mod ports;
 mod rename;
 mod reveal;
-mod service_note;
 mod services;
 mod steps;
 mod tasks;
@@ -21,8 +22,6 @@ pub use compare::{Difference, Keyed};
 #[expect(deprecated, reason = "programs know it by this name")]
 pub use note::Note;
 pub(super) use reveal::revealed;
-#[doc(hidden)]
-pub use service_note::ServiceNote;
 
 use std::collections::BTreeMap;
 
@@ -37,24 +36,25 @@ use crate::stack::Stack;
 use crate::swarm::spec::Specs;
 use crate::swarm::validate::Refusal;
 
-/// What to compare.
+/// The input of [`diff`].
 #[derive(Clone, Copy, Debug)]
 pub struct Request<'a> {
     /// The stack's name.
     pub name: &'a str,
-    /// The stack with what was found wrong with it.
+    /// The loaded stack, including its problems.
     pub stack: &'a Stack,
-    /// What it sends, with the contents of secrets and configs.
+    /// The specs that the deploy sends, including the contents of secrets and configs.
     pub specs: &'a Specs,
     pub running: &'a Running,
-    /// Whether the deploy removes services that the stack has no more.
+    /// Whether the deploy removes services that are no longer in the stack file.
     pub prune: bool,
-    /// Where tasks run now, as far as it is known.
+    /// The nodes and their current tasks, if known.
     pub cluster: Option<&'a Cluster>,
 }
 
 impl Request<'_> {
-    /// The first refusal that is not about a value which only the deploy knows, written `${NAME}`.
+    /// Returns the first refusal that does not involve a `${NAME}` whose value is set only at
+    /// deploy time.
     fn first_certain(&self, refusals: Vec<Refusal>) -> Option<Refusal> {
         let is_known = |it: &Refusal| self.stack.given.is_empty() || !it.to_string().contains("${");
         refusals.into_iter().find(is_known)
@@ -66,17 +66,17 @@ impl Request<'_> {
 pub struct Diff<'a> {
     pub name: &'a str,
     pub running: &'a Running,
-    /// What the deploy sends.
+    /// The specs that the deploy sends.
     pub specs: &'a Specs,
-    /// All five, in Docker's order.
+    /// All five steps, in Docker's order.
     pub steps: Vec<Step>,
-    /// Where the deploy ends before its end; none where nothing is refused.
+    /// The point at which the deploy fails, or `None` if Docker rejects nothing.
     pub halt: Option<Halt>,
-    /// What the stack has no more and the deploy leaves.
+    /// The objects that are no longer in the stack file but stay in the swarm.
     pub left: Vec<Left>,
-    /// The volumes that the deploy leaves without a user.
+    /// The volumes that no service uses after the deploy.
     pub volumes: Vec<KeptVolume>,
-    /// Whether services are told apart by tags that may have moved in the registry.
+    /// The number of services whose image has no digest. Their tags may have moved in the registry.
     pub tags: usize,
 }
 
@@ -84,11 +84,11 @@ pub struct Diff<'a> {
 #[derive(Clone, Debug)]
 pub struct Step {
     pub stage: Stage,
-    /// By object and name. Docker takes those of a step in random order, but for the first step.
+    /// The changes, sorted by name. Docker applies them in random order, except when pruning.
     pub changes: Vec<Change>,
 }
 
-/// The steps, in Docker's order.
+/// The stages of a deploy, in Docker's order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
     Prune,
@@ -99,11 +99,11 @@ pub enum Stage {
 }
 
 impl Stage {
-    /// All, in order.
+    /// All stages, in order.
     pub const ALL: [Self; 5] =
         [Self::Prune, Self::Networks, Self::Secrets, Self::Configs, Self::Services];
 
-    /// `prune`, `networks`, `secrets`, `configs`, `services`.
+    /// Returns the stage's name in lowercase, such as `networks`.
     pub fn word(self) -> &'static str {
         match self {
             Self::Prune => "prune",
@@ -115,7 +115,7 @@ impl Stage {
     }
 }
 
-/// What an object is.
+/// A kind of Swarm object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Object {
     Service,
@@ -125,7 +125,7 @@ pub enum Object {
 }
 
 impl Object {
-    /// `service`, `network`, `secret`, `config`.
+    /// Returns the kind's name in lowercase, such as `service`.
     pub fn word(self) -> &'static str {
         match self {
             Self::Service => "service",
@@ -138,17 +138,18 @@ impl Object {
 
 #[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Change {
-    /// Docker's own words where it refuses, or would.
+    /// Returns Docker's error message if it rejects the change or might reject it.
     pub fn message(&self) -> Option<&Sentence> {
         self.message.as_ref().map(Sentence::of)
     }
 
-    /// The same where Docker refuses it, or would.
-    fn saying(self, message: Option<Sentence>) -> Self {
+    /// Sets Docker's error message.
+    fn with_message(self, message: Option<Sentence>) -> Self {
         Self { message: message.map(Into::into), ..self }
     }
 
-    /// Whether all that is not known is what a secret or config held.
+    /// Whether the outcome is unknown only because the content of a secret or config is
+    /// unavailable.
     pub fn is_unread(&self) -> bool {
         let mut unknown = self.fields.iter().filter(|it| it.outcome == Outcome::Unknown).peekable();
         self.outcome == Outcome::Unknown
@@ -156,12 +157,13 @@ impl Change {
             && unknown.all(|it| it.note == Some(FieldNote::ContentUnknown))
     }
 
-    /// Whether Docker refuses it if the worst comes.
+    /// Whether Docker might reject the change, although that is not certain.
     pub fn may_fail(&self) -> bool {
         self.outcome != Outcome::Fails && self.message.is_some()
     }
 
-    /// How many tasks of a service the deploy replaces; none if that is unknown.
+    /// Returns how many tasks of a service the deploy replaces, or `None` if that is unknown or
+    /// does not apply.
     pub fn replaced(&self) -> Option<u64> {
         match self.outcome {
             _ if self.object != Object::Service => None,
@@ -172,29 +174,29 @@ impl Change {
     }
 }
 
-/// What becomes of an object, or of a change: the later, the more there is to say.
+/// The effect of a deploy on an object or field, ordered from least to most significant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outcome {
     /// Nothing changes.
     None,
-    /// Docker does nothing about the change.
+    /// Docker ignores the change.
     Ignored,
-    /// It changes, and no task notices.
+    /// The change is applied without affecting any task.
     InPlace,
-    /// Tasks come or go.
+    /// Tasks are added or removed.
     Scale,
-    /// Nobody can know before.
+    /// The effect cannot be predicted.
     Unknown,
     Create,
-    /// All tasks are replaced.
+    /// Tasks are replaced.
     Restart,
     Delete,
-    /// Docker refuses.
+    /// Docker rejects the change.
     Fails,
 }
 
 impl Outcome {
-    /// As in the published schema: `in_place`.
+    /// Returns the name that the JSON output uses, such as `in_place`.
     pub fn word(self) -> &'static str {
         match self {
             Self::None => "none",
@@ -210,20 +212,20 @@ impl Outcome {
     }
 }
 
-/// What happens to one object.
+/// The effect of a deploy on one object.
 #[derive(Clone, Debug)]
 pub struct Change {
     pub object: Object,
-    /// Its real name.
+    /// The object's full name in the swarm.
     pub name: String,
-    /// Its name in the stack file.
+    /// The object's key in the stack file.
     pub key: Option<String>,
     pub outcome: Outcome,
     pub fields: Vec<Field>,
-    /// Docker's own words where it refuses, or would.
+    /// Docker's error message if it rejects the change or might reject it.
     #[deprecated(note = "see `Change::message`")]
     pub message: Option<String>,
-    /// Whether it refuses as another service publishes the port.
+    /// Whether Docker rejects the change because another service publishes the same port.
     pub is_port_taken: bool,
     pub remarks: Vec<Remark>,
     #[doc(hidden)]
@@ -231,109 +233,112 @@ pub struct Change {
     #[deprecated(note = "see `Change::remarks`")]
     #[expect(deprecated, reason = "programs know them by this type")]
     pub notes: Vec<Note>,
-    /// Where the stack file names it.
+    /// The object's location in the stack file.
     pub span: Option<Span>,
-    /// How many tasks run, or are to run, of a service that is there; none where nobody knows.
+    /// The service's current number of tasks, or the desired number for a new service. `None` if
+    /// unknown.
     pub tasks: Option<u64>,
-    /// How many of them the update replaces, where that is known.
+    /// The number of tasks that the update replaces, if known.
     replacing: Option<u64>,
 }
 
-/// One field that changes.
+/// A changed field.
 #[derive(Clone, Debug)]
 pub struct Field {
-    /// By the Engine API's names.
+    /// The field's path in the Engine API.
     pub path: String,
-    /// By the keys of a stack file.
+    /// The field's name in a stack file.
     pub name: String,
     pub old: Option<Value>,
     pub new: Option<Value>,
     pub unit: Unit,
-    /// Whether only the order is another one.
+    /// Whether the items were only reordered.
     pub is_order: bool,
     pub outcome: Outcome,
     pub note: Option<FieldNote>,
-    /// Where the stack file says it.
+    /// The field's location in the stack file.
     pub span: Option<Span>,
 }
 
-/// What else there is to say of a change.
+/// Additional information about a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remark {
     /// Every deploy runs a job again.
     RunsAgain,
-    /// The only version to roll back to becomes the present one; what that image was.
+    /// The deploy overwrites the previous spec, so a rollback can no longer restore `image`.
     RollbackLost { image: String },
-    /// The service was another's before: the stack has the old name no more.
+    /// The service appears to be `old` under a new name. `runs_on` is set if `old` is not pruned.
     RenamedFrom { old: String, runs_on: bool },
-    /// It is of another stack, or of none, and is taken over.
+    /// The object belongs to another stack or to no stack, and this stack takes it over.
     TakenOver,
-    /// The port is another service's, which gives it up in this deploy: the order is random.
+    /// The service `by` releases the port in this deploy. Docker updates services in random order,
+    /// so the port may still be taken.
     PortFreed { port: String, by: String },
-    /// The port is that of a service which itself waits for a port of this one: whichever Docker
-    /// updates first is refused.
+    /// This service and `by` each need a port that the other releases. Docker rejects whichever it
+    /// updates first.
     PortSwapped { port: String, by: String },
-    /// Its last update was paused; the deploy goes on with a new one.
+    /// The last update was paused. The deploy starts a new one.
     WasPaused,
-    /// Its last update did not come to its end, and the deploy goes on with it: so many tasks are of
-    /// the version before.
+    /// The deploy resumes an unfinished update. `tasks` is the number of tasks on the old version.
     Resumes { tasks: u64 },
-    /// The same, but the number of tasks of the old version is unknown.
+    /// Like `Resumes`, but the number of tasks on the old version is unknown.
     MayResume,
-    /// So many tasks are of this version already and stay.
+    /// This number of tasks already run the new version and are kept.
     Stays { tasks: u64 },
-    /// Not all of its tasks run now, and the deploy changes nothing about it. Why, in Docker's words.
+    /// Some tasks are not running now, and the deploy does not fix that. `error` is Docker's
+    /// message.
     NotRunning { running: u64, tasks: u64, error: Option<String> },
-    /// The swarm's Docker does not know the field, and passes over it.
+    /// The swarm's Docker version does not support the field and ignores it.
     PassedOver { field: &'static str, docker: &'static str },
-    /// Nobody was allowed to see whether it exists.
+    /// Access was denied, so it is unknown whether the object exists.
     Unseen,
-    /// The same of a network. Which ones the services are in is not known either.
+    /// Like `Unseen`, for a network. The networks of the running services are also unknown.
     UnseenNetwork,
-    /// Another config or secret of the stack holds the same, and has the name in its own.
+    /// Another config or secret of the stack has the same content, and its name contains this one's
+    /// key.
     SameContent { name: String },
-    /// Which services use the config or secret.
+    /// The services that use the config or secret.
     UsedBy { services: Vec<String> },
 }
 
-/// Why a field has the outcome that it has, where that is not plain.
+/// The reason for a field's outcome, if it is not obvious.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FieldNote {
-    /// Somebody scaled the service by hand, and the file has the number from before.
+    /// The service was scaled manually, and the file restores the earlier number of replicas.
     ScaledByHand,
-    /// The file gives no number, which is one.
+    /// The file omits `replicas`, which means one replica.
     ReplicasUnsaid,
-    /// It is what holds without it; Swarm replaces the tasks all the same.
+    /// The value equals the default, but adding or removing it still replaces the tasks.
     Default,
-    /// Volumes that exist keep their driver and options.
+    /// Existing volumes keep their driver and options.
     VolumeKept,
-    /// A label of the container; one under `deploy` would change in place.
+    /// The label is a container label. A label under `deploy` would change without a restart.
     ContainerLabel,
-    /// In one update with placement, published ports replace no task.
+    /// Changed ports do not replace tasks if the placement changes in the same update.
     BesidePlacement,
-    /// No task moves for it; new ones go where it says.
+    /// The change applies only to new tasks. No existing task moves.
     NewTasksOnly,
-    /// Only tasks on nodes that the new constraints leave out are replaced: so many.
+    /// Only this number of tasks is replaced: those on nodes that fail the new constraints.
     Moves(u64),
-    /// As before, but nobody knows where tasks are.
+    /// Like `Moves`, but the nodes of the tasks are unknown.
     MovesUnknown,
     /// Networks are never updated.
     NetworkKept,
-    /// Only labels of a secret or config are ever updated.
+    /// Only the labels of a secret or config can be updated.
     ObjectKept,
-    /// The old content is not known; the deploy fails if it was another one.
+    /// The old content is unknown. The deploy fails if it differs from the new content.
     ContentUnknown,
 }
 
-/// Where a deploy ends.
+/// The point at which a deploy fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Halt {
     pub stage: Stage,
-    /// Whether nothing of the step itself is done.
+    /// Whether it fails before making any change in this stage.
     pub before: bool,
 }
 
-/// What stays behind.
+/// An object that is no longer in the stack file but stays in the swarm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Left {
     pub object: Object,
@@ -348,35 +353,35 @@ pub struct KeptVolume {
     pub service: String,
 }
 
-/// Compares. Pure: the same request gives the same answer.
+/// Compares a stack with the running swarm. The result is deterministic.
 pub fn diff<'a>(request: &Request<'a>) -> Diff<'a> {
-    steps::Work::of(request).diff()
+    steps::DiffContext::new(request).diff()
 }
 
 impl Diff<'_> {
-    /// All changes, step by step.
+    /// Returns the changes of all steps, in order.
     pub fn changes(&self) -> impl Iterator<Item = &Change> {
-        // A list: whoever filters it would have the iterators in it compiled anew.
+        // Collect first, so that the nested iterators are not monomorphized again for every caller.
         let all: Vec<_> = self.steps.iter().flat_map(|it| &it.changes).collect();
         all.into_iter()
     }
 
-    /// Whether the deploy comes to its end, unless it [may stop](Self::may_stop).
+    /// Whether no change is certain to fail. The deploy [may still stop](Self::may_stop).
     pub fn succeeds(&self) -> bool {
         self.halt.is_none()
     }
 
-    /// What may stop the deploy, though nothing has to.
+    /// Returns the changes that might make the deploy fail.
     pub fn may_stop(&self) -> impl Iterator<Item = &Change> {
         self.changes().filter(|it| !it.is_unread() && it.may_fail())
     }
 
-    /// Whether the deploy changes nothing, as far as anybody can know.
+    /// Whether the deploy makes no known change.
     pub fn is_empty(&self) -> bool {
         self.changes().all(|it| it.outcome <= Outcome::Ignored || it.is_unread())
     }
 
-    /// How many objects have each outcome.
+    /// Returns the number of objects with each outcome.
     pub fn counts(&self) -> BTreeMap<Outcome, usize> {
         let mut counts = BTreeMap::new();
         for it in self.changes() {
@@ -385,7 +390,7 @@ impl Diff<'_> {
         counts
     }
 
-    /// Whether a step is done: as a whole, in part, or not at all.
+    /// Returns how much of a stage is applied before the deploy ends.
     pub fn reach(&self, stage: Stage) -> Reach {
         match self.halt {
             Some(halt) if halt.stage < stage || (halt.stage == stage && halt.before) => Reach::Not,
@@ -395,11 +400,29 @@ impl Diff<'_> {
     }
 }
 
-/// How much of a step is done.
+/// The extent to which a stage is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reach {
     All,
-    /// Some of it, in random order, until something is refused.
+    /// Changes are applied in random order until Docker rejects one.
     Part,
     Not,
+}
+
+/// A note on the update of a service that the public [`Remark`] has no variant for.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ServiceNote {
+    /// New constraints start and stop tasks of a global service. The other tasks keep running.
+    GlobalTasks { started: u64, stopped: u64 },
+    /// Like `GlobalTasks`, but the nodes or tasks are unknown.
+    GlobalTasksUnknown,
+    /// A global service matches no node after the deploy.
+    NoNode,
+    /// The last update was rolled back, and its version is unknown.
+    RolledBack,
+    /// The last update deployed the same version and was rolled back. `error` is that of its tasks.
+    SameVersionRolledBack { error: String },
+    /// The deploy discards the previous spec, which has the same image and differs in these keys.
+    RollbackLost { keys: Vec<String> },
 }

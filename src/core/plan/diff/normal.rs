@@ -1,19 +1,19 @@
-//! Specs in the form in which they are compared: with everything said that goes without saying, and
-//! without what only the Engine knows.
+//! Normalizes specs for comparison, by filling in defaults and removing values that the Engine
+//! adds.
 
 use crate::plan::diff::revealed;
-use crate::plan::kept::kept;
+use crate::plan::stored_spec::as_stored;
 use crate::swarm::spec::{NetworkSpec, ServiceSpec};
 
-/// A service's spec; `new` is the one that is to come.
+/// Normalizes a service spec for comparison with `new`.
 pub(super) fn service(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
-    kept(&revealed(spec, new), new)
+    as_stored(&revealed(spec, new), new)
 }
 
-/// What the Engine adds to the options of an overlay network.
+/// The option that the Engine adds to every overlay network.
 const VXLAN: &str = "com.docker.network.driver.overlay.vxlanid_list";
 
-/// A network's spec. The Engine chooses addresses where the file names none.
+/// Normalizes a network spec for comparison with `new`. Ignores subnets that the Engine chose.
 pub(super) fn network(spec: &NetworkSpec, new: &NetworkSpec) -> NetworkSpec {
     let mut spec = spec.clone();
     if spec.driver.is_empty() {
@@ -36,7 +36,7 @@ pub(super) fn network(spec: &NetworkSpec, new: &NetworkSpec) -> NetworkSpec {
             ipam.driver.clear();
         }
         ipam.options = None;
-        if !has_addresses && is_chosen(ipam) {
+        if !has_addresses && is_allocated(ipam) {
             ipam.config = None;
         }
         for it in ipam.config.iter_mut().flatten() {
@@ -44,14 +44,14 @@ pub(super) fn network(spec: &NetworkSpec, new: &NetworkSpec) -> NetworkSpec {
         }
     }
     spec.ipam = spec.ipam.filter(|it| {
-        let is_said = it.config.as_ref().is_some_and(|it| !it.is_empty());
-        is_said || !it.driver.is_empty()
+        let has_subnets = it.config.as_ref().is_some_and(|it| !it.is_empty());
+        has_subnets || !it.driver.is_empty()
     });
     spec.config_from = spec.config_from.filter(|it| !it.network.is_empty());
     spec
 }
 
-/// Whether a range has the gateway that the Engine gives those that it chose or was given.
-fn is_chosen(ipam: &crate::swarm::spec::Ipam) -> bool {
+/// Whether every subnet has a gateway, which indicates that the Engine has allocated it.
+fn is_allocated(ipam: &crate::swarm::spec::Ipam) -> bool {
     ipam.config.iter().flatten().all(|it| !it.gateway.is_empty())
 }

@@ -1,10 +1,10 @@
-//! What programs know as the notes of a change: its first kinds of [`Remark`].
+//! The deprecated predecessor of [`Remark`], kept for compatibility.
 
 #![expect(deprecated, reason = "all of it is kept for programs that know it")]
 
 use crate::plan::diff::{Change, Remark};
 
-/// What else there is to say of a change.
+/// Additional information about a change.
 #[deprecated(note = "see `Remark`")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
@@ -20,7 +20,7 @@ pub enum Note {
 }
 
 impl Note {
-    /// None for a remark that there was no note for.
+    /// Converts a remark, or returns `None` if it has no equivalent note.
     fn of(remark: &Remark) -> Option<Self> {
         Some(match remark.clone() {
             Remark::RunsAgain => Self::RunsAgain,
@@ -44,7 +44,7 @@ impl Note {
 }
 
 impl Change {
-    /// The same with the notes that programs know.
+    /// Fills the deprecated `notes` field from the remarks.
     pub(super) fn with_notes(mut self) -> Self {
         self.notes = self.remarks.iter().filter_map(Note::of).collect();
         self

@@ -1,4 +1,4 @@
-//! Networks, secrets and configs: what is made, what Docker passes over, and what it refuses.
+//! Diffs networks, secrets and configs, which Docker creates, leaves unchanged or rejects.
 
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,15 +20,15 @@ use crate::stack::{self, FileObject};
 use crate::swarm::spec::{Driver, Map};
 use crate::swarm::validate::{self, Refusal};
 
-/// Which of the two that are alike.
+/// Selects secrets or configs, which are compared in the same way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum DataKind {
     Secret,
     Config,
 }
 
-/// What is sent of one of them.
-struct Sent<'a> {
+/// The fields that a deploy sends for a secret or config.
+struct SentObject<'a> {
     name: &'a str,
     labels: &'a Map,
     content: Content,
@@ -47,15 +47,15 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
         let span = spans.get(name).copied();
         let change = |outcome| Change { span, ..Change::of(Object::Network, name, outcome) };
         let failed = |reason: String| {
-            let said = "Error response from daemon";
-            let text = format!("failed to create network {name}: {said}: {reason}");
-            change(Outcome::Fails).saying(Some(text.into()))
+            let prefix = "Error response from daemon";
+            let text = format!("failed to create network {name}: {prefix}: {reason}");
+            change(Outcome::Fails).with_message(Some(text.into()))
         };
         let refusal = request.first_certain(validate::network(spec));
         changes.push(match (request.running.networks.get(name), refusal) {
             (Some(it), _) if is_of(&it.spec.labels, request.name) => {
                 let fields = network_fields(it, spec, span);
-                Change { fields, ..change(Outcome::None) }.judged()
+                Change { fields, ..change(Outcome::None) }.with_worst_outcome()
             }
             (Some(_), _) => failed(format!("network with name {name} already exists")),
             (None, Some(refusal)) => failed(refusal.to_string()),
@@ -76,7 +76,7 @@ fn network_fields(
     let mut spec = old.spec.clone();
     let has_addresses = spec.ipam.as_ref().is_some_and(|it| it.config.is_some());
     if !old.id.is_empty() && !has_addresses {
-        // A network that has none yet does not say which it is to have.
+        // The Engine has not allocated a subnet yet, so assume that it will use the configured one.
         spec.ipam.clone_from(&new.ipam);
     }
     let (old, new) = (normal::network(&spec, new), normal::network(new, new));
@@ -86,8 +86,8 @@ fn network_fields(
     all.map(|it| Field { note: Some(FieldNote::NetworkKept), ..it }).collect()
 }
 
-/// Secrets or configs.
-pub(super) fn changes(request: &Request, kind: Kind) -> Vec<Change> {
+/// Returns the changes of the stack's secrets or configs.
+pub(super) fn changes(request: &Request, kind: DataKind) -> Vec<Change> {
     let (stage, written) = of_stack(request, kind);
     let name = |it: &Named<FileObject>| real_name(request, it, it.value.name.as_ref());
     let by_name: FxHashMap<String, &Named<FileObject>> =
@@ -100,7 +100,7 @@ pub(super) fn changes(request: &Request, kind: Kind) -> Vec<Change> {
         let own = written.iter().filter(|it| text(it.file.as_ref()) == path);
         for it in own {
             let refused = Change::of(kind.object(), &name(it), Outcome::Fails);
-            let refused = refused.saying(problem.answer());
+            let refused = refused.with_message(problem.answer());
             let (key, span) = (Some(it.name.value.clone()), Some(problem.span));
             changes.push(Change { key, span, ..refused });
         }
@@ -112,8 +112,8 @@ pub(super) fn changes(request: &Request, kind: Kind) -> Vec<Change> {
 
 fn change(
     request: &Request,
-    kind: Kind,
-    sent: &Sent,
+    kind: DataKind,
+    sent: &SentObject,
     written: Option<&Named<FileObject>>,
 ) -> Change {
     let object = kind.object();
@@ -132,16 +132,17 @@ fn change(
             return Change { outcome: Outcome::Unknown, remarks: vec![Remark::Unseen], ..base };
         }
         let Some(refusal) = sent.refusals.first() else {
-            let twin = twin(request, kind, sent, written);
+            let twin = same_content_remark(request, kind, sent, written);
             return Change { remarks: twin.into_iter().collect(), ..base };
         };
         let message = refused("create", &refusal.to_string());
-        return Change { outcome: Outcome::Fails, ..base }.saying(message);
+        return Change { outcome: Outcome::Fails, ..base }.with_message(message);
     };
-    let mut change = Change { fields: object_fields(old, sent, base.span), ..base }.judged();
+    let mut change =
+        Change { fields: object_fields(old, sent, base.span), ..base }.with_worst_outcome();
     if change.outcome >= Outcome::Unknown {
         let reason = "rpc error: code = InvalidArgument desc = only updates to Labels are allowed";
-        change = change.saying(refused("update", reason));
+        change = change.with_message(refused("update", reason));
         let running = request.running.services.values().map(|it| &it.spec);
         let all = running.chain(request.specs.services.values());
         let services = users(all, object, &[sent.name]);
@@ -155,11 +156,12 @@ fn change(
     change
 }
 
-/// An object of the stack that holds the same and has a longer name: some tools add a hash to each.
-fn twin(
+/// Finds an existing object of the stack with the same content and a name that contains this one's
+/// key. Some tools append a content hash to each name.
+fn same_content_remark(
     request: &Request,
-    kind: Kind,
-    sent: &Sent,
+    kind: DataKind,
+    sent: &SentObject,
     written: Option<&Named<FileObject>>,
 ) -> Option<Remark> {
     let (key, Content::Hash(hash, _)) = (&written?.name.value, &sent.content) else { return None };
@@ -174,7 +176,7 @@ fn twin(
     Some(Remark::SameContent { name: name.clone() })
 }
 
-fn object_fields(old: &RunningObject, new: &Sent, span: Option<Span>) -> Vec<Field> {
+fn object_fields(old: &RunningObject, new: &SentObject, span: Option<Span>) -> Vec<Field> {
     let driver = |it: Option<&Driver>| it.map(services::json);
     let a = json!({ "Labels": old.labels, "Driver": driver(old.driver.as_ref()),
         "Templating": driver(old.templating.as_ref()) });
@@ -186,7 +188,7 @@ fn object_fields(old: &RunningObject, new: &Sent, span: Option<Span>) -> Vec<Fie
         it.note = Some(FieldNote::ObjectKept);
     }
     let (outcome, note) = match (&old.content, &new.content) {
-        // Nothing is compared where nothing is sent.
+        // A secret from a driver has no content to compare.
         (_, Content::None) => return fields,
         (Content::Hash(a, _), Content::Hash(b, _)) if a == b => return fields,
         (Content::Unknown, _) | (_, Content::Unknown) => {
@@ -211,7 +213,7 @@ fn object_fields(old: &RunningObject, new: &Sent, span: Option<Span>) -> Vec<Fie
     fields
 }
 
-/// A content by its hash and size.
+/// Returns the hash and size of the content, for display.
 fn shown(content: &Content) -> Option<Value> {
     match content {
         Content::Hash(hash, size) => Some(json!({ "sha256": hash, "bytes": size })),
@@ -239,20 +241,21 @@ fn field(table: &'static [Row], it: Difference, span: Option<Span>) -> Field {
     }
 }
 
-/// Secrets and configs of which the file cannot be read, by their real names.
+/// Returns the full names of the stack's secrets and configs, including those whose file is
+/// unreadable and that therefore have no spec.
 pub(super) fn unreadable(request: &Request) -> BTreeSet<(Object, String)> {
     let mut found = BTreeSet::new();
-    for kind in [Kind::Secret, Kind::Config] {
+    for kind in [DataKind::Secret, DataKind::Config] {
         let failed = changes(request, kind).into_iter();
         found.extend(failed.map(|it| (it.object, it.name)));
     }
     found
 }
 
-fn sent<'a>(request: &Request<'a>, kind: Kind) -> Vec<Sent<'a>> {
+fn sent<'a>(request: &Request<'a>, kind: DataKind) -> Vec<SentObject<'a>> {
     match kind {
-        Kind::Secret => (request.specs.secrets.iter())
-            .map(|it| Sent {
+        DataKind::Secret => (request.specs.secrets.iter())
+            .map(|it| SentObject {
                 name: &it.name,
                 labels: &it.labels,
                 content: match it.driver {
@@ -264,8 +267,8 @@ fn sent<'a>(request: &Request<'a>, kind: Kind) -> Vec<Sent<'a>> {
                 refusals: request.first_certain(validate::secret(it)).into_iter().collect(),
             })
             .collect(),
-        Kind::Config => (request.specs.configs.iter())
-            .map(|it| Sent {
+        DataKind::Config => (request.specs.configs.iter())
+            .map(|it| SentObject {
                 name: &it.name,
                 labels: &it.labels,
                 content: Content::of(&it.data),
@@ -277,14 +280,14 @@ fn sent<'a>(request: &Request<'a>, kind: Kind) -> Vec<Sent<'a>> {
     }
 }
 
-fn of_stack<'a>(request: &Request<'a>, kind: Kind) -> (Stage, &'a [Named<FileObject>]) {
+fn of_stack<'a>(request: &Request<'a>, kind: DataKind) -> (Stage, &'a [Named<FileObject>]) {
     match kind {
-        Kind::Secret => (Stage::Secrets, &request.stack.secrets),
-        Kind::Config => (Stage::Configs, &request.stack.configs),
+        DataKind::Secret => (Stage::Secrets, &request.stack.secrets),
+        DataKind::Config => (Stage::Configs, &request.stack.configs),
     }
 }
 
-impl Kind {
+impl DataKind {
     fn object(self) -> Object {
         match self {
             Self::Secret => Object::Secret,
@@ -292,7 +295,7 @@ impl Kind {
         }
     }
 
-    /// Whether nobody was allowed to see which there are.
+    /// Whether access to the list of these objects was denied.
     fn is_unseen(self, request: &Request) -> bool {
         match self {
             Self::Secret => request.running.unseen.secrets,

@@ -1,15 +1,15 @@
-//! Where a stack file says what a field of a spec holds.
+//! Maps a field of a service spec to its location in the stack file.
 
 use crate::plan::diff::Difference;
 use crate::source::{Named, Place, Span};
 use crate::stack::model::{FileReference, Service, text};
 
-/// The place of a service's field: as near as the stack file has it.
+/// Returns the span of a changed field, or of its closest parent if the field is not in the file.
 pub(super) fn of(service: &Named<Service>, it: &Difference, name: &str) -> Option<Span> {
-    found(service, it, name).map(|it| it.span)
+    locate(service, it, name).map(|it| it.span)
 }
 
-fn found(service: &Named<Service>, it: &Difference, name: &str) -> Option<Place> {
+fn locate(service: &Named<Service>, it: &Difference, name: &str) -> Option<Place> {
     let key = it.keys.first().map(String::as_str);
     let top = name.split([' ', '.']).next().unwrap_or_default();
     let exact = match (top, key) {

@@ -1,15 +1,17 @@
-//! Published ports that services of the swarm have already. Docker updates the services of a stack in
-//! random order, and the manager refuses a port as long as another service has it.
+//! Detects conflicts with ports that running services already publish.
+//!
+//! Docker updates the services of a stack in random order, and the manager rejects a port as long
+//! as another service still publishes it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::plan::diff::services::Pair;
-use crate::plan::diff::steps::Work;
+use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{Change, Outcome, Remark};
 use crate::swarm::spec::{PortConfig, ServiceSpec};
 
-/// Refuses services that wait for each other's ports: Docker updates one of them first, whichever it is,
-/// and its port is not free then.
+/// Marks services as failing if they wait for each other's ports in a cycle. Whichever Docker
+/// updates first finds its port still taken.
 pub(super) fn refuse_swaps(changes: &mut [Change]) {
     let waits: BTreeMap<String, BTreeSet<String>> = changes
         .iter()
@@ -22,7 +24,7 @@ pub(super) fn refuse_swaps(changes: &mut [Change]) {
         })
         .collect();
     for it in changes.iter_mut().filter(|it| it.may_fail()) {
-        let own = reached(&it.name, &waits);
+        let own = transitive_waits(&it.name, &waits);
         if !own.contains(it.name.as_str()) {
             continue;
         }
@@ -30,7 +32,7 @@ pub(super) fn refuse_swaps(changes: &mut [Change]) {
         it.is_port_taken = true;
         for note in &mut it.remarks {
             if let Remark::PortFreed { port, by } = note
-                && reached(by, &waits).contains(it.name.as_str())
+                && transitive_waits(by, &waits).contains(it.name.as_str())
             {
                 *note = Remark::PortSwapped { port: port.clone(), by: by.clone() };
             }
@@ -38,8 +40,11 @@ pub(super) fn refuse_swaps(changes: &mut [Change]) {
     }
 }
 
-/// The services for whose ports one waits, and those for whose ports these wait.
-fn reached<'a>(name: &str, waits: &'a BTreeMap<String, BTreeSet<String>>) -> BTreeSet<&'a str> {
+/// Returns the services whose ports `name` waits for, directly or transitively.
+fn transitive_waits<'a>(
+    name: &str,
+    waits: &'a BTreeMap<String, BTreeSet<String>>,
+) -> BTreeSet<&'a str> {
     let mut found = BTreeSet::new();
     let mut next: Vec<&str> = waits.get(name).into_iter().flatten().map(String::as_str).collect();
     while let Some(it) = next.pop() {
@@ -50,10 +55,10 @@ fn reached<'a>(name: &str, waits: &'a BTreeMap<String, BTreeSet<String>>) -> BTr
     found
 }
 
-/// The manager's words on a port that a service has which runs; the ports that are free in time if
-/// another service of the stack is updated first are noted.
+/// Returns the manager's error if a running service keeps a port that `new` needs. If the deploy
+/// itself releases the port, adds a remark to `change` instead.
 pub(super) fn taken(
-    work: &Work,
+    context: &DiffContext,
     new: &ServiceSpec,
     pair: Option<&Pair>,
     change: &mut Change,
@@ -61,27 +66,29 @@ pub(super) fn taken(
     if pair.is_some_and(|it| !it.changes_ports()) {
         return None;
     }
-    let request = &work.request;
+    let request = &context.request;
     let verb = if pair.is_some() { "update" } else { "create" };
-    let (mut taken, mut told) = (None, BTreeSet::new());
+    let (mut taken, mut seen) = (None, BTreeSet::new());
     let ports = new.endpoint_spec.iter().flat_map(|it| &it.ports);
     for port in ports.filter(|it| it.published_port != 0) {
-        let users = work.ports.get(&(port.published_port, port.transport()));
+        let users = context.ports.get(&(port.published_port, port.transport()));
         for other in users.into_iter().flatten().filter(|it| it.name != new.name) {
             let name = other.name.as_str();
-            let Some(held) = held(other, port).filter(|_| told.insert(name)) else { continue };
-            if request.prune && work.gone.contains(&name) {
+            let Some(held) = conflicting_port(other, port).filter(|_| seen.insert(name)) else {
+                continue;
+            };
+            if request.prune && context.removed_services.contains(&name) {
                 continue;
             }
-            let later = work.keys.get(name).and_then(|key| request.specs.services.get(*key));
+            let later = context.keys.get(name).and_then(|key| request.specs.services.get(*key));
             let words = in_use(port, held, name, &request.running.services[name].id);
-            if later.is_some_and(|it| self::held(it, port).is_none()) {
+            if later.is_some_and(|it| conflicting_port(it, port).is_none()) {
                 let port = format!("{}/{}", port.published_port, port.transport());
                 change.remarks.push(Remark::PortFreed { port, by: name.to_owned() });
                 change.outcome = change.outcome.max(Outcome::Unknown);
-                let said = "Error response from daemon";
-                let text = format!("failed to {verb} service {}: {said}: {words}", new.name);
-                *change = change.clone().saying(Some(text.into()));
+                let prefix = "Error response from daemon";
+                let text = format!("failed to {verb} service {}: {prefix}: {words}", new.name);
+                *change = change.clone().with_message(Some(text.into()));
             } else {
                 taken.get_or_insert(words);
             }
@@ -100,8 +107,8 @@ fn in_use(port: &PortConfig, held: &PortConfig, name: &str, id: &str) -> String 
     )
 }
 
-/// The port of a service that blocks another's. Two ports in host mode do not block each other.
-fn held<'s>(other: &'s ServiceSpec, port: &PortConfig) -> Option<&'s PortConfig> {
+/// Returns the port of `other` that conflicts with `port`. Two ports in host mode do not conflict.
+fn conflicting_port<'s>(other: &'s ServiceSpec, port: &PortConfig) -> Option<&'s PortConfig> {
     let mut ports = other.endpoint_spec.iter().flat_map(|it| &it.ports);
     ports.find(|it| {
         it.published_port == port.published_port

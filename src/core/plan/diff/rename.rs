@@ -1,4 +1,4 @@
-//! Services that got another name: Docker takes them for one that went and one that came.
+//! Detects renamed services. Docker treats a rename as one removed and one new service.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
@@ -8,22 +8,25 @@ use crate::plan::effect;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::image;
 
-/// More services than this are not compared with each other.
-const MOST: usize = 60;
+/// The maximum number of removed or new services to compare pairwise.
+const MAX_SERVICES: usize = 60;
 
-/// A renamed service may differ in so many fields.
-const FIELDS: usize = 2;
+/// The maximum number of fields in which a renamed service can differ.
+const MAX_DIFFERENCES: usize = 2;
 
-/// The old names of new services, by the new name.
-pub(super) fn renamed<'a>(request: &Request<'a>, gone: &[&'a str]) -> FxHashMap<&'a str, &'a str> {
+/// Returns a map from the new name of each renamed service to its old name.
+pub(super) fn renamed<'a>(
+    request: &Request<'a>,
+    removed_services: &[&'a str],
+) -> FxHashMap<&'a str, &'a str> {
     let Request { specs, running, .. } = request;
     let new: Vec<&ServiceSpec> =
         specs.services.values().filter(|it| !running.services.contains_key(&it.name)).collect();
-    if gone.len() > MOST || new.len() > MOST {
+    if removed_services.len() > MAX_SERVICES || new.len() > MAX_SERVICES {
         return FxHashMap::default();
     }
     let mut pairs = Vec::new();
-    for &name in gone {
+    for &name in removed_services {
         let Some(old) = running.services.get(name) else { continue };
         for spec in &new {
             if let Some(differences) = differences(&old.spec, spec) {
@@ -41,7 +44,8 @@ pub(super) fn renamed<'a>(request: &Request<'a>, gone: &[&'a str]) -> FxHashMap<
     renamed
 }
 
-/// In how many fields two services differ that may be one; none where they are two.
+/// Returns the number of differing fields, or `None` if the services are too different for a
+/// rename.
 fn differences(old: &ServiceSpec, new: &ServiceSpec) -> Option<usize> {
     let image = |it: &ServiceSpec| {
         let text = it.task_template.container_spec.image.clone();
@@ -53,9 +57,9 @@ fn differences(old: &ServiceSpec, new: &ServiceSpec) -> Option<usize> {
     let (mut a, mut b) = (normal::service(old, new), normal::service(new, new));
     for it in [&mut a, &mut b] {
         it.name.clear();
-        // A service is known under its own name in its networks.
+        // The aliases include the service's name, so they always differ.
         it.task_template.networks.iter_mut().for_each(|it| it.aliases.clear());
     }
     let count = compare(&services::json(&a), &services::json(&b), &effect::keyed).len();
-    (count <= FIELDS).then_some(count)
+    (count <= MAX_DIFFERENCES).then_some(count)
 }

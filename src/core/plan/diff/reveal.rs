@@ -1,4 +1,4 @@
-//! Values of which only the hash was saved, put back where they are those of the new side.
+//! Restores values that a snapshot stores only as hashes, if they match the values in the new spec.
 
 use rustc_hash::FxHashMap;
 use serde_json::Value;
@@ -7,7 +7,7 @@ use crate::cluster::hide::hidden;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::sha256::digits;
 
-/// A spec with those values that it has as hashes only and that are the ones of the other spec.
+/// Returns `spec` with each hash replaced by the matching value from `new`. Other hashes stay.
 pub(in crate::plan) fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let env = spec.task_template.container_spec.env.iter();
     let mut texts = env.filter_map(|it| Some(it.split_once('=')?.1));
@@ -22,7 +22,7 @@ pub(in crate::plan) fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> Servic
     serde_json::from_value(known).unwrap_or_else(|_| spec.clone())
 }
 
-/// Whether a text other than an image's has a hash in it.
+/// Whether any string contains a hash, not counting image digests.
 fn holds_hash(value: &Value, key: &str) -> bool {
     match value {
         Value::String(it) if key != "Image" => hash_in(it).is_some(),
@@ -32,14 +32,14 @@ fn holds_hash(value: &Value, key: &str) -> bool {
     }
 }
 
-/// Where a text has a hash in it.
+/// Returns the byte range of the first `sha256:` hash in `text`.
 pub(super) fn hash_in(text: &str) -> Option<std::ops::Range<usize>> {
     const LENGTH: usize = 71;
     let starts = text.match_indices("sha256:").map(|it| it.0);
     starts.map(|at| at..at + LENGTH).find(|it| text.get(it.clone()).and_then(digits).is_some())
 }
 
-/// The old value; where it is as the new one is when it is hidden, the new one.
+/// Returns `old`, with each part that equals `hidden` (the hashed form of `new`) taken from `new`.
 fn reveal(old: &Value, new: &Value, hidden: &Value) -> Value {
     if old == hidden {
         return new.clone();
@@ -80,7 +80,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn a_hash_of_the_same_value_is_the_same_value() {
+    fn restores_only_values_that_match_their_hash() {
         let new = json!({ "TaskTemplate": { "ContainerSpec": {
             "Env": ["A=1", "DB_PASSWORD=Kx9vTq27LmW"], "Args": ["x", "--password", "Kx9vTq27LmW"] } } });
         let spec = |it| serde_json::from_value::<ServiceSpec>(it).expect("a spec");

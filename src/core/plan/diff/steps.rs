@@ -1,12 +1,12 @@
-//! The steps of a deploy in Docker's order, and where it ends.
+//! Runs the steps of a deploy in Docker's order and finds the step at which it fails.
 
 use rustc_hash::FxHashMap;
 
 use crate::cluster::Node;
-use crate::plan::diff::objects::{self, Kind};
+use crate::plan::diff::objects::{self, DataKind};
 use crate::plan::diff::tasks::Listed;
 use crate::plan::diff::{
-    Change, Diff, Halt, Object, Outcome, Request, Stage, Step, left, rename, tasks, update,
+    Change, Diff, Halt, Object, Outcome, Request, Stage, Step, leftovers, rename, tasks, update,
 };
 use crate::sentence::Sentence;
 use crate::source::Named;
@@ -14,36 +14,37 @@ use crate::stack::{self, Problem};
 use crate::swarm::spec::ServiceSpec;
 use crate::value::image;
 
-/// What is known when the steps are gone through.
-pub(super) struct Work<'a> {
+/// The request, and lookup tables that all steps share.
+pub(super) struct DiffContext<'a> {
     pub(super) request: Request<'a>,
-    /// The services' names in the stack file, by real name.
+    /// Maps the full name of each service to its key in the stack file.
     pub(super) keys: FxHashMap<&'a str, &'a str>,
-    /// Of services that the stack has no more.
-    pub(super) gone: Vec<&'a str>,
-    /// New services that are old ones under another name, by the new name.
+    /// The names of the stack's running services that are no longer in the file.
+    pub(super) removed_services: Vec<&'a str>,
+    /// Maps the new name of each renamed service to its old name.
     pub(super) renamed: FxHashMap<&'a str, &'a str>,
-    /// The services as the stack file has them.
+    /// The service definitions in the stack file, by key.
     pub(super) written: FxHashMap<&'a str, &'a Named<stack::Service>>,
-    /// What the client refuses when it converts a service, by the service.
+    /// The errors that the Docker CLI reports when it converts a service to a spec, by key.
     pub(super) unconverted: FxHashMap<&'a str, Sentence>,
-    /// Services that run, by what they publish.
+    /// The running services, by published port and protocol.
     pub(super) ports: FxHashMap<(u32, &'static str), Vec<&'a ServiceSpec>>,
-    /// The nodes by id.
+    /// The nodes by ID.
     pub(super) nodes: FxHashMap<&'a str, &'a Node>,
     pub(super) listed: Listed<'a>,
 }
 
-impl<'a> Work<'a> {
-    pub(super) fn of(request: &Request<'a>) -> Self {
+impl<'a> DiffContext<'a> {
+    pub(super) fn new(request: &Request<'a>) -> Self {
         let request = *request;
         let services = request.specs.services.iter();
         let keys: FxHashMap<&str, &str> =
             services.map(|(key, it)| (it.name.as_str(), key.as_str())).collect();
         let own = request.running.services_of(request.name);
-        let gone: Vec<&str> = own.map(|it| it.0).filter(|it| !keys.contains_key(it)).collect();
-        let renamed = rename::renamed(&request, &gone);
-        // The first of a name counts.
+        let removed_services: Vec<&str> =
+            own.map(|it| it.0).filter(|it| !keys.contains_key(it)).collect();
+        let renamed = rename::renamed(&request, &removed_services);
+        // Reversed, so that the first of several services with the same name wins.
         let written = request.stack.services.iter().rev();
         let mut unconverted = FxHashMap::default();
         for it in problems(request.stack, Stage::Services) {
@@ -62,7 +63,17 @@ impl<'a> Work<'a> {
         let nodes = request.cluster.iter().flat_map(|it| &it.nodes);
         let nodes = nodes.map(|it| (it.value.id.value.as_str(), &it.value)).collect();
         let listed = tasks::by_service(request.cluster);
-        Self { request, keys, gone, renamed, written, unconverted, ports, nodes, listed }
+        Self {
+            request,
+            keys,
+            removed_services,
+            renamed,
+            written,
+            unconverted,
+            ports,
+            nodes,
+            listed,
+        }
     }
 
     pub(super) fn diff(&self) -> Diff<'a> {
@@ -72,8 +83,8 @@ impl<'a> Work<'a> {
                 let changes = match stage {
                     Stage::Prune => self.prune(),
                     Stage::Networks => self.networks(),
-                    Stage::Secrets => objects::changes(&self.request, Kind::Secret),
-                    Stage::Configs => objects::changes(&self.request, Kind::Config),
+                    Stage::Secrets => objects::changes(&self.request, DataKind::Secret),
+                    Stage::Configs => objects::changes(&self.request, DataKind::Config),
                     Stage::Services => update::changes(self),
                 };
                 Step { stage, changes: changes.into_iter().map(Change::with_notes).collect() }
@@ -87,18 +98,18 @@ impl<'a> Work<'a> {
         let is_pinned = |image: &str| image::read(image).is_ok_and(|it| it.digest.is_some());
         let images = specs.services.values().map(|it| &it.task_template.container_spec.image);
         let tags = images.filter(|it| !is_pinned(it)).count();
-        let (left, volumes) = (left::objects(self), left::volumes(self));
+        let (left, volumes) = (leftovers::objects(self), leftovers::volumes(self));
         Diff { name, running, specs, steps, halt, left, volumes, tags }
     }
 
     fn prune(&self) -> Vec<Change> {
-        let gone = self.gone.iter().filter(|_| self.request.prune);
+        let removed_services = self.removed_services.iter().filter(|_| self.request.prune);
         let change = |name: &&str| {
             let spec = &self.request.running.services.get(*name)?.spec;
             let tasks = tasks::listed(spec, self);
             Some(Change { tasks, ..Change::of(Object::Service, name, Outcome::Delete) })
         };
-        gone.filter_map(change).collect()
+        removed_services.filter_map(change).collect()
     }
 
     fn networks(&self) -> Vec<Change> {
@@ -106,7 +117,7 @@ impl<'a> Work<'a> {
         for problem in problems(self.request.stack, Stage::Networks) {
             let stack::Fact::ExternalMissing { name, .. } = &problem.fact else { continue };
             let refused = Change::of(Object::Network, name, Outcome::Fails);
-            let refused = refused.saying(problem.answer());
+            let refused = refused.with_message(problem.answer());
             changes.push(Change { span: Some(problem.span), ..refused });
         }
         changes.sort_by(|a, b| a.name.cmp(&b.name));
@@ -115,7 +126,7 @@ impl<'a> Work<'a> {
     }
 }
 
-/// What Docker refuses of a file before it does anything of a step.
+/// Returns the problems that make the Docker CLI fail at the start of `stage`.
 pub(super) fn problems(stack: &stack::Stack, stage: Stage) -> impl Iterator<Item = &Problem> {
     let step = match stage {
         Stage::Prune => None,
@@ -154,8 +165,8 @@ impl Change {
         }
     }
 
-    /// The same, with the outcome that the worst of its fields has.
-    pub(super) fn judged(mut self) -> Self {
+    /// Sets the outcome to the most significant outcome of any field.
+    pub(super) fn with_worst_outcome(mut self) -> Self {
         let worst = self.fields.iter().map(|it| it.outcome).max();
         self.outcome = worst.unwrap_or(Outcome::None);
         self

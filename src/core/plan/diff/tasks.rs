@@ -7,26 +7,26 @@ use crate::cluster::running::{Activity, RunningTask, shortfall};
 use crate::cluster::{Cluster, Node, NodeStatus, Task};
 use crate::plan::diff::normal;
 use crate::plan::diff::services::Pair;
-use crate::plan::diff::steps::Work;
-use crate::plan::older;
+use crate::plan::diff::steps::DiffContext;
+use crate::plan::existing;
 use crate::rollout::{self, Effect};
 use crate::swarm::spec::{Mode, ServiceSpec, TaskSpec};
 
-/// A task that is to run, or several that are alike.
+/// An existing task that should be running, or a group of identical ones.
 #[derive(Clone, Copy)]
-struct Present<'a> {
+struct CurrentTask<'a> {
     count: u64,
     slot: Option<u64>,
     node: Option<&'a Node>,
     is_up: bool,
-    /// What it was made from, where that is not what the service is.
+    /// The task's template, if it differs from that of its service.
     template: Option<&'a TaskSpec>,
 }
 
-/// The tasks that a cluster lists, by service; none where it lists none.
+/// The cluster's tasks by service name, or `None` if the tasks are unknown.
 pub(super) type Listed<'a> = Option<BTreeMap<&'a str, Vec<&'a Task>>>;
 
-/// Sorts the tasks by service: each has few of them all.
+/// Groups the tasks by service, to avoid scanning all of them for each service.
 pub(super) fn by_service(cluster: Option<&Cluster>) -> Listed<'_> {
     let mut listed: BTreeMap<&str, Vec<&Task>> = BTreeMap::new();
     for it in cluster?.tasks.as_ref()? {
@@ -35,7 +35,7 @@ pub(super) fn by_service(cluster: Option<&Cluster>) -> Listed<'_> {
     Some(listed)
 }
 
-/// How many tasks a service is to have; none where only the nodes decide.
+/// Returns the desired number of tasks, or `None` in the global modes.
 pub(super) fn wanted(spec: &ServiceSpec) -> Option<u64> {
     match &spec.mode {
         Mode::Replicated(it) => Some(it.replicas.unwrap_or(1)),
@@ -44,25 +44,27 @@ pub(super) fn wanted(spec: &ServiceSpec) -> Option<u64> {
     }
 }
 
-/// How many tasks a running service has; none if that is unknown.
+/// Returns the number of tasks of a running service, or `None` if it is unknown.
 pub(super) fn count(pair: &Pair) -> Option<u64> {
-    match present(pair) {
+    match current_tasks(pair) {
         Some(tasks) => Some(tasks.iter().map(|it| it.count).fold(0, u64::saturating_add)),
         None => wanted(&pair.old.spec),
     }
 }
 
-/// How many tasks of a service run that a list of a cluster's tasks knows, or are to run.
-pub(super) fn listed(spec: &ServiceSpec, work: &Work) -> Option<u64> {
-    let cluster = work.request.cluster;
-    let listed = cluster.and_then(|it| in_cluster(&spec.name, it, &work.listed));
+/// Returns the number of tasks that the cluster lists for a service, falling back to the desired
+/// number.
+pub(super) fn listed(spec: &ServiceSpec, context: &DiffContext) -> Option<u64> {
+    let cluster = context.request.cluster;
+    let listed = cluster.and_then(|it| in_cluster(&spec.name, it, &context.listed));
     let listed = listed.filter(|it| !it.is_empty());
     listed.map_or_else(|| wanted(spec), |it| Some(it.iter().map(|it| it.count).sum()))
 }
 
-/// How many tasks are on nodes that constraints leave out; none where nobody knows where they are.
+/// Returns the number of tasks on nodes that fail `constraints`, or `None` if the nodes are
+/// unknown.
 pub(super) fn moved(pair: &Pair, constraints: &[String]) -> Option<u64> {
-    let tasks = present(pair).filter(|_| pair.cluster.is_some())?;
+    let tasks = current_tasks(pair).filter(|_| pair.cluster.is_some())?;
     let moved = tasks.iter().filter(|it| !is_allowed(it.node, constraints));
     Some(moved.map(|it| it.count).fold(0, u64::saturating_add))
 }
@@ -72,7 +74,7 @@ pub(super) fn moved(pair: &Pair, constraints: &[String]) -> Option<u64> {
 pub(super) fn started_and_stopped(pair: &Pair) -> Option<(u64, u64)> {
     let (old, new) = (shortfall::constraints(&pair.old.spec), pair.constraints());
     let occupied: BTreeSet<*const Node> =
-        present(pair)?.iter().filter_map(|it| it.node.map(std::ptr::from_ref)).collect();
+        current_tasks(pair)?.iter().filter_map(|it| it.node.map(std::ptr::from_ref)).collect();
     let gains_task = |node: &&Node| {
         shortfall::takes_global_task(node, &new)
             && !shortfall::matches(node, old)
@@ -86,7 +88,7 @@ pub(super) fn started_and_stopped(pair: &Pair) -> Option<(u64, u64)> {
 pub(super) fn failed_versions<'a>(pair: &Pair<'a>) -> Vec<(&'a RunningTask, bool)> {
     let failed = pair.old.tasks.iter().flat_map(|it| &it.all).filter(|it| !it.is_wanted());
     let compare = |task: &'a RunningTask| {
-        let before = older::before(pair.old, task.template.as_deref()?, pair.new);
+        let before = existing::compare_template(pair.old, task.template.as_deref()?, pair.new);
         let constraints = shortfall::constraints(&before.spec);
         let is_same = before.effect != Effect::Replace && constraints == pair.constraints();
         (!task.error.is_empty()).then_some((task, is_same))
@@ -98,7 +100,7 @@ pub(super) fn failed_versions<'a>(pair: &Pair<'a>) -> Vec<(&'a RunningTask, bool
 pub(super) fn replaced(pair: &Pair) -> Option<u64> {
     let after = normal::service(pair.new, pair.new);
     let own = effect(pair, None, &after);
-    let Some(tasks) = present(pair) else {
+    let Some(tasks) = current_tasks(pair) else {
         let all = wanted(&pair.old.spec)?;
         return match own {
             Effect::Keep => Some(0),
@@ -110,7 +112,7 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
     let is_global = matches!(pair.new.mode, Mode::Global(_));
     let mut others: Vec<(&TaskSpec, Effect)> = Vec::new();
     let mut replaced: u64 = 0;
-    for it in staying(tasks, wanted(pair.new)) {
+    for it in after_scaling(tasks, wanted(pair.new)) {
         let effect = match it.template {
             None => own,
             Some(template) => {
@@ -138,21 +140,22 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
     Some(replaced)
 }
 
-/// What the update makes of a task that was made from a template, or from what the service is.
+/// Returns the effect of the update on a task with this template, or with the service's if it is
+/// `None`.
 fn effect(pair: &Pair, template: Option<&TaskSpec>, after: &ServiceSpec) -> Effect {
     match template {
         None => rollout::effect(&normal::service(&pair.old.spec, pair.new), after),
-        Some(template) => older::before(pair.old, template, pair.new).effect,
+        Some(template) => existing::compare_template(pair.old, template, pair.new).effect,
     }
 }
 
-/// The tasks that a service keeps with so many replicas. Swarm takes the second copies on a node
-/// away first, then those that do not run, then the last slots.
-fn staying(mut tasks: Vec<Present>, replicas: Option<u64>) -> Vec<Present> {
+/// Returns the tasks that remain after scaling to `replicas`. Swarm first removes extra tasks on
+/// the same node, then tasks that are not running, then the highest slots.
+fn after_scaling(mut tasks: Vec<CurrentTask>, replicas: Option<u64>) -> Vec<CurrentTask> {
     let Some(mut left) = replicas else { return tasks };
     tasks.sort_by_key(|it| (!it.is_up, it.slot));
     let mut copies: BTreeMap<*const Node, u64> = BTreeMap::new();
-    let mut order: Vec<(u64, Present)> = Vec::new();
+    let mut order: Vec<(u64, CurrentTask)> = Vec::new();
     for it in tasks {
         let copy = it.node.map_or(u64::MAX, |node| {
             let copies = copies.entry(std::ptr::from_ref(node)).or_default();
@@ -166,7 +169,7 @@ fn staying(mut tasks: Vec<Present>, replicas: Option<u64>) -> Vec<Present> {
     for (_, it) in order {
         let count = it.count.min(left);
         left -= count;
-        staying.push(Present { count, ..it });
+        staying.push(CurrentTask { count, ..it });
     }
     staying
 }
@@ -175,16 +178,16 @@ fn is_allowed(node: Option<&Node>, constraints: &[String]) -> bool {
     node.is_none_or(|node| shortfall::matches(node, constraints))
 }
 
-/// The tasks that a service has; none where nobody knows them, or where all have ended.
-fn present<'a>(pair: &Pair<'a>) -> Option<Vec<Present<'a>>> {
+/// Returns the current tasks of a service, or `None` if they are unknown or have all ended.
+fn current_tasks<'a>(pair: &Pair<'a>) -> Option<Vec<CurrentTask<'a>>> {
     let tasks = match &pair.old.tasks {
         Some(tasks) => {
-            let task = |running: &'a RunningTask| Present {
+            let task = |running: &'a RunningTask| CurrentTask {
                 count: 1,
                 slot: running.slot,
                 node: pair.nodes.get(running.node.as_str()).copied(),
                 is_up: running.is_up(),
-                // After an update all tasks are what the service is, but for where they may be.
+                // After a finished update, a task can differ from its service only in placement.
                 template: running.template.as_deref().filter(|_| pair.old.is_half_updated()),
             };
             tasks.wanted().map(task).collect()
@@ -199,14 +202,14 @@ fn in_cluster<'a>(
     service: &str,
     cluster: &'a Cluster,
     listed: &Listed<'a>,
-) -> Option<Vec<Present<'a>>> {
+) -> Option<Vec<CurrentTask<'a>>> {
     let tasks = listed.as_ref()?.get(service).into_iter().flatten().copied();
     let present = |task: &'a Task| {
         let node = task.node_index.and_then(|at| cluster.nodes.get(at)).map(|it| &it.value);
         let is_node_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
         let activity = Activity::new(task.state, task.desired, is_node_down);
         // Swarm replaces a stranded task on another node, so its slot still counts.
-        (activity.is_active() || activity == Activity::Stranded).then_some(Present {
+        (activity.is_active() || activity == Activity::Stranded).then_some(CurrentTask {
             count: task.count,
             slot: task.slot,
             node,

@@ -2,7 +2,7 @@
 
 use crate::cluster::running::{RunningService, Shortfall, is_of, shortfall};
 use crate::plan::diff::services::Pair;
-use crate::plan::diff::steps::Work;
+use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{
     Change, Field, FieldNote, Object, Outcome, Remark, ServiceNote, normal, ports, tasks,
 };
@@ -13,33 +13,33 @@ use crate::swarm::validate::{self, Refusal, Refused, Subject};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-pub(super) fn changes(work: &Work) -> Vec<Change> {
+pub(super) fn changes(context: &DiffContext) -> Vec<Change> {
     let clashes: BTreeMap<String, Refusal> =
-        (validate::stack(work.request.specs).into_iter().rev())
+        (validate::stack(context.request.specs).into_iter().rev())
             .filter_map(|it| match it.subject {
                 Subject::Service(key) => Some((key, it.refusal)),
                 _ => None,
             })
             .collect();
-    let services = work.request.specs.services.iter();
+    let services = context.request.specs.services.iter();
     let mut changes: Vec<Change> =
-        services.map(|(key, spec)| change(work, key, spec, &clashes)).collect();
+        services.map(|(key, spec)| change(context, key, spec, &clashes)).collect();
     ports::refuse_swaps(&mut changes);
     changes.sort_by(|a, b| a.name.cmp(&b.name));
     changes
 }
 
 fn change(
-    work: &Work,
+    context: &DiffContext,
     key: &str,
     new: &ServiceSpec,
     clashes: &BTreeMap<String, Refusal>,
 ) -> Change {
-    let request = &work.request;
+    let request = &context.request;
     let mut new = new.clone();
     let passed_over = newer::pass_over(&mut new, request.running.api);
     let new = &new;
-    let written = work.written.get(key).copied();
+    let written = context.written.get(key).copied();
     let there = request.running.services.get(&new.name);
     let own = there.filter(|it| is_of(&it.spec.labels, request.name));
     let is_unseen = request.running.unseen.networks;
@@ -51,7 +51,7 @@ fn change(
         tasks: tasks::wanted(new),
         ..Change::of(Object::Service, &new.name, Outcome::Create)
     };
-    let (cluster, nodes, listed) = (request.cluster, &work.nodes, &work.listed);
+    let (cluster, nodes, listed) = (request.cluster, &context.nodes, &context.listed);
     let pair = own.as_deref().map(|old| Pair { old, new, written, cluster, nodes, listed });
     if let Some(pair) = &pair {
         change.tasks = tasks::count(pair);
@@ -60,7 +60,7 @@ fn change(
         if matches!(new.mode, Mode::Global(_)) && !pair.changes_mode() {
             apply_global_constraints(pair, &mut change);
         }
-        change = change.judged();
+        change = change.with_worst_outcome();
         if new.mode.is_job() && !pair.changes_mode() {
             change.outcome = change.outcome.max(Outcome::Restart);
             change.remarks.push(Remark::RunsAgain);
@@ -79,36 +79,39 @@ fn change(
     change.remarks.extend(
         passed_over.iter().map(|it| Remark::PassedOver { field: it.name, docker: it.docker }),
     );
-    if let Some(old) = work.renamed.get(new.name.as_str()) {
+    if let Some(old) = context.renamed.get(new.name.as_str()) {
         let (old, runs_on) = ((*old).to_owned(), !request.prune);
         change.remarks.push(Remark::RenamedFrom { old, runs_on });
     }
     let verb = if pair.is_some() { "update" } else { "create" };
-    let words = |reason: String| {
-        let said = format!("failed to {verb} service {}", new.name);
-        Sentence::from(format!("{said}: Error response from daemon: {reason}"))
+    let daemon_error = |reason: String| {
+        let prefix = format!("failed to {verb} service {}", new.name);
+        Sentence::from(format!("{prefix}: Error response from daemon: {reason}"))
     };
     let mut is_port_taken = false;
-    let refused = (work.unconverted.get(key).map(ToOwned::to_owned))
+    let refused = (context.unconverted.get(key).map(ToOwned::to_owned))
         .or_else(|| {
-            work.request.first_certain(validate::service(new)).map(|it| words(it.to_string()))
+            context
+                .request
+                .first_certain(validate::service(new))
+                .map(|it| daemon_error(it.to_string()))
         })
         .or_else(|| {
-            // The ports of what runs are looked at again only when they change.
-            let is_asked = pair.as_ref().is_none_or(Pair::changes_ports);
-            let clash = clashes.get(key).filter(|_| is_asked)?;
+            // The ports of an existing service are checked again only if they change.
+            let is_checked = pair.as_ref().is_none_or(Pair::changes_ports);
+            let clash = clashes.get(key).filter(|_| is_checked)?;
             is_port_taken = matches!(clash.reason, Refused::PortTaken { .. });
-            Some(words(clash.to_string()))
+            Some(daemon_error(clash.to_string()))
         })
         .or_else(|| {
-            let taken = ports::taken(work, new, pair.as_ref(), &mut change)?;
+            let taken = ports::taken(context, new, pair.as_ref(), &mut change)?;
             is_port_taken = true;
-            Some(words(taken))
+            Some(daemon_error(taken))
         })
         .or_else(|| {
             let is_other = pair.as_ref().is_some_and(Pair::changes_mode);
             let mode = "rpc error: code = Unimplemented desc = service mode change is not allowed";
-            is_other.then(|| words(mode.to_owned()))
+            is_other.then(|| daemon_error(mode.to_owned()))
         })
         .or_else(|| {
             let name = &new.name;
@@ -116,10 +119,10 @@ fn change(
                 "rpc error: code = AlreadyExists desc = name conflicts with an existing object: \
                  service {name} already exists"
             );
-            (there.is_some() && own.is_none()).then(|| words(taken))
+            (there.is_some() && own.is_none()).then(|| daemon_error(taken))
         });
     if refused.is_some() {
-        return Change { outcome: Outcome::Fails, is_port_taken, ..change }.saying(refused);
+        return Change { outcome: Outcome::Fails, is_port_taken, ..change }.with_message(refused);
     }
     change
 }
@@ -208,7 +211,7 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
         Some(0) if change.outcome == Outcome::Restart => {
             let restarting = change.fields.iter_mut().filter(|it| it.outcome == Outcome::Restart);
             restarting.for_each(|it| it.outcome = Outcome::InPlace);
-            change = change.judged();
+            change = change.with_worst_outcome();
         }
         Some(tasks @ 1..) if change.outcome < Outcome::Unknown => {
             change.outcome = Outcome::Restart;

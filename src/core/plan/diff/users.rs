@@ -1,21 +1,21 @@
-//! Which services use a network, a secret or a config.
+//! Finds the services that use a network, secret or config.
 
 use std::collections::BTreeSet;
 
 use crate::plan::diff::{Diff, Left, Object, Outcome};
 use crate::swarm::spec::ServiceSpec;
 
-/// All that a service uses, by kind and name. Some services know a network by its id.
+/// Returns the kind and name of each object that a service uses. A network can be given by its ID.
 pub(super) fn used(spec: &ServiceSpec) -> impl Iterator<Item = (Object, &str)> {
     let (task, container) = (&spec.task_template, &spec.task_template.container_spec);
     let networks = task.networks.iter().map(|it| (Object::Network, it.target.as_str()));
     let secrets = container.secrets.iter().map(|it| (Object::Secret, it.name.as_str()));
     let configs = container.configs.iter().map(|it| (Object::Config, it.name.as_str()));
-    // A list: whoever filters it would have the iterators in it compiled anew.
+    // Collect first, so that the chained iterators are not monomorphized again for every caller.
     networks.chain(secrets).chain(configs).collect::<Vec<_>>().into_iter()
 }
 
-/// The names of those services that use an object, which has any of these names.
+/// Returns the sorted names of the services that use an object under any of `names`.
 pub(super) fn users<'a>(
     services: impl Iterator<Item = &'a ServiceSpec>,
     object: Object,
@@ -29,7 +29,8 @@ pub(super) fn users<'a>(
 }
 
 impl Diff<'_> {
-    /// The services that use an object after the deploy; none where only one stack of the swarm is known.
+    /// Returns the services that use an object after the deploy, or `None` if it is a service or
+    /// not all services of the swarm are known.
     pub fn users(&self, left: &Left) -> Option<Vec<String>> {
         let running = self.running;
         if left.object == Object::Service || !running.is_whole || running.unseen.services {
@@ -39,7 +40,7 @@ impl Diff<'_> {
             let removed = self.changes().any(|it| it.outcome == Outcome::Delete && it.name == name);
             removed || self.specs.services.values().any(|it| it.name == name)
         };
-        // A deploy that stops leaves services as they are.
+        // If the deploy fails, any service may keep its old spec.
         let stays = |it: &(&String, _)| self.halt.is_some() || !is_replaced(it.0);
         let others = running.services.iter().filter(stays).map(|it| &it.1.spec);
         let network = running.networks.get(&left.name).filter(|_| left.object == Object::Network);

@@ -1,7 +1,9 @@
-//! A service's spec in the form in which the manager keeps it, and compares it with what its tasks
-//! were made from: words that the Engine does not know are the usual ones, and what it never passes
-//! on is gone. But nothing said is not the same as the default said: `restart_policy: {}` where there
-//! was none replaces every task.
+//! Converts a service spec to the form that the manager stores and compares with the specs of
+//! tasks.
+//!
+//! Unknown enum values become the default, and fields that the Engine does not pass on are removed.
+//! An absent section still differs from an explicit default: adding `restart_policy: {}` replaces
+//! every task.
 
 use crate::swarm::images;
 use crate::swarm::spec::{
@@ -10,14 +12,14 @@ use crate::swarm::spec::{
 };
 use crate::value::image;
 
-/// What is kept of a spec. `new` is the one that is to come; what only the Engine knows, such as ids
-/// and digests, is as there.
-pub(super) fn kept(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
+/// Returns `spec` as the manager stores it. Values that the Engine resolves, such as IDs and
+/// digests, are aligned with `new` so that they do not count as changes.
+pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let mut spec = spec.clone();
     without_defaults(&mut spec, new);
     images::remove_labels(&mut spec);
     let (task, wanted) = (&mut spec.task_template, &new.task_template);
-    // A deploy keeps the number.
+    // A deploy preserves the `ForceUpdate` counter.
     task.force_update = wanted.force_update;
     "container".clone_into(&mut task.runtime);
     let (image, next) = (&mut task.container_spec.image, &wanted.container_spec.image);
@@ -26,7 +28,7 @@ pub(super) fn kept(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     }
     container(&mut task.container_spec);
     if let Some(policy) = &mut task.restart_policy {
-        or(&mut policy.condition, "any");
+        default_if_empty(&mut policy.condition, "any");
         policy.max_attempts = policy.max_attempts.filter(|it| *it != 0);
     }
     task.resources.get_or_insert_default();
@@ -39,14 +41,14 @@ pub(super) fn kept(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     spec
 }
 
-fn or(text: &mut String, default: &str) {
+fn default_if_empty(text: &mut String, default: &str) {
     if text.is_empty() {
         default.clone_into(text);
     }
 }
 
-/// Takes away what `docker service inspect` writes where a spec has nothing. It does so for
-/// everything at once, which is how it is known.
+/// Removes the defaults that `docker service inspect` inserts. It inserts all of them together, so
+/// a spec that lacks any of these fields is left unchanged.
 fn without_defaults(spec: &mut ServiceSpec, new: &ServiceSpec) {
     let (task, wanted) = (&mut spec.task_template, &new.task_template);
     let (container, next) = (&mut task.container_spec, &wanted.container_spec);
@@ -64,56 +66,60 @@ fn without_defaults(spec: &mut ServiceSpec, new: &ServiceSpec) {
         max_attempts: Some(0),
         window: None,
     };
-    unsay(&mut container.stop_grace_period, next.stop_grace_period.as_ref(), &STOP_GRACE_PERIOD);
-    unsay(&mut container.dns_config, next.dns_config.as_ref(), &DnsConfig::default());
-    unsay(&mut task.restart_policy, wanted.restart_policy.as_ref(), &usual);
+    clear_default(
+        &mut container.stop_grace_period,
+        next.stop_grace_period.as_ref(),
+        &STOP_GRACE_PERIOD,
+    );
+    clear_default(&mut container.dns_config, next.dns_config.as_ref(), &DnsConfig::default());
+    clear_default(&mut task.restart_policy, wanted.restart_policy.as_ref(), &usual);
     if let (Some(own), Some(next)) = (&mut task.restart_policy, &wanted.restart_policy) {
-        unsay(&mut own.delay, next.delay.as_ref(), &RESTART_DELAY);
+        clear_default(&mut own.delay, next.delay.as_ref(), &RESTART_DELAY);
     }
 }
 
-/// Nanoseconds.
+/// Docker's defaults, in nanoseconds.
 const STOP_GRACE_PERIOD: i64 = 10_000_000_000;
 const RESTART_DELAY: i64 = 5_000_000_000;
 
-/// Takes a default away that the spec to come does not have.
-fn unsay<T: PartialEq>(own: &mut Option<T>, new: Option<&T>, default: &T) {
+/// Clears a field that has its default value if the new spec omits it.
+fn clear_default<T: PartialEq>(own: &mut Option<T>, new: Option<&T>, default: &T) {
     if new.is_none() && own.as_ref() == Some(default) {
         *own = None;
     }
 }
 
 fn container(own: &mut ContainerSpec) {
-    own.isolation = known(&own.isolation, &["hyperv", "process"], "default");
+    own.isolation = known_or_default(&own.isolation, &["hyperv", "process"], "default");
     own.secrets.iter_mut().for_each(|it| it.id.clear());
     own.configs.iter_mut().for_each(|it| it.id.clear());
     own.privileges.get_or_insert_default();
     own.mounts.iter_mut().for_each(mount);
 }
 
-/// The word as the Engine reads it: in any case, and the default for one that it does not know.
-fn known(word: &str, words: &[&str], default: &str) -> String {
+/// Matches `word` case-insensitively and falls back to `default`, as the Engine does.
+fn known_or_default(word: &str, words: &[&str], default: &str) -> String {
     let known = words.iter().find(|it| it.eq_ignore_ascii_case(word));
     (*known.unwrap_or(&default)).to_owned()
 }
 
 fn mount(mount: &mut Mount) {
-    // The first of the manager's kinds.
-    or(&mut mount.kind, "bind");
-    // The Engine has no place for it in a service.
+    // `bind` is the zero value of SwarmKit's mount type.
+    default_if_empty(&mut mount.kind, "bind");
+    // SwarmKit's mounts have no such field.
     mount.consistency.clear();
     if mount.bind_options == Some(BindOptions::default()) {
         mount.bind_options = None;
     }
 }
 
-/// Platforms follow from the image, and a change of them replaces no task.
+/// Copies the new platforms. They are derived from the image, and changing them replaces no task.
 fn platforms(placement: &mut Placement, wanted: Option<&Placement>) {
     placement.platforms = wanted.map(|it| it.platforms.clone()).unwrap_or_default();
 }
 
-/// The Engine knows networks by their ids: those of as many attachments with the same aliases are
-/// taken to be the same.
+/// Replaces network IDs with the names from the new spec. The Engine stores only IDs, so
+/// attachments are matched by position if their number is the same.
 fn networks(own: &mut [NetworkAttachment], wanted: &[NetworkAttachment]) {
     let is_id = |it: &str| {
         it.len() == 25 && it.bytes().all(|it| it.is_ascii_digit() || it.is_ascii_lowercase())
@@ -138,12 +144,12 @@ fn mode(mode: &mut Mode) {
 }
 
 fn update(it: &mut UpdateConfig) {
-    or(&mut it.order, "stop-first");
-    or(&mut it.failure_action, "pause");
+    default_if_empty(&mut it.order, "stop-first");
+    default_if_empty(&mut it.failure_action, "pause");
 }
 
 fn endpoint(endpoint: &mut EndpointSpec) {
-    or(&mut endpoint.mode, "vip");
+    default_if_empty(&mut endpoint.mode, "vip");
     for port in &mut endpoint.ports {
         port.protocol = port.transport().to_owned();
         let mode = if port.is_ingress() { "ingress" } else { "host" };
@@ -166,37 +172,37 @@ fn is_same_image(old: &str, new: &str, is_exact: bool) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::kept;
+    use super::as_stored;
     use crate::rollout::{Effect, effect};
     use crate::swarm::spec::ServiceSpec;
     use serde_json::{Value, json};
 
-    /// What an update does that makes a task's template, or a part of its container, this.
+    /// Returns the effect of changing the task template from `old` to `new`.
     fn update(old: &Value, new: &Value) -> Effect {
         let spec = |task: &Value| -> ServiceSpec {
             serde_json::from_value(json!({ "TaskTemplate": task })).expect("a spec")
         };
         let (old, new) = (spec(old), spec(new));
-        effect(&kept(&old, &new), &kept(&new, &new))
+        effect(&as_stored(&old, &new), &as_stored(&new, &new))
     }
 
-    /// As real swarms did.
+    /// The expected results were observed on real swarms.
     #[test]
-    fn a_default_that_is_said_is_another_spec() {
-        let said = [
+    fn adding_an_explicit_default_replaces_tasks() {
+        let explicit_defaults = [
             json!({ "RestartPolicy": { "Condition": "any" } }),
             json!({ "Resources": { "Limits": {} } }),
             json!({ "LogDriver": {} }),
             json!({ "ContainerSpec": { "Healthcheck": {} } }),
             json!({ "ContainerSpec": { "StopGracePeriod": 10_000_000_000_i64 } }),
         ];
-        for it in said {
+        for it in explicit_defaults {
             assert_eq!(update(&json!({}), &it), Effect::Replace, "{it}");
         }
     }
 
     #[test]
-    fn what_the_engine_does_not_pass_on_is_no_change() {
+    fn fields_that_the_engine_drops_are_not_changes() {
         let mount = |more: &Value| {
             let mut mount = json!({ "Type": "bind", "Source": "/a", "Target": "/b" });
             mount["Consistency"] = more.clone();

@@ -8,39 +8,39 @@ use crate::plan::Plan;
 use crate::plan::service::Service;
 use crate::swarm::spec::{Mode, Specs};
 
-/// Up to so many services, and so many nodes and tasks, they are tried for all.
-const SMALL: (usize, usize) = (50, 500);
-/// Above that, how many nodes and tasks are placed in all, counted once for each service whose fixes are tried.
-const WORK: usize = 10_000;
-/// As how many tasks a service counts.
-const SERVICE: usize = 5;
-/// How many times as much a deploy counts that replaces tasks: it is played through.
-const PLAYED: usize = 4;
-/// For so many services they are tried in any case.
-const LEAST: usize = 3;
+/// The number of services, and of nodes plus tasks, up to which fixes are tried for every service.
+const SMALL_PLAN: (usize, usize) = (50, 500);
+/// The budget for larger plans: the size of the plan times the number of services to try fixes for.
+const FIX_BUDGET: usize = 10_000;
+/// The cost of one service, measured in tasks.
+const SERVICE_COST: usize = 5;
+/// The cost factor for a deploy that replaces tasks and therefore needs a rollout simulation.
+const ROLLOUT_FACTOR: usize = 4;
+/// The minimum number of services to try fixes for.
+const MIN_FIXED_SERVICES: usize = 3;
 
-/// How many nodes and tasks there are.
+/// Returns the number of nodes plus the number of tasks.
 pub(super) fn size(cluster: &Cluster, services: &[Service]) -> usize {
     cluster.nodes.len() + services.iter().map(|it| it.tasks.len()).sum::<usize>()
 }
 
-/// The most services with pending tasks, and the most with an update that cannot finish, for which fixes
-/// are tried out.
-pub(super) fn most_fixed(cluster: &Cluster, services: &[Service]) -> usize {
+/// Returns the maximum number of services to try fixes for. The limit applies separately to
+/// services with pending tasks and to services with a stuck update.
+pub(super) fn max_fixed_services(cluster: &Cluster, services: &[Service]) -> usize {
     let size = size(cluster, services);
-    if services.len() <= SMALL.0 && size <= SMALL.1 {
+    if services.len() <= SMALL_PLAN.0 && size <= SMALL_PLAN.1 {
         return services.len();
     }
     let replaces = |it: &Service| it.change.as_ref().is_some_and(|it| it.replaced > 0);
-    let times = if services.iter().any(replaces) { PLAYED } else { 1 };
-    (WORK / ((size + SERVICE * services.len()) * times)).max(LEAST)
+    let times = if services.iter().any(replaces) { ROLLOUT_FACTOR } else { 1 };
+    (FIX_BUDGET / ((size + SERVICE_COST * services.len()) * times)).max(MIN_FIXED_SERVICES)
 }
 
 impl Plan<'_> {
-    /// For how many services with the same kind of problem fixes are tried out; none where that leaves out
-    /// no service.
+    /// Returns the number of services per kind of problem for which fixes were tried, or `None` if
+    /// no service was skipped.
     pub fn fixes_limited_to(&self) -> Option<usize> {
-        let most = most_fixed(self.cluster, &self.services);
+        let most = max_fixed_services(self.cluster, &self.services);
         let stuck = self.updates.iter().filter(|it| it.never_ends()).count();
         (self.pending.len().max(stuck) > most).then_some(most)
     }

@@ -1,4 +1,4 @@
-//! A timeline sorted by service: there may be a thousand of them, each with events of its own.
+//! Indexes a timeline by service, to avoid scanning all events for each service.
 
 use crate::cluster::TaskState;
 use crate::plan::{Happens, Step, Track};
@@ -6,24 +6,25 @@ use crate::rollout::{Course, Event, Place, Timeline, What};
 use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
 
-/// A timeline in which a service is found at once.
-pub(super) struct Sorted<'t> {
+/// A timeline with its events grouped by service name.
+pub(super) struct TimelineIndex<'t> {
     pub(super) timeline: &'t Timeline,
-    services: BTreeMap<&'t str, Own<'t>>,
+    services: BTreeMap<&'t str, ServiceEvents<'t>>,
 }
 
-/// What a timeline says of one service.
-struct Own<'t> {
+/// The part of a timeline that belongs to one service.
+struct ServiceEvents<'t> {
     course: &'t Course,
     events: Vec<&'t Event>,
     /// The tasks that ran at the start.
-    ran: Vec<u32>,
+    initially_running: Vec<u32>,
 }
 
-impl<'t> Sorted<'t> {
-    pub(super) fn of(timeline: &'t Timeline) -> Self {
-        let own = |course| Own { course, events: Vec::new(), ran: Vec::new() };
-        let mut all: Vec<Own> = timeline.services.iter().map(own).collect();
+impl<'t> TimelineIndex<'t> {
+    pub(super) fn new(timeline: &'t Timeline) -> Self {
+        let own =
+            |course| ServiceEvents { course, events: Vec::new(), initially_running: Vec::new() };
+        let mut all: Vec<ServiceEvents> = timeline.services.iter().map(own).collect();
         for event in &timeline.events {
             if let Some(it) = event.service.and_then(|at| all.get_mut(at as usize)) {
                 it.events.push(event);
@@ -31,9 +32,9 @@ impl<'t> Sorted<'t> {
         }
         let starts = (0..).zip(timeline.tasks.iter().zip(&timeline.starts));
         for (task, (name, _)) in starts.filter(|(_, it)| it.1.1 == TaskState::Running) {
-            all[name.service as usize].ran.push(task);
+            all[name.service as usize].initially_running.push(task);
         }
-        // The first of a name counts.
+        // Reversed, so that the first of several services with the same name wins.
         let services = all.into_iter().rev().map(|it| (it.course.service.as_str(), it));
         Self { timeline, services: services.collect() }
     }
@@ -42,11 +43,12 @@ impl<'t> Sorted<'t> {
         Some(self.services.get(service)?.course)
     }
 
-    /// The events of a service that a reader cares for.
+    /// Returns the events of a service that reports show. `running` is its initial number of
+    /// running tasks.
     pub(super) fn steps(&self, service: &str, running: u64) -> Vec<Step> {
         let Some(own) = self.services.get(service) else { return Vec::new() };
         let mut steps = Vec::new();
-        let mut up: FxHashSet<u32> = own.ran.iter().copied().collect();
+        let mut up: FxHashSet<u32> = own.initially_running.iter().copied().collect();
         let mut running = running;
         for event in &own.events {
             let Some(id) = event.task else { continue };
@@ -57,7 +59,8 @@ impl<'t> Sorted<'t> {
                 What::State(_, TaskState::Running, ..) => Happens::Runs,
                 What::State(_, TaskState::Failed | TaskState::Rejected, ..) => Happens::Fails,
                 What::State(TaskState::Running, ..) => Happens::Stopped,
-                // A task that is to be forgotten counts no more, though it may still stop.
+                // A deleted task no longer counts as running, even if its container is still
+                // stopping.
                 What::Deleted if up.contains(&id) => Happens::Stopped,
                 _ => continue,
             };
@@ -73,12 +76,13 @@ impl<'t> Sorted<'t> {
         steps
     }
 
-    /// The times at which each place of a service had a running task.
+    /// Returns the intervals in which each slot or node of a service had a running task.
     pub(super) fn tracks(&self, service: &str) -> Vec<Track> {
         let Some(own) = self.services.get(service) else { return Vec::new() };
         let timeline = self.timeline;
         let end = timeline.events.last().map_or(0, |it| it.at);
-        let mut since: BTreeMap<u32, u64> = own.ran.iter().map(|it| (*it, 0)).collect();
+        let mut since: BTreeMap<u32, u64> =
+            own.initially_running.iter().map(|it| (*it, 0)).collect();
         let mut runs: BTreeMap<Place, Vec<(u64, u64, bool)>> = BTreeMap::new();
         let mut ended = |task: u32, from: u64, until: u64| {
             let it = &timeline.tasks[task as usize];

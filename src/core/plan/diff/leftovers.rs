@@ -1,19 +1,20 @@
-//! What a deploy leaves behind.
+//! Finds the objects and volumes that a deploy leaves behind.
 
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::running::is_of;
-use crate::plan::diff::steps::Work;
+use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::users::used;
 use crate::plan::diff::{KeptVolume, Left, Object, Request, objects};
 use crate::swarm::spec::ServiceSpec;
 
-/// Services that the file has no more, and objects of the stack that it does not make.
-pub(super) fn objects(work: &Work) -> Vec<Left> {
-    let Request { name, running, specs, prune, .. } = work.request;
+/// Returns the stack's existing services, networks, secrets and configs that the file no longer
+/// defines or uses and that the deploy does not remove.
+pub(super) fn objects(context: &DiffContext) -> Vec<Left> {
+    let Request { name, running, specs, prune, .. } = context.request;
     let mut left = Vec::new();
-    for service in work.gone.iter().filter(|_| !prune) {
+    for service in context.removed_services.iter().filter(|_| !prune) {
         let name = (*service).to_owned();
         left.push(Left { object: Object::Service, name });
     }
@@ -23,8 +24,8 @@ pub(super) fn objects(work: &Work) -> Vec<Left> {
         (Object::Secret, names(&mut specs.secrets.iter().map(|it| &it.name))),
         (Object::Config, names(&mut specs.configs.iter().map(|it| &it.name))),
     ];
-    let unread = objects::unreadable(&work.request);
-    // The file may call its own what another deploy made.
+    let unread = objects::unreadable(&context.request);
+    // The file can still use an object from an earlier deploy by declaring it external.
     let used: FxHashSet<_> = specs.services.values().flat_map(used).collect();
     for (object, made) in made {
         let all: Vec<(&String, bool)> = match object {
@@ -47,12 +48,12 @@ pub(super) fn objects(work: &Work) -> Vec<Left> {
     left
 }
 
-/// The named volumes of services that the deploy removes or changes and that nothing uses any more.
-pub(super) fn volumes(work: &Work) -> Vec<KeptVolume> {
-    let Request { name, running, specs, prune, .. } = work.request;
+/// Returns the named volumes that become unused when the deploy removes or changes their services.
+pub(super) fn volumes(context: &DiffContext) -> Vec<KeptVolume> {
+    let Request { name, running, specs, prune, .. } = context.request;
     let own = running.services_of(name).map(|it| &it.1.spec);
     let (before, stays): (Vec<_>, Vec<_>) =
-        own.partition(|it| prune || work.keys.contains_key(it.name.as_str()));
+        own.partition(|it| prune || context.keys.contains_key(it.name.as_str()));
     let others = running.services.values().map(|it| &it.spec);
     let others = others.filter(|it| !is_of(&it.labels, name));
     let after = specs.services.values().chain(stays).chain(others);

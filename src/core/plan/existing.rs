@@ -1,45 +1,45 @@
-//! What runs of a service before a deploy, and what the deploy changes of it. What the Engine adds
-//! to a spec, such as ids and the digests of images, is no change.
+//! Compares a running service with the spec that a deploy sends for it. Values that the Engine adds
+//! to a spec, such as IDs and image digests, do not count as changes.
 
-use crate::cluster::Service as Running;
+use crate::cluster::running::{RunningService, RunningTask, Tasks};
+use crate::cluster::{Cluster, Service as Running};
 use crate::plan::diff::revealed;
-use crate::plan::kept::kept;
-use crate::plan::older::Older;
-use crate::rollout::{Effect, effect};
+use crate::plan::stored_spec::as_stored;
+use crate::rollout::{self, Effect, Scenario, effect};
 use crate::swarm::spec::{Mode, Resources, ServiceSpec, TaskSpec};
 
-/// A service of the stack that runs already.
+/// A service of the stack that is already running, and the effect of the deploy on it.
 #[derive(Clone, Debug)]
-pub(super) struct Before {
-    /// What its tasks were made from; equal to the new spec where the difference is one of form.
+pub(super) struct ExistingService {
+    /// The spec that its tasks were created from. Differences that do not affect tasks are removed.
     pub(super) spec: ServiceSpec,
-    /// What becomes of its tasks.
+    /// The effect of the deploy on its tasks.
     pub(super) effect: Effect,
-    /// Those of its tasks that are of another version, as its last update did not come to its end.
-    pub(super) older: Vec<Older>,
-    /// What is different, as Docker's API names it.
+    /// The tasks that are still on an older version because the last update did not finish.
+    pub(super) outdated: Vec<OutdatedTasks>,
+    /// The stack file keys whose values change.
     pub(super) fields: Vec<&'static str>,
-    /// Whether only a part of the service is known.
+    /// Whether the inventory describes only part of the service.
     pub(super) is_short: bool,
-    /// Swarm's words where it refuses the change.
+    /// Swarm's error message if it rejects the change.
     pub(super) refused: Option<&'static str>,
 }
 
-impl Before {
-    pub(super) fn of(running: &Running, new: &ServiceSpec) -> Self {
+impl ExistingService {
+    pub(super) fn new(running: &Running, new: &ServiceSpec) -> Self {
         let old = if running.is_short {
-            completed(&running.spec, new)
+            complete_partial_spec(&running.spec, new)
         } else {
             revealed(&running.spec, new)
         };
         let is_other_mode = std::mem::discriminant(&old.mode) != std::mem::discriminant(&new.mode);
         let refused = is_other_mode.then_some("service mode change is not allowed");
-        let (before, after) = (kept(&old, new), kept(new, new));
+        let (before, after) = (as_stored(&old, new), as_stored(new, new));
         let effect = effect(&before, &after);
-        let fields = fields(&before, &after);
+        let fields = changed_keys(&before, &after);
         let spec = match effect {
             Effect::Replace => old,
-            // The same but for what replaces nothing.
+            // Use the new spec, except for the old mode and, if it changes, the old placement.
             Effect::KeepWhereAllowed | Effect::Keep => ServiceSpec {
                 mode: old.mode,
                 task_template: TaskSpec {
@@ -53,32 +53,30 @@ impl Before {
                 ..new.clone()
             },
         };
-        Self { spec, effect, older: Vec::new(), fields, is_short: running.is_short, refused }
+        Self { spec, effect, outdated: Vec::new(), fields, is_short: running.is_short, refused }
     }
-}
 
-impl Before {
     /// Whether the deploy may replace any task of the service.
-    pub(super) fn is_touched(&self) -> bool {
-        self.effect != Effect::Keep || self.older.iter().any(|it| it.effect != Effect::Keep)
+    pub(super) fn may_replace_tasks(&self) -> bool {
+        self.effect != Effect::Keep || self.outdated.iter().any(|it| it.effect != Effect::Keep)
     }
 }
 
-/// A spec of which the inventory tells a part: the rest is taken to be what it will be.
-fn completed(short: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
-    let is_unsaid = matches!(&short.mode, Mode::Replicated(it) if it.replicas.is_none());
-    let mode = if is_unsaid { new.mode.clone() } else { short.mode.clone() };
+/// Completes a partial spec from the inventory, assuming that omitted fields match the new spec.
+fn complete_partial_spec(partial: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
+    let omits_replicas = matches!(&partial.mode, Mode::Replicated(it) if it.replicas.is_none());
+    let mode = if omits_replicas { new.mode.clone() } else { partial.mode.clone() };
     let mut spec = ServiceSpec { mode, ..new.clone() };
-    let (said, task) = (&short.task_template, &mut spec.task_template);
-    if !said.container_spec.image.is_empty() {
-        task.container_spec.image.clone_from(&said.container_spec.image);
+    let (given, task) = (&partial.task_template, &mut spec.task_template);
+    if !given.container_spec.image.is_empty() {
+        task.container_spec.image.clone_from(&given.container_spec.image);
     }
-    let reserved = said.resources.as_ref().and_then(|it| it.reservations.clone());
+    let reserved = given.resources.as_ref().and_then(|it| it.reservations.clone());
     if reserved.is_some() {
         let limits = task.resources.take().and_then(|it| it.limits);
         task.resources = Some(Resources { limits, reservations: reserved, ..Resources::default() });
     }
-    if let Some(placement) = &said.placement {
+    if let Some(placement) = &given.placement {
         let own = task.placement.get_or_insert_default();
         if !placement.constraints.is_empty() {
             own.constraints.clone_from(&placement.constraints);
@@ -87,14 +85,14 @@ fn completed(short: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
             own.max_replicas = placement.max_replicas;
         }
     }
-    if short.endpoint_spec.is_some() {
-        spec.endpoint_spec.clone_from(&short.endpoint_spec);
+    if partial.endpoint_spec.is_some() {
+        spec.endpoint_spec.clone_from(&partial.endpoint_spec);
     }
     spec
 }
 
-/// What is different, by its key in a stack file.
-fn fields(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
+/// Returns the stack file keys whose values differ between two specs.
+fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
     let (a, b) = (&old.task_template, &new.task_template);
     let (one, other) = (&a.container_spec, &b.container_spec);
     let is_scaled = match (&old.mode, &new.mode) {
@@ -132,9 +130,75 @@ fn fields(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
     found
 }
 
+/// The tasks that were created from the same outdated spec.
+#[derive(Clone, Debug)]
+pub(super) struct OutdatedTasks {
+    /// Their spec, normalized for comparison with the new one.
+    pub(super) spec: ServiceSpec,
+    /// The effect of the deploy on these tasks.
+    pub(super) effect: Effect,
+    tasks: Vec<RunningTask>,
+}
+
+/// Groups the outdated tasks of a service by spec. The result is empty if their specs are unknown.
+pub(super) fn outdated_tasks(
+    service: &str,
+    cluster: &Cluster,
+    new: &ServiceSpec,
+) -> Vec<OutdatedTasks> {
+    let running = cluster.running.as_ref().and_then(|it| it.services.get(service));
+    let Some(running) = running.filter(|it| it.is_half_updated()) else { return Vec::new() };
+    let mut groups: Vec<(&TaskSpec, OutdatedTasks)> = Vec::new();
+    for task in running.tasks.iter().flat_map(Tasks::wanted) {
+        let Some(template) = task.template.as_deref() else { continue };
+        if let Some((_, same)) = groups.iter_mut().find(|it| it.0 == template) {
+            same.tasks.push(task.clone());
+            continue;
+        }
+        let ExistingService { spec, effect, .. } = compare_template(running, template, new);
+        groups.push((template, OutdatedTasks { spec, effect, tasks: vec![task.clone()] }));
+    }
+    groups.into_iter().map(|it| it.1).collect()
+}
+
+/// Compares `new` with an earlier version of a service, given by the template of one of its tasks.
+pub(super) fn compare_template(
+    running: &RunningService,
+    template: &TaskSpec,
+    new: &ServiceSpec,
+) -> ExistingService {
+    let earlier = Running { spec: running.made_from(template), ..Running::default() };
+    ExistingService::new(&earlier, new)
+}
+
+impl OutdatedTasks {
+    /// Returns how many of these tasks the deploy is certain to replace.
+    pub(super) fn replaced(&self) -> usize {
+        if self.effect == Effect::Replace { self.tasks.len() } else { 0 }
+    }
+
+    /// Finds these tasks among the initial tasks of `scenario`, and pairs each with its spec.
+    pub(super) fn in_scenario<'s>(
+        &'s self,
+        scenario: &Scenario,
+        cluster: &Cluster,
+    ) -> Vec<rollout::Older<'s>> {
+        let is_same_task = |own: &RunningTask, it: &rollout::Start| {
+            let node = cluster.nodes.get(it.node as usize).map(|it| it.id.value.as_str());
+            it.service == self.spec.name
+                && own.slot.is_none_or(|slot| slot == it.slot)
+                && Some(own.node.as_str()) == node
+                && (own.state, own.desired) == (it.state, it.desired)
+        };
+        let all = scenario.tasks.iter().enumerate();
+        let own = all.filter(|(_, it)| self.tasks.iter().any(|own| is_same_task(own, it)));
+        own.map(|(task, _)| rollout::Older { task, spec: &self.spec }).collect()
+    }
+}
+
 #[cfg(test)]
 mod tests {
-    use super::Before;
+    use super::ExistingService;
     use crate::cluster::Service as Running;
     use crate::rollout::Effect;
     use crate::swarm::spec::ServiceSpec;
@@ -159,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_engine_adds_is_no_change() {
+    fn values_added_by_the_engine_are_not_changes() {
         let usual = json!({ "Parallelism": 1, "FailureAction": "pause",
             "Monitor": 5_000_000_000_i64, "MaxFailureRatio": 0, "Order": "stop-first" });
         let running = json!({
@@ -182,13 +246,13 @@ mod tests {
                 "PublishedPort": 80, "PublishMode": "ingress" }] },
         });
         let running = Running { spec: spec(running), ..Running::default() };
-        let before = Before::of(&running, &spec(sent()));
+        let before = ExistingService::new(&running, &spec(sent()));
         assert_eq!((before.effect, before.fields.as_slice()), (Effect::Keep, &[][..]));
         assert_eq!(before.spec.task_template, spec(sent()).task_template);
     }
 
     #[test]
-    fn what_replaces_tasks_is_named() {
+    fn reports_the_key_that_replaces_tasks() {
         let changes = [
             (json!({ "ContainerSpec": { "Image": "nginx:1.28" } }), Effect::Replace, "image"),
             (
@@ -211,38 +275,38 @@ mod tests {
                 new["TaskTemplate"]["ContainerSpec"]["Env"] = json!(["A=1"]);
             }
             let running = Running { spec: spec(sent()), ..Running::default() };
-            let before = Before::of(&running, &spec(new));
+            let before = ExistingService::new(&running, &spec(new));
             assert_eq!((before.effect, before.fields), (effect, vec![field]));
         }
     }
 
     #[test]
-    fn labels_of_the_service_and_replicas_replace_nothing() {
+    fn service_labels_and_replicas_do_not_replace_tasks() {
         let mut new = sent();
         new["Labels"]["traefik.enable"] = "true".into();
         new["Mode"]["Replicated"]["Replicas"] = 5.into();
         new["UpdateConfig"] = json!({ "Parallelism": 2 });
         let running = Running { spec: spec(sent()), ..Running::default() };
-        let before = Before::of(&running, &spec(new));
+        let before = ExistingService::new(&running, &spec(new));
         assert_eq!((before.effect, before.fields), (Effect::Keep, vec!["replicas"]));
     }
 
     #[test]
-    fn a_short_entry_says_what_it_says() {
-        let said = json!({ "TaskTemplate": { "ContainerSpec": { "Image": "nginx:1.26" } } });
-        let running = Running { spec: spec(said), is_short: true, ..Running::default() };
-        let before = Before::of(&running, &spec(sent()));
+    fn partial_service_is_compared_only_by_its_given_fields() {
+        let given = json!({ "TaskTemplate": { "ContainerSpec": { "Image": "nginx:1.26" } } });
+        let running = Running { spec: spec(given), is_short: true, ..Running::default() };
+        let before = ExistingService::new(&running, &spec(sent()));
         assert_eq!((before.effect, before.fields), (Effect::Replace, vec!["image"]));
         let running = Running { is_short: true, ..Running::default() };
-        assert_eq!(Before::of(&running, &spec(sent())).effect, Effect::Keep);
+        assert_eq!(ExistingService::new(&running, &spec(sent())).effect, Effect::Keep);
     }
 
     #[test]
-    fn another_mode_is_refused() {
+    fn changing_the_mode_is_refused() {
         let mut new = sent();
         new["Mode"] = json!({ "Global": {} });
         let running = Running { spec: spec(sent()), ..Running::default() };
-        let refused = Before::of(&running, &spec(new)).refused;
+        let refused = ExistingService::new(&running, &spec(new)).refused;
         assert_eq!(refused, Some("service mode change is not allowed"));
     }
 }

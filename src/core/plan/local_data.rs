@@ -1,21 +1,22 @@
-//! What a task writes to its node and nowhere else.
+//! Finds the data that a task stores only on its own node.
 
 use crate::swarm::spec::{Mount, ServiceSpec};
 
-/// Directories of a node that hold nothing of a service: devices, sockets, settings of the system.
-const SYSTEM: [&str; 6] = ["/dev", "/etc", "/proc", "/run", "/sys", "/var/run"];
+/// System directories. A bind mount of one holds devices, sockets or settings rather than service
+/// data.
+const SYSTEM_DIRECTORIES: [&str; 6] = ["/dev", "/etc", "/proc", "/run", "/sys", "/var/run"];
 
-/// Volumes and directories that stay on a node when a task leaves it.
+/// Returns the writable volumes and directories that stay on a node when a task moves away.
 pub(super) fn left_behind(spec: &ServiceSpec) -> Vec<String> {
     let mounts = spec.task_template.container_spec.mounts.iter();
     let mut found: Vec<String> =
-        mounts.filter(|it| stays(it)).map(|it| it.source.clone()).collect();
+        mounts.filter(|it| is_local_data(it)).map(|it| it.source.clone()).collect();
     found.sort();
     found.dedup();
     found
 }
 
-fn stays(mount: &Mount) -> bool {
+fn is_local_data(mount: &Mount) -> bool {
     if mount.read_only || mount.source.is_empty() {
         return false;
     }
@@ -25,19 +26,19 @@ fn stays(mount: &Mount) -> bool {
             let Some(driver) = options.and_then(|it| it.driver_config.as_ref()) else {
                 return true;
             };
-            // The local driver mounts what it is told to, which may be on another machine.
+            // The local driver can also mount a network file system.
             let kind = driver.options.get("type").map_or("", String::as_str);
             matches!(driver.name.as_str(), "" | "local")
                 && !["nfs", "nfs4", "cifs", "glusterfs", "ceph"].contains(&kind)
         }
         "bind" => {
-            let below = |folder: &str| {
+            let below = |directory: &str| {
                 mount
                     .source
-                    .strip_prefix(folder)
+                    .strip_prefix(directory)
                     .is_some_and(|it| it.is_empty() || it.starts_with('/'))
             };
-            mount.source != "/" && !SYSTEM.into_iter().any(below)
+            mount.source != "/" && !SYSTEM_DIRECTORIES.into_iter().any(below)
         }
         _ => false,
     }
@@ -50,7 +51,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn only_what_is_written_to_the_node_stays_there() {
+    fn only_writable_local_mounts_are_left_behind() {
         let mounts = json!([
             { "Type": "volume", "Source": "data", "Target": "/data" },
             { "Type": "volume", "Source": "read", "Target": "/read", "ReadOnly": true },

@@ -1,0 +1,211 @@
+//! Simulates the rolling update of each service of a stack.
+//!
+//! If the deploy does not update a service, its next update is simulated instead. Each update runs
+//! in several orders, of which the worst is reported, and again with a new version that crashes.
+
+use crate::cluster::Cluster;
+use crate::plan::assumptions::usual;
+use crate::plan::budget::max_fixed_services;
+use crate::plan::crash::{Crash, crash, crashing};
+use crate::plan::deploy::{Deploy, random_order_count};
+use crate::plan::existing::ExistingService;
+use crate::plan::pending;
+use crate::plan::place::Placed;
+use crate::plan::service::Service;
+use crate::plan::timeline_index::TimelineIndex;
+use crate::plan::update::Update;
+use crate::plan::update_fixes::{self, UpdateRemedies};
+use crate::plan::{Progress, Stage};
+use crate::rollout::{Containers, Course, Effect, Settled, Timeline};
+use crate::scheduler::{Choice, Schedule};
+use crate::swarm::spec::ServiceSpec;
+
+/// The maximum number of tasks of a service for which an update is simulated.
+const MAX_TASKS: usize = 2_000;
+
+/// The maximum of tasks times services for which each crash is simulated within the whole deploy.
+/// Above it, each service crashes in isolation while the others stay unchanged.
+const CRASH_BUDGET: usize = 2_000;
+
+/// A placeholder for the image of the next version.
+const NEXT_IMAGE: &str = "next-version";
+
+/// Returns an update for each service of the stack except jobs: the one that the deploy makes, or
+/// else the next one.
+pub(super) fn updates(
+    placed: &Placed,
+    deploy: &Deploy,
+    schedule: &Schedule,
+    settled: &Settled,
+    watch: &dyn Fn(Progress),
+) -> Vec<Update> {
+    let timelines =
+        placed.timeline.iter().chain(&placed.random_timelines).map(TimelineIndex::new).collect();
+    let size = placed.size();
+    let simulator = UpdateSimulator { placed, deploy, size, settled, timelines };
+    let mut fix_budget = 0..max_fixed_services(deploy.cluster, &placed.services);
+    let mut updates = Vec::new();
+    for (index, service) in placed.services.iter().enumerate() {
+        watch(Progress { stage: Stage::Updates, done: index, of: placed.services.len() });
+        if service.key.is_none() || service.spec.mode.is_job() || service.is_refused() {
+            continue;
+        }
+        let update = simulator
+            .deployed_update(index, service)
+            .or_else(|| simulator.future_update(index, service));
+        let Some(mut update) = update else { continue };
+        if update.never_ends() {
+            update.reasons = pending::of_next(schedule, service);
+            if size <= MAX_TASKS && fix_budget.next().is_some() {
+                let UpdateRemedies { remedies, less_is_no_help } =
+                    update_fixes::remedies(service, &update, deploy);
+                (update.remedies, update.less_is_no_help) = (remedies, less_is_no_help);
+            }
+        }
+        updates.push(update);
+    }
+    updates
+}
+
+/// Returns the updates that the deploy makes, in the default order and without crash simulations.
+pub(super) fn of_deploy(placed: &Placed) -> Vec<Update> {
+    let Some(usual) = placed.timeline.as_ref().map(TimelineIndex::new) else { return Vec::new() };
+    let is_updated = |it: &Service| {
+        let is_running = placed.existing.contains_key(it.name) && !it.is_refused();
+        it.key.is_some() && is_running && !it.spec.mode.is_job()
+    };
+    let services = placed.services.iter().enumerate().filter(|it| is_updated(it.1));
+    let made = services.filter_map(|(index, it)| {
+        let update = Update::of(index, it.spec, &usual, Crash::default())?;
+        Some(Update { is_deploy: true, ..update })
+    });
+    made.collect()
+}
+
+/// The shared input for simulating the update of each service.
+struct UpdateSimulator<'p> {
+    placed: &'p Placed<'p>,
+    deploy: &'p Deploy<'p>,
+    /// The number of nodes and tasks.
+    size: usize,
+    /// The swarm after the deploy.
+    settled: &'p Settled<'p>,
+    /// The deploy's rollout in the default order, then in random orders. Empty if no task is
+    /// replaced.
+    timelines: Vec<TimelineIndex<'p>>,
+}
+
+impl UpdateSimulator<'_> {
+    /// Returns the update that the deploy makes to a service, or `None` if it replaces no task.
+    fn deployed_update(&self, index: usize, service: &Service) -> Option<Update> {
+        let existing = self.placed.existing.get(service.name)?;
+        let (usual, others) = self.timelines.split_first()?;
+        let worse = worst_order(usual.course(service.name)?, others, |it| it.course(service.name));
+        let crash = self.crash_in_deploy(service, existing, usual.timeline.tasks.len());
+        let update = Update::of(index, service.spec, worse.unwrap_or(usual), crash)?;
+        Some(Update { is_deploy: true, ..update })
+    }
+
+    /// Simulates a future update that replaces all tasks of a service.
+    fn future_update(&self, index: usize, service: &Service) -> Option<Update> {
+        if !(1..=MAX_TASKS).contains(&service.running()) {
+            return None;
+        }
+        let spec = with_next_image(service.spec);
+        let containers = self.containers(service);
+        let simulate = |choice| self.settled.update(&spec, containers.clone(), choice);
+        let usual = simulate(Choice::ByName);
+        // The budget for random orders is shared among all services.
+        let orders = random_order_count(self.size * self.placed.services.len());
+        let random = (0..orders).map(|it| Choice::random(it as u64));
+        let others = [Choice::Reverse].into_iter().chain(random).map(simulate);
+        let worse = worst_order(usual.course(service.name)?, others, |it| it.course(service.name));
+        let timeline = TimelineIndex::new(worse.as_ref().unwrap_or(&usual));
+        Update::of(index, &spec, &timeline, self.crash_alone(service))
+    }
+
+    /// Simulates the deploy with a new version of `service` that crashes.
+    fn crash_in_deploy(
+        &self,
+        service: &Service,
+        existing: &ExistingService,
+        tasks: usize,
+    ) -> Crash {
+        let deploy = self.deploy;
+        let (kept, replaced): (Vec<_>, Vec<_>) =
+            existing.outdated.iter().partition(|it| it.effect == Effect::Keep);
+        let outdated = replaced.iter().map(|it| &it.spec);
+        if tasks > MAX_TASKS || !kept.is_empty() {
+            // Too large to simulate, or running tasks of the new version show that it works.
+            return Crash::default();
+        }
+        if existing.effect != Effect::Replace {
+            // The deploy only resumes an unfinished update, so the service's current image crashes.
+            let image = &service.spec.task_template.container_spec.image;
+            let is_other = |it: &&ServiceSpec| it.task_template.container_spec.image != *image;
+            let old: Vec<&ServiceSpec> = outdated.filter(is_other).collect();
+            if old.is_empty() {
+                return Crash::default();
+            }
+            let containers = crashing(deploy.containers(), service.name, image);
+            return crash(&old, service, |choice| deploy.simulate(None, &containers, choice));
+        }
+        if tasks * self.placed.services.len() > CRASH_BUDGET {
+            return self.crash_alone(service);
+        }
+        let spec = with_next_image(service.spec);
+        let containers = crashing(deploy.containers(), service.name, NEXT_IMAGE);
+        let old: Vec<&ServiceSpec> = outdated.chain([&existing.spec]).collect();
+        crash(&old, service, |choice| deploy.simulate(Some(&spec), &containers, choice))
+    }
+
+    /// Simulates a future update whose version crashes, while all other services stay unchanged.
+    fn crash_alone(&self, service: &Service) -> Crash {
+        let spec = with_next_image(service.spec);
+        let containers = crashing(self.containers(service), service.name, NEXT_IMAGE);
+        let simulate = |choice| self.settled.crash(&spec, containers.clone(), choice);
+        crash(&[service.spec], service, simulate)
+    }
+
+    fn containers(&self, service: &Service) -> Containers {
+        let usual = usual(service.spec, self.deploy.assumptions);
+        Containers { usual, ..Containers::default() }
+    }
+}
+
+/// Returns the rollout in `others` with the lowest availability, if that is lower than in `usual`.
+///
+/// Swarm updates slots in any order. The order matters only if the slots differ, because some have
+/// no running task or their replacement gets no node.
+fn worst_order<T>(
+    usual: &Course,
+    others: impl IntoIterator<Item = T>,
+    course: impl Fn(&T) -> Option<&Course>,
+) -> Option<T> {
+    let is_even = usual.done_at.is_some() && usual.initial_running == usual.end_running;
+    if is_even || usual.min_running == 0 {
+        return None;
+    }
+    let lowest = |it: &T| course(it).map(|it| it.min_running);
+    let worst = others.into_iter().min_by_key(&lowest)?;
+    (lowest(&worst) < Some(usual.min_running)).then_some(worst)
+}
+
+/// Simulates an update to `spec` on the cluster as it is after the deploy.
+pub(super) fn simulate_next_update(
+    settled: &Cluster,
+    schedule: &Schedule,
+    deploy: &Deploy,
+    spec: &ServiceSpec,
+) -> Timeline {
+    let containers = Containers { usual: usual(spec, deploy.assumptions), ..Default::default() };
+    let settled = Settled::new(settled, schedule, &deploy.options.networks);
+    settled.update(spec, containers, Choice::ByName)
+}
+
+/// Returns the spec with a placeholder image, so that an update to it replaces every task.
+pub(super) fn with_next_image(spec: &ServiceSpec) -> ServiceSpec {
+    let mut spec = spec.clone();
+    NEXT_IMAGE.clone_into(&mut spec.task_template.container_spec.image);
+    spec
+}
