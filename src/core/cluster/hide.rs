@@ -1,5 +1,5 @@
-//! Takes out of what the Engine API tells whatever may be secret: each such text is replaced by its
-//! SHA-256, so that equal ones stay equal and others different.
+//! Removes possible secrets from Engine API responses. Each is replaced by its SHA-256 hash, so
+//! that values can still be compared.
 
 use crate::secret::{self, Context, Text};
 use crate::value::quote::quote;
@@ -10,33 +10,35 @@ use rustc_hash::FxHashMap;
 use serde_json::{Map, Value, json};
 use std::ops::Range;
 
-/// Deeper values than this are not kept: nothing in the Engine API is as deep.
-const DEPTH: usize = 64;
+/// The maximum nesting depth. Deeper values, which the Engine API never returns, become null.
+const MAX_DEPTH: usize = 64;
 
 /// The fields that hold a command line.
 const COMMANDS: [&str; 3] = ["Args", "Command", "Test"];
 
-/// Shorter values occur in an error text by chance, in bytes.
+/// The minimum length of a secret to search for in error messages, in bytes. Shorter strings would
+/// match by chance.
 const MIN_SECRET: usize = 4;
 
-/// The same without a secret in it: of an item of a list, or of a `Spec`. What is hidden already
-/// stays as it is.
+/// Returns a copy of an Engine API object or `Spec` with its secrets hashed. Existing hashes are
+/// kept.
 pub fn hidden(value: &Value) -> Value {
     let mut value = value.clone();
     hide(&mut value);
     value
 }
 
-/// Hides in place.
+/// Like [`hidden`], but modifies the value in place.
 pub fn hide(value: &mut Value) {
     if let Value::Object(entries) = value {
         content(entries);
     }
-    walk(value, "", "", DEPTH);
+    walk(value, "", "", MAX_DEPTH);
 }
 
-/// Removes secrets from the error texts of tasks. A task that fails to start often repeats a part of its
-/// service, such as the command or the options of a mount. `replacement` returns the text for one secret.
+/// Removes secrets from the error messages of tasks. A task that fails to start often repeats a
+/// part of its service, such as the command or the options of a mount. `replacement` returns the
+/// string to use for one secret.
 #[doc(hidden)]
 pub fn in_task_errors(services: &[Value], tasks: &mut [Value], replacement: fn(&[u8]) -> String) {
     let services: FxHashMap<&str, &Value> =
@@ -73,7 +75,7 @@ pub fn in_task_errors(services: &[Value], tasks: &mut [Value], replacement: fn(&
 /// Returns the secrets in a service or in the spec of a task.
 fn secrets_of(value: &Value) -> Vec<String> {
     let mut found = Vec::new();
-    collect(value, "", "", DEPTH, &mut found);
+    collect(value, "", "", MAX_DEPTH, &mut found);
     found.retain(|it| it.len() >= MIN_SECRET);
     found
 }
@@ -132,15 +134,15 @@ fn as_text(value: &mut Value) -> Option<&mut String> {
     }
 }
 
-/// The content of a config.
+/// Replaces the `Data` of a config with its hash.
 fn content(entries: &mut Map<String, Value>) {
     let Some(Value::String(data)) = entries.get("Data") else { return };
-    // What is not base64 is nobody's content; its text is hashed all the same.
+    // If the data is not valid base64, hash the string itself.
     let bytes = STANDARD.decode(data).unwrap_or_else(|_| data.clone().into_bytes());
     entries.insert("Data".to_owned(), json!({ "sha256": sha256(&bytes) }));
 }
 
-/// `NAME=value`; one without a value takes a variable of the image away.
+/// Hashes the value of a `NAME=value` entry. An entry without a value is left unchanged.
 fn variable(text: &mut String) {
     let Some((name, value)) = text.split_once('=') else { return };
     if !value.is_empty() && digits(value).is_none() {
@@ -174,7 +176,7 @@ fn scalar(text: &mut String, key: &str, parent: &str) {
 
 /// Returns the ranges of secrets in a string field.
 fn in_scalar(text: &str, key: &str, parent: &str) -> Vec<Range<usize>> {
-    // An id is made by Swarm, a hash by us.
+    // IDs and our own hashes look random but are not secrets.
     if key.ends_with("ID") || matches!(key, "Id" | "sha256") {
         return Vec::new();
     }
@@ -210,7 +212,7 @@ fn replace_with(
     let mut done = 0;
     let mut ranges = ranges.into_iter().peekable();
     while let Some(mut range) = ranges.next() {
-        // Those that overlap are one.
+        // Merge overlapping ranges.
         while let Some(next) = ranges.next_if(|it| it.start < range.end) {
             range.end = range.end.max(next.end);
         }
@@ -286,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_as_deep_as_to_be_dangerous() {
+    fn deeply_nested_values_are_dropped() {
         let mut deep = json!(PASSWORD);
         for _ in 0..100 {
             deep = json!([deep]);

@@ -1,4 +1,4 @@
-//! The nodes as `docker node inspect` prints them.
+//! Reads nodes from the output of `docker node inspect`.
 
 use crate::cluster::{
     Amount, Availability, Cluster, Csi, Generic, Kind, Node, NodeStatus, Platform, Plugin, Problem,
@@ -32,7 +32,7 @@ pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
     };
     let start = text.len() - body.len();
     let span = Span::new(source, start, start + first.len());
-    Some(Problem::new(Kind::Syntax, span).saying(format!(
+    Some(Problem::new(Kind::Syntax, span).with_message(format!(
         "the output of `{command}` is not an inventory; run `swarm-plan nodes export -o nodes.yml`, \
          or `docker node inspect $(docker node ls -q) > nodes.json`"
     )))
@@ -63,7 +63,7 @@ fn named(item: &yaml::Node) -> Named<Node> {
     Named { name: name.clone(), value: node }
 }
 
-/// The value at a path.
+/// Returns the value at a dotted path, or `None` if it is absent or null.
 fn at<'n>(item: &'n yaml::Node, path: &str) -> Option<&'n yaml::Node> {
     path.split('.').try_fold(item, |node, key| node.get(key)).filter(|it| !it.is_null())
 }
@@ -75,7 +75,7 @@ fn text(item: &yaml::Node, path: &str) -> Spanned<String> {
     }
 }
 
-/// A word that is read without regard to case; the default where it is absent or another.
+/// Parses a case-insensitive keyword. Returns the default if it is absent or unknown.
 fn word<T: Default>(item: &yaml::Node, path: &str, read: impl Fn(&str) -> Option<T>) -> Spanned<T> {
     text(item, path).map(|it| read(&it.to_lowercase()).unwrap_or_default())
 }
@@ -94,13 +94,13 @@ fn items<'n>(item: &'n yaml::Node, path: &str) -> impl Iterator<Item = &'n yaml:
 fn number(node: Option<&yaml::Node>) -> i64 {
     match node.map(|it| &it.value) {
         Some(Value::Int(it)) => *it,
-        // Some programs write whole numbers with a point.
+        // Some programs write integers as floats, such as `4.0`.
         Some(Value::Float(it)) => *it as i64,
         _ => 0,
     }
 }
 
-/// A node that has not described itself has nothing, as in Swarm.
+/// Reads one node. As in Swarm, a node without a description has no resources.
 fn node(item: &yaml::Node) -> Node {
     let amount = |path| {
         let node = at(item, path);
@@ -144,7 +144,8 @@ fn node(item: &yaml::Node) -> Node {
     }
 }
 
-/// Entries of one kind are taken together; the first says whether they are counted or named.
+/// Reads the generic resources, merging entries of the same kind. The first entry decides whether
+/// the kind is counted or named.
 fn generic(item: &yaml::Node) -> Vec<Generic> {
     let mut found: Vec<Generic> = Vec::new();
     for it in items(item, "Description.Resources.GenericResources") {

@@ -74,7 +74,7 @@ pub enum Sharing {
     All,
 }
 
-/// A service that runs already.
+/// A service that is already running.
 #[derive(Clone, Debug, Default)]
 pub struct Service {
     pub spec: ServiceSpec,

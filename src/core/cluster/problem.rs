@@ -1,51 +1,51 @@
-//! What is wrong with an inventory: facts; each gets its words from a rule.
+//! The problems found while reading an inventory. Rules turn them into findings.
 
 use crate::cluster::drift::Drift;
 use crate::sentence::Sentence;
 use crate::source::Span;
 
-/// One thing that cannot be used as it was written. The rest of the inventory is read all the same.
+/// An invalid part of an inventory. The rest of the inventory is still read.
 #[derive(Clone, Debug)]
 pub struct Problem {
     pub kind: Kind,
     pub span: Span,
-    /// What is wrong, in one line.
+    /// A one-line description of the problem.
     #[deprecated(note = "see `Problem::message`")]
     pub message: String,
 }
 
-/// The kind of a problem, with what is needed to word it.
+/// The kind of a problem, with the details for its message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// The text is not YAML.
+    /// The file is not valid YAML, or is not an inventory.
     Syntax,
     /// A key written twice in the same mapping.
     DuplicateKey { key: String, first: Span },
-    /// A key that means nothing here.
+    /// An unknown key.
     UnknownKey { key: String, known: Vec<&'static str> },
-    /// A value of another type.
+    /// A value of the wrong type.
     WrongType { key: String, wanted: &'static str, found: &'static str },
-    /// A value that cannot be read: a number out of range, an amount, an address.
+    /// An invalid value, such as a number out of range or a malformed address.
     BadValue { key: String, text: String },
-    /// A word that is none of those that mean something here.
+    /// An unknown keyword.
     UnknownWord { key: String, word: String, known: Vec<&'static str> },
-    /// An entry without a key that it must have.
+    /// A required key is missing.
     MissingKey { key: &'static str },
-    /// The value of a label that YAML reads as a number or a boolean; it is taken as a text.
+    /// A label value that YAML reads as a number or a boolean. It is used as a string.
     LabelNotText { label: String, text: String },
-    /// Two nodes that are told apart by nothing.
+    /// Two nodes have the same name, ID or address.
     DuplicateNode { what: Twice, value: String, first: Span },
-    /// A task on a node that there is not.
+    /// A task refers to a node that does not exist.
     UnknownNode { name: String },
-    /// A task of a service that there is not.
+    /// A task refers to a service that does not exist.
     UnknownService { name: String },
-    /// A service in the Engine API's form that cannot be read.
+    /// A service in the Engine API's format is invalid.
     BadSpec,
-    /// What is otherwise in the running swarm.
+    /// The inventory differs from the running swarm.
     Drift(Box<Drift>),
 }
 
-/// What two nodes have in common.
+/// The property that two nodes share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Twice {
     Name,
@@ -54,7 +54,7 @@ pub enum Twice {
 }
 
 impl Twice {
-    /// `name`, `id`, `address`.
+    /// Returns `name`, `id` or `address`.
     pub fn word(self) -> &'static str {
         match self {
             Self::Name => "name",
@@ -65,8 +65,8 @@ impl Twice {
 }
 
 impl Kind {
-    /// Whether the inventory has a value that cannot be read. Without it, a plan would assume the usual
-    /// value, or enough of it, and could be wrong.
+    /// Whether a value was lost. A plan would assume a default or unlimited resources instead, and
+    /// could be wrong.
     pub fn is_unreadable(&self) -> bool {
         matches!(
             self,
@@ -87,12 +87,12 @@ impl Problem {
         Self { kind, span, message }
     }
 
-    /// The same with other words.
-    pub(crate) fn saying(self, message: impl Into<String>) -> Self {
+    /// Replaces the message.
+    pub(crate) fn with_message(self, message: impl Into<String>) -> Self {
         Self { message: message.into(), ..self }
     }
 
-    /// What is wrong, in one line.
+    /// Returns a one-line description of the problem.
     pub fn message(&self) -> &Sentence {
         Sentence::of(&self.message)
     }

@@ -37,7 +37,7 @@ impl Documents {
             let second = document.second_document.map(Span::start);
             for error in &document.errors {
                 let problem = Problem::new(Kind::Syntax, shifted(error.span, start));
-                all.errors.push(problem.saying(error.message()));
+                all.errors.push(problem.with_message(error.message()));
             }
             for duplicate in document.duplicates {
                 let (first, again) =
@@ -77,7 +77,7 @@ impl Documents {
             _ => {
                 let message = "this has another form than the documents above: a file cannot mix \
                                lists and mappings";
-                self.errors.push(Problem::new(Kind::Syntax, more.place.span).saying(message));
+                self.errors.push(Problem::new(Kind::Syntax, more.place.span).with_message(message));
             }
         }
     }

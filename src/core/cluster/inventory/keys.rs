@@ -1,40 +1,40 @@
-//! The table of keys of an inventory: the reader's list of what is known, and the JSON schema.
+//! The keys of an inventory. Both the reader and the JSON schema use this table.
 
-use crate::cluster::inventory::task::MOST;
+use crate::cluster::inventory::task::MAX_COUNT;
 use crate::cluster::{Availability, NodeStatus, TaskState};
 
-/// A key, what it may hold, and what that means.
+/// A key, with the type of its value and its description.
 pub(super) struct Key {
     pub(super) name: &'static str,
     pub(super) shape: Shape,
     pub(super) doc: &'static str,
 }
 
-/// What a value must look like.
+/// The type of a value.
 pub(super) enum Shape {
     Text,
     Flag,
-    /// A whole number from the first to the second.
+    /// An integer in an inclusive range.
     Number(u64, u64),
-    /// A count of processors.
+    /// A number of CPUs.
     Cpus,
-    /// An amount such as `8GiB`, or bytes.
+    /// A size such as `8GiB`, or a number of bytes.
     Memory,
     Word(&'static [&'static str]),
     Texts,
-    /// Names the user chooses, with a text each.
+    /// A mapping from user-defined names to strings.
     Labels,
-    /// Kinds of resources, with a count or a list of names each.
+    /// A mapping from resource kinds to a count or a list of names.
     Generic,
-    /// Only the volumes' topologies.
+    /// A list of `Labels`, used for the topologies of a volume.
     ListOfLabels,
     Record(&'static [Key]),
     List(&'static [Key]),
-    /// Names the user chooses.
+    /// A mapping from user-defined names to records.
     Map(&'static [Key]),
-    /// The same, or only a list of names.
+    /// Like `Map`, or a list of names.
     MapOrTexts(&'static [Key]),
-    /// The same, or the Engine API's form.
+    /// Like `Map`, or services in the format of the Engine API.
     Services(&'static [Key]),
 }
 
@@ -46,7 +46,7 @@ const PORT: Shape = Shape::Number(1, 65535);
 const MTU: Shape = Shape::Number(68, 65535);
 const COUNT: Shape = Shape::Number(0, i64::MAX as u64);
 
-/// The whole file.
+/// The top-level keys.
 pub(super) static ROOT: [Key; 9] = [
     key("cluster", Shape::Record(&CLUSTER), "Settings of the whole swarm."),
     key("defaults", Shape::Record(&DEFAULTS), "Default values for all nodes."),
@@ -260,7 +260,7 @@ pub(super) static TASK: [Key; 6] = [
         COUNT,
         "The number of the task, as in `shop_api.1`. If missing: 1, 2, 3 and so on.",
     ),
-    key("count", Shape::Number(0, MOST), "The number of tasks for this entry (default: 1)."),
+    key("count", Shape::Number(0, MAX_COUNT), "The number of tasks for this entry (default: 1)."),
     key("state", Shape::Word(&TaskState::WORDS), "The state of the task (default: running)."),
     key(
         "desired_state",

@@ -1,5 +1,5 @@
-//! The inventory: `nodes.yml`, written by hand or by `nodes export`. Docker's own JSON of nodes is
-//! taken in its place.
+//! Reads an inventory: a `nodes.yml` that was written by hand or by `nodes export`. Also accepts a
+//! snapshot or the output of `docker node inspect`.
 
 mod documents;
 mod keys;
@@ -99,7 +99,7 @@ fn settings(reader: &mut Reader, root: Record) -> Settings {
     }
 }
 
-/// Whether a text is a network such as `10.0.0.0/8`; else it is reported.
+/// Checks that a value is a subnet such as `10.0.0.0/8`, and reports it if not.
 fn is_network(reader: &mut Reader, key: &str, text: &Spanned<String>) -> bool {
     use crate::value::constraint::Address;
     let is = matches!(Address::read(&text.value), Some(Address::Network(..)));
@@ -123,7 +123,7 @@ fn mtu(reader: &mut Reader, record: Record) -> Option<Spanned<u32>> {
     reader.number(record, "mtu", 68..=65535).map(|it| it.map(|it| it as u32))
 }
 
-/// Nodes that have their id or address in common.
+/// Reports nodes that share an ID or an address.
 fn duplicates(reader: &mut Reader, cluster: &Cluster) {
     let mut ids: BTreeMap<&str, Span> = BTreeMap::new();
     let mut addresses: BTreeMap<IpAddr, Span> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! The nodes of an inventory.
+//! Reads the `nodes` section of an inventory.
 
 use crate::cluster::firewall::{Allow, Peer, Policy, Ports};
 use crate::cluster::inventory::keys::{ALLOW, CSI, FIREWALL, NODE, RESERVED};
@@ -30,7 +30,7 @@ pub(super) fn all(
     found
 }
 
-/// A node of a list: a mapping with its `name`, or only that.
+/// Reads a list item, which is either a name or a mapping with a `name` key.
 fn listed(reader: &mut Reader, node: &yaml::Node, defaults: &Defaults) -> Option<Named<Node>> {
     let (record, name) = if node.as_text().is_some() {
         (Record::default(), Some(node))
@@ -75,7 +75,7 @@ fn one(
             .word(record, "state", &NodeStatus::WORDS, NodeStatus::read)
             .unwrap_or_default(),
         address: address(reader, record).unwrap_or_default(),
-        // As of one that has not described itself.
+        // An empty `os` and `arch` represent a node that has not reported its description.
         platform: Some(platform).filter(|it| !(it.os.is_empty() && it.arch.is_empty())),
         engine: reader.text(record, "engine"),
         zone: reader.text(record, "zone"),
@@ -124,21 +124,21 @@ fn address(reader: &mut Reader, record: Record) -> Option<Spanned<String>> {
     Some(text)
 }
 
-/// `cpus` or `nano_cpus`.
+/// Reads `nano_cpus` or else `cpus`, in billionths of a CPU.
 pub(super) fn cpus(reader: &mut Reader, record: Record) -> Option<Spanned<i64>> {
     let exact = reader.number(record, "nano_cpus", 0..=i64::MAX as u64);
     let cpus = reader.cpus(record, "cpus");
     exact.map(|it| it.map(|it| it as i64)).or(cpus)
 }
 
-/// `memory` or `memory_bytes`.
+/// Reads `memory_bytes` or else `memory`, in bytes.
 pub(super) fn memory(reader: &mut Reader, record: Record) -> Option<Spanned<i64>> {
     let exact = reader.number(record, "memory_bytes", 0..=i64::MAX as u64);
     let memory = reader.memory(record, "memory");
     exact.map(|it| it.map(|it| it as i64)).or(memory)
 }
 
-/// Kinds with a count or a list of names each.
+/// Reads `generic_resources`, which maps each kind to a count or a list of names.
 pub(super) fn generic(reader: &mut Reader, node: Option<&yaml::Node>) -> Vec<Generic> {
     let mut found = Vec::new();
     for entry in reader.entries("generic_resources", node) {
@@ -165,7 +165,7 @@ pub(super) fn generic(reader: &mut Reader, node: Option<&yaml::Node>) -> Vec<Gen
     found
 }
 
-/// `volume/local`: the type in any case, and the name.
+/// Parses a plugin such as `volume/local`. The type is case-insensitive.
 fn plugin(reader: &mut Reader, text: &Spanned<String>) -> Option<Plugin> {
     let known = ["Volume", "Network", "Log", "Authorization"];
     let found = text.value.split_once('/').and_then(|(kind, name)| {

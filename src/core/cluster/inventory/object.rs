@@ -1,4 +1,4 @@
-//! Networks and cluster volumes of an inventory.
+//! Reads the `networks` and `volumes` sections of an inventory.
 
 use crate::cluster::inventory::keys::{NETWORK, VOLUME};
 use crate::cluster::inventory::node::{named, plain};
@@ -16,7 +16,7 @@ pub(super) fn networks(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Ne
     entries.iter().map(|it| named(it, network(reader, &it.key.text, &it.node))).collect()
 }
 
-/// The list of names that may stand in the place of a mapping.
+/// Returns the names if the section is a list instead of a mapping.
 fn names(reader: &mut Reader, key: &str, node: Option<&Node>) -> Option<Vec<Spanned<String>>> {
     node.filter(|it| matches!(it.value, Value::List(_))).map(|_| reader.texts(key, node))
 }

@@ -1,4 +1,4 @@
-//! Typed values from a tree, and what is wrong with the rest.
+//! Reads typed values from a YAML tree and reports invalid ones.
 
 use crate::cluster::inventory::keys::Key;
 use crate::cluster::inventory::spelling;
@@ -15,11 +15,12 @@ pub(super) struct Reader<'t> {
     pub(super) problems: Vec<Problem>,
 }
 
-/// The most processors that fit: more would not fit 64 bits as billionths.
-const MOST_CPUS: f64 = 9e9;
+/// The upper limit for a number of CPUs, so that its billionths fit in an `i64`.
+const MAX_CPUS: f64 = 9e9;
 
-/// A smaller number of bytes is a mistake: its unit is missing.
-const LEAST_MEMORY: i64 = 64 << 10;
+/// The smallest amount of memory that is accepted without a unit. Below it, the unit was probably
+/// forgotten.
+const MIN_MEMORY_WITHOUT_UNIT: i64 = 64 << 10;
 
 impl Reader<'_> {
     pub(super) fn report(&mut self, kind: Kind, span: Span) {
@@ -35,7 +36,8 @@ impl Reader<'_> {
         self.report(Kind::BadValue { key: key.to_owned(), text: text.into() }, span);
     }
 
-    /// A mapping with free keys; empty where it is absent or none.
+    /// Returns the entries of a mapping. The result is empty if the value is absent, null or of the
+    /// wrong type.
     pub(super) fn entries<'n>(&mut self, key: &str, node: Option<&'n Node>) -> &'n [yaml::Entry] {
         match node.map(|it| (it, &it.value)) {
             None | Some((_, Value::Null)) => &[],
@@ -47,7 +49,8 @@ impl Reader<'_> {
         }
     }
 
-    /// A list; empty where it is absent or none.
+    /// Returns the items of a list. The result is empty if the value is absent, null or of the
+    /// wrong type.
     pub(super) fn items<'n>(&mut self, key: &str, node: Option<&'n Node>) -> &'n [Node] {
         match node.map(|it| (it, &it.value)) {
             None | Some((_, Value::Null)) => &[],
@@ -59,7 +62,7 @@ impl Reader<'_> {
         }
     }
 
-    /// A mapping whose keys are all known.
+    /// Reads a mapping with fixed keys, and reports unknown and duplicate keys.
     pub(super) fn record<'n>(
         &mut self,
         key: &str,
@@ -74,7 +77,7 @@ impl Reader<'_> {
             match names().find(|it| spelling::is_key(key, it)) {
                 Some(name) => {
                     let (first, span) = *known.entry(name).or_insert((key, entry.key.span));
-                    // The same key in the same letters is reported for the whole text.
+                    // Exact duplicates are found by the YAML parser. This finds other spellings.
                     if first != key {
                         let kind = Kind::DuplicateKey { key: key.clone(), first: span };
                         self.report(kind, entry.key.span);
@@ -115,7 +118,7 @@ impl Reader<'_> {
         node.as_bool().unwrap_or_default()
     }
 
-    /// One of the words; `read` knows them.
+    /// Reads a keyword with `read`. If it is invalid, the problem lists the `known` keywords.
     pub(super) fn word<T>(
         &mut self,
         record: Record,
@@ -156,7 +159,7 @@ impl Reader<'_> {
         number.map(|it| Spanned::new(it, node.place))
     }
 
-    /// Billionths of a processor.
+    /// Reads a number of CPUs and returns it in billionths.
     pub(super) fn cpus(&mut self, record: Record, key: &str) -> Option<Spanned<i64>> {
         let node = record.get(key)?;
         let (Value::Int(_) | Value::Uint(_) | Value::Float(_) | Value::Text(_)) = node.value else {
@@ -164,7 +167,7 @@ impl Reader<'_> {
             return None;
         };
         let text = spelling::cpus(&plain(&node.value));
-        let fits = |it: &f64| (0.0..MOST_CPUS).contains(it);
+        let fits = |it: &f64| (0.0..MAX_CPUS).contains(it);
         let rough = text.parse::<f64>().ok().is_none_or(|it| fits(&it));
         let number = cpus::read(&text).ok().filter(|it| rough && *it >= 0);
         if number.is_none() {
@@ -173,7 +176,7 @@ impl Reader<'_> {
         number.map(|it| Spanned::new(it, node.place))
     }
 
-    /// Bytes.
+    /// Reads an amount of memory and returns it in bytes.
     pub(super) fn memory(&mut self, record: Record, key: &str) -> Option<Spanned<i64>> {
         let node = record.get(key)?;
         let (Value::Int(_) | Value::Uint(_) | Value::Float(_) | Value::Text(_)) = node.value else {
@@ -183,7 +186,7 @@ impl Reader<'_> {
         let text = plain(&node.value);
         let number = size::read(&spelling::memory(&text)).ok().filter(|it| *it >= 0);
         let is_bare = !text.contains(|it: char| it.is_alphabetic());
-        if is_bare && number.is_some_and(|it| (1..LEAST_MEMORY).contains(&it)) {
+        if is_bare && number.is_some_and(|it| (1..MIN_MEMORY_WITHOUT_UNIT).contains(&it)) {
             let wanted = "an amount of memory with its unit, such as 8GiB";
             let kind = Kind::WrongType { key: key.to_owned(), wanted, found: "a number" };
             self.report(kind, node.span());
@@ -225,24 +228,24 @@ impl Reader<'_> {
 
 pub(super) type Label = Spanned<String>;
 
-/// A mapping whose keys were checked.
+/// A mapping whose keys have been validated.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Record<'n> {
     map: Option<&'n Map>,
 }
 
 impl<'n> Record<'n> {
-    /// The value under a key, unless it is null.
+    /// Returns the value of a key, or `None` if it is absent or null.
     pub(super) fn get(self, key: &str) -> Option<&'n Node> {
         self.raw(key).filter(|it| !it.is_null())
     }
 
-    /// Whether the key is there, be it with null.
+    /// Whether the key is present, even with a null value.
     pub(super) fn has(self, key: &str) -> bool {
         self.raw(key).is_some()
     }
 
-    /// The value under a key, null too.
+    /// Returns the value of a key in any accepted spelling, including a null value.
     pub(super) fn raw(self, key: &str) -> Option<&'n Node> {
         let map = self.map?;
         let other = || map.entries.iter().find(|it| spelling::is_key(&it.key.text, key));
@@ -262,7 +265,7 @@ fn type_of(value: &Value) -> &'static str {
     }
 }
 
-/// A scalar as a text.
+/// Formats a scalar as a string. Returns an empty string for null and for collections.
 pub(super) fn plain(value: &Value) -> String {
     match value {
         Value::Bool(it) => it.to_string(),

@@ -1,14 +1,14 @@
-//! The table of keys as a JSON Schema, by which editors complete and check inventories.
+//! Generates the JSON Schema that editors use to complete and validate inventories.
 
 use crate::cluster::inventory::keys::{Key, ROOT, Shape};
 use serde_json::{Map, Value, json};
 
-/// What Docker reads as an amount of memory, near enough.
+/// An approximate pattern for the memory sizes that Docker accepts.
 const MEMORY: &str = r"^[0-9]+(\.[0-9]*)? ?([bB]|[kKmMgGtTpP]([iI]?[bB])?)?$";
-/// What Docker reads as a count of processors, near enough.
+/// An approximate pattern for the CPU counts that Docker accepts.
 const CPUS: &str = r"^[0-9]*\.?[0-9]+$";
 
-/// The JSON Schema (draft 7) of `nodes.yml`.
+/// Returns the JSON Schema (draft 7) of `nodes.yml`.
 pub fn json_schema() -> Value {
     let mut schema = json!({
         "$schema": "http://json-schema.org/draft-07/schema#",

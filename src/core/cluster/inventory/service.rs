@@ -1,5 +1,5 @@
-//! Services that run already: in the Engine API's form, as `docker service inspect` prints them, or
-//! in short.
+//! Reads the `services` section of an inventory, in the short form or as `docker service inspect`
+//! prints it.
 
 use crate::cluster::inventory::keys::{PUBLISHED, RESERVATIONS, SERVICE};
 use crate::cluster::inventory::node::{cpus, generic, memory, named};
@@ -20,12 +20,12 @@ pub(super) fn all(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Service
     entries.iter().filter_map(|it| Some(named(it, one(reader, &it.key.text, &it.node)?))).collect()
 }
 
-/// One of a list, as Docker prints it.
+/// Like [`inspected`], but reports an invalid service to `reader`.
 fn listed(reader: &mut Reader, node: &Node) -> Option<Named<Service>> {
     inspected(node).map_err(|it| reader.problems.push(it)).ok()
 }
 
-/// One as Docker prints it.
+/// Reads a service in the format of `docker service inspect`.
 pub(super) fn inspected(node: &Node) -> Result<Named<Service>, Problem> {
     let value = read(node)?;
     let name = Spanned::new(value.spec.name.clone(), Place::at(node.span()));
@@ -47,27 +47,27 @@ fn read(node: &Node) -> Result<Service, Problem> {
     let spec = node.get("Spec").unwrap_or(node);
     let spec = serde_json::from_value::<ServiceSpec>(json(spec)).map_err(|error| {
         let message = format!("{}: {error}", Kind::BadSpec);
-        Problem::new(Kind::BadSpec, node.span()).saying(message)
+        Problem::new(Kind::BadSpec, node.span()).with_message(message)
     })?;
     let id = node.get("ID").and_then(Node::as_text).unwrap_or_default().to_owned();
     Ok(Service { spec, id, is_short: false })
 }
 
-/// The same as JSON, without what is null; the tree is no deeper than the reader of YAML goes.
+/// Converts a YAML tree to JSON, omitting null fields. The YAML parser limits the recursion depth.
 fn json(node: &Node) -> serde_json::Value {
     match &node.value {
         Value::Null => serde_json::Value::Null,
         Value::Bool(it) => (*it).into(),
         Value::Int(it) => (*it).into(),
         Value::Uint(it) => (*it).into(),
-        // Some programs write whole numbers with a point.
+        // Some programs write integers as floats, such as `4.0`.
         Value::Float(it) if it.fract() == 0.0 && it.abs() < 9e15 => (*it as i64).into(),
         Value::Float(it) => (*it).into(),
         Value::Timestamp(it) => it.rfc3339.clone().into(),
         Value::Text(it) => it.clone().into(),
         Value::List(items) => items.iter().map(json).collect(),
         Value::Map(map) => {
-            // Go writes null for what is empty.
+            // Go writes null for empty slices and maps.
             let entries = map.entries.iter().filter(|it| !it.node.is_null());
             entries.map(|it| (it.key.text.clone(), json(&it.node))).collect()
         }

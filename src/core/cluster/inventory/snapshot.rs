@@ -1,4 +1,4 @@
-//! A snapshot in the place of an inventory.
+//! Reads a snapshot as an inventory.
 
 use crate::cluster::inventory::service;
 use crate::cluster::snapshot::SCHEMA;
@@ -7,12 +7,12 @@ use crate::source::{Named, Place, Spanned};
 use crate::yaml::{Node, Value};
 use rustc_hash::FxHashMap;
 
-/// Whether a tree is the document.
+/// Whether the document's `schema` identifies it as a snapshot.
 pub(super) fn is_snapshot(root: &Node) -> bool {
     root.get("schema").and_then(Node::as_text) == Some(SCHEMA)
 }
 
-/// The document as an inventory, and which services of it cannot be read.
+/// Converts a snapshot to a cluster, with a problem for each invalid node or service.
 pub(super) fn cluster(root: &Node) -> (Cluster, Vec<Problem>) {
     let list = |key: &str| root.get(key).and_then(Node::as_list).unwrap_or_default();
     let is_known = |key: &str| root.get(key).is_some_and(|it| it.as_list().is_some());
@@ -51,7 +51,7 @@ pub(super) fn cluster(root: &Node) -> (Cluster, Vec<Problem>) {
     (cluster, problems)
 }
 
-/// What the manager says of the swarm as a whole; 0 is nothing.
+/// Reads the swarm-wide settings. A value of 0 means unset.
 fn settings(root: &Node) -> Settings {
     let path = ["info", "Swarm", "Cluster"];
     let Some(node) = path.iter().try_fold(root, |node, key| node.get(key)) else {
@@ -97,7 +97,7 @@ fn network(node: &Node) -> Option<Named<Network>> {
     Some(Named { name: named(node.get("Name")?), value })
 }
 
-/// A task that is, or was, on a node, of a service.
+/// Reads a task. Returns `None` if it has no node or its service is unknown.
 fn task(node: &Node, ids: &FxHashMap<&str, &str>, nodes: &FxHashMap<&str, usize>) -> Option<Task> {
     let service = ids.get(text(node, "ServiceID"))?;
     let on = node.get("NodeID").filter(|it| it.as_text().is_some_and(|it| !it.is_empty()))?;
@@ -128,7 +128,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn a_snapshot_stands_for_an_inventory() {
+    fn reads_a_snapshot_as_an_inventory() {
         let text = json!({
             "schema": "swarm-plan/snapshot/1",
             "source": "unix:///var/run/docker.sock",

@@ -1,6 +1,6 @@
-//! What people write in an inventory for what is meant: other letters, units and words.
+//! The alternative spellings of keys, keywords and units that an inventory accepts.
 
-/// Other names of keys.
+/// Aliases of keys, each with its canonical name.
 const KEYS: [(&str, &str); 5] = [
     ("cpu", "cpus"),
     ("cores", "cpus"),
@@ -9,7 +9,7 @@ const KEYS: [(&str, &str); 5] = [
     ("name", "hostname"),
 ];
 
-/// Other words for a state, an availability or a role, as Docker's lists of nodes have them.
+/// Aliases of states, availabilities and roles, including those that `docker node ls` prints.
 const WORDS: [(&str, &str); 6] = [
     ("drained", "drain"),
     ("draining", "drain"),
@@ -19,27 +19,27 @@ const WORDS: [(&str, &str); 6] = [
     ("up", "ready"),
 ];
 
-/// What may stand behind a count of processors.
+/// The unit suffixes that can follow a number of CPUs.
 const CPUS: [&str; 6] = ["vcpus", "vcpu", "cpus", "cpu", "cores", "core"];
 
-/// Whether a key that somebody wrote is the one of this name.
+/// Whether `written` is `name` or one of its aliases, ignoring case.
 pub(super) fn is_key(written: &str, name: &str) -> bool {
     let means = |it: &(&str, &str)| it.1 == name && it.0.eq_ignore_ascii_case(written);
     written.eq_ignore_ascii_case(name) || KEYS.iter().any(means)
 }
 
-/// The inventory's own word for another one, in lower case.
+/// Returns the canonical keyword for a lowercase alias.
 pub(super) fn word(written: &str) -> Option<&'static str> {
     WORDS.iter().find(|it| it.0 == written).map(|it| it.1)
 }
 
-/// An amount of memory as Docker reads it: `8Gi`, as Kubernetes writes it, is `8GiB`.
+/// Converts an amount of memory to Docker's syntax. For example, Kubernetes' `8Gi` becomes `8GiB`.
 pub(super) fn memory(written: &str) -> String {
     let text = written.trim().replace(char::is_whitespace, " ");
     if text.ends_with(['i', 'I']) { format!("{text}B") } else { text }
 }
 
-/// A count of processors without its unit.
+/// Removes the unit from a number of CPUs.
 pub(super) fn cpus(written: &str) -> String {
     let text = written.trim().to_lowercase();
     let number = CPUS.iter().find_map(|unit| text.strip_suffix(unit));

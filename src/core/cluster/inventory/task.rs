@@ -1,4 +1,4 @@
-//! Tasks that run already.
+//! Reads the `tasks` section of an inventory.
 
 use crate::cluster::inventory::keys::TASK;
 use crate::cluster::inventory::reader::{Reader, Record};
@@ -8,8 +8,8 @@ use crate::yaml::Node;
 use rustc_hash::FxHashMap;
 use std::collections::BTreeSet;
 
-/// The most tasks that one entry stands for.
-pub(super) const MOST: u64 = 1_000_000;
+/// The maximum `count` of one entry.
+pub(super) const MAX_COUNT: u64 = 1_000_000;
 
 pub(super) fn all(reader: &mut Reader, node: Option<&Node>, cluster: &Cluster) -> Vec<Task> {
     let mut nodes: FxHashMap<&str, usize> = FxHashMap::default();
@@ -50,7 +50,7 @@ fn one(reader: &mut Reader, node: &Node) -> Option<Task> {
         node: required(reader, record, "node", node)?,
         node_index: None,
         slot: reader.number(record, "slot", 0..=most).map(|it| it.value),
-        count: reader.number(record, "count", 0..=MOST).map_or(1, |it| it.value),
+        count: reader.number(record, "count", 0..=MAX_COUNT).map_or(1, |it| it.value),
         state: state(reader, record, "state"),
         desired: state(reader, record, "desired_state"),
         span: node.span(),

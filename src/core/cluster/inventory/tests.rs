@@ -1,4 +1,4 @@
-//! Inventories, and what is said about them.
+//! Tests for reading inventories and for the problems that are reported.
 
 use super::json_schema;
 use crate::cluster::firewall::{Policy, Ports, Transport};
@@ -51,8 +51,8 @@ fn read(text: &str) -> (Cluster, Vec<Problem>) {
     super::read(SourceId::default(), text)
 }
 
-/// What is said of a text: the bytes it points at, and the words.
-fn said(text: &str) -> Vec<String> {
+/// Returns each problem of an inventory as `source text: message`.
+fn reported(text: &str) -> Vec<String> {
     let (_, problems) = read(text);
     let line =
         |it: &Problem| format!("{}: {}", text.get(it.span.range()).unwrap_or("?"), it.message());
@@ -60,8 +60,8 @@ fn said(text: &str) -> Vec<String> {
 }
 
 #[test]
-fn an_inventory_says_what_is_there() {
-    assert_eq!(said(FULL), [""; 0]);
+fn reads_a_full_inventory() {
+    assert_eq!(reported(FULL), [""; 0]);
     let (cluster, _) = read(FULL);
     assert_eq!(cluster.settings.subnet_size.as_ref().map(|it| it.value), Some(24));
     let [manager, worker, lost] = cluster.nodes.as_slice() else { panic!("three nodes") };
@@ -94,7 +94,7 @@ fn an_inventory_says_what_is_there() {
 }
 
 #[test]
-fn services_come_in_short_or_in_full() {
+fn reads_services_in_short_and_full_form() {
     let (cluster, _) = read(FULL);
     let redis = cluster.service("redis").expect("redis");
     assert_eq!(redis.spec.mode, Mode::Replicated(ReplicatedMode { replicas: Some(5) }));
@@ -110,7 +110,7 @@ fn services_come_in_short_or_in_full() {
 }
 
 #[test]
-fn an_absent_list_is_not_known_and_an_empty_one_is_empty() {
+fn absent_list_is_unknown_but_empty_list_is_known() {
     let existing = read(FULL).0.existing();
     assert_eq!(existing.secrets, Some(vec!["mongo_user".to_owned(), "mongo_password".to_owned()]));
     assert_eq!(existing.configs, Some(Vec::new()));
@@ -126,14 +126,14 @@ fn an_absent_list_is_not_known_and_an_empty_one_is_empty() {
 }
 
 #[test]
-fn nothing_is_said_of_what_is_well() {
+fn valid_inventories_have_no_problems() {
     for text in ["", "{}", "nodes:\n", "nodes: {a: }\n", "x-mine: {a: b}", "[]", "volumes: [a]"] {
-        assert_eq!(said(text), [""; 0], "{text}");
+        assert_eq!(reported(text), [""; 0], "{text}");
     }
 }
 
 #[test]
-fn what_is_wrong_is_said_at_its_place() {
+fn problems_point_at_the_invalid_value() {
     for (text, expected) in [
         ("nodes: a", "a: `nodes` must be a mapping, not a string"),
         ("nodes: [{cpus: 4}]", "{cpus: 4}: `name` is missing"),
@@ -169,13 +169,13 @@ fn what_is_wrong_is_said_at_its_place() {
         ("a: b: c", "b: c: a value without quotes"),
         ("[{ID: a}]", "{ID: a}: `the inventory` must be a node as `docker node inspect`"),
     ] {
-        let said = said(text);
-        assert!(said.len() == 1 && said[0].starts_with(expected), "{text}: {said:?}");
+        let reported = reported(text);
+        assert!(reported.len() == 1 && reported[0].starts_with(expected), "{text}: {reported:?}");
     }
 }
 
 #[test]
-fn other_spellings_mean_the_same() {
+fn accepts_alternative_spellings() {
     let plain = "nodes: {a: {role: manager, cpus: 4, memory: 8GiB, availability: drain}}";
     let facts = |text: &str| {
         let (cluster, problems) = read(text);
@@ -208,12 +208,12 @@ fn other_spellings_mean_the_same() {
         let cpus = cluster.nodes[0].nano_cpus.as_ref().map(|it| it.value);
         assert_eq!((names.as_slice(), cpus), (["a", "b"].as_slice(), Some(4_000_000_000)));
     }
-    let twice = said("nodes: {a: {memory: 1GiB, RAM: 2GiB}}");
+    let twice = reported("nodes: {a: {memory: 1GiB, RAM: 2GiB}}");
     assert_eq!(twice, ["RAM: `RAM` is defined twice"]);
 }
 
 #[test]
-fn dockers_own_json_is_taken() {
+fn reads_docker_node_inspect_output() {
     let text = json!([{
         "ID": "abc",
         "Spec": { "Labels": { "disk": "ssd" }, "Role": "manager", "Availability": "pause" },
@@ -248,15 +248,15 @@ fn dockers_own_json_is_taken() {
     assert_eq!(silent.nano_cpus.as_ref().map(|it| it.value), Some(0));
 }
 
-/// Whether the schema takes a text.
+/// Whether the JSON in `text` is valid according to the schema.
 fn fits(schema: &jsonschema::Validator, text: &str) -> bool {
     let value: Value = serde_json::from_str(text).expect("JSON");
     schema.is_valid(&value)
 }
 
-/// But for other spellings, which are read and not recommended.
+/// Alternative spellings are an exception: the reader accepts them, but the schema does not.
 #[test]
-fn the_schema_takes_what_the_reader_takes() {
+fn schema_and_reader_accept_the_same_input() {
     let schema = jsonschema::validator_for(&json_schema()).expect("a schema");
     for text in [
         "{}",
@@ -275,6 +275,6 @@ fn the_schema_takes_what_the_reader_takes() {
         r#"{"cluster": {"subnet_size": 33}}"#,
         r#"{"tasks": [{"service": 1}]}"#,
     ] {
-        assert_eq!(fits(&schema, text), said(text).is_empty(), "{text}: {:?}", said(text));
+        assert_eq!(fits(&schema, text), reported(text).is_empty(), "{text}: {:?}", reported(text));
     }
 }

@@ -17,11 +17,11 @@ pub enum Activity {
     Starting,
     /// Swarm wants the task to run, and it does. It can be of an older version than its service.
     Running,
-    /// Swarm has told the task to stop. It still holds its resources.
+    /// Swarm has asked the task to stop. It still holds its resources.
     Stopping,
     /// Swarm wants the task to run, but its node is down. Only the tasks of replicated jobs stay so.
     Stranded,
-    /// The task has ended, or was told to stop on a node that is down.
+    /// The task has ended, or was asked to stop on a node that is down.
     Ended,
 }
 

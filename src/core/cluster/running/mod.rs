@@ -1,4 +1,5 @@
-//! What runs before a deploy: the old side of a comparison, wherever it comes from.
+//! The state that a deploy is compared with. It comes from a live swarm, a snapshot or an earlier
+//! version of the stack file.
 
 pub(crate) mod activity;
 pub(crate) mod shortfall;
@@ -20,24 +21,24 @@ use crate::swarm::newer::Api;
 use crate::swarm::spec::{Data, Driver, Map, NetworkSpec, ServiceSpec, Specs, TaskSpec};
 use crate::value::sha256::sha256;
 
-/// Everything that is known of what runs. All are by their real names.
+/// The services, networks, secrets and configs that exist before a deploy, by full name.
 #[derive(Clone, Debug, Default)]
 pub struct Running {
-    /// What to call it: a file, a revision, a snapshot's source.
+    /// The name to show in reports, such as a file name, a revision or a snapshot's source.
     pub name: String,
-    /// Whether it is all that the swarm holds, and not one stack alone.
+    /// Whether this covers the whole swarm instead of a single stack.
     pub is_whole: bool,
-    /// What the Engine speaks, where it was asked.
+    /// The Engine's API version, if known.
     pub api: Option<Api>,
     pub services: BTreeMap<String, RunningService>,
     pub networks: BTreeMap<String, RunningNetwork>,
     pub secrets: BTreeMap<String, RunningObject>,
     pub configs: BTreeMap<String, RunningObject>,
-    /// Which lists nobody was allowed to see.
+    /// The lists to which access was denied.
     pub unseen: Unseen,
 }
 
-/// Lists that are not known; the maps are empty then.
+/// Flags for the lists that are unknown. The corresponding maps of [`Running`] are empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Unseen {
     pub services: bool,
@@ -46,39 +47,39 @@ pub struct Unseen {
     pub configs: bool,
 }
 
-/// A service that runs.
+/// An existing service.
 #[derive(Clone, Debug, Default)]
 pub struct RunningService {
     pub spec: ServiceSpec,
     pub id: String,
-    /// Counts every change; none where it is not known.
+    /// The object version, which increases with every change. `None` if unknown.
     pub version: Option<u64>,
-    /// What `docker service rollback` would go back to.
+    /// The spec that `docker service rollback` would restore.
     pub previous: Option<ServiceSpec>,
-    /// The state of its last update, such as `paused`; empty for none.
+    /// The state of the last update, such as `paused`. Empty if there was no update.
     pub update: String,
-    /// None if the manager does not show them.
+    /// The tasks, or `None` if they are unknown.
     pub tasks: Option<Tasks>,
 }
 
 impl RunningService {
-    /// Whether its last update did not come to its end: some tasks may be of the version before.
+    /// Whether the last update did not finish, so that some tasks may run the previous version.
     pub fn is_half_updated(&self) -> bool {
         !["", "completed", "rollback_completed"].contains(&self.update.as_str())
     }
 
-    /// Whether it is known of which version each of its tasks is.
+    /// Whether the version of each task is known.
     pub fn knows_versions(&self) -> bool {
         !self.is_half_updated() || self.tasks.as_ref().is_some_and(|it| it.has_templates)
     }
 
-    /// The service as it was when a task of its version before was made. What it published then is what
-    /// that version did.
+    /// Reconstructs the spec that an outdated task was created from, using its template and the
+    /// ports of the previous spec.
     pub fn made_from(&self, template: &TaskSpec) -> ServiceSpec {
-        let then = self.previous.as_ref().unwrap_or(&self.spec);
+        let previous = self.previous.as_ref().unwrap_or(&self.spec);
         ServiceSpec {
             task_template: template.clone(),
-            endpoint_spec: then.endpoint_spec.clone(),
+            endpoint_spec: previous.endpoint_spec.clone(),
             ..self.spec.clone()
         }
     }
@@ -102,20 +103,21 @@ pub struct RunningObject {
     pub templating: Option<Driver>,
 }
 
-/// The content of a secret or config, by its hash.
+/// The content of a secret or config, identified by its hash.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Content {
-    /// Swarm gives away no secret, and a file of an earlier revision may be lost.
+    /// The content is unavailable. Swarm never returns secrets, and an old revision can lack the
+    /// file.
     #[default]
     Unknown,
-    /// There is none: a driver has it.
+    /// The content is provided by a driver.
     None,
-    /// 64 hexadecimal digits, and the size where it is known.
+    /// The SHA-256 hash in hexadecimal, and the size in bytes if known.
     Hash(String, Option<usize>),
 }
 
 impl Content {
-    /// Of what is sent.
+    /// Hashes the data that a deploy sends.
     pub fn of(data: &Data) -> Self {
         match data.bytes() {
             Some(bytes) => Self::Hash(sha256(&bytes), Some(bytes.len())),
@@ -125,7 +127,8 @@ impl Content {
 }
 
 impl Running {
-    /// What a deploy of these specs leaves. `is_known` says whether a content is the true one.
+    /// Returns the state after deploying `specs` to an empty swarm. Content for which `is_known`
+    /// returns false is recorded as unknown.
     pub fn of_specs(name: &str, specs: &Specs, is_known: &dyn Fn(&Data) -> bool) -> Self {
         let service = |it: &ServiceSpec| {
             (it.name.clone(), RunningService { spec: it.clone(), ..RunningService::default() })
@@ -169,7 +172,7 @@ impl Running {
         }
     }
 
-    /// What a snapshot holds; what cannot be read of it is left out.
+    /// Reads the state from a snapshot, skipping invalid objects.
     pub fn of_snapshot(snapshot: &Snapshot) -> Self {
         let networks: Vec<_> = snapshot.networks.iter().flatten().filter_map(network).collect();
         let objects = |them: &Option<Vec<Value>>, is_secret: bool| -> BTreeMap<_, _> {
@@ -208,7 +211,7 @@ impl Running {
         }
     }
 
-    /// The services of a stack.
+    /// Returns the services of a stack.
     pub fn services_of<'a>(
         &'a self,
         stack: &'a str,
@@ -217,14 +220,14 @@ impl Running {
         own.map(|(name, it)| (name.as_str(), it))
     }
 
-    /// Every service's version, where there are versions.
+    /// Returns the object version of each service that has one.
     pub fn versions(&self) -> BTreeMap<&str, u64> {
         let all = self.services.iter();
         all.filter_map(|(name, it)| Some((name.as_str(), it.version?))).collect()
     }
 }
 
-/// Whether labels say that an object is of a stack.
+/// Whether `labels` mark an object as part of `stack`.
 pub fn is_of(labels: &Map, stack: &str) -> bool {
     labels.get(NAMESPACE_LABEL).is_some_and(|it| it == stack)
 }
@@ -242,27 +245,27 @@ fn version(value: &Value) -> Option<u64> {
     value.get("Version")?.get("Index")?.as_u64()
 }
 
-/// The value without what is null, which Go writes for what is empty.
-fn said(value: &Value) -> Value {
+/// Returns a copy without null fields, which Go writes for empty slices and maps.
+fn without_nulls(value: &Value) -> Value {
     match value {
         Value::Object(map) => {
             let entries = map.iter().filter(|it| !it.1.is_null());
-            entries.map(|(key, it)| (key.clone(), said(it))).collect()
+            entries.map(|(key, it)| (key.clone(), without_nulls(it))).collect()
         }
-        Value::Array(items) => items.iter().map(said).collect(),
+        Value::Array(items) => items.iter().map(without_nulls).collect(),
         other => other.clone(),
     }
 }
 
-/// Names by ids, which stand for them in a service.
+/// Maps the IDs that service specs contain to the names of networks and configs.
 struct Names<'a> {
     networks: FxHashMap<&'a str, &'a str>,
     configs: FxHashMap<&'a str, &'a str>,
 }
 
 impl Names<'_> {
-    /// Puts the names in the place of ids.
-    fn put_in(&self, task: &mut TaskSpec) {
+    /// Replaces the network and config IDs in a task template with values derived from their names.
+    fn resolve_ids(&self, task: &mut TaskSpec) {
         for it in &mut task.networks {
             if let Some(name) = self.networks.get(it.target.as_str()) {
                 (*name).clone_into(&mut it.target);
@@ -278,16 +281,16 @@ impl Names<'_> {
 }
 
 fn spec(value: Option<&Value>, names: &Names) -> Option<ServiceSpec> {
-    let mut spec: ServiceSpec = serde_json::from_value(said(value?)).ok()?;
-    names.put_in(&mut spec.task_template);
+    let mut spec: ServiceSpec = serde_json::from_value(without_nulls(value?)).ok()?;
+    names.resolve_ids(&mut spec.task_template);
     Some(spec)
 }
 
 /// Groups the tasks by the id of their service. Skips the ended tasks of earlier runs of a job.
 fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<RunningTask>>> {
     let template = |it: &Value| {
-        let mut spec: TaskSpec = serde_json::from_value(said(it)).ok()?;
-        names.put_in(&mut spec);
+        let mut spec: TaskSpec = serde_json::from_value(without_nulls(it)).ok()?;
+        names.resolve_ids(&mut spec);
         (!spec.container_spec.image.is_empty()).then_some(spec)
     };
     let mut tasks: BTreeMap<String, Vec<RunningTask>> = BTreeMap::new();
@@ -320,13 +323,13 @@ fn service(value: &Value, names: &Names) -> Option<RunningService> {
 
 fn network(value: &Value) -> Option<RunningNetwork> {
     let id = value.get("Id").or(value.get("ID")).and_then(Value::as_str).unwrap_or_default();
-    let spec: NetworkSpec = serde_json::from_value(said(value)).ok()?;
+    let spec: NetworkSpec = serde_json::from_value(without_nulls(value)).ok()?;
     (!spec.name.is_empty()).then(|| RunningNetwork { spec, id: id.to_owned() })
 }
 
 fn object(value: &Value, is_secret: bool) -> Option<(String, RunningObject)> {
     let spec = value.get("Spec")?;
-    let driver = |key: &str| serde_json::from_value::<Driver>(said(spec.get(key)?)).ok();
+    let driver = |key: &str| serde_json::from_value::<Driver>(without_nulls(spec.get(key)?)).ok();
     let named = |it: &Driver| !it.name.is_empty();
     let content = match spec.get("Data") {
         _ if is_secret && driver("Driver").as_ref().is_some_and(named) => Content::None,
@@ -339,7 +342,7 @@ fn object(value: &Value, is_secret: bool) -> Option<(String, RunningObject)> {
         },
         _ => Content::Unknown,
     };
-    let labels = spec.get("Labels").map(said).unwrap_or_default();
+    let labels = spec.get("Labels").map(without_nulls).unwrap_or_default();
     let object = RunningObject {
         id: text(value, "ID"),
         version: version(value),

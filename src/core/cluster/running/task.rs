@@ -41,7 +41,7 @@ impl RunningTask {
         self.activity().is_active()
     }
 
-    /// Whether the task is running and has not been told to stop.
+    /// Whether the task is running and has not been asked to stop.
     pub fn is_up(&self) -> bool {
         self.activity() == Activity::Running
     }
