@@ -1,4 +1,5 @@
-//! What the manager would refuse of a converted stack, at the place in the file.
+//! Validates a converted stack as the Swarm manager would, and maps each refusal to its location in
+//! the stack file.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +14,7 @@ use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::swarm::validate::{self, Clash, Field, Refusal, Refused, Subject};
 
-/// Everything that the manager would refuse, service by service.
+/// Returns a problem for everything in `specs` that the manager would refuse.
 pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
     let mut found = Vec::new();
     let mut networks_made = specs.networks.values();
@@ -24,11 +25,11 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
             let other = refusal.other.map(|it| place(stack, service, spec, &it));
             let other = other.map(|it| Other { span: it.span, service: None });
             let at = place(stack, service, spec, &refusal.field);
-            // Docker stops before, at the network of that name.
+            // Docker fails earlier, when it creates a network called `ingress`.
             if matches!(refusal.reason, Refused::IngressAttached { .. }) && makes_ingress {
                 continue;
             }
-            // The loader has judged the known part of the image.
+            // The loader has already validated the known part of the image.
             if matches!(refusal.reason, Refused::Image { .. }) && stack.is_unknown(at.span) {
                 continue;
             }
@@ -38,7 +39,8 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
             found.push(problem(stack, at, refusal, other).of_service(&service.name.value));
         }
     }
-    let networks = Places::of(stack.networks.iter().map(|it| (it, it.value.name.as_ref())), false);
+    let networks =
+        ObjectLocations::of(stack.networks.iter().map(|it| (it, it.value.name.as_ref())), false);
     for spec in specs.networks.values() {
         for refusal in validate::network(spec) {
             let refused = match &refusal.reason {
@@ -53,20 +55,26 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
             found.push(problem(stack, at, refusal, None));
         }
     }
-    let secrets = Places::of(stack.secrets.iter().map(|it| (it, it.value.name.as_ref())), true);
+    let secrets =
+        ObjectLocations::of(stack.secrets.iter().map(|it| (it, it.value.name.as_ref())), true);
     for spec in &specs.secrets {
         let at = secrets.find(&spec.name, &spec.labels);
         let is_certain = |it: &Refusal| !is_from_guessed_name(stack, it, &spec.name, &spec.labels);
         found.extend(
-            names(validate::secret(spec)).filter(is_certain).map(|it| problem(stack, at, it, None)),
+            name_refusals(validate::secret(spec))
+                .filter(is_certain)
+                .map(|it| problem(stack, at, it, None)),
         );
     }
-    let configs = Places::of(stack.configs.iter().map(|it| (it, it.value.name.as_ref())), true);
+    let configs =
+        ObjectLocations::of(stack.configs.iter().map(|it| (it, it.value.name.as_ref())), true);
     for spec in &specs.configs {
         let at = configs.find(&spec.name, &spec.labels);
         let is_certain = |it: &Refusal| !is_from_guessed_name(stack, it, &spec.name, &spec.labels);
         found.extend(
-            names(validate::config(spec)).filter(is_certain).map(|it| problem(stack, at, it, None)),
+            name_refusals(validate::config(spec))
+                .filter(is_certain)
+                .map(|it| problem(stack, at, it, None)),
         );
     }
     found.extend(validate::stack(specs).into_iter().filter_map(|it| clash(stack, specs, it)));
@@ -94,8 +102,9 @@ fn problem(stack: &Stack, at: Place, refusal: Refusal, other: Option<Other>) -> 
     Problem::new(fact, at).refused(stack.release, Step::Manager)
 }
 
-/// The refusals of names: the size of a file is looked at without reading it.
-fn names(refusals: Vec<Refusal>) -> impl Iterator<Item = Refusal> {
+/// Keeps only the refusals of names. The content may not have been read, so sizes are checked
+/// separately.
+fn name_refusals(refusals: Vec<Refusal>) -> impl Iterator<Item = Refusal> {
     refusals.into_iter().filter(|it| matches!(it.reason, Refused::ObjectName(..)))
 }
 
@@ -107,14 +116,14 @@ fn clash(stack: &Stack, specs: &Specs, clash: Clash) -> Option<Problem> {
     let at = place(stack, service, specs.services.get(key)?, &clash.refusal.field);
     let other = clash.refusal.other?;
     let other = place(stack, first, specs.services.get(with)?, &other);
-    // Docker creates services in random order; who reads a file takes the first for the owner.
+    // Docker creates services in random order. Report the one that comes later in the file.
     let (key, with, at, other) =
         if at.span < other.span { (with, key, other, at) } else { (key, with, at, other) };
     let other = Other { span: other.span, service: Some(with.clone()) };
     Some(problem(stack, at, clash.refusal, Some(other)).of_service(key))
 }
 
-/// Where a field of a service's spec is written; the service's name where it is not.
+/// Returns the location of a spec field in the stack file, falling back to the service's name.
 fn place(stack: &Stack, service: &Named<Service>, spec: &ServiceSpec, field: &Field) -> Place {
     written(stack, service, spec, field).unwrap_or(service.name.place)
 }
@@ -140,7 +149,7 @@ fn written(
                     && number(&it.published) == port.published_port
                     && crate::stack::model::text(it.protocol.as_ref()) == port.protocol
             };
-            // Of two alike the second is to blame.
+            // If two ports are identical, report the later one.
             service.ports.iter().rev().find(same).map(|it| it.place)
         }
         _ if starts("EndpointSpec") => Some(deploy?.endpoint_mode.as_ref()?.place),
@@ -202,7 +211,8 @@ fn written(
                 let same = |network: &&Named<_>| network.name.value == attached.name.value;
                 let own = stack.networks.iter().find(same)?.value.name.as_ref();
                 let own = own.filter(|it| it.value == *target)?;
-                // A name that lacks its variable is not the one that is meant.
+                // Preserve the fact that the name uses an unset variable and so is not the real
+                // one.
                 let written =
                     if own.place.is_unset() { own.place } else { attached.name.place }.written;
                 Some(Place { written, ..attached.name.place })
@@ -234,22 +244,23 @@ fn reference_place(all: &[crate::stack::model::FileReference], target: &str) -> 
     all.iter().rev().find(same).map(|it| it.place)
 }
 
-/// Where the objects of one section are named.
-struct Places<'a> {
-    /// By the name that an object gives itself.
+/// The locations of the networks, secrets or configs in a stack file.
+struct ObjectLocations<'a> {
+    /// The objects that have a custom `name`, by that name.
     own: FxHashMap<&'a str, Place>,
-    /// By the name that it has in the section.
+    /// The other objects, by key.
     section: FxHashMap<&'a str, Place>,
 }
 
-impl<'a> Places<'a> {
-    /// `at_own` says whether an object with a name of its own is shown there.
+impl<'a> ObjectLocations<'a> {
+    /// If `at_own` is set, an object with a custom `name` is located at that value instead of its
+    /// key.
     fn of<T: 'a>(
         all: impl DoubleEndedIterator<Item = (&'a Named<T>, Option<&'a Text>)>,
         at_own: bool,
     ) -> Self {
         let mut places = Self { own: FxHashMap::default(), section: FxHashMap::default() };
-        // The first of a name counts.
+        // Reversed, so that the first of several objects with the same name wins.
         for (it, own) in all.rev() {
             match own.filter(|it| !it.value.is_empty()) {
                 Some(own) => {
@@ -264,7 +275,7 @@ impl<'a> Places<'a> {
         places
     }
 
-    /// The place of an object by the name that it gets in the swarm.
+    /// Returns the location of the object with this full name in the swarm.
     fn find(&self, real: &str, labels: &BTreeMap<String, String>) -> Place {
         let of_stack = || {
             let namespace = labels.get(NAMESPACE_LABEL)?;

@@ -1,4 +1,4 @@
-//! What a container of a service is started with.
+//! Converts the container settings of a service.
 
 use std::net::IpAddr;
 
@@ -15,7 +15,7 @@ use crate::value::capability;
 use crate::value::release::Release;
 
 impl Converter<'_> {
-    /// The fields that no check stands before.
+    /// Converts the container fields for which conversion cannot fail.
     pub(super) fn container<'a>(&self, service: &'a Named<Service>) -> ContainerSpec {
         let labels = self.namespace_label(map(&service.labels));
         let words = |it: &'a [crate::stack::model::Text]| -> Vec<&'a str> {
@@ -62,7 +62,7 @@ impl Converter<'_> {
         Some(health(it))
     }
 
-    /// The service's secrets, in the order of their names in the swarm.
+    /// Returns the service's secret references, sorted by the full name of the secret.
     pub(super) fn secret_references(&mut self, service: &Named<Service>) -> Vec<SecretReference> {
         let stack = self.stack;
         let found = self.references(&service.secrets, &stack.secrets, Object::Secret);
@@ -74,7 +74,7 @@ impl Converter<'_> {
         found.into_iter().map(reference).collect()
     }
 
-    /// The service's configs, and the one of its credential spec.
+    /// Returns the service's config references, including the one that its credential spec uses.
     pub(super) fn config_references(&mut self, service: &Named<Service>) -> Vec<ConfigReference> {
         let stack = self.stack;
         let found = self.references(&service.configs, &stack.configs, Object::Config);
@@ -118,7 +118,7 @@ impl Converter<'_> {
         all: &[Named<FileObject>],
         place: crate::source::Place,
     ) {
-        let known = self.known(all);
+        let known = self.suggestions(all);
         self.refuse(Fact::Undefined { object, name: name.to_owned(), known }, place);
     }
 
@@ -164,7 +164,8 @@ impl Converter<'_> {
         found
     }
 
-    /// Whether a secret or a config is in the swarm once the stack's own are created.
+    /// Checks that a secret or config exists after the stack's own are created, and reports it if
+    /// not.
     fn exists(&mut self, object: Object, name: &str, place: crate::source::Place) -> bool {
         let (all, missing, own) = match object {
             Object::Secret => {
@@ -218,7 +219,8 @@ impl Converter<'_> {
             registry: owned(it.registry.as_ref()),
         };
         if reason.is_none() && !spec.config.is_empty() {
-            // Docker compares the key with the name, so a config with a name of its own is lost.
+            // Docker looks up the key instead of the name, so it misses a config with a custom
+            // `name`.
             let key = self.scoped(&spec.config);
             let named = |it: &ConfigReference| it.name == key || it.name == spec.config;
             let runtime = |it: &&ConfigReference| named(it) && it.runtime.is_some();
@@ -250,7 +252,7 @@ fn health(it: &Healthcheck) -> HealthConfig {
     }
 }
 
-/// `ADDRESS NAME` of `NAME:ADDRESS`.
+/// Converts `NAME:ADDRESS` to the `ADDRESS NAME` format of a hosts file.
 fn host(line: &str) -> String {
     let (name, address) = line.split_once(':').unwrap_or((line, ""));
     format!("{address} {name}")
@@ -281,7 +283,8 @@ fn dns(service: &Service, release: Release) -> Option<DnsConfig> {
     is_sent.then(|| DnsConfig { nameservers, search, options: Vec::new() })
 }
 
-/// An address as Go's `netip` prints it; client 29 drops what is none.
+/// Formats an address as Go's `netip` does. Returns `None` for an invalid one, which Docker 29
+/// drops.
 fn address(text: &str) -> Option<String> {
     let (address, zone) = text.split_once('%').map_or((text, None), |it| (it.0, Some(it.1)));
     match (address.parse().ok()?, zone) {

@@ -1,5 +1,5 @@
-//! A stack → the specs that `docker stack deploy` sends (docker/cli `cli/compose/convert`), and
-//! what it refuses on the way, in its order.
+//! Converts a stack to the specs that `docker stack deploy` sends, and reports conversion errors in
+//! Docker's order. It follows `cli/compose/convert` in docker/cli.
 
 mod container;
 mod mount;
@@ -19,48 +19,50 @@ use crate::stack::{Fact, FileObject, Network, Problem, Stack, Step, Volume};
 use crate::swarm::spec::Specs;
 use crate::value::release::Release;
 
-/// The label that says which stack an object belongs to.
+/// The label that names the stack that an object belongs to.
 pub const NAMESPACE_LABEL: &str = "com.docker.stack.namespace";
-/// The label that holds a service's image as the stack file has it.
+/// The label that holds a service's image as it is written in the stack file.
 pub const IMAGE_LABEL: &str = "com.docker.stack.image";
 
-/// What stands for the id of a secret or config that nobody asked the swarm for.
+/// Returns a placeholder ID for a secret or config, whose real ID only the swarm knows.
 pub fn id_of(name: &str) -> String {
     format!("id-of-{name}")
 }
 
-/// What a deploy finds in the swarm. What is not known is taken to exist.
+/// The objects that exist in the swarm. If a list is `None`, every object of that kind is assumed
+/// to exist.
 #[derive(Clone, Debug, Default)]
 pub struct Existing {
-    /// Names of all secrets.
+    /// The names of all secrets.
     pub secrets: Option<Vec<String>>,
     pub configs: Option<Vec<String>>,
-    /// Names of volumes that exist on the nodes that need them.
+    /// The names of the volumes that exist on the nodes that need them.
     pub volumes: Option<Vec<String>>,
-    /// Names of all networks, and their scopes.
+    /// The scope of every network, by name.
     pub networks: Option<BTreeMap<String, String>>,
-    /// Names that do not exist, whatever the lists above say.
+    /// The names that are known not to exist. This overrides the lists above.
     pub missing_secrets: Vec<String>,
     pub missing_configs: Vec<String>,
-    /// Scopes of single networks: empty where there is none of the name.
+    /// The scopes of individual networks, overriding `networks`. An empty scope means that the
+    /// network does not exist.
     pub scopes: BTreeMap<String, String>,
 }
 
-/// What to convert.
+/// The input of [`convert`].
 pub struct Input<'a> {
     pub stack: &'a Stack,
     /// The stack's name.
     pub namespace: &'a str,
     pub existing: &'a Existing,
     pub disk: &'a dyn Files,
-    /// Whether the files of secrets and configs are read; else only their size is looked at.
+    /// Whether to read the files of secrets and configs. If not, only their sizes are checked.
     pub read_data: bool,
 }
 
-/// Converts a stack. Never fails: what Docker refuses is among the problems, and the specs hold
-/// what could be converted.
+/// Converts a stack. Never fails: returns the specs that could be converted, and a problem for
+/// everything that Docker refuses.
 pub fn convert(input: &Input) -> (Specs, Vec<Problem>) {
-    let mut work = Converter {
+    let mut converter = Converter {
         stack: input.stack,
         namespace: input.namespace,
         existing: input.existing,
@@ -68,11 +70,11 @@ pub fn convert(input: &Input) -> (Specs, Vec<Problem>) {
         read_data: input.read_data,
         problems: Vec::new(),
         service: String::new(),
-        names: Names::of(input.stack),
-        guesses: Cell::new(GUESSES),
+        names: Definitions::of(input.stack),
+        suggestion_budget: Cell::new(MAX_SUGGESTIONS),
     };
-    let specs = work.specs();
-    (specs, input.stack.without_given(work.problems))
+    let specs = converter.specs();
+    (specs, input.stack.without_given(converter.problems))
 }
 
 /// Checks a stack's name as Docker does.
@@ -94,16 +96,16 @@ struct Converter<'a> {
     problems: Vec<Problem>,
     /// The service being converted.
     service: String,
-    names: Names<'a>,
-    /// How many more names are kept to guess from.
-    guesses: Cell<usize>,
+    names: Definitions<'a>,
+    /// The number of names that can still be copied into problems as spelling suggestions.
+    suggestion_budget: Cell<usize>,
 }
 
-/// Enough for the wrong names of any stack that a person wrote.
-const GUESSES: usize = 100_000;
+/// The total number of suggested names. It bounds the memory for a stack with many undefined names.
+const MAX_SUGGESTIONS: usize = 100_000;
 
-/// What the stack declares, by name.
-struct Names<'a> {
+/// The stack's top-level definitions, by key.
+struct Definitions<'a> {
     networks: ByName<'a, Network>,
     volumes: ByName<'a, Volume>,
     secrets: ByName<'a, FileObject>,
@@ -112,7 +114,7 @@ struct Names<'a> {
 
 type ByName<'a, T> = FxHashMap<&'a str, &'a Named<T>>;
 
-impl<'a> Names<'a> {
+impl<'a> Definitions<'a> {
     fn of(stack: &'a Stack) -> Self {
         Self {
             networks: by_name(&stack.networks),
@@ -124,7 +126,7 @@ impl<'a> Names<'a> {
 }
 
 fn by_name<T>(all: &[Named<T>]) -> ByName<'_, T> {
-    // The first of a name counts.
+    // Reversed, so that the first of several definitions with the same name wins.
     all.iter().rev().map(|it| (it.name.value.as_str(), it)).collect()
 }
 
@@ -143,7 +145,7 @@ impl Converter<'_> {
         specs
     }
 
-    /// The name of an object in the swarm.
+    /// Prefixes `name` with the stack's name.
     fn scoped(&self, name: &str) -> String {
         format!("{}_{name}", self.namespace)
     }
@@ -153,37 +155,36 @@ impl Converter<'_> {
         labels
     }
 
-    /// The names to guess from where one is not among them.
-    fn known<T>(&self, all: &[Named<T>]) -> Vec<String> {
-        let left = self.guesses.get().saturating_sub(all.len());
-        self.guesses.set(left);
+    /// Returns the names to suggest for an undefined one, or no names if the budget is used up.
+    fn suggestions<T>(&self, all: &[Named<T>]) -> Vec<String> {
+        let left = self.suggestion_budget.get().saturating_sub(all.len());
+        self.suggestion_budget.set(left);
         let shown = if left == 0 { &[] } else { all };
         shown.iter().map(|it| it.name.value.clone()).collect()
     }
 
-    /// Reports what stops the conversion of the service at hand.
+    /// Reports a conversion error in the current service.
     fn refuse(&mut self, fact: Fact, place: Place) {
         let problem = Problem::new(fact, place).refused(self.stack.release, Step::Services);
         self.problems.push(problem.of_service(&self.service));
     }
 }
 
-/// Labels as a map.
+/// Converts labels to a map.
 fn map(labels: &crate::stack::model::Labels) -> BTreeMap<String, String> {
     labels.iter().map(|it| (it.name.value.clone(), it.value.value.clone())).collect()
 }
 
-/// Texts without their places.
+/// Returns the strings without their source locations.
 fn plain(texts: &[crate::stack::model::Text]) -> Vec<String> {
     texts.iter().map(|it| it.value.clone()).collect()
 }
 
-/// An optional text; empty where absent.
+/// Returns the string, or an empty one if it is absent.
 fn owned(text: Option<&crate::stack::model::Text>) -> String {
     text.map_or(String::new(), |it| it.value.clone())
 }
 
-/// A path as the system knows it.
 fn path(text: &str) -> &Path {
     Path::new(text)
 }

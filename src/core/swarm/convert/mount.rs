@@ -1,4 +1,4 @@
-//! Mounts of a service.
+//! Converts the mounts of a service.
 
 use crate::source::Named;
 use crate::stack::fault::MountFault;
@@ -71,13 +71,13 @@ impl Converter<'_> {
 
     fn defined(&self, source: &str) -> Result<&Named<Volume>, Box<Fact>> {
         self.names.volumes.get(source).copied().ok_or_else(|| {
-            let known = self.known(&self.stack.volumes);
+            let known = self.suggestions(&self.stack.volumes);
             let name = source.to_owned();
             Box::new(Fact::Undefined { object: Object::Volume, name, known })
         })
     }
 
-    /// Names external volumes that do not exist: the nodes would make empty ones.
+    /// Reports external volumes that do not exist. Nodes would silently create empty ones.
     pub(super) fn look_up_volumes(&mut self) {
         let Some(known) = &self.existing.volumes else { return };
         for volume in self.stack.volumes.iter().filter(|it| is_true(&it.external)) {
@@ -98,7 +98,7 @@ impl Converter<'_> {
     }
 
     fn volume(&self, mount: &Mount, spec: &mut MountSpec) -> Result<(), Box<Fact>> {
-        // An anonymous volume has no options, whatever is written.
+        // Docker ignores all options of an anonymous volume.
         if spec.source.is_empty() {
             return Ok(());
         }
@@ -136,7 +136,7 @@ impl Converter<'_> {
     }
 }
 
-/// A source where there is to be none, or none where there is to be one.
+/// Checks that a mount has a source if its type requires one, and no source if its type forbids it.
 fn check_source(source: &str, kind: &str) -> Result<(), MountFault> {
     match kind {
         "tmpfs" if !source.is_empty() => Err(MountFault::SourceOfTmpfs),
@@ -147,7 +147,7 @@ fn check_source(source: &str, kind: &str) -> Result<(), MountFault> {
     }
 }
 
-/// Options of one kind on a mount of another, in the order in which Docker looks.
+/// Checks for options that belong to a different mount type, in the same order as Docker.
 fn check_options(mount: &Mount, kind: &str) -> Result<(), MountFault> {
     let order: &[&'static str] = match kind {
         "" | "volume" => &["images", "tmpfs", "bind", "cluster"],

@@ -1,4 +1,4 @@
-//! Networks of the stack, and what a service is attached to.
+//! Converts the networks of the stack and the attachments of each service.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use crate::value::release::Release;
 const DEFAULT: &str = "default";
 
 impl Converter<'_> {
-    /// The networks that services use: those of the stack to create, the external to look up.
+    /// Adds the networks that services use to `specs`, and checks that the external ones exist.
     pub(super) fn networks(&mut self, specs: &mut Specs) {
         let stack = self.stack;
         let mut used: BTreeMap<&str, Place> = BTreeMap::new();
@@ -61,7 +61,7 @@ impl Converter<'_> {
                 {
                     written
                 }
-                // What is none becomes nothing.
+                // Docker 29 silently drops an invalid subnet.
                 Release::V29 => validate::subnet(&written).unwrap_or_default(),
             };
             IpamConfig { subnet, ..IpamConfig::default() }
@@ -85,7 +85,7 @@ impl Converter<'_> {
         }
     }
 
-    /// Looks an external network up.
+    /// Checks that an external network exists and has swarm scope.
     fn look_up(&mut self, name: &str, place: Place) {
         if !user_defined(name) {
             return;
@@ -120,7 +120,7 @@ impl Converter<'_> {
             let name = &it.name.value;
             let defined = self.names.networks.get(name.as_str()).copied();
             if defined.is_none() && name != DEFAULT {
-                let known = self.known(&stack.networks);
+                let known = self.suggestions(&stack.networks);
                 let fact = Fact::Undefined { object: Object::Network, name: name.clone(), known };
                 self.refuse(fact, it.name.place);
                 continue;
@@ -141,7 +141,7 @@ impl Converter<'_> {
     }
 }
 
-/// Whether a network is none of the engine's own.
+/// Whether a network is user-defined rather than built into the Engine.
 fn user_defined(name: &str) -> bool {
     !matches!(name, "default" | "bridge" | "host" | "none") && !name.starts_with("container:")
 }

@@ -1,4 +1,4 @@
-//! Secrets and configs.
+//! Converts secrets and configs.
 
 use crate::source::{Named, Unreadable};
 use crate::stack::model::{FileObject, is_true, text};
@@ -48,7 +48,7 @@ impl Converter<'_> {
         specs
     }
 
-    /// The name of a secret or a config in the swarm.
+    /// Returns the full name of a secret or config in the swarm.
     pub(super) fn object_name(&self, it: &Named<FileObject>) -> String {
         match text(it.value.name.as_ref()) {
             "" => self.scoped(&it.name.value),
@@ -61,7 +61,7 @@ impl Converter<'_> {
         let place = it.file.as_ref().map_or(it.name.place, |file| file.place);
         let place = if place == it.value.place { it.name.place } else { place };
         if self.stack.files_elsewhere.contains(&file) || self.stack.is_unknown(place.span) {
-            // Swarm would refuse empty content.
+            // The content is unavailable. Use a placeholder, because Swarm refuses empty content.
             return Some(if self.read_data { Data::new(b"\n") } else { Data::default() });
         }
         let read = if self.read_data {

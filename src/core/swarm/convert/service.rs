@@ -1,4 +1,4 @@
-//! One service, checked in the order in which Docker checks.
+//! Converts a service, running the checks in the same order as Docker.
 
 use crate::source::Named;
 use crate::stack::Fact;
@@ -24,7 +24,7 @@ impl Converter<'_> {
         let healthcheck = self.healthcheck(service);
         let networks = self.attachments(service);
         let privileges = self.privileges(service, &configs);
-        // Docker goes on with nothing until here, and dies of it.
+        // Docker accepts a null ulimit until this point, and then crashes on it.
         for limit in service.ulimits.iter().filter(|it| it.is_null) {
             let (found, fault) = ("null".to_owned(), Undecodable::Crash(Crash::NoLimit));
             self.refuse(Fact::Undecodable { found, fault }, limit.place);
@@ -96,7 +96,7 @@ fn update(it: &UpdateConfig) -> UpdateSpec {
     }
 }
 
-/// By what client 29 sorts ports.
+/// Returns the key by which Docker 29 sorts ports.
 fn order(port: &PortConfig) -> (u32, u32, &str, &str) {
     (port.published_port, port.target_port, &port.protocol, &port.publish_mode)
 }
@@ -111,7 +111,7 @@ fn endpoint(service: &Service, release: Release) -> EndpointSpec {
     };
     let mut ports: Vec<_> = service.ports.iter().map(port).collect();
     match release {
-        // Its sort is stable up to twelve ports; beyond that their order is Go's affair.
+        // Go's sort is unstable above twelve items, so matching Docker's order needs its algorithm.
         Release::V28 => gosort::sort_by(&mut ports, |a, b| a.published_port < b.published_port),
         Release::V29 => ports.sort_by(|a, b| order(a).cmp(&order(b))),
     }

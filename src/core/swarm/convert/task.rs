@@ -1,4 +1,4 @@
-//! Resources, restarts, placement and logging of a service's tasks.
+//! Converts the resources, restart policy, placement and logging of a service.
 
 use crate::source::{Named, Place, Spanned};
 use crate::stack::Fact;

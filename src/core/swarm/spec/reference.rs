@@ -1,4 +1,4 @@
-//! How a container refers to secrets and configs.
+//! References from a container to secrets and configs.
 
 use crate::swarm::spec::is_empty;
 use serde::{Deserialize, Serialize};

@@ -41,7 +41,7 @@ pub struct RestartPolicy {
     pub window: Option<i64>,
 }
 
-/// Which nodes may run a task.
+/// The settings that select the nodes for a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 pub struct Placement {

@@ -1,4 +1,4 @@
-//! How an update or a rollback proceeds.
+//! The settings for updates and rollbacks.
 
 use crate::swarm::spec::is_empty;
 use serde::{Deserialize, Serialize};

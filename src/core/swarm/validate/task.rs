@@ -10,17 +10,17 @@ use crate::value::constraint;
 const MIN_NANO_CPUS: i64 = 1_000_000;
 
 /// The smallest non-zero memory limit or reservation: 4 MiB.
-const LEAST_MEMORY: i64 = 4 * 1024 * 1024;
+const MIN_MEMORY_BYTES: i64 = 4 * 1024 * 1024;
 
 pub(crate) fn resources(resources: &Resources) -> Vec<Refusal> {
     let limits = resources.limits.as_ref().map_or((0, 0), |it| (it.nano_cpus, it.memory_bytes));
-    let kept = resources.reservations.as_ref();
-    let kept = kept.map_or((0, 0), |it| (it.nano_cpus, it.memory_bytes));
+    let reserved = resources.reservations.as_ref();
+    let reserved = reserved.map_or((0, 0), |it| (it.nano_cpus, it.memory_bytes));
     [
         cpu("TaskTemplate.Resources.Limits.NanoCPUs", limits.0),
         memory("TaskTemplate.Resources.Limits.MemoryBytes", limits.1),
-        cpu("TaskTemplate.Resources.Reservations.NanoCPUs", kept.0),
-        memory("TaskTemplate.Resources.Reservations.MemoryBytes", kept.1),
+        cpu("TaskTemplate.Resources.Reservations.NanoCPUs", reserved.0),
+        memory("TaskTemplate.Resources.Reservations.MemoryBytes", reserved.1),
     ]
     .into_iter()
     .flatten()
@@ -33,7 +33,7 @@ fn cpu(path: &'static str, nano_cpus: i64) -> Option<Refusal> {
 }
 
 fn memory(path: &'static str, bytes: i64) -> Option<Refusal> {
-    let too_small = bytes != 0 && bytes < LEAST_MEMORY;
+    let too_small = bytes != 0 && bytes < MIN_MEMORY_BYTES;
     too_small.then(|| Refusal::new(Field::of(path), Refused::Memory { bytes }))
 }
 
