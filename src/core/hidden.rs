@@ -1,5 +1,7 @@
-//! What no output may show: the secrets of a stack, and what may be one. More than what is found in
-//! it, as a mistake in a text may hide what it is.
+//! Finds the parts of a stack's files that no output may show.
+//!
+//! This hides more than the secrets that were detected, because a mistake in a file can keep a
+//! secret from being recognized.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -13,52 +15,53 @@ use crate::stack::exposure::{self, Section};
 use crate::stack::{Fact, Stack};
 use crate::yaml::{Node, Value};
 
-/// Texts that are to be starred out.
+/// The locations and values to mask in output.
 #[derive(Clone, Debug, Default)]
 pub struct Hidden {
-    /// Where the texts of the stack hold them: sorted, none over another.
+    /// The spans to mask, sorted and without overlaps.
     pub spans: Vec<Span>,
-    /// Those that variables hold, whether the texts hold them or not.
+    /// The secret values of variables, whether or not they appear in a file.
     pub values: Vec<String>,
 }
 
-/// Shorter texts may stand in two places by chance, in bytes.
-const SHORTEST: usize = 8;
+/// The minimum length of a secret to search for elsewhere, in bytes. Shorter strings could match by
+/// chance.
+const MIN_SEARCH_LENGTH: usize = 8;
 
-/// Longer texts are not looked for elsewhere, in bytes.
-const LONGEST: usize = 256;
+/// The maximum length of a secret to search for elsewhere, in bytes.
+const MAX_SEARCH_LENGTH: usize = 256;
 
-/// So many texts are looked for elsewhere.
-const MOST: usize = 10_000;
+/// The maximum number of secrets to search for elsewhere.
+const MAX_SEARCHED_SECRETS: usize = 10_000;
 
-/// Looks for what to hide. [`Stack::exposures`] must have been found.
+/// Finds everything to mask. [`Stack::exposures`] must already be filled in.
 pub fn hidden(sources: &Sources, stack: &Stack, environment: &Environment) -> Hidden {
     Clues::of(stack, environment).hidden(sources)
 }
 
-/// What a stack tells of where to look for what to hide: enough for when it is gone.
+/// The information from a stack that masking needs, so that the stack itself can be dropped.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Clues {
-    /// What is known to be a secret.
+    /// The spans of the known secrets.
     spans: Vec<Span>,
-    files: Vec<Suspect>,
+    files: Vec<ScannedFile>,
     env_files: Vec<SourceId>,
     values: Vec<String>,
 }
 
-/// A file of a stack.
+/// A stack file, with flags that enable additional searches for secrets.
 #[derive(Clone, Debug)]
-struct Suspect {
+struct ScannedFile {
     source: SourceId,
-    /// Whether something is wrong with the stack: else each value was looked at for what it is.
+    /// Whether the stack has errors, so that some values may not have been checked for secrets.
     is_misread: bool,
-    /// Whether there may be commands that could not be read.
+    /// Whether the file may contain commands that could not be parsed.
     is_unread: bool,
 }
 
 impl Clues {
-    /// [`Stack::exposures`] must have been found.
+    /// Collects the clues. [`Stack::exposures`] must already be filled in.
     pub fn of(stack: &Stack, environment: &Environment) -> Self {
         let mut spans: Vec<Span> = stack.exposures.iter().map(|it| it.span).collect();
         let misread =
@@ -67,8 +70,8 @@ impl Clues {
         let mut files = Vec::new();
         for file in &stack.files {
             let has_errors = !file.document.errors.is_empty();
-            spans.extend(given(&file.document.root));
-            files.push(Suspect {
+            spans.extend(inline_secrets(&file.document.root));
+            files.push(ScannedFile {
                 source: file.source,
                 is_misread: misread || has_errors,
                 is_unread: unread || has_errors,
@@ -78,7 +81,7 @@ impl Clues {
         Self { spans, files, env_files, values }
     }
 
-    /// Looks for what to hide in the texts of the stack.
+    /// Finds everything to mask in the stack's files.
     pub fn hidden(&self, sources: &Sources) -> Hidden {
         let mut spans = self.spans.clone();
         let mut add = |source: SourceId, ranges: Vec<Range<usize>>| {
@@ -89,7 +92,7 @@ impl Clues {
             add(file.source, secret::suspects(text));
             add(file.source, secret::shapes(text));
             if file.is_misread {
-                add(file.source, given_in_lines(text));
+                add(file.source, inline_secrets_by_line(text));
                 let leaks = exposure::in_file(file.source, text, Section::Config);
                 add(file.source, leaks.iter().map(|it| it.span.range()).collect());
             }
@@ -100,13 +103,14 @@ impl Clues {
         for &file in &self.env_files {
             add(file, secret::suspects(&sources.get(file).text));
         }
-        spans.extend(elsewhere(sources, &spans, &self.values));
-        Hidden { spans: joined(spans), values: self.values.clone() }
+        spans.extend(other_occurrences(sources, &spans, &self.values));
+        Hidden { spans: merge_spans(spans), values: self.values.clone() }
     }
 }
 
-/// Whether a key of a secret says something about it, and not what it holds.
-fn describes(key: &str) -> bool {
+/// Whether `key` is a property of a secret definition, rather than a possible holder of its
+/// content.
+fn is_secret_property(key: &str) -> bool {
     const KEYS: [&str; 8] = [
         "driver",
         "driver_opts",
@@ -121,15 +125,17 @@ fn describes(key: &str) -> bool {
 }
 
 /// Values under `secrets` that do not describe a secret. They are most likely the secret itself.
-fn given(root: &Node) -> Vec<Span> {
+fn inline_secrets(root: &Node) -> Vec<Span> {
     let secrets = root.as_map().and_then(|it| it.get("secrets")?.as_map());
     let mut found = Vec::new();
     for entry in secrets.iter().flat_map(|it| &it.entries) {
         match &entry.node.value {
             Value::Null => {}
             Value::Map(map) => {
-                let own =
-                    map.entries.iter().filter(|it| !describes(&it.key.text) && !it.node.is_null());
+                let own = map
+                    .entries
+                    .iter()
+                    .filter(|it| !is_secret_property(&it.key.text) && !it.node.is_null());
                 found.extend(own.map(|it| it.node.span()));
             }
             _ => found.push(entry.node.span()),
@@ -138,14 +144,14 @@ fn given(root: &Node) -> Vec<Span> {
     found
 }
 
-/// The same by the lines of a text, in bytes, for what YAML reads otherwise than it is meant: `NAME=VALUE`,
-/// `NAME:VALUE`, items of a list, and lines that are indented with no-break spaces.
-fn given_in_lines(text: &str) -> Vec<Range<usize>> {
+/// Like [`inline_secrets`], but scans the lines and returns byte ranges. This covers entries that YAML
+/// misreads: `NAME=VALUE`, `NAME:VALUE`, list items, and lines indented with no-break spaces.
+fn inline_secrets_by_line(text: &str) -> Vec<Range<usize>> {
     if !text.contains("secrets:") {
         return Vec::new();
     }
     let (mut found, mut end, mut is_inside) = (Vec::new(), 0, false);
-    // The indentation of a key that describes, while the lines are below it.
+    // The indentation of the enclosing property, such as `labels`, whose children are skipped.
     let mut described = None;
     for line in text.split_inclusive(['\n', '\r']) {
         let start = end;
@@ -165,7 +171,8 @@ fn given_in_lines(text: &str) -> Vec<Range<usize>> {
             && described.is_none_or(|it| depth <= it)
             && let Some((key, value)) = entry.split_once([':', '='])
         {
-            described = describes(key.trim_matches(['"', '\'', ' ', '{'])).then_some(depth);
+            described =
+                is_secret_property(key.trim_matches(['"', '\'', ' ', '{'])).then_some(depth);
             let value = value.trim_start();
             // A password may begin like an alias or an anchor.
             let value = value.strip_prefix(['*', '&']).filter(|it| is_odd(it)).unwrap_or(value);
@@ -192,12 +199,12 @@ fn is_harmless(kind: &Fact) -> bool {
     )
 }
 
-/// Where else the same texts stand, as far as they cannot stand there by chance.
-fn elsewhere(sources: &Sources, spans: &[Span], values: &[String]) -> Vec<Span> {
+/// Finds all other occurrences of the secrets that are too distinctive to match by chance.
+fn other_occurrences(sources: &Sources, spans: &[Span], values: &[String]) -> Vec<Span> {
     let texts = spans.iter().filter_map(|it| sources.get(it.source).text.get(it.range()));
     let texts = texts.chain(values.iter().map(String::as_str));
-    let odd = |it: &&str| (SHORTEST..=LONGEST).contains(&it.len()) && is_odd(it);
-    let texts: BTreeSet<&str> = texts.filter(odd).take(MOST).collect();
+    let odd = |it: &&str| (MIN_SEARCH_LENGTH..=MAX_SEARCH_LENGTH).contains(&it.len()) && is_odd(it);
+    let texts: BTreeSet<&str> = texts.filter(odd).take(MAX_SEARCHED_SECRETS).collect();
     if texts.is_empty() {
         return Vec::new();
     }
@@ -211,7 +218,8 @@ fn elsewhere(sources: &Sources, spans: &[Span], values: &[String]) -> Vec<Span> 
     found.collect()
 }
 
-/// Whether nobody would name something so: a word with small and large letters and digits.
+/// Whether `text` looks like a password rather than a name: a single word with lowercase letters,
+/// uppercase letters and digits.
 pub fn is_odd(text: &str) -> bool {
     let has = |class: fn(&u8) -> bool| text.as_bytes().iter().any(class);
     has(u8::is_ascii_lowercase)
@@ -220,8 +228,8 @@ pub fn is_odd(text: &str) -> bool {
         && !text.contains(char::is_whitespace)
 }
 
-/// Sorted, and what touches made one.
-fn joined(mut spans: Vec<Span>) -> Vec<Span> {
+/// Sorts spans and merges those that overlap or touch.
+fn merge_spans(mut spans: Vec<Span>) -> Vec<Span> {
     spans.sort_unstable();
     spans.dedup_by(|next, last| {
         let overlap = next.source == last.source && next.start() <= last.end();

@@ -1,55 +1,55 @@
-//! What Docker and `SwarmKit` do with a stack, as facts: nothing here judges or words them, but for what
-//! Docker says itself.
+//! A model of what Docker and SwarmKit do with a stack. It computes data, including Docker's own
+//! messages, and leaves rules and reports to the main crate.
 //!
-//! This is the lower half of [swarm-plan](https://crates.io/crates/swarm-plan), which has all of it under
-//! its own name: use that one. Apart, both halves compile at the same time.
+//! Depend on [swarm-plan](https://crates.io/crates/swarm-plan) instead, which re-exports these
+//! modules. This crate is separate so that the two can compile in parallel.
 
 #![cfg_attr(test, expect(clippy::disallowed_methods, reason = "tests read recorded answers"))]
 
-/// Texts, places in them, and values that remember their place.
+/// Source files, spans, and values with their source location.
 pub mod source;
 
-/// Texts made for people, which nobody reads back.
+/// Messages for users, which code must not parse.
 pub mod sentence;
 
-/// Scalars with a grammar of their own: images, ports, durations, constraints.
+/// Parsers for scalar values, such as images, ports, durations and constraints.
 pub mod value;
 
-/// What is known about images that many stacks run: where they keep data, which files they read.
+/// Knowledge about popular images, such as where they store data and which files they read.
 pub mod image;
 
-/// Texts that give a secret away: token shapes, passwords in URLs, credential names.
+/// Detection of secrets, such as tokens, passwords in URLs and credential variables.
 pub mod secret;
 
-/// Text → tree. Knows YAML and nothing about stacks.
+/// A YAML parser that records source locations. It knows nothing about stacks.
 pub mod yaml;
 
-/// Tree → what the user declared, with a place for every value.
+/// Loading of stack files into a typed model, with the location of every value.
 pub mod stack;
 
-/// What Swarm is asked to run, in the Engine API's own form.
+/// The Engine API specs that a deploy sends, and Swarm's validation of them.
 pub mod swarm;
 
-/// What no output may show.
+/// The secrets to mask in all output.
 pub mod hidden;
 
-/// What is already there: nodes, services, tasks.
+/// The existing state of a swarm: nodes, services and tasks.
 pub mod cluster;
 
-/// Configs, secrets and networks that nothing needs.
+/// Detection of unused configs, secrets and networks.
 pub mod unused;
 
-/// Whether a deploy arrives, and why not.
+/// Tracking of a deploy until it converges or fails.
 pub mod watch;
 
-/// Where each task goes, and why not elsewhere.
+/// A model of Swarm's scheduler, which assigns tasks to nodes.
 pub mod scheduler;
 
-/// How an update proceeds: order, timeline, lowest availability, dead ends.
+/// A simulation of rolling updates, including availability and stuck updates.
 pub mod rollout;
 
-/// What a deploy would do, and what happens when a node goes.
+/// The predicted result of a deploy and of node failures.
 pub mod plan;
 
-/// Who must reach whom on which port.
+/// The ports that must be open between nodes and to clients.
 pub mod ports;

@@ -1,28 +1,29 @@
-//! Files beside a stack: where they come from, their texts, and why one cannot be read.
+//! Access to the files that a stack refers to, with decoding and error handling.
 
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
-/// Where files beside a stack come from: the disk, open editors over the disk, or a map in tests.
+/// A provider of the files that a stack refers to, such as the disk, an editor's buffers or a map
+/// in tests.
 pub trait Files {
-    /// The whole file. Refuses what is not a regular file, and what is too large: see [`is_ours`].
+    /// Reads a whole file. Fails if it is too large or not a regular file; see [`is_ours`].
     fn read(&self, path: &Path) -> io::Result<Vec<u8>>;
 
-    /// Its size in bytes, symbolic links followed, nothing read.
+    /// Returns the file's size in bytes without reading it. Follows symbolic links.
     fn size(&self, path: &Path) -> io::Result<u64>;
 
-    /// Whether a repository keeps it as it stands, for everyone who has the repository.
+    /// Whether the file is committed to a repository in its current form.
     fn is_tracked(&self, _path: &Path) -> bool {
         false
     }
 
-    /// Whether a repository leaves it out, so that a fresh copy lacks it.
+    /// Whether the repository ignores the file, so that a fresh clone lacks it.
     fn is_ignored(&self, _path: &Path) -> bool {
         false
     }
 }
 
-/// A path without `.` and `..`, as far as it says what they mean. Nothing is looked up.
+/// Removes `.` and, if possible, `..` from a path without accessing the file system.
 pub fn clean(path: &Path) -> PathBuf {
     let mut found = PathBuf::with_capacity(path.as_os_str().len());
     for part in path.components() {
@@ -37,11 +38,11 @@ pub fn clean(path: &Path) -> PathBuf {
     found
 }
 
-/// The text of a file's bytes: UTF-8, or UTF-16 with its mark.
+/// Decodes a file as UTF-8, or as UTF-16 if it starts with a byte order mark.
 ///
 /// # Errors
 ///
-/// The offset of the first byte that is no text.
+/// Returns the offset of the first invalid byte.
 pub fn decode(bytes: Vec<u8>) -> Result<String, usize> {
     let wide = |order: fn([u8; 2]) -> u16| {
         let units: Vec<u16> = bytes.chunks_exact(2).map(|it| order([it[0], it[1]])).collect();
@@ -63,7 +64,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, usize> {
     String::from_utf8(bytes).map_err(|error| error.utf8_error().valid_up_to())
 }
 
-/// Why a file cannot be read. Prints what Go says.
+/// The reason that a file cannot be read. It displays as Go's error message.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unreadable {
     #[error("no such file or directory")]
@@ -72,22 +73,23 @@ pub enum Unreadable {
     Forbidden,
     #[error("is a directory")]
     IsDirectory,
-    /// A part of the path before the last is a file.
+    /// A parent in the path is not a directory.
     #[error("not a directory")]
     NotDirectory,
-    /// [`Files`] does not read it, though Docker would.
+    /// The file exceeds the size limit of [`Files`]. Docker would read it.
     #[error("too large to be read")]
     TooLarge,
-    /// A pipe or the like, which [`Files`] does not read, though Docker would.
+    /// The file is a pipe or another special file, which [`Files`] refuses. Docker would read it.
     #[error("not a regular file")]
     NotRegular,
-    /// What else the system says.
+    /// Any other error, with the system's message.
     #[error("{0}")]
     Other(String),
 }
 
 impl Unreadable {
-    /// Whether [`Files`] refused the file and not the system: Docker would go on and read it.
+    /// Whether [`Files`] refused the file rather than the operating system, so that Docker would
+    /// read it.
     pub fn is_ours(&self) -> bool {
         matches!(self, Self::TooLarge | Self::NotRegular)
     }
@@ -107,23 +109,23 @@ impl From<&io::Error> for Unreadable {
     }
 }
 
-/// Whether a file was refused by [`Files`] and not by the system: Docker would go on and read it.
+/// Whether [`Files`] refused a file rather than the operating system, so that Docker would read it.
 pub fn is_ours(error: &io::Error) -> bool {
     Unreadable::from(error).is_ours()
 }
 
-/// An error's text without its number in the system.
+/// Returns an error's message without the `(os error N)` suffix.
 #[doc(hidden)]
 pub fn without_number(error: &dyn std::fmt::Display) -> String {
     error.to_string().split(" (os error").next().unwrap_or_default().to_owned()
 }
 
-/// An error's text as Go prints it.
+/// Returns an error's message as Go prints it.
 pub fn go_error(error: &io::Error) -> String {
     Unreadable::from(error).to_string()
 }
 
-/// No files at all.
+/// A provider for which no file exists.
 #[derive(Debug, Default)]
 pub struct NoFiles;
 

@@ -1,4 +1,4 @@
-//! Texts, places in them, and values that remember their place.
+//! Source files, spans, and values with their source location.
 
 mod files;
 mod json;
@@ -9,10 +9,9 @@ use std::ops::{Deref, Range};
 pub use files::{Files, NoFiles, Unreadable, clean, decode, go_error, is_ours, without_number};
 pub use json::read_json;
 
-/// Names one text in [`Sources`].
+/// Identifies a file in [`Sources`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-// Counted from one, which leaves room for `None` beside it: a tree holds many places that may be
-// absent.
+// One-based, so that an `Option<Span>` is no larger than a `Span`. A YAML tree holds many of them.
 pub struct SourceId(NonZeroU32);
 
 impl SourceId {
@@ -26,13 +25,13 @@ impl SourceId {
 }
 
 impl Default for SourceId {
-    /// The first text.
+    /// Returns the ID of the first source.
     fn default() -> Self {
         Self(NonZeroU32::MIN)
     }
 }
 
-/// A half-open byte range in one text. Texts of 4 GiB and more are read by nobody.
+/// A half-open byte range in one source. Offsets are 32-bit, so sources must be smaller than 4 GiB.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Span {
     pub source: SourceId,
@@ -40,7 +39,7 @@ pub struct Span {
     end: u32,
 }
 
-/// A byte offset as it is stored.
+/// Converts a byte offset to its stored type, saturating on overflow.
 fn offset(at: usize) -> u32 {
     u32::try_from(at).unwrap_or(u32::MAX)
 }
@@ -62,7 +61,7 @@ impl Span {
         self.start()..self.end()
     }
 
-    /// The bytes `from..to`, counted from this span's start and kept inside it.
+    /// Returns the bytes `from..to` relative to the start of this span, clamped to the span.
     pub fn part(self, from: usize, to: usize) -> Self {
         let start = (self.start() + from).min(self.end());
         let end = (self.start() + to).max(start).min(self.end());
@@ -73,28 +72,29 @@ impl Span {
 /// How a value relates to the bytes of its span.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Written {
-    /// The text stands there byte for byte, from this byte offset of the source on.
+    /// The value appears unchanged in the source, starting at this byte offset.
     Verbatim(u32),
-    /// Escapes, folding or a block's indentation stand between the text and the value.
+    /// The value differs from the source because of escapes, folding or block indentation.
     #[default]
     Encoded,
-    /// Variables were put in. `unset` says that one of them had neither value nor default.
+    /// Variables were interpolated. `unset` is true if one of them had neither a value nor a
+    /// default.
     Interpolated { unset: bool },
 }
 
 impl Written {
-    /// The text stands byte for byte from `at` on.
+    /// Returns `Verbatim` for a value that starts at byte offset `at`.
     pub fn verbatim(at: usize) -> Self {
         Self::Verbatim(offset(at))
     }
 }
 
-/// Where a value was written.
+/// The source location of a value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Place {
-    /// The value's characters, quotes included.
+    /// The span of the value, including its quotes.
     pub span: Span,
-    /// The alias or merge key that pulled the value in from elsewhere.
+    /// The span of the alias or merge key through which the value was included.
     pub via: Option<Span>,
     pub written: Written,
 }
@@ -104,8 +104,8 @@ impl Place {
         Self { span, via: None, written: Written::Encoded }
     }
 
-    /// The place of the bytes `from..to` of the value's text: exact where the text stands
-    /// verbatim, else the whole value.
+    /// Returns the span of the bytes `from..to` of the value, or of the whole value if it does not
+    /// appear verbatim in the source.
     pub fn part(self, from: usize, to: usize) -> Span {
         match self.written {
             Written::Verbatim(at) => {
@@ -118,7 +118,7 @@ impl Place {
         }
     }
 
-    /// The place of a piece of the value's text.
+    /// Like [`Self::part`], but returns a `Place` that can be narrowed further.
     pub fn inner(self, range: &Range<usize>) -> Self {
         let span = self.part(range.start, range.end);
         let written = match self.written {
@@ -128,18 +128,18 @@ impl Place {
         Self { span, written, ..self }
     }
 
-    /// Whether variables had a part in the value.
+    /// Whether the value contains interpolated variables.
     pub fn is_interpolated(self) -> bool {
         matches!(self.written, Written::Interpolated { .. })
     }
 
-    /// Whether the value lacks a variable that was not set, so that it says nothing.
+    /// Whether the value uses an unset variable, so that its real content is unknown.
     pub fn is_unset(self) -> bool {
         matches!(self.written, Written::Interpolated { unset: true })
     }
 }
 
-/// A value and the place it was written.
+/// A value with its source location.
 #[derive(Clone, Debug, Default)]
 pub struct Spanned<T> {
     pub value: T,
@@ -168,7 +168,7 @@ impl<T> Deref for Spanned<T> {
     }
 }
 
-/// An entry of a mapping with free keys, such as one service of `services`.
+/// An entry of a mapping with user-defined keys, such as one service in `services`.
 #[derive(Clone, Debug, Default)]
 pub struct Named<T> {
     pub name: Spanned<String>,
@@ -183,25 +183,25 @@ impl<T> Deref for Named<T> {
     }
 }
 
-/// Zero-based position, as editors count.
+/// A zero-based line and column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
     pub line: usize,
     pub column: usize,
 }
 
-/// How an audience counts columns.
+/// The unit in which columns are counted.
 #[derive(Clone, Copy, Debug)]
 pub enum Columns {
-    /// Characters, as people count.
+    /// Unicode characters.
     Chars,
-    /// UTF-16 code units, as LSP counts by default.
+    /// UTF-16 code units, the default in LSP.
     Utf16,
     /// Bytes of UTF-8.
     Utf8,
 }
 
-/// One text and the name it is known by.
+/// The name and content of one file.
 #[derive(Clone, Debug, Default)]
 pub struct Source {
     pub name: String,
@@ -219,8 +219,8 @@ impl Source {
         Self { name: name.into(), text, line_starts, is_ascii }
     }
 
-    /// The position of a byte offset; offsets past the end give the end, offsets inside a
-    /// character give its start.
+    /// Returns the position of a byte offset. An offset past the end or inside a character is
+    /// rounded down.
     pub fn position(&self, offset: usize, columns: Columns) -> Position {
         let mut offset = offset.min(self.text.len());
         while !self.text.is_char_boundary(offset) {
@@ -237,7 +237,7 @@ impl Source {
         Position { line, column }
     }
 
-    /// The bytes of a line counted from zero, its line break left out.
+    /// Returns the byte range of a zero-based line, without its line break.
     pub fn line_range(&self, line: usize) -> Range<usize> {
         let start = |line: usize| self.line_starts.get(line).map(|&start| start as usize);
         let end = start(line + 1).map_or(self.text.len(), |next| next - 1);
@@ -246,7 +246,7 @@ impl Source {
         start..end
     }
 
-    /// The line, counted from zero, that holds a byte offset.
+    /// Returns the zero-based line that contains a byte offset.
     pub fn line_of(&self, offset: usize) -> usize {
         let offset = offset.min(self.text.len());
         self.line_starts.partition_point(|&start| start as usize <= offset) - 1
@@ -262,7 +262,7 @@ impl Source {
     }
 }
 
-/// All texts of one analysis.
+/// All source files of one analysis.
 #[derive(Clone, Debug, Default)]
 pub struct Sources(Vec<Source>);
 
@@ -272,7 +272,7 @@ impl Sources {
         SourceId::new(self.0.len() - 1)
     }
 
-    /// Changes the name that reports show for a text.
+    /// Changes the name that reports show for a source.
     #[doc(hidden)]
     pub fn rename(&mut self, id: SourceId, name: String) {
         if let Some(source) = self.0.get_mut(id.index()) {
@@ -280,7 +280,7 @@ impl Sources {
         }
     }
 
-    /// Gives a text another content.
+    /// Replaces the content of a source and keeps its name.
     pub fn replace(&mut self, id: SourceId, text: impl Into<String>) {
         if let Some(source) = self.0.get_mut(id.index()) {
             *source = Source::new(std::mem::take(&mut source.name), text);
