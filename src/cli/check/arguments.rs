@@ -1,4 +1,4 @@
-//! What a user types after `swarm-plan check`.
+//! The command-line arguments of `swarm-plan check`.
 
 use std::path::PathBuf;
 

@@ -1,12 +1,11 @@
-//! `swarm-plan check --fix`: the texts of fixed stacks, in their files, printed, or as a
-//! difference.
+//! `swarm-plan check --fix` and `--diff`: writes the fixed files, or prints them or their diff.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use crate::cli::args::{Color, Global};
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::done::Done;
+use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::terminal::{self, Terminal};
@@ -20,40 +19,41 @@ use crate::source::{SourceId, Sources};
 use crate::stack::Stack;
 use crate::stack::model::is_true;
 
-/// What standard output is for.
+/// The content of standard output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Stdout {
+pub(super) enum StdoutContent {
     Findings,
     /// The fixed text of standard input; findings go to standard error.
-    Text,
+    FixedFile,
     Diff,
 }
 
-/// The fixes of one run.
+/// Applies fixes, and counts them across all stacks of a run.
 #[derive(Debug)]
-pub(super) struct Fixes {
-    most: Safety,
+pub(super) struct Fixer {
+    /// The riskiest kind of fix to apply.
+    max_safety: Safety,
     diff: bool,
     show_secrets: bool,
     quiet: bool,
     verbose: bool,
     reads_stdin: bool,
-    /// How many were applied.
+    /// The number of fixes applied, or with `--diff` the number shown.
     count: usize,
     /// The files that changed.
     files: BTreeSet<PathBuf>,
-    /// How many more there are for those who dare.
-    offered: usize,
-    /// Secrets that fixes name and that somebody has to create.
+    /// The number of remaining findings that `--unsafe-fixes` would fix.
+    unsafe_count: usize,
+    /// The external secrets that the fixes introduced. The user must create them before deploying.
     secrets: BTreeSet<String>,
 }
 
-impl Fixes {
-    /// None where the user wants none.
-    pub(super) fn wanted(args: &Arguments, global: &Global) -> Option<Self> {
+impl Fixer {
+    /// Returns `None` unless `--fix` or `--diff` was given.
+    pub(super) fn from_args(args: &Arguments, global: &Global) -> Option<Self> {
         let named = args.paths.iter().chain(&args.stack.files);
         (args.fix || args.diff).then(|| Self {
-            most: if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe },
+            max_safety: if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe },
             diff: args.diff,
             show_secrets: args.stack.show_secrets,
             quiet: global.quiet,
@@ -61,67 +61,75 @@ impl Fixes {
             reads_stdin: named.into_iter().any(|it| deploy::is_stdin(it)),
             count: 0,
             files: BTreeSet::new(),
-            offered: 0,
+            unsafe_count: 0,
             secrets: BTreeSet::new(),
         })
     }
 
-    pub(super) fn stdout(&self) -> Stdout {
+    pub(super) fn stdout(&self) -> StdoutContent {
         match (self.diff, self.reads_stdin) {
-            (true, _) => Stdout::Diff,
-            (false, true) => Stdout::Text,
-            (false, false) => Stdout::Findings,
+            (true, _) => StdoutContent::Diff,
+            (false, true) => StdoutContent::FixedFile,
+            (false, false) => StdoutContent::Findings,
         }
     }
 
-    /// Whether there is something to fix that only was shown.
-    pub(super) fn pending(&self) -> bool {
+    /// Whether `--diff` showed fixes that have not been written.
+    pub(super) fn has_pending_fixes(&self) -> bool {
         self.diff && self.count > 0
     }
 
-    /// Fixes a stack.
-    pub(super) fn apply(&mut self, job: Deploy, terminal: &mut Terminal) -> Result<Done, Error> {
-        let paths = job.files.clone();
-        let mut ready = job.read()?;
-        let before = std::mem::take(&mut ready.sources);
-        let files = ready.files.clone();
-        let mut analyze = |sources: &mut Sources| ready.analyze(sources);
-        let fixed = fix::fix(&before, &files, self.most, &mut analyze);
-        // Checked for all files first, so that a stack is never fixed only in part.
+    /// Fixes a stack, and returns the findings that remain. Fails if a file cannot be read or
+    /// written.
+    pub(super) fn apply(
+        &mut self,
+        deploy: Deploy,
+        terminal: &mut Terminal,
+    ) -> Result<CheckedStack, Error> {
+        let paths = deploy.files.clone();
+        let mut inputs = deploy.read()?;
+        let before = std::mem::take(&mut inputs.sources);
+        let files = inputs.files.clone();
+        let mut analyze = |sources: &mut Sources| inputs.analyze(sources);
+        let mut fixed = fix::fix(&before, &files, self.max_safety, &mut analyze);
+        // Validate all paths before writing any, so that a refused path leaves the whole stack
+        // unchanged.
         for (path, file) in paths.iter().zip(&files) {
             if text(&before, *file) != text(&fixed.sources, *file) {
                 write::check_inside(path)
                     .map_err(|source| Error::Fix { path: path.clone(), source })?;
             }
         }
-        let clues = self.clues(&ready, &fixed.analysis.stack);
+        let clues = self.clues(&inputs, &fixed.analysis.stack);
         if fixed.applied.iter().any(|it| it.safety == Safety::Unsafe) {
-            ready.sources = before.clone();
-            let (was, is) = (external(&ready.load()), external(&fixed.analysis.stack));
-            self.secrets.extend(is.difference(&was).cloned());
+            inputs.sources = before.clone();
+            let (old, new) =
+                (external_secrets(&inputs.load()), external_secrets(&fixed.analysis.stack));
+            self.secrets.extend(new.difference(&old).cloned());
         }
         if self.diff {
-            self.show(&ready, &before, &fixed, &clues.hidden(&fixed.sources), terminal)?;
+            self.print_diff(&inputs, &before, &fixed, &clues.hidden(&fixed.sources), terminal)?;
         } else {
             self.write(&paths, &files, &before, &fixed, terminal)?;
         }
         let changed = |it: &&Applied| text(&before, it.source) != text(&fixed.sources, it.source);
         self.count += fixed.applied.iter().filter(changed).count();
-        let dares = |(at, it): &(usize, &Diagnostic)| {
-            let is_unsafe = it.fix.as_ref().is_some_and(|it| it.safety == Safety::Unsafe);
-            is_unsafe && !fixed.refused.contains(at)
+        let has_unsafe_fix = |(index, finding): &(usize, &Diagnostic)| {
+            let is_unsafe = finding.fix.as_ref().is_some_and(|it| it.safety == Safety::Unsafe);
+            is_unsafe && !fixed.refused.contains(index)
         };
-        self.offered += fixed.analysis.diagnostics.iter().enumerate().filter(dares).count();
+        self.unsafe_count +=
+            fixed.analysis.diagnostics.iter().enumerate().filter(has_unsafe_fix).count();
         if self.verbose {
-            for it in &fixed.applied {
-                let name = &fixed.sources.get(it.source).name;
-                terminal::tell(&format!("{name}: {} [{}]", it.title(), it.rule));
+            for applied in &fixed.applied {
+                let name = &fixed.sources.get(applied.source).name;
+                terminal::tell(&format!("{name}: {} [{}]", applied.title(), applied.rule));
             }
         }
-        Ok(Done::of(&ready, fixed.sources, fixed.analysis, clues).0)
+        Ok(CheckedStack::new(&inputs, fixed.sources, &mut fixed.analysis, clues))
     }
 
-    /// Puts the texts where they came from.
+    /// Writes the changed files. A file from standard input is printed, even if it is unchanged.
     fn write(
         &mut self,
         paths: &[PathBuf],
@@ -149,24 +157,24 @@ impl Fixes {
         Ok(())
     }
 
-    /// Shows what would change; secrets are starred out on both sides.
-    fn show(
+    /// Prints the diff of each changed file, with secrets masked on both sides.
+    fn print_diff(
         &mut self,
-        ready: &Inputs,
+        inputs: &Inputs,
         before: &Sources,
         fixed: &Fixed,
         hidden: &Hidden,
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
-        let changed: Vec<_> = (ready.files.iter().copied())
+        let changed: Vec<_> = (inputs.files.iter().copied())
             .filter(|it| text(before, *it) != text(&fixed.sources, *it))
             .collect();
         if changed.is_empty() {
             return Ok(());
         }
         let mut sources = before.clone();
-        let stack = ready.analyze(&mut sources).stack;
-        let hidden_before = self.clues(ready, &stack).hidden(&sources);
+        let stack = inputs.analyze(&mut sources).stack;
+        let hidden_before = self.clues(inputs, &stack).hidden(&sources);
         for file in changed {
             let name = shown(Path::new(&before.get(file).name));
             let old = output::starred(before, file, &hidden_before.spans);
@@ -178,13 +186,13 @@ impl Fixes {
         Ok(())
     }
 
-    /// Where to look for what is not to be shown.
-    fn clues(&self, ready: &Inputs, stack: &Stack) -> Clues {
-        if self.show_secrets { Clues::default() } else { Clues::of(stack, &ready.environment) }
+    /// Returns the data needed to locate secrets, which is empty with `--show-secrets`.
+    fn clues(&self, inputs: &Inputs, stack: &Stack) -> Clues {
+        if self.show_secrets { Clues::default() } else { Clues::of(stack, &inputs.environment) }
     }
 
-    /// Says what was done, and what is left to do.
-    pub(super) fn tell(self) {
+    /// Prints the summary and the secrets that the user must create to standard error.
+    pub(super) fn print_summary(self) {
         if !self.quiet {
             terminal::tell(&self.summary());
         }
@@ -197,12 +205,12 @@ impl Fixes {
         }
     }
 
-    /// How much was fixed, and how much could be.
+    /// Returns a line with the numbers of applied fixes and of available unsafe fixes.
     fn summary(&self) -> String {
         let verb = if self.diff { "would fix" } else { "fixed" };
-        let more = match self.offered {
+        let more = match self.unsafe_count {
             0 => String::new(),
-            offered => format!("; {offered} more with `--fix --unsafe-fixes`"),
+            unsafe_count => format!("; {unsafe_count} more with `--fix --unsafe-fixes`"),
         };
         match self.count {
             0 => format!("{verb} nothing{more}"),
@@ -215,8 +223,8 @@ impl Fixes {
     }
 }
 
-/// The secrets that a stack takes from the swarm.
-fn external(stack: &Stack) -> BTreeSet<String> {
+/// Returns the names of the stack's external secrets.
+fn external_secrets(stack: &Stack) -> BTreeSet<String> {
     let secrets = stack.secrets.iter().filter(|it| is_true(&it.external));
     secrets.map(|it| it.name.value.clone()).collect()
 }

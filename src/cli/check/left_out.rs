@@ -1,4 +1,4 @@
-//! What a search says of files with services that it does not check.
+//! Messages about the files that the search for stacks selected or skipped.
 
 use std::fmt::Write as _;
 
@@ -6,14 +6,14 @@ use crate::cli::terminal;
 use crate::output::{About, escaped};
 use crate::project::{LeftOut, Reason};
 
-/// The most files that are named where no stack was found.
-const NAMED: usize = 5;
+/// The maximum number of skipped files listed in the error "no stack files found".
+const MAX_LISTED_FILES: usize = 5;
 
-/// Says how many files were left out; in full, which and why.
-pub(super) fn tell(left_out: &[LeftOut], full: bool) {
-    if full {
-        for it in left_out {
-            terminal::complain(&line(it));
+/// Prints the number of skipped files, or with `verbose` each file and the reason.
+pub(super) fn report(left_out: &[LeftOut], verbose: bool) {
+    if verbose {
+        for file in left_out {
+            terminal::complain(&describe_skipped(file));
         }
     } else if let count @ 1.. = left_out.len() {
         let files = if count == 1 { "file" } else { "files" };
@@ -21,25 +21,25 @@ pub(super) fn tell(left_out: &[LeftOut], full: bool) {
     }
 }
 
-/// Says of a stack what is checked.
-pub(super) fn checked(it: &About) -> String {
+/// Returns the line that `-v` prints for a stack: its name, its files and its origin.
+pub(super) fn describe_checked(stack: &About) -> String {
     format!(
         "checks {}: {} ({})",
-        escaped(&it.name),
-        escaped(&it.files.join(" + ")),
-        escaped(&it.from)
+        escaped(&stack.name),
+        escaped(&stack.files.join(" + ")),
+        escaped(&stack.from)
     )
 }
 
-/// Why there is nothing to check.
-pub(super) fn nothing(left_out: &[LeftOut]) -> String {
+/// Returns the error message for a search that found no stack.
+pub(super) fn no_stacks_message(left_out: &[LeftOut]) -> String {
     let mut text = "no stack files found".to_owned();
-    for it in left_out.iter().take(NAMED) {
+    for file in left_out.iter().take(MAX_LISTED_FILES) {
         text.push_str("\n  ");
-        text.push_str(&line(it));
+        text.push_str(&describe_skipped(file));
     }
-    if left_out.len() > NAMED {
-        let _ = write!(text, "\n  and {} more", left_out.len() - NAMED);
+    if left_out.len() > MAX_LISTED_FILES {
+        let _ = write!(text, "\n  and {} more", left_out.len() - MAX_LISTED_FILES);
     }
     match left_out {
         [] => text + "; pass a file: swarm-plan check FILE",
@@ -47,20 +47,20 @@ pub(super) fn nothing(left_out: &[LeftOut]) -> String {
     }
 }
 
-fn line(it: &LeftOut) -> String {
-    let reason = match &it.reason {
+fn describe_skipped(file: &LeftOut) -> String {
+    let reason = match &file.reason {
         Reason::MadeBase(base) => {
             format!(
                 "it is deployed together with {}, which is not in the repository",
                 escaped(base)
             )
         }
-        other => sentence(other).to_owned(),
+        other => describe_reason(other).to_owned(),
     };
-    format!("not checked: {}: {reason}", escaped(&it.path))
+    format!("not checked: {}: {reason}", escaped(&file.path))
 }
 
-fn sentence(reason: &Reason) -> &'static str {
+fn describe_reason(reason: &Reason) -> &'static str {
     match reason {
         Reason::Development => {
             "its name, its `build` keys or a `docker compose up` show that it is for development"

@@ -1,15 +1,16 @@
 //! `swarm-plan check [PATH…]`
 
-mod again;
 mod arguments;
-mod choice;
-mod concerned;
+mod batch;
+mod changed_files;
+mod checked_stack;
 mod deleted;
-mod done;
 mod fix;
+mod ineffective_overrides;
 mod left_out;
-mod powerless;
-mod work;
+mod repeated_options;
+mod rule_selection;
+mod stack_selection;
 
 pub(super) use arguments::{Arguments, Section};
 
@@ -19,8 +20,9 @@ use termcolor::WriteColor;
 
 use crate::cli::args::Global;
 use crate::cli::baseline::{self, Baseline};
-use crate::cli::check::done::Done;
-use crate::cli::check::fix::{Fixes, Stdout};
+use crate::cli::check::batch::BatchOptions;
+use crate::cli::check::checked_stack::CheckedStack;
+use crate::cli::check::fix::{Fixer, StdoutContent};
 use crate::cli::error::Error;
 use crate::cli::live;
 use crate::cli::meter::Meter;
@@ -41,65 +43,65 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let mut work = work::work(args, global)?;
+    let mut selection = stack_selection::select(args, global)?;
     let live = live::wanted(&args.live, global)?;
-    work.deploys.iter_mut().for_each(|it| it.live.clone_from(&live));
-    lookups::enable(&mut work.deploys, args.deploy.images, None, global.quiet);
-    let fail_on = args.fail_on.map(Severity::from).or(work.fail_on).unwrap_or(Severity::Error);
+    selection.deploys.iter_mut().for_each(|it| it.live.clone_from(&live));
+    lookups::enable(&mut selection.deploys, args.deploy.images, None, global.quiet);
+    let fail_on = args.fail_on.map(Severity::from).or(selection.fail_on).unwrap_or(Severity::Error);
     let folder = deploy::directory_of(None)?;
     let baseline = args.baseline.as_deref().map(|it| baseline::read(it, &folder)).transpose()?;
 
-    let are_named = !args.changed && !args.paths.is_empty() && !work.has_searched;
-    let workspace = Workspace::disk().with_files(work.texts);
-    neighbors::introduce(&mut work.deploys, are_named, &workspace);
-    let meter = Meter::new(work.deploys.len(), global.quiet);
-    let mut fixes = Fixes::wanted(args, global);
-    let (mut checked, unread) =
-        check_all(work.deploys, &workspace, args, fixes.as_mut(), &meter, terminal);
+    let are_named = !args.changed && !args.paths.is_empty() && !selection.has_searched;
+    let workspace = Workspace::disk().with_files(selection.read_ahead);
+    neighbors::introduce(&mut selection.deploys, are_named, &workspace);
+    let meter = Meter::new(selection.deploys.len(), global.quiet);
+    let mut fixer = Fixer::from_args(args, global);
+    let (mut checked, has_errors) =
+        check_all(selection.deploys, &workspace, args, fixer.as_mut(), &meter, terminal);
     meter.finish();
-    let failed = unread || work.failed;
+    let failed = has_errors || selection.failed;
 
     if let Some(baseline) = baseline {
-        let refused = accept(&baseline, &mut checked, &folder);
+        let refused = apply_baseline(&baseline, &mut checked, &folder);
         if refused > 0 && !global.quiet {
-            powerless::tell_of_baseline(refused);
+            ineffective_overrides::warn_about_baseline(refused);
         }
     }
     if global.quiet {
-        for it in &mut checked {
-            it.unshown.extend(it.diagnostics.extract_if(.., |it| it.severity < fail_on));
+        for stack in &mut checked {
+            stack.unshown.extend(stack.diagnostics.extract_if(.., |it| it.severity < fail_on));
         }
     }
     let fails = checked.iter().flat_map(|it| &it.diagnostics).any(|it| it.severity >= fail_on);
-    let stacks: Vec<_> = checked.iter().map(Done::counted).collect();
+    let stacks: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
     let about: Vec<_> = checked.iter().map(|it| &it.about).collect();
     let shows = |it| global.verbose || args.show.iter().any(|at| [it, Section::All].contains(at));
-    let again = again::again(args, global);
+    let again = repeated_options::collect(args, global);
     let report = CheckView {
         about: &about,
         folder: &folder,
-        below: &below_root(&folder),
+        below: &relative_to_root(&folder),
         width: terminal.room(),
         whole: shows(Section::All),
         least: if shows(Section::All) { Severity::Hint } else { fail_on.min(Severity::Warning) },
         show: Show { info: shows(Section::Info), stacks: shows(Section::Stacks) },
-        // Those who fix are told what is left to fix.
-        again: (!global.quiet && fixes.is_none()).then_some(&again),
+        // With `--fix`, the summary of the fixes replaces the suggested commands.
+        again: (!global.quiet && fixer.is_none()).then_some(&again),
         ..CheckView::of(&stacks)
     };
     let silent = stacks.is_empty() || (global.quiet && !fails);
     if !silent || (!failed && CheckFormat::from(args.format).is_document()) {
-        write(report, &checked, args, fixes.as_ref(), global, terminal)?;
+        write(report, &checked, args, fixer.as_ref(), global, terminal)?;
     }
-    let fails = fails || fixes.as_ref().is_some_and(Fixes::pending);
-    if let Some(fixes) = fixes {
+    let fails = fails || fixer.as_ref().is_some_and(Fixer::has_pending_fixes);
+    if let Some(fixer) = fixer {
         terminal.finish()?;
-        fixes.tell();
+        fixer.print_summary();
     }
     if global.verbose {
         statistics::write(report, meter.elapsed(), &mut terminal::errors(global.color))?;
     }
-    // The process ends now, and gives all of it back at once.
+    // The process is about to exit, which frees the memory faster than dropping the results.
     std::mem::forget(checked);
     match (failed, fails) {
         (true, _) => terminal.finish().and(Err(Error::Told)),
@@ -108,49 +110,55 @@ pub(super) fn run(
     }
 }
 
-/// Checks, or fixes, every stack; says whether one could not be read, which is told.
+/// Checks or fixes every stack, and prints the errors of those that cannot be read or written.
+/// Returns the results and whether there was such an error.
 fn check_all(
     deploys: Vec<Deploy>,
     workspace: &Workspace,
     args: &Arguments,
-    fixes: Option<&mut Fixes>,
+    fixer: Option<&mut Fixer>,
     meter: &Meter,
     terminal: &mut Terminal,
-) -> (Vec<Done>, bool) {
+) -> (Vec<CheckedStack>, bool) {
     let (mut checked, mut errors) = (Vec::new(), Vec::new());
-    if let Some(fixes) = fixes {
+    if let Some(fixer) = fixer {
         for deploy in deploys {
-            match fixes.apply(deploy, terminal) {
-                Ok(it) => checked.push(it),
+            match fixer.apply(deploy, terminal) {
+                Ok(stack) => checked.push(stack),
                 Err(error) => errors.push(error),
             }
         }
     } else {
-        let alone = deploys.len() == 1;
-        let done = parallel::in_parallel(parallel::groups(deploys), |deploys| {
+        let options = BatchOptions {
+            is_only_stack: deploys.len() == 1,
+            show_secrets: args.stack.show_secrets,
+        };
+        let results = parallel::in_parallel(parallel::groups(deploys), |deploys| {
             let count = deploys.len();
-            let done = done::check(deploys, workspace, alone, args.stack.show_secrets);
+            let result = batch::check(deploys, workspace, options);
             meter.step(count);
-            done
+            result
         });
-        for (done, unread) in done {
-            checked.extend(done);
-            errors.extend(unread);
+        for (stacks, read_errors) in results {
+            checked.extend(stacks);
+            errors.extend(read_errors);
         }
     }
-    for it in &errors {
-        terminal::complain(&it.to_string());
+    for error in &errors {
+        terminal::complain(&error.to_string());
     }
     (checked, !errors.is_empty())
 }
 
-/// Writes the report where fixes leave room for it. What it may not show is looked for only if it shows
-/// texts of the stacks.
+/// Writes the report to standard output, or to standard error if a fixed file goes to standard
+/// output. `--diff` has no report.
+///
+/// Locating secrets is expensive, so it is skipped if the report is only a summary.
 fn write(
     report: CheckView,
-    checked: &[Done],
+    checked: &[CheckedStack],
     args: &Arguments,
-    fixes: Option<&Fixes>,
+    fixer: Option<&Fixer>,
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
@@ -163,49 +171,51 @@ fn write(
         if format.sums_up(report) {
             return format.write_with(report, Some(extras), out);
         }
-        let stacks = with_texts(checked);
+        let stacks = redacted_views(checked);
         format.write_with(CheckView { stacks: &stacks, ..report }, Some(extras), out)
     };
-    match fixes.map_or(Stdout::Findings, Fixes::stdout) {
-        Stdout::Findings if format == CheckFormat::Human => {
+    match fixer.map_or(StdoutContent::Findings, Fixer::stdout) {
+        StdoutContent::Findings if format == CheckFormat::Human => {
             write(terminal.text())?;
         }
-        Stdout::Findings => write(terminal.out())?,
-        Stdout::Text => {
+        StdoutContent::Findings => write(terminal.out())?,
+        StdoutContent::FixedFile => {
             terminal.finish()?;
             write(&mut *terminal::errors(global.color))?;
         }
-        Stdout::Diff => {}
+        StdoutContent::Diff => {}
     }
     Ok(())
 }
 
-fn with_texts(checked: &[Done]) -> Vec<Checked<'_>> {
-    parallel::in_parallel(checked.iter().collect(), Done::shown)
+fn redacted_views(checked: &[CheckedStack]) -> Vec<Checked<'_>> {
+    parallel::in_parallel(checked.iter().collect(), CheckedStack::redacted_view)
 }
 
-/// A folder as seen from the top of its repository, with a `/` at its end; empty at the top.
-fn below_root(folder: &Path) -> String {
+/// Returns the directory relative to its repository's root, with a trailing `/`. Returns an empty
+/// string for the root itself.
+fn relative_to_root(folder: &Path) -> String {
     let root = root_of(folder, &Disk);
     let below = folder.strip_prefix(&root).map(|it| it.to_string_lossy().replace('\\', "/"));
     below.ok().filter(|it| !it.is_empty()).map(|it| it + "/").unwrap_or_default()
 }
 
-/// Takes the findings away that a baseline accepts. Returns how many it has in vain: Docker refuses them.
-fn accept(baseline: &Baseline, checked: &mut [Done], folder: &Path) -> usize {
-    let stacks = with_texts(checked);
+/// Moves the findings that are in the baseline to `unshown`, except errors that make Docker refuse
+/// the deploy. Returns the number of those exceptions.
+fn apply_baseline(baseline: &Baseline, checked: &mut [CheckedStack], folder: &Path) -> usize {
+    let stacks = redacted_views(checked);
     let accepted = baseline.accepted(CheckView { folder, ..CheckView::of(&stacks) });
     let mut refused = 0;
-    for (done, accepted) in checked.iter_mut().zip(accepted) {
+    for (stack, accepted) in checked.iter_mut().zip(accepted) {
         let mut accepted = accepted.into_iter();
-        let is_known = |it: &mut Diagnostic| {
+        let is_known = |finding: &mut Diagnostic| {
             let is_known = accepted.next().unwrap_or_default();
-            let is_refused = is_known && rules::is_refusal(it.rule, it.severity);
+            let is_refused = is_known && rules::is_refusal(finding.rule, finding.severity);
             refused += usize::from(is_refused);
             is_known && !is_refused
         };
-        done.unshown = done.diagnostics.extract_if(.., is_known).collect();
-        done.accepted = done.unshown.len();
+        stack.unshown = stack.diagnostics.extract_if(.., is_known).collect();
+        stack.accepted = stack.unshown.len();
     }
     refused
 }

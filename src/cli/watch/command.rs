@@ -141,15 +141,22 @@ mod tests {
 
     #[test]
     fn reads_the_stack_and_its_files() {
-        let it = read("docker stack deploy -c a.yml --compose-file=b.yml --prune shop");
-        let it = it.expect("a deploy");
-        assert_eq!((it.name.as_deref(), it.files.len(), it.waits), (Some("shop"), 2, false));
-        let it = read("sudo /usr/bin/docker --context prod stack up --detach=false shop -c a,b");
-        let it = it.expect("a deploy");
-        assert_eq!((it.name.as_deref(), it.files.len(), it.waits), (Some("shop"), 2, true));
-        assert_eq!(it.context.as_deref(), Some("prod"));
-        let it = read("docker -H ssh://m stack deploy --resolve-image never -c - shop");
-        assert_eq!(it.expect("a deploy").host.as_deref(), Some("ssh://m"));
+        let command = read("docker stack deploy -c a.yml --compose-file=b.yml --prune shop");
+        let command = command.expect("a deploy");
+        assert_eq!(
+            (command.name.as_deref(), command.files.len(), command.waits),
+            (Some("shop"), 2, false)
+        );
+        let command =
+            read("sudo /usr/bin/docker --context prod stack up --detach=false shop -c a,b");
+        let command = command.expect("a deploy");
+        assert_eq!(
+            (command.name.as_deref(), command.files.len(), command.waits),
+            (Some("shop"), 2, true)
+        );
+        assert_eq!(command.context.as_deref(), Some("prod"));
+        let command = read("docker -H ssh://m stack deploy --resolve-image never -c - shop");
+        assert_eq!(command.expect("a deploy").host.as_deref(), Some("ssh://m"));
     }
 
     #[test]
@@ -169,8 +176,8 @@ mod tests {
 
     #[test]
     fn ignores_other_commands() {
-        for it in ["make deploy", "docker service update web", "docker", "./deploy.sh stack"] {
-            assert_eq!(read(it), None, "{it}");
+        for line in ["make deploy", "docker service update web", "docker", "./deploy.sh stack"] {
+            assert_eq!(read(line), None, "{line}");
         }
     }
 }

@@ -1,5 +1,4 @@
-//! The stack files of a deploy that is followed: how long it is to take, and whether in the end that runs
-//! which they say.
+//! Uses the stack files of a watched deploy to estimate its duration and to verify its result.
 
 use std::collections::BTreeMap;
 
@@ -13,22 +12,24 @@ use crate::cluster::Cluster;
 use crate::deploy::Deploy;
 use crate::plan::{self, Assumptions, Policy, WhatIf};
 
-/// A stack as its files say it, and the swarm as it is.
-pub(super) struct Files {
+/// The services that the stack files declare, and the current state of the swarm.
+pub(super) struct DeclaredState {
     declared: Declared,
     cluster: Cluster,
 }
 
-impl Files {
-    /// Reads both. None where the files cannot be used.
+impl DeclaredState {
+    /// Reads the stack files and queries the swarm. Returns `None` if the files or the swarm's
+    /// inventory are invalid.
     pub(super) fn read(
-        job: &Deploy,
+        deploy: &Deploy,
         engine: &Engine,
         global: &Global,
     ) -> Result<Option<Self>, Error> {
         let live = live::asked_for(true, engine, global)?;
-        // What only the deploy was given is no reason to differ.
-        let inputs = Deploy { live, ..job.without_nodes().with_unknown_variables() }.read()?;
+        // The deploy may have had variables that are not set here. Treat their values as unknown,
+        // so that they do not count as differences.
+        let inputs = Deploy { live, ..deploy.without_nodes().with_unknown_variables() }.read()?;
         let cluster = inputs.cluster.clone().filter(|_| refusal::check_inventory(&inputs));
         let Some(cluster) = cluster else { return Ok(None) };
         let running = cluster.running.clone().unwrap_or_default();
@@ -36,8 +37,8 @@ impl Files {
         Ok(declared.map(|declared| Self { declared, cluster }))
     }
 
-    /// For how long the update of each service is to take, in milliseconds.
-    pub(super) fn expected(&self) -> BTreeMap<String, u64> {
+    /// Returns the estimated duration of each service's update, in milliseconds.
+    pub(super) fn expected_durations(&self) -> BTreeMap<String, u64> {
         let (policy, what_if) = (Policy::default(), WhatIf::default());
         let plan = plan::plan(&plan::Request {
             stack: &self.declared.name,
@@ -47,20 +48,21 @@ impl Files {
             what_if: &what_if,
             assumptions: Assumptions::default(),
         });
-        let updates = plan.updates.iter().filter_map(|it| {
-            let service = plan.services.get(it.service)?;
-            Some((service.name.to_owned(), it.course.done_at?))
+        let updates = plan.updates.iter().filter_map(|update| {
+            let service = plan.services.get(update.service)?;
+            Some((service.name.to_owned(), update.course.done_at?))
         });
         updates.collect()
     }
 
-    /// The services that are not what the files say.
+    /// Returns the differences between the running services and the stack files.
     pub(super) fn differences(&self) -> Differences {
         let running = self.cluster.running.as_ref();
         running.map(|it| self.declared.differences(it)).unwrap_or_default()
     }
 
-    /// Whether the manager shows the networks, without which those of a service are not compared.
+    /// Whether the manager allows listing networks. If not, the networks of services are not
+    /// compared.
     pub(super) fn sees_networks(&self) -> bool {
         self.cluster.running.as_ref().is_some_and(|it| !it.unseen.networks)
     }

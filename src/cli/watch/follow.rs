@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::cli::error::Error;
 use crate::cli::terminal::Terminal;
-use crate::cli::watch::show::Show;
+use crate::cli::watch::show::ProgressPrinter;
 use crate::engine::{List, Session, Target};
 use crate::output::WatchEnd;
 use crate::watch::{Answers, Context, Details, Progress, Service, State, Task, Watch};
@@ -22,7 +22,7 @@ const NODE_INTERVAL: Duration = Duration::from_secs(2);
 /// How long the other services are followed after one has failed. They can fail for the same reason.
 const GRACE: Duration = Duration::from_secs(2);
 
-/// How long a manager may fail to respond before the user is told.
+/// How long a manager may fail to respond before a notice is printed.
 const SILENCE_NOTICE: Duration = Duration::from_secs(3);
 
 /// How long a manager may fail to respond, for example during a leader election.
@@ -38,7 +38,7 @@ pub(super) fn follow(
     services: &[Service],
     manager: &mut Manager,
     timeout: Option<Duration>,
-    show: &mut Show,
+    printer: &mut ProgressPrinter,
     terminal: &mut Terminal,
 ) -> Result<(WatchEnd, Duration), Error> {
     let ids: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
@@ -55,7 +55,7 @@ pub(super) fn follow(
             Ok(answers) => {
                 (answered_at, has_warned) = (Instant::now(), false);
                 let reports = watch.observe(now.as_millis() as u64, &answers, &manager.context);
-                show.progress(now, &reports, &manager.node_names, terminal)?;
+                printer.progress(now, &reports, &manager.node_names, terminal)?;
                 latest = reports.iter().map(|(progress, _)| progress.clone()).collect();
                 if latest.iter().all(|it| it.state == State::Converged) {
                     return Ok((WatchEnd::Converged, now));
@@ -67,7 +67,7 @@ pub(super) fn follow(
                     return Ok((WatchEnd::Failed(latest), now));
                 }
                 if timeout.is_none() && is_hopeless(&reports) {
-                    show.notice("the deploy makes no progress; to wait longer, set `--timeout`");
+                    printer.notice("the deploy makes no progress; to wait longer, set `--timeout`");
                     return Ok((WatchEnd::TimedOut(latest), now));
                 }
             }
@@ -75,13 +75,13 @@ pub(super) fn follow(
             Err(error) if is_late && latest.is_empty() => return Err(error),
             Err(_) if is_late => {
                 let seconds = answered_at.elapsed().as_secs().max(1);
-                show.notice(&format!(
+                printer.notice(&format!(
                     "the manager does not answer; the last known state is {seconds}s old"
                 ));
             }
             Err(error) if !has_warned && answered_at.elapsed() >= SILENCE_NOTICE => {
                 has_warned = true;
-                show.notice(&format!("the manager does not answer, still trying: {error}"));
+                printer.notice(&format!("the manager does not answer, still trying: {error}"));
             }
             Err(_) => {}
         }
@@ -98,7 +98,7 @@ fn is_hopeless(reports: &[(Progress, Details)]) -> bool {
     unfinished.all(|(_, details)| details.stall.as_ref().is_some_and(|it| it.is_hopeless))
 }
 
-/// A connection to a manager, and its latest facts about nodes and services.
+/// A connection to a manager, with the nodes and services from its latest responses.
 pub(super) struct Manager<'a> {
     session: Session<'a>,
     context: Context,

@@ -20,9 +20,9 @@ use crate::cli::project::Projects;
 use crate::cli::swarm_args::Engine;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::watch::command::DeployCommand;
-use crate::cli::watch::files::Files;
+use crate::cli::watch::files::DeclaredState;
 use crate::cli::watch::follow::{Manager, follow};
-use crate::cli::watch::show::Show;
+use crate::cli::watch::show::ProgressPrinter;
 use crate::output::WatchEnd;
 use crate::value::duration;
 use crate::watch::Service;
@@ -73,13 +73,17 @@ pub(super) fn run(
     let engine = deploy.engine(&args.engine);
     let name = args.stack.clone().or_else(|| deploy.name.clone());
     let is_named = name.is_some();
-    let deployed = job(args, &deploy, name.as_deref(), global)?;
+    let deployed = find_stack(args, &deploy, name.as_deref(), global)?;
     let target = engine.target()?;
     let mut manager = Manager::connect(&target)?;
     let before: FxHashMap<String, u64> =
         manager.services()?.into_iter().map(|it| (it.id, it.version)).collect();
-    let files = if let Some(job) = &deployed { Files::read(job, &engine, global)? } else { None };
-    let expected = files.as_ref().map(Files::expected).unwrap_or_default();
+    let files = if let Some(stack) = &deployed {
+        DeclaredState::read(stack, &engine, global)?
+    } else {
+        None
+    };
+    let expected = files.as_ref().map(DeclaredState::expected_durations).unwrap_or_default();
     let is_json = args.format == ListFormat::Json;
     if !command::run(&args.command, is_json)? {
         terminal::complain(&format!("{} failed", args.command.join(" ")));
@@ -101,26 +105,28 @@ pub(super) fn run(
     let stacks: BTreeSet<&str> = services.iter().filter_map(|it| it.stack.as_deref()).collect();
     let name =
         name.clone().unwrap_or_else(|| stacks.iter().copied().collect::<Vec<_>>().join(", "));
-    let mut show = Show::new(&name, expected, args.format, global);
-    let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut show, terminal)?;
+    let mut printer = ProgressPrinter::new(&name, expected, args.format, global);
+    let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut printer, terminal)?;
     if end == WatchEnd::Converged {
         let mut deploys: Vec<_> =
             deployed.filter(|_| is_named && files.is_some()).into_iter().collect();
         // A script does not name its stacks, so they are known only now.
         for stack in stacks.iter().filter(|_| !is_named && args.files.is_empty()) {
-            deploys
-                .push(job(args, &deploy, Some(stack), global).ok().flatten().unwrap_or_default());
+            deploys.push(
+                find_stack(args, &deploy, Some(stack), global).ok().flatten().unwrap_or_default(),
+            );
         }
         if !is_named && deploys.is_empty() {
-            deploys.extend(job(args, &deploy, stacks.first().copied(), global)?);
+            deploys.extend(find_stack(args, &deploy, stacks.first().copied(), global)?);
         }
         end = compare(&deploys, &engine, global)?;
     }
-    show.end(elapsed, &end, terminal)?;
+    printer.end(elapsed, &end, terminal)?;
     Ok(if end.is_good() { Outcome::Clean } else { Outcome::Findings })
 }
 
-/// Compares the running services with the files of all deploys, unless those of one are unknown.
+/// Compares the running services with the files of all deploys. Returns `Converged` without
+/// comparing if the files of any deploy are unknown or invalid.
 fn compare(
     deploys: &[crate::deploy::Deploy],
     engine: &Engine,
@@ -132,7 +138,7 @@ fn compare(
     let quiet = Global { quiet: true, ..global.clone() };
     let (mut differences, mut with_networks) = (BTreeMap::new(), true);
     for deploy in deploys {
-        let Some(files) = Files::read(deploy, engine, &quiet)? else {
+        let Some(files) = DeclaredState::read(deploy, engine, &quiet)? else {
             return Ok(WatchEnd::Converged);
         };
         differences.extend(files.differences());
@@ -146,8 +152,9 @@ fn compare(
     })
 }
 
-/// The stack files to compare with. None if they are unknown; the output then says so.
-fn job(
+/// Finds the stack files to compare with. Returns `None` if they are unknown or came from standard
+/// input.
+fn find_stack(
     args: &Arguments,
     deploy: &DeployCommand,
     name: Option<&str>,
@@ -166,7 +173,7 @@ fn job(
         return Ok(None);
     }
     match choose::one(&[], &stack, &mut Projects::new(global)?) {
-        Ok(job) => Ok(Some(job)),
+        Ok(stack) => Ok(Some(stack)),
         Err(Error::Usage(_)) if files.is_empty() => Ok(None),
         Err(error) => Err(error),
     }

@@ -12,7 +12,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::output::{WatchEnd, WatchView, escaped};
 use crate::watch::{Details, Progress};
 
-pub(super) struct Show {
+pub(super) struct ProgressPrinter {
     view: WatchView,
     format: ListFormat,
     is_quiet: bool,
@@ -24,14 +24,14 @@ pub(super) struct Show {
     details: BTreeMap<String, Details>,
 }
 
-impl Show {
+impl ProgressPrinter {
     pub(super) fn new(
         name: &str,
         expected: BTreeMap<String, u64>,
         format: ListFormat,
         global: &Global,
     ) -> Self {
-        let is_watched = format == ListFormat::Human
+        let is_interactive = format == ListFormat::Human
             && !global.quiet
             && stdout().is_terminal()
             && stderr().is_terminal();
@@ -39,7 +39,7 @@ impl Show {
             view: WatchView { name: name.to_owned(), expected, nodes: BTreeMap::new() },
             format,
             is_quiet: global.quiet,
-            bars: is_watched.then(|| (MultiProgress::new(), BTreeMap::new())),
+            bars: is_interactive.then(|| (MultiProgress::new(), BTreeMap::new())),
             last: BTreeMap::new(),
             details: BTreeMap::new(),
         }
@@ -67,15 +67,15 @@ impl Show {
                 bar.set_message(escaped(&line).into_owned());
                 continue;
             }
-            let words = self.view.describe(progress, Some(details));
+            let description = self.view.describe(progress, Some(details));
             // JSON also reports changes that the text does not show.
             let is_unchanged = self.last.get(service).is_some_and(|(last, printed)| {
-                *printed == words && (self.format == ListFormat::Human || last == progress)
+                *printed == description && (self.format == ListFormat::Human || last == progress)
             });
             if is_unchanged {
                 continue;
             }
-            self.last.insert(service.clone(), (progress.clone(), words));
+            self.last.insert(service.clone(), (progress.clone(), description));
             match self.format {
                 ListFormat::Json => {
                     self.view.detailed_event(millis, progress, Some(details), terminal.out())?;

@@ -1,5 +1,5 @@
-//! Which stacks a changed file belongs to: a stack file, and also an env file, a config's file, the
-//! script that deploys, the settings or the inventory.
+//! Decides which stacks `--changed` checks. A stack depends on its stack files, env files, the
+//! files of its configs and secrets, the script that deploys it, the settings and the inventory.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -10,19 +10,19 @@ use crate::deploy::Deploy;
 use crate::disk::clean;
 use crate::project::{Deployment, Origin};
 
-/// Whether a stack reads one of the files, whose paths are absolute.
-pub(super) fn is_concerned(
+/// Returns whether the stack depends on one of the `changed` files, which are absolute paths.
+pub(super) fn affects_stack(
     root: &Path,
     stack: &Deployment,
     changed: &BTreeSet<PathBuf>,
     projects: &mut Projects,
 ) -> Result<bool, Error> {
-    let has = |path: &String| changed.contains(&clean(&root.join(path)));
-    let by = match &stack.from {
+    let is_changed = |path: &String| changed.contains(&clean(&root.join(path)));
+    let origin = match &stack.from {
         Origin::Deployed { path, .. } | Origin::Settings { path, .. } => Some(path),
         Origin::Look => None,
     };
-    if stack.files.iter().chain(&stack.env_files).chain(by).any(has) {
+    if stack.files.iter().chain(&stack.env_files).chain(origin).any(is_changed) {
         return Ok(true);
     }
     let deploy = projects.deploy(root, stack)?;
@@ -31,12 +31,13 @@ pub(super) fn is_concerned(
     if settings.into_iter().chain(nodes).any(|it| changed.contains(&it)) {
         return Ok(true);
     }
-    // What cannot be read is told when it is checked, and it is if it changed.
-    Ok(reads(&deploy).is_ok_and(|it| !it.is_disjoint(changed)))
+    // A read error is ignored here. If the unreadable file itself changed, the stack was selected
+    // above, and checking it reports the error.
+    Ok(referenced_files(&deploy).is_ok_and(|it| !it.is_disjoint(changed)))
 }
 
-/// The files beside a stack that it names: absolute.
-fn reads(deploy: &Deploy) -> Result<BTreeSet<PathBuf>, Error> {
+/// Returns the absolute paths of the config, secret and env files that the stack refers to.
+fn referenced_files(deploy: &Deploy) -> Result<BTreeSet<PathBuf>, Error> {
     let mut inputs = deploy.without_nodes().read()?;
     let stack = inputs.load();
     let mut files = inputs.object_files(&stack);

@@ -1,4 +1,4 @@
-//! The words of a check that the commands offered after it repeat.
+//! Collects the arguments of `check` that the commands suggested in its report must repeat.
 
 use std::path::Path;
 
@@ -8,8 +8,8 @@ use crate::cli::args::Global;
 use crate::cli::check::Arguments;
 use crate::output::Again;
 
-/// The options that say what is checked, and by which rules.
-pub(super) fn again(args: &Arguments, global: &Global) -> Again {
+/// Returns the paths and options that select the stacks, the swarm and the rules.
+pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
     let mut options = Vec::new();
     let mut add = |name: &str, value: &str| options.extend([name.to_owned(), value.to_owned()]);
     let path = |it: &Path| it.display().to_string();
@@ -20,8 +20,8 @@ pub(super) fn again(args: &Arguments, global: &Global) -> Again {
     args.live.engine.context.iter().for_each(|it| add("--context", it));
     args.baseline.iter().for_each(|it| add("--baseline", &path(it)));
     let preset = args.preset.and_then(|it| it.to_possible_value());
-    if let Some(it) = &preset {
-        add("--preset", it.get_name());
+    if let Some(preset) = &preset {
+        add("--preset", preset.get_name());
     }
     for (name, rules) in [("--select", &args.select), ("--ignore", &args.ignore)] {
         if !rules.is_empty() {
@@ -30,6 +30,6 @@ pub(super) fn again(args: &Arguments, global: &Global) -> Again {
     }
     let flags =
         [("--live", args.live.live), ("--changed", args.changed), ("--strict", global.strict)];
-    options.extend(flags.iter().filter(|it| it.1).map(|it| it.0.to_owned()));
+    options.extend(flags.iter().filter(|(_, is_set)| *is_set).map(|(name, _)| (*name).to_owned()));
     Again { options, paths: args.paths.iter().map(|it| path(it)).collect() }
 }

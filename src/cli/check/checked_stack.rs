@@ -1,0 +1,85 @@
+//! The result of checking one stack, reduced to the data that the report needs.
+
+use std::sync::OnceLock;
+
+use crate::analysis::Analysis;
+use crate::deploy::{Inputs, make_names_relative};
+use crate::diagnostic::Diagnostic;
+use crate::hidden::{Clues, Hidden};
+use crate::not_checked::NotChecked;
+use crate::output::{About, Checked};
+use crate::source::Sources;
+use crate::suppression::Silenced;
+use crate::tools::Tool;
+
+/// The findings of a stack, and the files that they refer to.
+pub(super) struct CheckedStack {
+    /// The stack's name, files and origin.
+    pub(super) about: About,
+    /// The program that deploys the stack.
+    pub(super) tool: Tool,
+    pub(super) not_checked: NotChecked,
+    sources: Sources,
+    pub(super) diagnostics: Vec<Diagnostic>,
+    /// The findings that comments in the files suppress.
+    silenced: Vec<Silenced>,
+    /// The findings that the baseline or `--quiet` removed from the report.
+    pub(super) unshown: Vec<Diagnostic>,
+    /// The number of findings in `unshown` that the baseline accepts.
+    pub(super) accepted: usize,
+    /// The data needed to locate the secrets in `sources`.
+    clues: Clues,
+    /// The secrets to mask, located on first use.
+    hidden: OnceLock<Hidden>,
+}
+
+impl CheckedStack {
+    /// Moves the findings out of `analysis`. The caller keeps its stack and service specs, which the
+    /// report does not need.
+    pub(super) fn new(
+        inputs: &Inputs,
+        mut sources: Sources,
+        analysis: &mut Analysis,
+        clues: Clues,
+    ) -> Self {
+        let knows_nodes = inputs.cluster.as_ref().is_some_and(|it| !it.nodes.is_empty());
+        let not_checked = inputs.not_checked(&analysis.stack, &sources, knows_nodes);
+        make_names_relative(&mut sources);
+        let mut diagnostics = std::mem::take(&mut analysis.diagnostics);
+        // An exported stack has no file in which the user could look up a line.
+        for finding in diagnostics.iter_mut().filter(|_| inputs.deploy.exported.is_some()) {
+            if let Some(service) = finding.service.clone() {
+                finding.note(format!("This is the running service `{}_{service}`.", inputs.name));
+            }
+        }
+        Self {
+            about: inputs.deploy.about(),
+            tool: inputs.deploy.method.tool(),
+            not_checked,
+            sources,
+            diagnostics,
+            silenced: std::mem::take(&mut analysis.silenced),
+            unshown: Vec::new(),
+            accepted: 0,
+            clues,
+            hidden: OnceLock::new(),
+        }
+    }
+
+    /// Returns a view for reports that quote the files. The first call locates the secrets to mask.
+    pub(super) fn redacted_view(&self) -> Checked<'_> {
+        let hidden = self.hidden.get_or_init(|| self.clues.hidden(&self.sources));
+        Checked { hidden, ..self.summary_view() }
+    }
+
+    /// Returns a view for counting findings. It masks no secrets, so it must not be used to quote
+    /// the files.
+    pub(super) fn summary_view(&self) -> Checked<'_> {
+        Checked {
+            silenced: &self.silenced,
+            unshown: &self.unshown,
+            accepted: self.accepted,
+            ..Checked::new(&self.sources, &self.diagnostics)
+        }
+    }
+}

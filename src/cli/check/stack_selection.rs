@@ -1,0 +1,231 @@
+//! Selects the stacks that `swarm-plan check` checks: all in a repository or a directory, or those
+//! given by name or by file.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use rustc_hash::FxHashSet;
+
+use crate::cli::args::Global;
+use crate::cli::check::arguments::Arguments;
+use crate::cli::check::deleted::staged_deletions;
+use crate::cli::check::fix::Fixer;
+use crate::cli::check::rule_selection::RuleSelection;
+use crate::cli::check::{changed_files, ineffective_overrides, left_out};
+use crate::cli::choose::{self, below};
+use crate::cli::error::Error;
+use crate::cli::error::shown;
+use crate::cli::project::{Projects, Reach};
+use crate::cli::{running_stacks, terminal};
+use crate::deploy::{self, Deploy};
+use crate::diagnostic::Severity;
+use crate::disk::{self, ReadAhead};
+use crate::project::{Deployment, LeftOut};
+
+/// Identifies a stack by its repository's root, its files, its env files and its name.
+type StackKey = (PathBuf, Vec<String>, Vec<String>, Option<String>);
+
+/// The stacks to check, and facts collected while searching for them.
+#[derive(Default)]
+pub(super) struct StackSelection {
+    pub deploys: Vec<Deploy>,
+    /// The files that were already read. The contents become stale if a fix changes a file.
+    pub read_ahead: Arc<ReadAhead>,
+    /// The `fail-on` value of the settings. If the stacks have different settings, the lowest
+    /// severity.
+    pub fail_on: Option<Severity>,
+    /// Whether the search met an unreadable path. The error has already been printed.
+    pub failed: bool,
+    /// Whether a directory was searched, as opposed to only loading named files.
+    pub has_searched: bool,
+    /// The files that the search skipped, with paths relative to the current directory.
+    left_out: Vec<LeftOut>,
+    /// The stacks that were already added, to avoid checking one twice.
+    added: FxHashSet<StackKey>,
+}
+
+/// Finds the stacks that the arguments select, and applies the options to each of them.
+///
+/// Fails if there is no stack (except with `--changed`), or if the settings or a rule id are invalid.
+pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection, Error> {
+    let mut projects = Projects::new(global)?;
+    let mut selection = StackSelection::default();
+    let options = choose::with_stack_name(&args.paths, &args.stack)?;
+    if !args.stack.files.is_empty() {
+        selection.deploys.push(choose::of_files(&options, &mut projects)?);
+    } else if args.changed {
+        selection.add_affected(&args.paths, &mut projects)?;
+    } else if args.paths.is_empty() {
+        let here = projects.here.clone();
+        selection.add_directory(&here, &mut projects)?;
+        selection.keep_named(args);
+    }
+    let paths = if args.changed || !args.stack.files.is_empty() { &[][..] } else { &args.paths };
+    let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
+    let reach = if is_one_folder { Reach::Near } else { Reach::Several };
+    selection.read_ahead = projects.read_ahead(paths);
+    selection.deploys.reserve(paths.len());
+    selection.added.reserve(paths.len());
+    for path in paths {
+        if selection.read_ahead.is_folder(path) {
+            selection
+                .add_directory(&deploy::directory_of(Some(&path.join("-")))?, &mut projects)?;
+        } else if !selection.add_named(path, &mut projects)? {
+            selection.add_file(path, reach, &mut projects)?;
+        }
+    }
+    for path in &projects.unreadable {
+        terminal::complain(&format!("cannot read {path}"));
+        selection.failed = true;
+    }
+    if selection.deploys.is_empty() && selection.failed {
+        return Err(Error::Told);
+    }
+    let only_reads =
+        !args.changed && args.paths.is_empty() && Fixer::from_args(args, global).is_none();
+    if selection.deploys.is_empty() && args.live.live && only_reads {
+        let name = args.stack.name.as_deref();
+        selection.deploys =
+            running_stacks::deploys(name, &args.live.engine, &mut projects, global)?;
+    }
+    if selection.deploys.is_empty() && !args.changed {
+        return Err(Error::usage(left_out::no_stacks_message(&selection.left_out)));
+    }
+    if !global.quiet {
+        left_out::report(&selection.left_out, global.verbose);
+    }
+    let (mut settings_files, mut inventories) = (BTreeSet::new(), BTreeSet::new());
+    let policies: Vec<_> = selection.deploys.iter().flat_map(|it| it.levels.policy_ids()).collect();
+    let rules = RuleSelection::from_args(args, &policies)?;
+    for deploy in &mut selection.deploys {
+        if let Some(preset) = args.preset {
+            deploy.levels.preset = preset.into();
+        }
+        rules.apply(&mut deploy.levels);
+        choose::with_options(deploy, &options);
+        deploy.requested_flags = args.deploy.flags(args.prune);
+        if args.live.live {
+            deploy.nodes = None;
+        }
+        if global.verbose {
+            terminal::complain(&left_out::describe_checked(&deploy.about()));
+            if let Some(nodes) =
+                deploy.nodes.as_ref().filter(|it| inventories.insert((*it).clone()))
+            {
+                terminal::complain(&format!("inventory: {}", shown(nodes)));
+            }
+        }
+        let Some(settings) = &deploy.settings else { continue };
+        selection.fail_on = match (selection.fail_on, settings.settings.fail_on) {
+            (Some(one), Some(other)) => Some(one.min(other)),
+            (one, other) => one.or(other),
+        };
+        if global.verbose && settings_files.insert(settings.path.clone()) {
+            terminal::complain(&format!("settings: {}", shown(&settings.path)));
+        }
+    }
+    if !global.quiet {
+        ineffective_overrides::warn_about_rules(&selection.deploys);
+    }
+    Ok(selection)
+}
+
+impl StackSelection {
+    /// Adds all stacks under a directory, given as an absolute path.
+    fn add_directory(&mut self, folder: &Path, projects: &mut Projects) -> Result<(), Error> {
+        self.has_searched = true;
+        let project = projects.around(folder, Reach::Whole)?;
+        let root = project.root.clone();
+        let stacks: Vec<_> = below(&root, folder, &project.stacks).cloned().collect();
+        let left = project.left_out.iter().filter(|it| root.join(&it.path).starts_with(folder));
+        let left: Vec<_> = left.cloned().collect();
+        for file in left {
+            let path = deploy::relative(root.join(&file.path)).display().to_string();
+            self.left_out.push(LeftOut { path, reason: file.reason });
+        }
+        stacks.iter().try_for_each(|it| self.add(&root, it, projects))
+    }
+
+    /// Adds the stacks named `word`, unless it is a path. Returns whether there are any.
+    fn add_named(&mut self, word: &Path, projects: &mut Projects) -> Result<bool, Error> {
+        let is_path = word.extension().is_some() || choose::is_file(word);
+        let named = if is_path { Vec::new() } else { choose::named(word, projects)? };
+        let has_any = !named.is_empty();
+        self.deploys.extend(named);
+        Ok(has_any)
+    }
+
+    /// Adds the stacks that use the file. If there are none, adds the file as a stack of its own.
+    fn add_file(
+        &mut self,
+        path: &Path,
+        reach: Reach,
+        projects: &mut Projects,
+    ) -> Result<(), Error> {
+        if deploy::is_stdin(path) {
+            self.deploys.push(projects.loose_deploy(vec![path.to_owned()])?);
+            return Ok(());
+        }
+        let absolute = disk::absolute(path)?;
+        let project = projects.around(absolute.parent().unwrap_or(&absolute), reach)?;
+        let root = project.root.clone();
+        let mut stacks: Vec<_> = project.stacks_with(&absolute).cloned().collect();
+        if stacks.is_empty() {
+            stacks.push(project.alone(&absolute));
+        }
+        let before = self.deploys.len();
+        stacks.iter().try_for_each(|it| self.add(&root, it, projects))?;
+        for deploy in &mut self.deploys[before..] {
+            *deploy = std::mem::take(deploy).with_known_inputs();
+        }
+        // Show the path as the user typed it.
+        for file in self.deploys[before..].iter_mut().flat_map(|it| &mut it.files) {
+            if file.as_os_str() != path && disk::absolute(file)? == absolute {
+                path.clone_into(file);
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds the stacks that depend on one of the changed `paths` or on a file staged for deletion.
+    fn add_affected(&mut self, paths: &[PathBuf], projects: &mut Projects) -> Result<(), Error> {
+        let here = projects.here.clone();
+        let project = projects.around(&here, Reach::Whole)?;
+        let root = project.root.clone();
+        let stacks = project.stacks.clone();
+        let mut changed = BTreeSet::from_iter(staged_deletions(&root));
+        for path in paths {
+            changed.insert(project.path(&project.relative(&disk::absolute(path)?)));
+        }
+        for stack in &stacks {
+            if changed_files::affects_stack(&root, stack, &changed, projects)? {
+                self.add(&root, stack, projects)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn add(
+        &mut self,
+        root: &Path,
+        stack: &Deployment,
+        projects: &mut Projects,
+    ) -> Result<(), Error> {
+        let (files, env_files) = (stack.files.clone(), stack.env_files.clone());
+        if self.added.insert((root.to_owned(), files, env_files, stack.name.clone())) {
+            self.deploys.push(projects.deploy(root, stack)?);
+        }
+        Ok(())
+    }
+
+    /// Keeps only the stacks with the name that the user gave. If no stack has that name, keeps all
+    /// of them, and the name is applied to them later.
+    fn keep_named(&mut self, args: &Arguments) {
+        let Some(name) = &args.stack.name else { return };
+        let has_name = |it: &Deploy| it.name.as_ref() == Some(name);
+        if self.deploys.iter().any(has_name) {
+            self.deploys.retain(has_name);
+        }
+    }
+}
