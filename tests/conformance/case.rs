@@ -20,50 +20,51 @@ pub struct Case {
     pub environment: Environment,
 }
 
-/// What swarm-plan says of a case.
+/// The result of swarm-plan for a case.
 pub struct Answer {
     pub stack: Stack,
     pub specs: Specs,
-    /// Stage and text of the refusal.
+    /// The stage and message of the error, if the deploy is refused.
     pub deploy: Option<(&'static str, String)>,
     pub config: Result<String, String>,
 }
 
-/// Why a case cannot be used.
-type Unusable = String;
+/// A message that explains why a case cannot be run.
+type CaseError = String;
 
-/// What a JSON file holds; nothing where there is none.
-fn json(path: &Path, places: impl Fn(&str) -> String) -> Result<Value, Unusable> {
+/// Parses a JSON file after applying `expand` to its content. Returns `Null` if it cannot be read.
+fn json(path: &Path, expand: impl Fn(&str) -> String) -> Result<Value, CaseError> {
     let Ok(text) = fs::read_to_string(path) else { return Ok(Value::Null) };
-    let value = serde_json::from_str(&places(&text));
+    let value = serde_json::from_str(&expand(&text));
     value.map_err(|error| format!("{}: {error}", path.display()))
 }
 
-/// Puts the folders of a case in the place of their names.
-fn places(folder: &Path) -> impl Fn(&str) -> String {
+/// Returns a function that replaces `@CASE@` and `@PARENT@` with the case's directory and its
+/// parent.
+fn path_expander(folder: &Path) -> impl Fn(&str) -> String {
     let here = folder.display().to_string();
     let above = folder.parent().unwrap_or(Path::new("/")).display().to_string();
     move |text| text.replace("@CASE@", &here).replace("@PARENT@", &above)
 }
 
 impl Case {
-    /// Reads a case as recorded from a release: the answers of client 29 are there where they
-    /// differ from those of client 28.
-    pub fn read(folder: PathBuf, release: Release) -> Result<Self, Unusable> {
-        let places = places(&folder);
+    /// Reads a case with the recorded result for `release`. That is `expected-RELEASE.json` if the
+    /// release differs from the oldest one, and otherwise `expected.json`.
+    pub fn read(folder: PathBuf, release: Release) -> Result<Self, CaseError> {
+        let expand = path_expander(&folder);
         let of_release = folder.join(format!("expected-{release}.json"));
         let expected = Some(of_release).filter(|it| it.exists());
-        let expected = json(&expected.unwrap_or(folder.join("expected.json")), places)?;
+        let expected = json(&expected.unwrap_or(folder.join("expected.json")), expand)?;
         if expected["ok"].as_bool().is_none() {
             return Err("no answer was recorded".to_owned());
         }
-        Ok(Self { expected, ..Self::unanswered(folder, release)? })
+        Ok(Self { expected, ..Self::without_recording(folder, release)? })
     }
 
-    /// Reads the files of a case, whatever was recorded of it.
-    pub fn unanswered(folder: PathBuf, release: Release) -> Result<Self, Unusable> {
+    /// Reads the options and variables of a case, without its recorded result.
+    pub fn without_recording(folder: PathBuf, release: Release) -> Result<Self, CaseError> {
         let name = folder.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let variables = json(&folder.join("env.json"), places(&folder))?;
+        let variables = json(&folder.join("env.json"), path_expander(&folder))?;
         let variables = variables.as_object().into_iter().flatten();
         let text = |it: &Value| it.as_str().unwrap_or_default().to_owned();
         let environment: Environment =
@@ -93,8 +94,8 @@ impl Case {
 
     fn existing(&self) -> Existing {
         let cluster = &self.options["cluster"];
-        let names = |it: &Value| {
-            let all = it.as_array().into_iter().flatten();
+        let names = |list: &Value| {
+            let all = list.as_array().into_iter().flatten();
             all.map(|it| it.as_str().unwrap().to_owned()).collect()
         };
         let scopes = cluster["networks"].as_object().into_iter().flatten();
@@ -108,8 +109,8 @@ impl Case {
         }
     }
 
-    /// Runs the case, as the command line would.
-    pub fn answer(&self) -> Result<Answer, Unusable> {
+    /// Loads and converts the case as the command line does.
+    pub fn answer(&self) -> Result<Answer, CaseError> {
         let namespace = self.namespace();
         let names = self.files();
         let mut sources = Sources::default();
@@ -132,7 +133,8 @@ impl Case {
             match bytes {
                 Ok(bytes) => {
                     let text = source::decode(bytes);
-                    let text = text.map_err(|at| format!("{name} is no text at byte {at}"))?;
+                    let text =
+                        text.map_err(|at| format!("{name} has an invalid encoding at byte {at}"))?;
                     ids.push(sources.add(name.clone(), text));
                 }
                 Err(error) => {

@@ -1,5 +1,5 @@
-//! The docker client of this machine, which deploys to an Engine of its own. `DOCKER` names another
-//! client.
+//! Runs the installed Docker CLI against a mock Engine. The variable `DOCKER` selects another
+//! binary.
 
 use std::env;
 use std::fs::File;
@@ -10,25 +10,26 @@ use swarm_plan::value::release::Release;
 use tempfile::TempDir;
 
 use crate::conformance::case::Case;
-use crate::conformance::engine::{Asked, Engine};
+use crate::conformance::engine::{Engine, RecordedRequests};
 
 pub struct Client {
-    /// Found by its path, as the environment of a case may have none.
+    /// The full path of the binary, because the environment of a case may lack `PATH`.
     program: PathBuf,
-    /// What it calls itself, such as `28.2.2`, and the commit that it was built from.
+    /// The version, such as `28.2.2`.
     pub version: String,
+    /// The commit that the client was built from.
     pub commit: String,
     engine: Engine,
     _folder: TempDir,
 }
 
-/// What the client says of a stack.
-pub struct Said {
+/// The parsed output of a `docker stack` command.
+pub struct ClientOutput {
     is_ok: bool,
     pub stdout: String,
-    /// The keys that it ignores, in its own words.
+    /// The client's messages about unsupported and deprecated keys.
     pub ignored: String,
-    /// The warnings of its log, without the time.
+    /// The log lines, without their timestamps.
     pub log: Vec<String>,
     pub error: String,
 }
@@ -41,7 +42,7 @@ impl Client {
         let printed = String::from_utf8(printed).unwrap();
         let words: Vec<_> = printed.split([' ', ',', '\n']).filter(|it| !it.is_empty()).collect();
         let ["Docker", "version", version, "build", commit] = words[..] else {
-            panic!("{} is no docker client: {printed}", program.display())
+            panic!("{} is not a Docker client: {printed}", program.display())
         };
         Self {
             version: version.to_owned(),
@@ -57,40 +58,41 @@ impl Client {
     }
 
     /// Runs `docker stack config`.
-    pub fn config(&self, case: &Case) -> Said {
+    pub fn config(&self, case: &Case) -> ClientOutput {
         self.run(case, "config", &[])
     }
 
-    /// Runs `docker stack deploy`.
-    pub fn deploy(&self, case: &Case) -> (Said, Asked) {
+    /// Runs `docker stack deploy`, and returns its output and the requests that the Engine
+    /// received.
+    pub fn deploy(&self, case: &Case) -> (ClientOutput, RecordedRequests) {
         self.engine.begin(case.options["cluster"].clone());
         let more = ["--resolve-image=never", "--detach=true", "--", case.namespace()];
-        let said = self.run(case, "deploy", &more);
-        (said, self.engine.end())
+        let output = self.run(case, "deploy", &more);
+        (output, self.engine.end())
     }
 
-    fn run(&self, case: &Case, command: &str, more: &[&str]) -> Said {
+    fn run(&self, case: &Case, command: &str, more: &[&str]) -> ClientOutput {
         let mut docker = Command::new(&self.program);
         docker.arg("-H").arg(format!("unix://{}", self.engine.socket.display()));
         docker.args(["stack", command]);
         docker.current_dir(&case.folder).env_clear().envs(case.environment.iter());
-        for it in case.files() {
-            let path = if it == "-" { PathBuf::from(it) } else { case.folder.join(it) };
+        for file in case.files() {
+            let path = if file == "-" { PathBuf::from(file) } else { case.folder.join(file) };
             docker.arg("-c").arg(path);
         }
         let stdin = case.options["stdin"].as_str().map(|it| File::open(case.folder.join(it)));
         docker.stdin(stdin.map_or_else(Stdio::null, |it| it.unwrap().into()));
-        Said::of(docker.args(more).output().unwrap())
+        ClientOutput::of(docker.args(more).output().unwrap())
     }
 }
 
-/// The docker client that a shell would run.
+/// Finds `docker` in `PATH`.
 fn installed() -> PathBuf {
     let path = env::var_os("PATH").unwrap();
     env::split_paths(&path).map(|it| it.join("docker")).find(|it| it.is_file()).unwrap()
 }
 
-impl Said {
+impl ClientOutput {
     fn of(output: Output) -> Self {
         let text = |bytes: Vec<u8>| String::from_utf8_lossy(&bytes).into_owned();
         let errors = text(output.stderr);
@@ -103,7 +105,7 @@ impl Said {
             error = options.split_once("\n\n").map_or("", |it| it.1);
         }
         let ignored = rest[..rest.len() - error.len()].to_owned();
-        // Behind an error stands a line break, and behind a crash its whole stack.
+        // Remove the newline after an error, or the stack trace after a crash.
         let crash = error.split_once("\n[signal ").or_else(|| error.split_once("\n\ngoroutine "));
         let error = crash.map_or(error.strip_suffix('\n').unwrap_or(error), |it| it.0);
         Self {
@@ -115,13 +117,13 @@ impl Said {
         }
     }
 
-    /// What it prints, or complains of.
+    /// Returns standard output on success, and otherwise the error message.
     pub fn result(self) -> Result<String, String> {
         if self.is_ok { Ok(self.stdout) } else { Err(self.error) }
     }
 }
 
-/// A line of the log, such as `time="…" level=warning msg="…"`.
+/// Converts a log line such as `time="…" level=warning msg="…"` to `warning: …`.
 fn warning(line: &str) -> String {
     let field = |name: &str| line.split_once(name).map_or("", |it| it.1.trim_end());
     let level = field(" level=").split(' ').next().unwrap_or_default();

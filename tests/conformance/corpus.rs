@@ -1,4 +1,4 @@
-//! Real stack files with the verdicts of the real `docker stack config`. `CORPUS_DIR` names the folder.
+//! Compares real-world stack files in `CORPUS_DIR` with recorded results of `docker stack config`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,7 +11,8 @@ use swarm_plan::{stack, yaml};
 
 use crate::conformance::Tally;
 
-/// The folder that the files were recorded in, and its name in the recorded outputs.
+/// The working directory during the recording, and the path that replaces it in the recorded
+/// output.
 const RECORDED_IN: (&str, &str) = ("/tmp/work-dir", "/work-dir");
 
 #[test]
@@ -21,19 +22,19 @@ fn conformance_corpus() {
     let verdicts = fs::read_to_string(folder.join("verdicts.json")).unwrap();
     let verdicts: Vec<Value> = serde_json::from_str(&verdicts).unwrap();
     let mut tally = Tally::default();
-    for it in &verdicts {
-        let file = it["file"].as_str().unwrap();
-        let accepted = it["accepted"] == true;
+    for verdict in &verdicts {
+        let file = verdict["file"].as_str().unwrap();
+        let accepted = verdict["accepted"] == true;
         let own = config(&folder.join(file));
         tally.count("corpus: accepted or refused", file, own.is_ok() == accepted, || {
-            format!("Docker: {accepted} {}, here: {:?}", it["errors"], own.as_ref().err())
+            format!("Docker: {accepted} {}, here: {:?}", verdict["errors"], own.as_ref().err())
         });
         let recorded = folder.join("config").join(Path::new(file).file_name().unwrap());
         let Ok(recorded) = fs::read_to_string(recorded) else { continue };
         let Ok(own) = own else { continue };
         let tree = |text: &str| yaml::parse(SourceId::default(), text);
         let same = tree(&recorded).root == tree(&own).root;
-        tally.count("corpus: the same once read", file, same, || difference(&recorded, &own));
+        tally.count("corpus: equal after parsing", file, same, || difference(&recorded, &own));
         tally.count("corpus: the same byte for byte", file, recorded == own, || {
             difference(&recorded, &own)
         });
@@ -62,7 +63,7 @@ fn config(path: &Path) -> Result<String, String> {
     )
 }
 
-/// The first lines that differ.
+/// Formats the first three lines that differ.
 fn difference(recorded: &str, own: &str) -> String {
     let lines = recorded.lines().zip(own.lines()).enumerate();
     let first = lines.filter(|(_, (a, b))| a != b).take(3);

@@ -1,4 +1,4 @@
-//! An Engine that takes everything and writes down what it is sent.
+//! A mock Engine that accepts every object and records the requests.
 
 use std::collections::BTreeMap;
 use std::io::{Read, Write};
@@ -9,50 +9,51 @@ use std::thread;
 
 use serde_json::{Value, json};
 
-/// What a client asked for in one deploy.
+/// The requests that a client sent during one deploy.
 #[derive(Default)]
-pub struct Asked {
+pub struct RecordedRequests {
     /// The paths without the version, such as `networks/create`.
     pub paths: Vec<String>,
-    /// What was created, by its kind, such as `services`.
+    /// The bodies of the create requests, by kind of object, such as `services`.
     pub created: BTreeMap<String, Vec<Value>>,
-    /// What else is there, as `case.json` says it.
+    /// The `cluster` value of `case.json`, which describes the external objects.
     cluster: Value,
 }
 
 pub struct Engine {
     pub socket: PathBuf,
-    asked: Arc<Mutex<Asked>>,
+    requests: Arc<Mutex<RecordedRequests>>,
 }
 
 impl Engine {
     /// Listens on this socket until the process ends.
     pub fn start(socket: PathBuf) -> Self {
         let listener = UnixListener::bind(&socket).unwrap();
-        let asked = Arc::new(Mutex::new(Asked::default()));
-        let known = asked.clone();
+        let requests = Arc::new(Mutex::new(RecordedRequests::default()));
+        let shared = requests.clone();
         thread::spawn(move || {
             for stream in listener.incoming() {
-                let known = known.clone();
-                thread::spawn(move || serve(&mut stream.unwrap(), &known));
+                let shared = shared.clone();
+                thread::spawn(move || serve(&mut stream.unwrap(), &shared));
             }
         });
-        Self { socket, asked }
+        Self { socket, requests }
     }
 
-    /// Begins a deploy to an empty swarm, but for the external objects of a case.
+    /// Starts recording a deploy to a swarm that has only the external objects of a case.
     pub fn begin(&self, cluster: Value) {
-        *self.asked.lock().unwrap() = Asked { cluster, ..Asked::default() };
+        *self.requests.lock().unwrap() =
+            RecordedRequests { cluster, ..RecordedRequests::default() };
     }
 
-    /// What was asked for since then.
-    pub fn end(&self) -> Asked {
-        std::mem::take(&mut *self.asked.lock().unwrap())
+    /// Returns the requests since the call of `begin`.
+    pub fn end(&self) -> RecordedRequests {
+        std::mem::take(&mut *self.requests.lock().unwrap())
     }
 }
 
-/// Answers what is asked on one connection.
-fn serve(stream: &mut UnixStream, asked: &Mutex<Asked>) {
+/// Responds to the requests on one connection until the client closes it.
+fn serve(stream: &mut UnixStream, requests: &Mutex<RecordedRequests>) {
     let mut bytes = Vec::new();
     let mut piece = [0; 4096];
     loop {
@@ -64,7 +65,7 @@ fn serve(stream: &mut UnixStream, asked: &Mutex<Asked>) {
             let head = String::from_utf8_lossy(&bytes[..end]).into_owned();
             let body = serde_json::from_slice(&bytes[end + 4..end + 4 + length]);
             bytes.drain(..end + 4 + length);
-            let answer = answer(&head, body.unwrap_or_default(), &mut asked.lock().unwrap());
+            let answer = answer(&head, body.unwrap_or_default(), &mut requests.lock().unwrap());
             if stream.write_all(answer.as_bytes()).is_err() {
                 return;
             }
@@ -83,28 +84,30 @@ fn length(head: &[u8]) -> usize {
     line.map_or(0, |it| it.trim().parse().unwrap())
 }
 
-fn answer(head: &str, body: Value, asked: &mut Asked) -> String {
+fn answer(head: &str, body: Value, requests: &mut RecordedRequests) -> String {
     let mut words = head.split(' ');
     let (method, target) = (words.next().unwrap(), words.next().unwrap());
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
     let parts: Vec<_> = path.trim_start_matches('/').split('/').collect();
     let parts = &parts[usize::from(parts[0].starts_with("v1."))..];
-    asked.paths.push(parts.join("/"));
+    requests.paths.push(parts.join("/"));
     let (status, body) = match parts {
         ["_ping"] => return respond("200 OK", if method == "HEAD" { "" } else { "OK" }),
         ["info"] => ("200 OK", json!({ "Swarm": { "ControlAvailable": true } })),
-        [kind @ ("secrets" | "configs")] => ("200 OK", found(kind, query, &asked.cluster)),
+        [kind @ ("secrets" | "configs")] => {
+            ("200 OK", list_objects(kind, query, &requests.cluster))
+        }
         ["networks" | "services"] => ("200 OK", json!([])),
         ["networks", name] if *name != "create" => {
-            let name = decoded(name);
-            match asked.cluster["networks"][&name].as_str().unwrap_or("swarm") {
+            let name = percent_decode(name);
+            match requests.cluster["networks"][&name].as_str().unwrap_or("swarm") {
                 "" => ("404 Not Found", json!({ "message": format!("network {name} not found") })),
                 scope => ("200 OK", json!({ "Name": name, "Scope": scope })),
             }
         }
         [kind, "create"] => {
             let id = format!("id-of-{}", body["Name"].as_str().unwrap_or_default());
-            asked.created.entry((*kind).to_owned()).or_default().push(body);
+            requests.created.entry((*kind).to_owned()).or_default().push(body);
             ("201 Created", json!({ "ID": id, "Id": id }))
         }
         _ => ("404 Not Found", json!({ "message": "not found" })),
@@ -112,29 +115,31 @@ fn answer(head: &str, body: Value, asked: &mut Asked) -> String {
     respond(status, &body.to_string())
 }
 
-/// The secrets or configs that are asked for: there are all but those that a case calls missing.
-fn found(kind: &str, query: &str, cluster: &Value) -> Value {
+/// Lists the secrets or configs named in the query. All exist unless the case marks them as
+/// missing.
+fn list_objects(kind: &str, query: &str, cluster: &Value) -> Value {
     let missing = cluster[format!("missing_{kind}")].as_array().into_iter().flatten();
     let missing: Vec<_> = missing.filter_map(Value::as_str).collect();
-    let filters = decoded(query.strip_prefix("filters=").unwrap_or_default());
+    let filters = percent_decode(query.strip_prefix("filters=").unwrap_or_default());
     let filters: Value = serde_json::from_str(&filters).unwrap_or_default();
     let names = filters["name"].as_object().into_iter().flatten();
     let item = |(name, _): (&String, &Value)| json!({ "ID": format!("id-of-{name}"), "Spec": { "Name": name, "Kind": kind } });
     names.filter(|it| !missing.contains(&it.0.as_str())).map(item).collect()
 }
 
-/// An answer of an Engine that is newer than any client, so that the client leaves nothing out.
+/// Formats an HTTP response. Its API version is newer than any client's, so the client omits no
+/// field.
 fn respond(status: &str, body: &str) -> String {
     let length = body.len();
     format!("HTTP/1.1 {status}\r\nApi-Version: 1.99\r\nContent-Length: {length}\r\n\r\n{body}")
 }
 
-/// A text of an address without its escapes.
-fn decoded(text: &str) -> String {
+/// Decodes a percent-encoded part of a URL.
+fn percent_decode(text: &str) -> String {
     let mut bytes = Vec::new();
     let mut rest = text.bytes();
-    while let Some(it) = rest.next() {
-        bytes.push(match it {
+    while let Some(byte) = rest.next() {
+        bytes.push(match byte {
             b'+' => b' ',
             b'%' => {
                 let digits = [rest.next().unwrap(), rest.next().unwrap()];

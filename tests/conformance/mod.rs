@@ -1,4 +1,5 @@
-//! What was recorded from the real Docker CLI, case by case. `CONFORMANCE_DIR` names the folder.
+//! Compares swarm-plan with results recorded from the Docker CLI and SwarmKit. `CONFORMANCE_DIR`
+//! overrides the directory of the recordings.
 
 mod case;
 mod client;
@@ -18,7 +19,7 @@ use serde_json::Value;
 
 use crate::support::read;
 
-/// Where the recorded cases are.
+/// Returns the directory of the recordings.
 pub fn folder() -> PathBuf {
     std::env::var_os("CONFORMANCE_DIR").map_or_else(
         || PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("fixtures/conformance"),
@@ -26,7 +27,7 @@ pub fn folder() -> PathBuf {
     )
 }
 
-/// The stacks that were recorded, one folder each.
+/// Returns the directory of each recorded stack, sorted by name.
 fn stacks() -> Vec<PathBuf> {
     let entries = fs::read_dir(folder().join("stack")).unwrap();
     let mut found: Vec<_> = entries.map(|it| it.unwrap().path().canonicalize().unwrap()).collect();
@@ -35,7 +36,7 @@ fn stacks() -> Vec<PathBuf> {
     found
 }
 
-/// Judges every recorded file of a kind.
+/// Calls `judge` for each JSON file in the subdirectory `kind`, and panics if any result differs.
 fn judge_all(kind: &str, judge: fn(&str, &Value, &mut Tally)) {
     let entries = fs::read_dir(folder().join(kind)).unwrap();
     let mut files: Vec<_> = entries.map(|it| it.unwrap().path()).collect();
@@ -49,7 +50,7 @@ fn judge_all(kind: &str, judge: fn(&str, &Value, &mut Tally)) {
     tally.finish();
 }
 
-/// Counts agreements by kind and names what differs.
+/// Counts the results that agree with Docker and collects those that differ, by kind of comparison.
 #[derive(Default)]
 pub struct Tally {
     kinds: BTreeMap<String, (usize, Vec<String>)>,
@@ -71,12 +72,12 @@ impl Tally {
         }
     }
 
-    /// What differs.
+    /// Returns the descriptions of all differences.
     pub fn differences(&self) -> impl Iterator<Item = &String> {
         self.kinds.values().flat_map(|(_, differ)| differ)
     }
 
-    /// Adds what another one counted.
+    /// Merges the counts and differences of another tally into this one.
     pub fn add(&mut self, other: Self) {
         for (kind, (agreed, differ)) in other.kinds {
             let (agreeing, differing) = self.kinds.entry(kind).or_default();
@@ -85,17 +86,18 @@ impl Tally {
         }
     }
 
-    /// Prints every kind; fails if anything differs.
+    /// Prints the totals and differences. Panics if there is a difference or if nothing was
+    /// counted.
     pub fn finish(self) {
         let mut differing = 0;
-        assert!(!self.kinds.is_empty(), "no case was found below {}", folder().display());
+        assert!(!self.kinds.is_empty(), "no case was found in {}", folder().display());
         for (kind, (agreed, differ)) in &self.kinds {
             println!("{kind}: {agreed} agreed, {} differ", differ.len());
-            for it in differ {
-                println!("  {it}");
+            for difference in differ {
+                println!("  {difference}");
             }
             differing += differ.len();
         }
-        assert_eq!(differing, 0, "Docker does otherwise: see above");
+        assert_eq!(differing, 0, "results differ from Docker; see above");
     }
 }

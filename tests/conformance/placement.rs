@@ -1,5 +1,5 @@
-//! Where the real scheduler puts tasks: our outcome is one of its outcomes, and what we call a tie
-//! is one.
+//! Compares placement with recordings of SwarmKit's scheduler. Our outcome must be one of the
+//! recorded ones, and we must report a tie exactly if the recorded outcomes vary.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -72,14 +72,14 @@ fn ties(
         tally.count("placement: ties", name, varies == recorded, || {
             format!("{}: Swarm varies: {recorded}, here: {varies}", service.name)
         });
-        let told = service.tasks.iter().any(|it| it.ties > 0);
-        tally.count("placement: ties told of single tasks", name, !told || varies, || {
-            format!("{}: told, but nothing varies", service.name)
+        let reports_tie = service.tasks.iter().any(|it| it.ties > 0);
+        tally.count("placement: ties of single tasks", name, !reports_tie || varies, || {
+            format!("{}: a tie is reported, but nothing varies", service.name)
         });
     }
 }
 
-/// What becomes of a service, as the recording writes it.
+/// Converts the placement of a service to the format of the recording.
 fn outcome(service: &Scheduled, doc: &Value) -> Value {
     let node = |index: u32| doc["nodes"][index as usize]["id"].as_str().unwrap().to_owned();
     let mut counts: BTreeMap<&str, BTreeMap<String, u64>> = BTreeMap::new();
@@ -120,24 +120,24 @@ fn outcome(service: &Scheduled, doc: &Value) -> Value {
         found["pending"] = json!(errors.values().sum::<u64>());
         found["errors"] = json!(errors);
     }
-    let mut tell = |key: &str, value: Value| {
+    let mut set_if_nonempty = |key: &str, value: Value| {
         if value.as_object().is_some_and(|it| !it.is_empty()) {
             found[key] = value;
         }
     };
-    tell("pending_on", json!(pending_on));
-    tell("leaving", json!(counts.remove("leaving").unwrap_or_default()));
-    tell("generic", json!(generic));
+    set_if_nonempty("pending_on", json!(pending_on));
+    set_if_nonempty("leaving", json!(counts.remove("leaving").unwrap_or_default()));
+    set_if_nonempty("generic", json!(generic));
     if doc["tasks"].is_array() {
-        tell("new", json!(counts.remove("new").unwrap_or_default()));
+        set_if_nonempty("new", json!(counts.remove("new").unwrap_or_default()));
     }
     if doc["show_slots"] == true {
-        tell("slots", json!(slots));
+        set_if_nonempty("slots", json!(slots));
     }
     found
 }
 
-/// How many tasks nodes have, whichever they are, and how many wait.
+/// Returns the sorted task counts per node, without node names, and the number of pending tasks.
 fn shape(outcome: &Value) -> Value {
     let nodes = outcome["nodes"].as_object().unwrap();
     let mut counts: Vec<_> = nodes.values().filter_map(Value::as_u64).collect();
@@ -145,12 +145,14 @@ fn shape(outcome: &Value) -> Value {
     json!({ "counts": counts, "pending": outcome["pending"].as_u64().unwrap_or_default() })
 }
 
-/// Swarm's words for services that it refuses, created in the order of the list.
+/// Returns the error message for each service that Swarm refuses, if they are created in this
+/// order.
 fn refusals(specs: &[ServiceSpec]) -> BTreeMap<String, String> {
     let mut refused = BTreeMap::new();
     for spec in specs {
         if let Some(refusal) = validate::service(spec).first() {
-            // The Engine prints a code where the manager gives none.
+            // The Engine adds this prefix to errors without a code. The recording has the manager's
+            // message.
             let words = refusal.to_string();
             let words = words.strip_prefix("rpc error: code = Unknown desc = ").unwrap_or(&words);
             refused.insert(spec.name.clone(), words.to_owned());
@@ -181,34 +183,34 @@ pub(super) fn texts(value: &Value) -> BTreeMap<String, String> {
     entries.map(|(name, it)| (name.clone(), text(it))).collect()
 }
 
-/// A spec in the Engine API's form.
+/// Converts a service from the format of the recording to a spec of the Engine API.
 pub(super) fn service(doc: &Value) -> ServiceSpec {
-    let amounts = |it: &Value| {
-        let generic = list(&it["generic_resources"]).map(
+    let amounts = |resources: &Value| {
+        let generic = list(&resources["generic_resources"]).map(
             |it| json!({ "DiscreteResourceSpec": { "Kind": it["kind"], "Value": it["value"] } }),
         );
         json!({
-            "NanoCPUs": it["nano_cpus"].as_i64().unwrap_or_default(),
-            "MemoryBytes": it["memory_bytes"].as_i64().unwrap_or_default(),
+            "NanoCPUs": resources["nano_cpus"].as_i64().unwrap_or_default(),
+            "MemoryBytes": resources["memory_bytes"].as_i64().unwrap_or_default(),
             "GenericResources": generic.collect::<Vec<_>>(),
         })
     };
-    let mount = |it: &Value| {
-        let driver = json!({ "Name": text(&it["driver"]) });
+    let mount = |mount: &Value| {
+        let driver = json!({ "Name": text(&mount["driver"]) });
         json!({
-            "Type": it["type"].as_str().unwrap_or("volume"),
-            "Source": text(&it["source"]),
-            "Target": text(&it["target"]),
-            "ReadOnly": it["read_only"] == true,
-            "VolumeOptions": it["driver"].is_string().then(|| json!({ "DriverConfig": driver })),
+            "Type": mount["type"].as_str().unwrap_or("volume"),
+            "Source": text(&mount["source"]),
+            "Target": text(&mount["target"]),
+            "ReadOnly": mount["read_only"] == true,
+            "VolumeOptions": mount["driver"].is_string().then(|| json!({ "DriverConfig": driver })),
         })
     };
-    let port = |it: &Value| {
+    let port = |port: &Value| {
         json!({
-            "Protocol": text(&it["protocol"]),
-            "TargetPort": it["target"].as_u64().unwrap_or_default(),
-            "PublishedPort": it["published"].as_u64().unwrap_or_default(),
-            "PublishMode": text(&it["mode"]),
+            "Protocol": text(&port["protocol"]),
+            "TargetPort": port["target"].as_u64().unwrap_or_default(),
+            "PublishedPort": port["published"].as_u64().unwrap_or_default(),
+            "PublishMode": text(&port["mode"]),
         })
     };
     let replicas = doc["replicas"].as_u64().unwrap_or(1);
@@ -266,8 +268,8 @@ fn plain<T>(value: T) -> Spanned<T> {
     Spanned { value, place: swarm_plan::source::Place::default() }
 }
 
-/// What dockerd has without anyone's doing.
-const STOCK: &str = "Log/awslogs Log/fluentd Log/gcplogs Log/gelf Log/journald Log/json-file \
+/// The plugins built into dockerd.
+const BUILTIN_PLUGINS: &str = "Log/awslogs Log/fluentd Log/gcplogs Log/gelf Log/journald Log/json-file \
                      Log/local Log/splunk Log/syslog Network/bridge Network/host Network/ipvlan \
                      Network/macvlan Network/null Network/overlay Volume/local";
 
@@ -280,17 +282,17 @@ pub(super) fn node(doc: &Value) -> Named<cluster::Node> {
         Some(plain(if described { doc[key].as_i64().unwrap_or(usual) } else { 0 }))
     };
     let word = |key: &str, usual: &str| doc[key].as_str().unwrap_or(usual).to_owned();
-    let stock = STOCK.split(' ').map(|it| it.split_once('/').unwrap());
+    let stock = BUILTIN_PLUGINS.split(' ').map(|it| it.split_once('/').unwrap());
     let plugin = |(kind, name): (&str, &str)| Plugin { kind: kind.into(), name: name.into() };
     let own = |it: &Value| plugin((it["type"].as_str().unwrap(), it["name"].as_str().unwrap()));
     let plugins = match &doc["plugins"] {
         Value::Array(them) => them.iter().map(own).collect(),
         _ => stock.map(plugin).collect(),
     };
-    let generic = |it: &Value| {
-        let named = it["named"].as_array().map(|names| names.iter().map(text).collect());
-        let count = Amount::Count(it["value"].as_i64().unwrap_or_default());
-        Generic { kind: text(&it["kind"]), amount: named.map_or(count, Amount::Named) }
+    let generic = |resource: &Value| {
+        let named = resource["named"].as_array().map(|names| names.iter().map(text).collect());
+        let count = Amount::Count(resource["value"].as_i64().unwrap_or_default());
+        Generic { kind: text(&resource["kind"]), amount: named.map_or(count, Amount::Named) }
     };
     let csi = |it: &Value| Csi { plugin: text(&it["plugin"]), topology: texts(&it["topology"]) };
     let role = if doc["role"] == "manager" { Role::Manager } else { Role::Worker };
@@ -343,14 +345,14 @@ fn volume(doc: &Value) -> Named<Volume> {
 pub(super) fn cluster(doc: &Value) -> Cluster {
     let index = |it: &Value| list(&doc["nodes"]).position(|node| node["id"] == *it);
     let state = |it: &Value| TaskState::read(it.as_str().unwrap_or("running")).unwrap();
-    let task = |it: &Value| cluster::Task {
-        service: plain(text(&it["service"])),
-        node: plain(text(&it["node"])),
-        node_index: index(&it["node"]),
-        slot: it["slot"].as_u64(),
-        count: it["count"].as_u64().unwrap_or(1),
-        state: state(&it["state"]),
-        desired: state(&it["desired"]),
+    let task = |task: &Value| cluster::Task {
+        service: plain(text(&task["service"])),
+        node: plain(text(&task["node"])),
+        node_index: index(&task["node"]),
+        slot: task["slot"].as_u64(),
+        count: task["count"].as_u64().unwrap_or(1),
+        state: state(&task["state"]),
+        desired: state(&task["desired"]),
         span: Span::default(),
     };
     Cluster {
@@ -362,10 +364,10 @@ pub(super) fn cluster(doc: &Value) -> Cluster {
 }
 
 fn options(doc: &Value, cluster: &Cluster) -> Options {
-    let failure = |it: &Value| Failure {
-        service: text(&it["service"]),
-        node: cluster.node(it["node"].as_str().unwrap()).unwrap(),
-        count: it["count"].as_u64().unwrap() as u32,
+    let failure = |failure: &Value| Failure {
+        service: text(&failure["service"]),
+        node: cluster.node(failure["node"].as_str().unwrap()).unwrap(),
+        count: failure["count"].as_u64().unwrap() as u32,
     };
     let network = |it: &Value| (text(&it["name"]), text(&it["driver"]));
     let alone = list(&doc["services"]).filter(|it| it["one_off"] == true);

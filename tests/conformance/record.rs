@@ -1,5 +1,5 @@
-//! Records what a version of Docker makes of the cases in `stack/`: the client deploys each of them to
-//! an Engine that writes down what it is sent. `.github/CONTRIBUTING.md` says how to use it.
+//! Records the results of a Docker CLI for the cases in `stack/`, by deploying each one to a mock
+//! Engine. See `.github/CONTRIBUTING.md` for usage.
 
 use std::fs;
 use std::path::Path;
@@ -9,34 +9,34 @@ use swarm_plan::source::SourceId;
 use swarm_plan::yaml;
 
 use crate::conformance::case::Case;
-use crate::conformance::client::{Client, Said};
-use crate::conformance::engine::Asked;
+use crate::conformance::client::{Client, ClientOutput};
+use crate::conformance::engine::RecordedRequests;
 use crate::conformance::stacks;
 
-/// A case is run so often where the answer is not one of the recorded ones: it may depend on the order
-/// in which the client goes through a map.
+/// The number of runs for a case with a new result. The result can depend on Go's random map order.
 const RUNS: usize = 24;
 
-/// The most whole answers that are written down of one case.
+/// The maximum number of complete results stored for one case.
 const VARIANTS: usize = 6;
 
 #[test]
-#[ignore = "writes what the docker client answers"]
+#[ignore = "records the results of the Docker client"]
 fn record_docker() {
     let client = Client::start();
     let folders = stacks();
     let count = folders.len();
-    let written = folders.iter().filter(|it| record(it, &client)).inspect(|it| {
-        println!("{}", it.display());
+    let written = folders.iter().filter(|it| record(it, &client)).inspect(|folder| {
+        println!("{}", folder.display());
     });
     let written = written.count();
-    println!("client {}: {written} of {count} cases were written anew", client.version);
+    println!("client {}: {written} of {count} cases were rewritten", client.version);
 }
 
-/// Writes the answer to one case where it is not the recorded one. `expected.json` has that of the
-/// oldest client, `expected-29.json` that of client 29 where it differs.
+/// Updates the recording of a case if the result has changed, and returns whether it did.
+/// `expected.json` is for the oldest client, and `expected-29.json` exists only if client 29
+/// differs.
 fn record(folder: &Path, client: &Client) -> bool {
-    let case = Case::unanswered(folder.to_owned(), client.release()).unwrap();
+    let case = Case::without_recording(folder.to_owned(), client.release()).unwrap();
     let recorded = |file: &Path| -> Value {
         fs::read_to_string(file).map_or(Value::Null, |it| serde_json::from_str(&it).unwrap())
     };
@@ -48,13 +48,13 @@ fn record(folder: &Path, client: &Client) -> bool {
     let known: Vec<_> = [&newer, &oldest].into_iter().filter(|it| !it.is_null()).collect();
     let deploys = answers(&known, deploys, || deploy(&case, client));
     let configs = answers(&known, configs, || config(&case, client));
-    let is_in = |it: &Value| {
-        !it.is_null()
-            && deploys.iter().all(|own| self::deploys(it).contains(own))
-            && configs.iter().all(|own| self::configs(it).contains(own))
+    let is_in = |recording: &Value| {
+        !recording.is_null()
+            && deploys.iter().all(|own| self::deploys(recording).contains(own))
+            && configs.iter().all(|own| self::configs(recording).contains(own))
     };
     if is_in(&oldest) {
-        // What an older version of the same client answered stands no longer.
+        // Delete the recording of an earlier version of this client, which is now obsolete.
         return fs::remove_file(of_major).is_ok();
     }
     if is_in(&newer) {
@@ -62,12 +62,13 @@ fn record(folder: &Path, client: &Client) -> bool {
     }
     let is_oldest = oldest["oracle"].as_str().is_none_or(|it| it.contains(&format!("v{major}.")));
     let oracle = format!("docker/cli v{} ({})", client.version, client.commit);
-    let text = serde_json::to_string_pretty(&whole(&oracle, deploys, &configs)).unwrap();
+    let text = serde_json::to_string_pretty(&build_recording(&oracle, deploys, &configs)).unwrap();
     fs::write(if is_oldest { first } else { of_major }, text + "\n").unwrap();
     true
 }
 
-/// The different answers of many runs, in order; of one run where its answer is known.
+/// Returns the distinct results of `RUNS` runs, sorted. Stops after the first run if its result is
+/// already recorded.
 fn answers(
     recorded: &[&Value],
     known: fn(&Value) -> Vec<Value>,
@@ -88,7 +89,7 @@ fn answers(
     found
 }
 
-/// The answers to a deploy that a recorded file holds.
+/// Returns the results of `docker stack deploy` in a recording.
 fn deploys(recorded: &Value) -> Vec<Value> {
     let own = ["oracle", "deterministic", "errors_possible", "variants", "config"];
     let first = recorded.as_object().unwrap().iter().filter(|it| !own.contains(&it.0.as_str()));
@@ -97,16 +98,16 @@ fn deploys(recorded: &Value) -> Vec<Value> {
     with_errors(Value::Object(first), recorded).into_iter().chain(variants).collect()
 }
 
-/// The answers of `docker stack config` that a recorded file holds.
+/// Returns the results of `docker stack config` in a recording.
 fn configs(recorded: &Value) -> Vec<Value> {
     let mut first = recorded["config"].clone();
-    if let Some(it) = first.as_object_mut() {
-        it.shift_remove("errors_possible");
+    if let Some(fields) = first.as_object_mut() {
+        fields.shift_remove("errors_possible");
     }
     with_errors(first, &recorded["config"])
 }
 
-/// An answer, and the same with each of the other errors that are possible.
+/// Returns `first`, followed by a copy for each message in `errors_possible`.
 fn with_errors(first: Value, recorded: &Value) -> Vec<Value> {
     let errors = recorded["errors_possible"].as_array().into_iter().flatten();
     let others = errors.map(|error| {
@@ -118,8 +119,8 @@ fn with_errors(first: Value, recorded: &Value) -> Vec<Value> {
     std::iter::once(first).chain(others).collect()
 }
 
-/// The file for all answers to a case.
-fn whole(oracle: &str, deploys: Vec<Value>, configs: &[Value]) -> Value {
+/// Builds the content of a recording from all results of a case.
+fn build_recording(oracle: &str, deploys: Vec<Value>, configs: &[Value]) -> Value {
     let errors = |them: &[Value]| -> Vec<Value> {
         let mut errors: Vec<_> = them.iter().filter_map(|it| it.get("error")).cloned().collect();
         errors.dedup();
@@ -145,13 +146,13 @@ fn whole(oracle: &str, deploys: Vec<Value>, configs: &[Value]) -> Value {
     Value::Object(file)
 }
 
-/// What a deploy of a case comes to.
+/// Runs `docker stack deploy` and converts the result to the format of the recording.
 fn deploy(case: &Case, client: &Client) -> Value {
-    let (said, asked) = client.deploy(case);
-    let warnings = warnings(&said);
-    let answer = match said.result() {
+    let (output, requests) = client.deploy(case);
+    let warnings = warnings(&output);
+    let answer = match output.result() {
         Ok(_) => {
-            let mut answer = sent(case, &asked);
+            let mut answer = sent(case, &requests);
             answer["ok"] = json!(true);
             answer["warnings"] = warnings;
             let order = ["ok", "warnings", "services", "networks", "external_networks"];
@@ -159,7 +160,7 @@ fn deploy(case: &Case, client: &Client) -> Value {
             order.map(|it| (it.to_owned(), answer[it].take())).collect::<Map<_, _>>().into()
         }
         Err(error) => {
-            let stage = stage(case, client, &asked, &error);
+            let stage = stage(case, client, &requests, &error);
             let mut answer = json!({ "ok": false, "stage": stage, "error": error });
             if error.starts_with("panic: ") {
                 answer["panic"] = json!(true);
@@ -168,12 +169,12 @@ fn deploy(case: &Case, client: &Client) -> Value {
             answer
         }
     };
-    anywhere(case, &answer)
+    with_path_placeholders(case, &answer)
 }
 
-/// What `docker stack config` prints of a case.
+/// Runs `docker stack config` and converts the result to the format of the recording.
 fn config(case: &Case, client: &Client) -> Value {
-    anywhere(
+    with_path_placeholders(
         case,
         &match client.config(case).result() {
             Ok(yaml) => json!({ "ok": true, "yaml": yaml }),
@@ -182,35 +183,35 @@ fn config(case: &Case, client: &Client) -> Value {
     )
 }
 
-/// An answer that holds wherever the case lies.
-fn anywhere(case: &Case, answer: &Value) -> Value {
+/// Replaces the case's directory and its parent with placeholders, to make the recording portable.
+fn with_path_placeholders(case: &Case, answer: &Value) -> Value {
     let above = case.folder.parent().unwrap().display().to_string();
     let text = answer.to_string().replace(&case.folder.display().to_string(), "@CASE@");
     serde_json::from_str(&text.replace(&above, "@PARENT@")).unwrap()
 }
 
-fn warnings(said: &Said) -> Value {
+fn warnings(output: &ClientOutput) -> Value {
     let after = |start: &str| {
-        let rest = said.ignored.split_once(start).map_or("", |it| it.1);
+        let rest = output.ignored.split_once(start).map_or("", |it| it.1);
         rest.split("\n\n").next().unwrap_or_default()
     };
     let unsupported = after("Ignoring unsupported options: ").split(", ");
     let deprecated = after("Ignoring deprecated options:\n\n").lines();
     let deprecated = deprecated.filter_map(|it| it.split_once(": "));
-    let mut log = said.log.clone();
+    let mut log = output.log.clone();
     log.sort();
     json!({
         "unsupported": unsupported.filter(|it| !it.is_empty()).collect::<Vec<_>>(),
         "deprecated": deprecated.map(|(key, why)| (key.to_owned(), json!(why))).collect::<Map<_, _>>(),
         "log": log,
-        "stderr": said.ignored,
+        "stderr": output.ignored,
     })
 }
 
-/// What was created, as the stack names it.
-fn sent(case: &Case, asked: &Asked) -> Value {
+/// Returns the created objects in the format of the recording.
+fn sent(case: &Case, requests: &RecordedRequests) -> Value {
     let created = |kind: &str| {
-        let mut all = asked.created.get(kind).cloned().unwrap_or_default();
+        let mut all = requests.created.get(kind).cloned().unwrap_or_default();
         all.iter_mut().for_each(Value::sort_all_objects);
         all
     };
@@ -223,10 +224,10 @@ fn sent(case: &Case, asked: &Asked) -> Value {
     let prefix = format!("{}_", case.namespace());
     let mut services: Vec<_> = created("services");
     services.sort_by_key(name);
-    for it in &mut services {
-        // On its way the client adds `:latest`.
-        let image = it["Labels"]["com.docker.stack.image"].clone();
-        it["TaskTemplate"]["ContainerSpec"]["Image"] = image;
+    for service in &mut services {
+        // The client adds `:latest` when it sends the spec. The label has the original image.
+        let image = service["Labels"]["com.docker.stack.image"].clone();
+        service["TaskTemplate"]["ContainerSpec"]["Image"] = image;
     }
     let networks: Map<_, _> = sorted("networks").into_iter().map(|it| (name(&it), it)).collect();
     let targets = services.iter().filter_map(|it| it["TaskTemplate"]["Networks"].as_array());
@@ -245,19 +246,19 @@ fn sent(case: &Case, asked: &Asked) -> Value {
     })
 }
 
-/// How far a deploy came that fails: the client asks for some things in each stage.
-fn stage(case: &Case, client: &Client, asked: &Asked, error: &str) -> &'static str {
-    let has = |path: &str| asked.paths.iter().any(|it| it.starts_with(path));
+/// Infers the stage at which a deploy failed from its error and the requests it had already sent.
+fn stage(case: &Case, client: &Client, requests: &RecordedRequests, error: &str) -> &'static str {
+    let has = |path: &str| requests.paths.iter().any(|it| it.starts_with(path));
     if !has("info") {
         return if error.starts_with("invalid stack name") { "name" } else { "load" };
     }
-    if !asked.paths.iter().any(|it| it == "networks") {
+    if !requests.paths.iter().any(|it| it == "networks") {
         return "networks";
     }
     if error.starts_with("service ") || error.starts_with("panic: ") {
         return "services";
     }
-    // It looks for secrets once it has read all of their files.
+    // The client lists secrets only after it has read all secret files.
     let printed = client.config(case).result().unwrap_or_default();
     let document = yaml::parse(SourceId::default(), &printed);
     let has_secrets = document.root.get("secrets").is_some();

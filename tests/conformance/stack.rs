@@ -1,4 +1,5 @@
-//! Stack files: accepted or refused, the stage, the words, the specs, the printed stack.
+//! Compares stack files with the recordings: the verdict, the stage and message of an error, the
+//! specs, and the output of `docker stack config`.
 
 use std::collections::BTreeSet;
 use std::panic;
@@ -27,7 +28,8 @@ fn conformance_stack() {
     tally.finish();
 }
 
-/// Holds one case against what a release answered. What cannot be run differs.
+/// Compares one case with the recording of a release. A case that cannot be run counts as a
+/// difference.
 fn run(folder: &Path, release: Release, tally: &mut Tally) {
     let ran = panic::catch_unwind(|| {
         let case = Case::read(folder.to_owned(), release)?;
@@ -46,7 +48,7 @@ fn run(folder: &Path, release: Release, tally: &mut Tally) {
     }
 }
 
-/// The recorded answer, or the recorded answers where Docker's vary.
+/// Returns the recorded result, and its variants if Docker is not deterministic.
 fn answers(expected: &Value) -> Vec<&Value> {
     let variants = expected["variants"].as_array().into_iter().flatten();
     std::iter::once(expected).chain(variants).collect()
@@ -71,7 +73,7 @@ fn judge(case: &Case, answer: &Answer, tally: &mut Tally) {
             format!("Docker: {wanted:?}, here: {stage}")
         });
         let possible = errors(expected);
-        tally.count("stack: words of the refusal", name, possible.contains(&text.as_str()), || {
+        tally.count("stack: error message", name, possible.contains(&text.as_str()), || {
             format!("\n    Docker: {possible:?}\n    here:   {text:?}")
         });
     } else if ok {
@@ -90,14 +92,15 @@ fn judge(case: &Case, answer: &Answer, tally: &mut Tally) {
             });
         }
         warnings(case, answer, tally);
-        again(case, answer, tally);
+        check_redeploy(case, answer, tally);
     }
     config(case, answer, tally);
 }
 
-/// What any of the clients sent is what runs: to deploy the same file changes the services of which this
-/// client sends something else, such as ports in another order, and no others.
-fn again(case: &Case, answer: &Answer, tally: &mut Tally) {
+/// Checks `diff` for a redeploy of the same file over the specs that each client release sent. It
+/// must report exactly the services whose specs differ between the clients, for example in the
+/// order of ports.
+fn check_redeploy(case: &Case, answer: &Answer, tally: &mut Tally) {
     let own = case.environment.release();
     let differs = case.folder.join(format!("expected-{}.json", Release::V29)).exists();
     for release in Release::ALL.into_iter().filter(|it| differs || *it == own) {
@@ -119,37 +122,39 @@ fn again(case: &Case, answer: &Answer, tally: &mut Tally) {
             |name: &str| sent.services.values().any(|it| it.name == name && it.mode.is_job());
         let diff = diff::diff(&request);
         let changed = diff.changes().filter(|it| it.object == Object::Service);
-        // What the manager refuses may be refused as it is.
+        // A change without fields can be a refusal by the manager, which is not a difference.
         let changed = changed.filter(|it| !it.fields.is_empty() && !is_job(&it.name));
         let changed: BTreeSet<_> = changed.map(|it| it.name.as_str()).collect();
         let is_same = |name: &String, own: &ServiceSpec| {
-            let before = sent.services.get(name).map(|it| said(&json!(it)));
-            before == Some(said(&json!(own)))
+            let before = sent.services.get(name).map(|it| without_empty_fields(&json!(it)));
+            before == Some(without_empty_fields(&json!(own)))
         };
         let differ = answer.specs.services.iter().filter(|(name, own)| !is_same(name, own));
         let differ: BTreeSet<_> = differ.map(|it| it.1.name.as_str()).collect();
         tally.count("diff: what another deploy changes", &case.name, changed == differ, || {
-            format!("deployed by client {release}: {differ:?} are sent anew, here: {changed:?}")
+            format!(
+                "deployed by client {release}: {differ:?} have different specs, here: {changed:?}"
+            )
         });
     }
 }
 
-/// A value without the fields that say nothing: the manager takes 0 as it takes nothing.
-fn said(value: &Value) -> Value {
+/// Removes null, zero and empty fields, which the manager treats as absent.
+fn without_empty_fields(value: &Value) -> Value {
     match value {
         Value::Object(map) => {
-            let fields = map.iter().map(|(name, it)| (name.clone(), said(it)));
-            let is_said = |it: &Value| !it.is_null() && *it != 0 && *it != "" && *it != json!([]);
-            fields.filter(|it| is_said(&it.1)).collect::<Map<_, _>>().into()
+            let fields = map.iter().map(|(name, it)| (name.clone(), without_empty_fields(it)));
+            let is_set = |it: &Value| !it.is_null() && *it != 0 && *it != "" && *it != json!([]);
+            fields.filter(|it| is_set(&it.1)).collect::<Map<_, _>>().into()
         }
-        Value::Array(items) => items.iter().map(said).collect(),
+        Value::Array(items) => items.iter().map(without_empty_fields).collect(),
         _ => value.clone(),
     }
 }
 
-/// Equal, with nothing and empty taken as the same.
+/// Whether two values are equal, treating null and empty collections as equal.
 fn same(a: &Value, b: &Value) -> bool {
-    let empty = |it: &Value| match it {
+    let empty = |value: &Value| match value {
         Value::Null => true,
         Value::Array(items) => items.is_empty(),
         Value::Object(map) => map.is_empty(),
@@ -170,9 +175,9 @@ fn warnings(case: &Case, answer: &Answer, tally: &mut Tally) {
             _ => {}
         }
     }
-    for it in [&mut unsupported, &mut deprecated] {
-        it.sort();
-        it.dedup();
+    for keys in [&mut unsupported, &mut deprecated] {
+        keys.sort();
+        keys.dedup();
     }
     log.sort();
     let wanted = &case.expected["warnings"];
@@ -205,7 +210,7 @@ fn config(case: &Case, answer: &Answer, tally: &mut Tally) {
             let tree = |text: &str| yaml::parse(SourceId::default(), text);
             let (a, b) = (tree(wanted), tree(text));
             let agrees = b.errors.is_empty() && a.root == b.root;
-            tally.count("config: the same once read", name, agrees, || {
+            tally.count("config: equal after parsing", name, agrees, || {
                 format!("\n--- Docker\n{wanted}\n--- here\n{text}")
             });
             let exact = "config: the same byte for byte";
@@ -216,7 +221,7 @@ fn config(case: &Case, answer: &Answer, tally: &mut Tally) {
         (Err(text), false) => {
             let possible = errors(expected);
             let agrees = possible.contains(&text.as_str());
-            tally.count("config: words of the refusal", name, agrees, || {
+            tally.count("config: error message", name, agrees, || {
                 format!("\n    Docker: {possible:?}\n    here:   {text:?}")
             });
         }

@@ -1,4 +1,5 @@
-//! How the real managers and agents roll an update out: our course is one of theirs.
+//! Compares simulated updates with recordings of SwarmKit. Our timeline must be one of the recorded
+//! ones.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,12 +31,13 @@ fn judge(name: &str, case: &Value, tally: &mut Tally) {
         let recorded: Vec<_> = recorded.iter().map(ToString::to_string).collect();
         format!("\n    here:  {own}\n    Swarm: {}", recorded.join("\n           "))
     });
-    // Where the figures are the same every time the course is too, but for slots and nodes.
+    // If all runs have the same summary, they also have the same events, except for slots and
+    // nodes.
     if recorded.len() == 1 {
         let own = course(timeline.events.iter().filter_map(|it| line(&timeline, it)));
         let outcomes = oracle["outcomes"].as_array().unwrap();
-        let lines = |it: &Value| {
-            course(placement::list(&it["order"]).map(|it| it.as_str().unwrap().to_owned()))
+        let lines = |outcome: &Value| {
+            course(placement::list(&outcome["order"]).map(|it| it.as_str().unwrap().to_owned()))
         };
         let agrees = outcomes.iter().any(|it| lines(it) == own);
         tally.count("update: order of events", name, agrees, || {
@@ -71,7 +73,7 @@ fn summary(course: &Course) -> Value {
     })
 }
 
-/// An event as the recording writes it; none where it leaves it out.
+/// Formats an event as in the recording. Returns `None` for events that the recording omits.
 fn line(timeline: &Timeline, event: &Event) -> Option<String> {
     let service = event.service.map(|it| timeline.services[it as usize].service.clone());
     let service = service.unwrap_or_default();
@@ -99,8 +101,8 @@ fn line(timeline: &Timeline, event: &Event) -> Option<String> {
     Some(format!("{} {what}", event.at))
 }
 
-/// The events of each task, whichever slot it has and wherever it runs: a set of courses of slots,
-/// and the events of the whole.
+/// Groups events by slot and removes slot numbers and nodes, so that runs can be compared. Returns
+/// each distinct sequence of events with the number of slots that have it.
 fn course(lines: impl Iterator<Item = String>) -> BTreeSet<(String, usize)> {
     let mut slots: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for line in lines {
@@ -142,7 +144,7 @@ fn play(doc: &Value) -> Timeline {
         until: millis(&doc["until"]).unwrap(),
     };
     let timeline = rollout::play(&scenario);
-    assert!(timeline == rollout::play(&scenario), "the same scenario, another timeline");
+    assert!(timeline == rollout::play(&scenario), "the simulation is not deterministic");
     assert!(timeline.events.is_sorted_by_key(|it| it.at));
     let over = |it: &Course| it.update.as_ref().is_some_and(|it| it.state != UpdateState::Updating);
     assert!(timeline.services.iter().all(|it| !over(it) || it.stuck.is_empty()));
@@ -172,11 +174,11 @@ fn millis(doc: &Value) -> Option<u64> {
 }
 
 fn containers(doc: &Value) -> Containers {
-    let behaviour = |it: &Value, usual: Behaviour| Behaviour {
-        prepare: millis(&it["prepare"]).unwrap_or(usual.prepare),
-        start: millis(&it["start"]).unwrap_or(usual.start),
-        stop: millis(&it["stop"]).unwrap_or(usual.stop),
-        fault: it["fail"].as_str().map(|kind| Fault {
+    let behaviour = |agent: &Value, usual: Behaviour| Behaviour {
+        prepare: millis(&agent["prepare"]).unwrap_or(usual.prepare),
+        start: millis(&agent["start"]).unwrap_or(usual.start),
+        stop: millis(&agent["stop"]).unwrap_or(usual.stop),
+        fault: agent["fail"].as_str().map(|kind| Fault {
             kind: match kind {
                 "reject" => FaultKind::Reject,
                 "start" => FaultKind::Start,
@@ -185,8 +187,8 @@ fn containers(doc: &Value) -> Containers {
                 "hang" => FaultKind::Hang,
                 other => panic!("{other}"),
             },
-            after: millis(&it["fail_after"]).unwrap_or_default(),
-            first: it["fail_first"].as_u64(),
+            after: millis(&agent["fail_after"]).unwrap_or_default(),
+            first: agent["fail_first"].as_u64(),
         }),
     };
     let usual = behaviour(doc, Behaviour::default());
@@ -195,37 +197,37 @@ fn containers(doc: &Value) -> Containers {
     Containers { usual, images: images.collect(), ..Containers::default() }
 }
 
-/// The keys of a service that are read one by one.
-const KNOWN: &str = "name mode replicas max_concurrent total_completions image constraints \
+/// The keys of a recorded service that are converted explicitly.
+const CONVERTED_KEYS: &str = "name mode replicas max_concurrent total_completions image constraints \
                      preferences max_replicas_per_node platforms reservations limits ports \
                      endpoint_mode networks log_driver mounts update_config rollback_config \
                      restart_policy env labels container_labels stop_grace_period force_update \
                      registry_auth one_off";
 
-/// The parts of a spec that matter to an update, besides those that matter to placement.
+/// Like `placement::service`, but also converts the settings that affect an update.
 fn service(doc: &Value) -> ServiceSpec {
     if doc.is_null() {
         return ServiceSpec::default();
     }
     let nanos = |it: &Value| it.as_str().map(|it| duration::parse(it).unwrap());
-    let update = |it: &Value| {
-        it.as_object()?;
+    let update = |config: &Value| {
+        config.as_object()?;
         Some(json!({
-            "Parallelism": it["parallelism"].as_u64().unwrap_or(1),
-            "Delay": nanos(&it["delay"]).unwrap_or_default(),
-            "FailureAction": placement::text(&it["failure_action"]),
-            "Monitor": nanos(&it["monitor"]).unwrap_or_default(),
-            "MaxFailureRatio": it["max_failure_ratio"].as_f64().unwrap_or_default(),
-            "Order": placement::text(&it["order"]),
+            "Parallelism": config["parallelism"].as_u64().unwrap_or(1),
+            "Delay": nanos(&config["delay"]).unwrap_or_default(),
+            "FailureAction": placement::text(&config["failure_action"]),
+            "Monitor": nanos(&config["monitor"]).unwrap_or_default(),
+            "MaxFailureRatio": config["max_failure_ratio"].as_f64().unwrap_or_default(),
+            "Order": placement::text(&config["order"]),
         }))
     };
-    let policy = |it: &Value| {
-        it.as_object()?;
+    let policy = |policy: &Value| {
+        policy.as_object()?;
         Some(json!({
-            "Condition": placement::text(&it["condition"]),
-            "Delay": nanos(&it["delay"]),
-            "MaxAttempts": it["max_attempts"],
-            "Window": nanos(&it["window"]),
+            "Condition": placement::text(&policy["condition"]),
+            "Delay": nanos(&policy["delay"]),
+            "MaxAttempts": policy["max_attempts"],
+            "Window": nanos(&policy["window"]),
         }))
     };
     let mut spec = serde_json::to_value(placement::service(doc)).unwrap();
@@ -236,9 +238,13 @@ fn service(doc: &Value) -> ServiceSpec {
     task["ForceUpdate"] = json!(doc["force_update"].as_u64().unwrap_or_default());
     let container = &mut task["ContainerSpec"];
     container["StopGracePeriod"] = json!(nanos(&doc["stop_grace_period"]));
-    // Whatever else there is belongs to the container: here it only has to make a difference.
-    let others =
-        doc.as_object().unwrap().iter().filter(|it| !KNOWN.split(' ').any(|known| known == it.0));
+    // All other keys configure the container. Store them as labels, so that changing one changes
+    // the spec.
+    let others = doc
+        .as_object()
+        .unwrap()
+        .iter()
+        .filter(|it| !CONVERTED_KEYS.split(' ').any(|known| known == it.0));
     let others = others.map(|(key, it)| (key.clone(), json!(it.to_string())));
     let labels = doc["container_labels"].as_object().cloned().unwrap_or_default();
     container["Labels"] = labels.into_iter().chain(others).collect();

@@ -1,6 +1,6 @@
-//! Recorded stack files with parts of others put in at random: the docker client of this machine
-//! says what it makes of each, and sends it to an Engine that writes it down. `MUTANTS` says how
-//! many are tried, `MUTANTS_SEED` which.
+//! Compares swarm-plan with the installed Docker CLI on mutants: recorded stack files into which
+//! parts of other files are inserted at random. `MUTANTS` sets their number and `MUTANTS_SEED` the
+//! seed.
 
 mod parts;
 
@@ -16,19 +16,20 @@ use crate::conformance::client::Client;
 use crate::conformance::{Tally, stacks};
 use crate::support::{Dice, number, read};
 
-/// So many are tried where nobody says how many.
-const USUAL: usize = 1000;
+/// The number of mutants if `MUTANTS` is not set.
+const DEFAULT_COUNT: usize = 1000;
 
-/// Docker is asked so often where it names one error of several.
-const ASKED: usize = 300;
+/// The maximum number of reruns to get a matching result. Docker picks one of several errors at
+/// random.
+const MAX_RERUNS: usize = 300;
 
 #[test]
-#[ignore = "asks the docker client for minutes"]
-fn docker_makes_the_same_of_mutants() {
+#[ignore = "runs the Docker client for several minutes"]
+fn mutated_stacks_give_the_same_result_as_docker() {
     let mut mutants = Mutants::new(std::iter::empty());
     let client = Client::start();
     let mut tally = Tally::default();
-    for _ in 0..Mutants::count(USUAL) {
+    for _ in 0..Mutants::count(DEFAULT_COUNT) {
         let mutant = mutants.next();
         let case = Case::read(mutant.folder.clone(), client.release()).unwrap();
         judge(&case, &client, &mutant.name, &mut tally);
@@ -36,7 +37,7 @@ fn docker_makes_the_same_of_mutants() {
     tally.finish();
 }
 
-/// Stack files with parts of others in them, one after the other.
+/// A generator of mutated stack files.
 pub struct Mutants {
     work: TempDir,
     origins: Vec<PathBuf>,
@@ -45,30 +46,30 @@ pub struct Mutants {
     made: usize,
 }
 
-/// A changed case.
+/// A mutated copy of a recorded case.
 pub struct Mutant {
     pub name: String,
     pub folder: PathBuf,
 }
 
 impl Mutants {
-    /// Takes parts of the recorded cases and of these files.
+    /// Creates a generator that uses parts of the recorded cases and of the files in `more`.
     pub fn new(more: impl Iterator<Item = PathBuf>) -> Self {
         let origins = origins();
         let mut parts = Parts::default();
-        for it in origins.iter().flat_map(|it| stack_files(it)).chain(more) {
-            parts.learn(&read(&it));
+        for file in origins.iter().flat_map(|it| stack_files(it)).chain(more) {
+            parts.learn(&read(&file));
         }
         let dice = Dice::new(number("MUTANTS_SEED").unwrap_or(1) as u64);
         Self { work: tempfile::tempdir().unwrap(), origins, parts, dice, made: 0 }
     }
 
-    /// How many are wanted.
-    pub fn count(usual: usize) -> usize {
-        number("MUTANTS").unwrap_or(usual)
+    /// Returns the value of `MUTANTS`, or `default` if it is not set.
+    pub fn count(default: usize) -> usize {
+        number("MUTANTS").unwrap_or(default)
     }
 
-    /// Makes the next one, and takes the last one away.
+    /// Generates the next mutant. This deletes the files of the previous one.
     pub fn next(&mut self) -> Mutant {
         let dice = &mut self.dice;
         let origin = &self.origins[dice.index(self.origins.len())];
@@ -88,21 +89,21 @@ impl Mutants {
     }
 }
 
-/// The recorded cases that Docker accepts, and that need nothing of a swarm.
+/// Returns the recorded cases that Docker accepts and that need no particular objects in the swarm.
 fn origins() -> Vec<PathBuf> {
     let mut found = stacks();
-    found.retain(|it| {
-        let text = |name| fs::read_to_string(it.join(name)).unwrap_or_default();
+    found.retain(|folder| {
+        let text = |name| fs::read_to_string(folder.join(name)).unwrap_or_default();
         text("expected.json").contains("\"ok\": true")
             && !text("case.json").contains("\"cluster\"")
-            // Of bytes that are no text Docker sends something else than it shows.
+            // For invalid UTF-8, the value that Docker sends differs from the one it prints.
             && !text("stack.yml").contains("!!binary")
-            && !stack_files(it).is_empty()
+            && !stack_files(folder).is_empty()
     });
     found
 }
 
-/// The stack files of a case, as far as they are text.
+/// Returns the stack files of a case that are valid UTF-8.
 fn stack_files(folder: &Path) -> Vec<PathBuf> {
     let names = ["stack.yml", "override.yml", "override2.yml"].map(|it| folder.join(it));
     names.into_iter().filter(|it| fs::read_to_string(it).is_ok()).collect()
@@ -114,17 +115,18 @@ fn judge(case: &Case, client: &Client, name: &str, tally: &mut Tally) {
     let text = &texts.join("\n--- and\n");
     let config = || client.config(case).result();
     let shown = agree("config", name, text, config, &answer.config, tally);
-    let deploy = || sent(case, client);
+    let deploy = || sent_by_docker(case, client);
     if shown {
         let own = match &answer.deploy {
             Some((_, refusal)) => Err(refusal.clone()),
-            None => Ok(told(&answer)),
+            None => Ok(predicted_objects(&answer)),
         };
         agree("deploy", name, text, deploy, &own, tally);
     }
 }
 
-/// Counts whether Docker says the same; says whether it accepts.
+/// Records in `tally` whether Docker's result equals `own`. Returns whether Docker accepts the
+/// stack.
 fn agree(
     command: &str,
     name: &str,
@@ -135,7 +137,7 @@ fn agree(
 ) -> bool {
     let theirs = docker();
     let difference = || {
-        let lines = |it: &Result<String, String>| match it {
+        let lines = |result: &Result<String, String>| match result {
             Ok(it) => format!("accepted\n{it}"),
             Err(it) => format!("refused\n{it}"),
         };
@@ -144,25 +146,25 @@ fn agree(
     let agrees = theirs.is_ok() == own.is_ok();
     tally.count(&format!("mutants: {command}: accepted or refused"), name, agrees, difference);
     if agrees {
-        let what = if own.is_ok() { "the result" } else { "words of the refusal" };
-        let same = theirs == *own || (0..ASKED).any(|_| docker() == *own);
+        let what = if own.is_ok() { "the result" } else { "error message" };
+        let same = theirs == *own || (0..MAX_RERUNS).any(|_| docker() == *own);
         tally.count(&format!("mutants: {command}: {what}"), name, same, difference);
     }
     theirs.is_ok()
 }
 
-/// What docker sends when it deploys.
-fn sent(case: &Case, client: &Client) -> Result<String, String> {
-    let (said, asked) = client.deploy(case);
-    said.result()?;
-    let kinds = KINDS.map(|kind| (kind, asked.created.get(kind).cloned().unwrap_or_default()));
-    Ok(listed(kinds))
+/// Deploys with the Docker CLI and formats the objects that it creates.
+fn sent_by_docker(case: &Case, client: &Client) -> Result<String, String> {
+    let (output, requests) = client.deploy(case);
+    output.result()?;
+    let kinds = KINDS.map(|kind| (kind, requests.created.get(kind).cloned().unwrap_or_default()));
+    Ok(format_objects(kinds))
 }
 
-/// The same as we tell it.
-fn told(answer: &Answer) -> String {
+/// Formats the objects that swarm-plan predicts, like `sent_by_docker`.
+fn predicted_objects(answer: &Answer) -> String {
     let specs = &answer.specs;
-    listed([
+    format_objects([
         ("configs", specs.configs.iter().map(|it| json!(it)).collect()),
         ("networks", specs.networks.values().map(|it| json!(it)).collect()),
         ("secrets", specs.secrets.iter().map(|it| json!(it)).collect()),
@@ -172,18 +174,19 @@ fn told(answer: &Answer) -> String {
 
 const KINDS: [&str; 4] = ["configs", "networks", "secrets", "services"];
 
-/// What is created, by name.
-fn listed(kinds: [(&str, Vec<Value>); 4]) -> String {
+/// Formats objects as sorted JSON, so that the order of creation does not matter.
+fn format_objects(kinds: [(&str, Vec<Value>); 4]) -> String {
     let mut lines = Vec::new();
     for (kind, created) in kinds {
-        for mut it in created {
-            // The client names the version of an image where a stack does not.
-            if let Some(Value::String(image)) = it.pointer_mut("/TaskTemplate/ContainerSpec/Image")
+        for mut object in created {
+            // The client adds `:latest` to an image without a tag.
+            if let Some(Value::String(image)) =
+                object.pointer_mut("/TaskTemplate/ContainerSpec/Image")
             {
                 *image = image.trim_start_matches("docker.io/").trim_end_matches(":latest").into();
             }
-            it.sort_all_objects();
-            lines.push(format!("{kind} {}", serde_json::to_string_pretty(&it).unwrap()));
+            object.sort_all_objects();
+            lines.push(format!("{kind} {}", serde_json::to_string_pretty(&object).unwrap()));
         }
     }
     lines.sort();
@@ -192,8 +195,8 @@ fn listed(kinds: [(&str, Vec<Value>); 4]) -> String {
 
 fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to).unwrap();
-    for it in fs::read_dir(from).unwrap() {
-        let path = it.unwrap().path();
+    for entry in fs::read_dir(from).unwrap() {
+        let path = entry.unwrap().path();
         let target = to.join(path.file_name().unwrap());
         if path.is_dir() {
             copy(&path, &target);

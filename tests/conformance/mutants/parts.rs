@@ -1,4 +1,4 @@
-//! Changes a text by putting in what stands in the same place of others.
+//! Mutates a YAML file by inserting values and entries that other files have at the same path.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,8 +7,8 @@ use swarm_plan::yaml::{self, Map, Node, Value};
 
 use crate::support::Dice;
 
-/// What no recorded file holds.
-const ODD: &[&str] = &[
+/// Unusual values to insert in addition to those from the recorded files.
+const UNUSUAL_VALUES: &[&str] = &[
     "''",
     "null",
     "~",
@@ -54,71 +54,73 @@ const ODD: &[&str] = &[
     "999999999999999999999",
 ];
 
-/// The parts of recorded files by where they stand.
+/// The values and mapping entries of the recorded files, by their path in the document.
 #[derive(Default)]
 pub struct Parts {
     values: BTreeMap<String, BTreeSet<String>>,
     entries: BTreeMap<String, BTreeSet<(String, String)>>,
 }
 
-/// One place of a text that can be changed.
-enum Place {
-    /// A value, or a whole entry.
+/// A location in a file that can be mutated.
+enum MutationSite {
+    /// The path and span of a value that can be replaced.
     Value(String, Span),
-    /// The start of the first key of a map: its column, and whether it is a map in braces.
+    /// A mapping that can take a new entry: its path, the byte offset and column of its first key,
+    /// and whether it is in flow style.
     Map(String, usize, usize, bool),
 }
 
-/// Names that users give stand for one another.
-fn below(path: &str, key: &str) -> String {
+/// Returns the path of `key` under `path`. User-defined names become `*`, so that they match each
+/// other.
+fn child_path(path: &str, key: &str) -> String {
     let named = ["/services", "/networks", "/volumes", "/secrets", "/configs"];
     if named.contains(&path) { format!("{path}/*") } else { format!("{path}/{key}") }
 }
 
 impl Parts {
-    /// Learns the parts of a text.
+    /// Adds the values and entries of a YAML file.
     pub fn learn(&mut self, text: &str) {
         let document = yaml::parse(SourceId::default(), text);
         self.collect(text, &document.root, "");
     }
 
     fn collect(&mut self, text: &str, node: &Node, path: &str) {
-        if let Some(it) = in_one_line(text, node) {
-            self.values.entry(path.to_owned()).or_default().insert(it);
+        if let Some(value) = in_one_line(text, node) {
+            self.values.entry(path.to_owned()).or_default().insert(value);
         }
         match &node.value {
             Value::Map(map) => {
-                for it in &map.entries {
-                    if let Some(value) = in_one_line(text, &it.node) {
-                        let entry = (it.key.text.clone(), value);
+                for child in &map.entries {
+                    if let Some(value) = in_one_line(text, &child.node) {
+                        let entry = (child.key.text.clone(), value);
                         self.entries.entry(path.to_owned()).or_default().insert(entry);
                     }
-                    self.collect(text, &it.node, &below(path, &it.key.text));
+                    self.collect(text, &child.node, &child_path(path, &child.key.text));
                 }
             }
             Value::List(items) => {
-                for it in items {
-                    self.collect(text, it, &format!("{path}/-"));
+                for item in items {
+                    self.collect(text, item, &format!("{path}/-"));
                 }
             }
             _ => {}
         }
     }
 
-    /// The text with one thing changed.
+    /// Returns a copy of `text` with one random mutation.
     pub fn changed(&self, text: &str, dice: &mut Dice) -> String {
         let document = yaml::parse(SourceId::default(), text);
-        let mut places = Vec::new();
-        collect(text, &document.root, "", &mut places);
-        if places.is_empty() {
+        let mut sites = Vec::new();
+        collect(text, &document.root, "", &mut sites);
+        if sites.is_empty() {
             return text.to_owned();
         }
         let mut text = text.to_owned();
-        match &places[dice.index(places.len())] {
-            Place::Value(path, span) => {
+        match &sites[dice.index(sites.len())] {
+            MutationSite::Value(path, span) => {
                 let new = match dice.index(16) {
                     0 => String::new(),
-                    1 => ODD[dice.index(ODD.len())].to_owned(),
+                    1 => UNUSUAL_VALUES[dice.index(UNUSUAL_VALUES.len())].to_owned(),
                     2 => any(self.values.values().nth(dice.index(self.values.len())), dice),
                     _ => any(self.values.get(path), dice),
                 };
@@ -126,7 +128,7 @@ impl Parts {
                     text.replace_range(span.range(), &new);
                 }
             }
-            Place::Map(path, at, column, braces) => {
+            MutationSite::Map(path, at, column, braces) => {
                 let Some(entries) = self.entries.get(path) else { return text };
                 let Some((key, value)) = entries.iter().nth(dice.index(entries.len())) else {
                     return text;
@@ -146,29 +148,29 @@ fn any(values: Option<&BTreeSet<String>>, dice: &mut Dice) -> String {
     if all.is_empty() { "x".to_owned() } else { all[dice.index(all.len())].clone() }
 }
 
-fn collect(text: &str, node: &Node, path: &str, places: &mut Vec<Place>) {
+fn collect(text: &str, node: &Node, path: &str, sites: &mut Vec<MutationSite>) {
     if node.place.via.is_some() {
         return;
     }
     if !path.is_empty() {
-        places.push(Place::Value(path.to_owned(), node.span()));
+        sites.push(MutationSite::Value(path.to_owned(), node.span()));
     }
     match &node.value {
         Value::Map(map) => {
             if let Some((at, column, braces)) = head(text, node, map) {
-                // As many as there are entries: most changes are new keys.
-                places.push(Place::Map(path.to_owned(), at, column, braces));
-                places.push(Place::Map(path.to_owned(), at, column, braces));
+                // Listed twice, to make a new key more likely than any one replaced value.
+                sites.push(MutationSite::Map(path.to_owned(), at, column, braces));
+                sites.push(MutationSite::Map(path.to_owned(), at, column, braces));
             }
-            for it in &map.entries {
-                if it.key.via.is_none() {
-                    collect(text, &it.node, &below(path, &it.key.text), places);
+            for entry in &map.entries {
+                if entry.key.via.is_none() {
+                    collect(text, &entry.node, &child_path(path, &entry.key.text), sites);
                 }
             }
         }
         Value::List(items) => {
-            for it in items {
-                collect(text, it, &format!("{path}/-"), places);
+            for item in items {
+                collect(text, item, &format!("{path}/-"), sites);
             }
         }
         _ => {}
@@ -183,7 +185,8 @@ fn head(text: &str, node: &Node, map: &Map) -> Option<(usize, usize, bool)> {
     first.key.via.is_none().then(|| (at, text[line..at].chars().count(), braces))
 }
 
-/// A value as it stands in a text, or in braces and brackets; none where it has no such form.
+/// Formats a node on one line, converting block collections to flow style. Returns `None` for
+/// aliases and multi-line values.
 fn in_one_line(text: &str, node: &Node) -> Option<String> {
     if node.place.via.is_some() {
         return None;
@@ -194,9 +197,9 @@ fn in_one_line(text: &str, node: &Node) -> Option<String> {
             let entries: Option<Vec<_>> = map
                 .entries
                 .iter()
-                .map(|it| {
-                    let key = text.get(it.key.span.range())?;
-                    Some(format!("{key}: {}", in_one_line(text, &it.node)?))
+                .map(|entry| {
+                    let key = text.get(entry.key.span.range())?;
+                    Some(format!("{key}: {}", in_one_line(text, &entry.node)?))
                 })
                 .collect();
             entries.map(|it| format!("{{{}}}", it.join(", ")))
