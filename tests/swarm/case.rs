@@ -1,4 +1,4 @@
-//! A fixture of the lab: what is deployed, onto which nodes, after what.
+//! Loads the fixtures for tests against the real swarm.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -9,37 +9,38 @@ use swarm_plan::rollout;
 
 use crate::support::{read, root};
 
-/// A folder below `fixtures/swarm`: `stack.yml` and what comes before or after it.
+/// A directory in `fixtures/swarm`, with `stack.yml` and optionally `before.yml`, `beside.yml` and
+/// `case.json`.
 pub struct Case {
     pub name: String,
     folder: PathBuf,
     pub setup: Setup,
 }
 
-/// `case.json`, where the swarm is not as the lab makes it.
+/// The content of `case.json`, which describes how the case differs from the default swarm.
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Setup {
-    /// Availabilities of nodes while `before.yml` is deployed.
+    /// The availability of each node while `before.yml` is deployed.
     pub nodes_before: BTreeMap<String, String>,
-    /// Availabilities of nodes while the stack is deployed.
+    /// The availability of each node while `stack.yml` is deployed.
     pub nodes: BTreeMap<String, String>,
-    /// The node that is lost once the stack runs, and how.
-    pub lost: Option<Lost>,
-    /// What is wrong with the containers of an update's new version.
+    /// The node that fails after the stack has started.
+    pub lost: Option<NodeLoss>,
+    /// How the containers of an update's new version fail.
     pub fault: Option<Fault>,
     pub kind: Kind,
 }
 
-/// What goes wrong with containers.
+/// A failure of containers.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Fault {
     pub kind: FaultKind,
-    /// For how long they run before.
+    /// How long a container runs before it fails, in milliseconds.
     #[serde(default)]
     pub after_ms: u64,
-    /// How many have it; none: all.
+    /// The number of containers that fail. `None` means all of them.
     #[serde(default)]
     pub first: Option<u64>,
 }
@@ -55,15 +56,16 @@ pub enum FaultKind {
 }
 
 impl Fault {
-    /// Whether the plan says how it goes: all tasks end with an error after a second.
+    /// Whether this is the failure that `plan` simulates: every task exits with an error after one
+    /// second.
     pub fn is_a_crash(&self) -> bool {
         matches!(self.kind, FaultKind::Crash) && self.after_ms == 1000 && self.first.is_none()
     }
 }
 
 impl From<FaultKind> for rollout::FaultKind {
-    fn from(it: FaultKind) -> Self {
-        match it {
+    fn from(kind: FaultKind) -> Self {
+        match kind {
             FaultKind::Reject => Self::Reject,
             FaultKind::Start => Self::Start,
             FaultKind::Crash => Self::Crash,
@@ -72,24 +74,23 @@ impl From<FaultKind> for rollout::FaultKind {
     }
 }
 
-/// A node that is lost.
+/// The failure of a node.
 #[derive(Clone, Deserialize)]
-pub struct Lost {
+pub struct NodeLoss {
     pub node: String,
-    pub how: How,
+    pub how: LossKind,
 }
 
-/// How a node is lost.
 #[derive(Clone, Copy, Deserialize, PartialEq, Eq)]
 #[serde(rename_all = "kebab-case")]
-pub enum How {
-    /// Its daemon ends, and its containers with it.
+pub enum LossKind {
+    /// The node's daemon and containers are killed.
     Killed,
-    /// Its network goes.
+    /// The node is disconnected from the network.
     CutOff,
 }
 
-/// What a case is about.
+/// The test that a case belongs to.
 #[derive(Clone, Copy, Default, Deserialize, PartialEq, Eq)]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind {
@@ -100,7 +101,8 @@ pub enum Kind {
 }
 
 impl Case {
-    /// All cases of a kind, or those whose names contain `SWARM_LAB_ONLY`.
+    /// Returns the cases of a kind. If `SWARM_LAB_ONLY` is set, returns only those whose names
+    /// contain it.
     pub fn all(kind: Kind) -> Vec<Self> {
         let only = env::var("SWARM_LAB_ONLY").unwrap_or_default();
         let mut folders: Vec<_> = fs::read_dir(root().join("fixtures/swarm"))
@@ -124,11 +126,12 @@ impl Case {
         Self { name, folder: folder.to_owned(), setup }
     }
 
-    /// Whether its tasks need what tasks on their way out still hold.
+    /// Whether the case uses reservations or ports, which stopping tasks of an earlier case may
+    /// still hold.
     pub fn needs_room(&self) -> bool {
         let files = [Some(self.stack()), self.before(), self.beside()];
-        let needs = |it: &PathBuf| {
-            let text = read(it);
+        let needs = |file: &PathBuf| {
+            let text = read(file);
             text.contains("reservations") || text.contains("ports")
         };
         files.iter().flatten().any(needs)
@@ -138,12 +141,12 @@ impl Case {
         self.folder.join("stack.yml")
     }
 
-    /// What is deployed under the same name first: `before.yml`.
+    /// Returns `before.yml`, which is deployed first under the same stack name.
     pub fn before(&self) -> Option<PathBuf> {
         Some(self.folder.join("before.yml")).filter(|it| it.exists())
     }
 
-    /// What runs beside it, as a stack of its own: `beside.yml`.
+    /// Returns `beside.yml`, which is deployed as a separate stack.
     pub fn beside(&self) -> Option<PathBuf> {
         Some(self.folder.join("beside.yml")).filter(|it| it.exists())
     }

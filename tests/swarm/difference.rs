@@ -1,4 +1,4 @@
-//! What `swarm-plan diff --live` says, and what the swarm holds to compare it with.
+//! Runs `swarm-plan diff --live`, and captures the state of the swarm to verify its predictions.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -9,7 +9,7 @@ use serde_json::Value;
 use crate::conformance::Tally;
 use crate::swarm::docker::{Swarm, Task, list, text};
 
-/// The comparison as JSON.
+/// The JSON output of `diff --live`.
 pub struct Diff(pub Value);
 
 impl Diff {
@@ -26,18 +26,19 @@ impl Diff {
         Self(serde_json::from_slice(&output.stdout).unwrap())
     }
 
-    /// Every change with the step that it is of.
+    /// Returns each change as a pair of its step and the change itself.
     pub fn changes(&self) -> impl Iterator<Item = (&Value, &Value)> {
         list(&self.0["steps"]).flat_map(|step| list(&step["changes"]).map(move |it| (step, it)))
     }
 
-    /// What would be other than it is, where jobs run again and nobody knows what secrets hold.
+    /// Returns the changes and leftover objects, except for rerun jobs and secrets with unknown
+    /// content.
     pub fn differences(&self) -> Vec<&Value> {
-        let is_same = |it: &Value| {
-            let mut fields = list(&it["fields"]);
-            match text(&it["outcome"]).as_str() {
+        let is_same = |change: &Value| {
+            let mut fields = list(&change["fields"]);
+            match text(&change["outcome"]).as_str() {
                 "none" => true,
-                "unknown" => it["object"] == "secret" && fields.all(|it| it["path"] == "Data"),
+                "unknown" => change["object"] == "secret" && fields.all(|it| it["path"] == "Data"),
                 "restart" => fields.next().is_none(),
                 _ => false,
             }
@@ -47,7 +48,7 @@ impl Diff {
     }
 }
 
-/// Counts whether a stack that was just deployed changes nothing if it is deployed again.
+/// Records in `tally` whether `diff` reports no changes for a stack that was just deployed.
 pub fn changes_nothing(swarm: &Swarm, name: &str, file: &Path, tally: &mut Tally) {
     let diff = Diff::live(swarm, name, file, &[]);
     let kind = "swarm: deployed stacks that change nothing more";
@@ -58,30 +59,30 @@ pub fn changes_nothing(swarm: &Swarm, name: &str, file: &Path, tally: &mut Tally
 /// An object's kind and its name.
 pub type Name = (String, String);
 
-/// Everything that a deploy may change.
+/// A snapshot of everything that a deploy can change.
 pub struct State {
-    /// What the swarm says of each object.
+    /// The spec of each object.
     pub specs: BTreeMap<Name, Value>,
-    /// The tasks that each service wants.
+    /// The ids of each service's current tasks.
     pub tasks: BTreeMap<String, BTreeSet<String>>,
 }
 
 impl State {
     pub fn of(swarm: &Swarm) -> Self {
-        let mut it = Self { specs: BTreeMap::new(), tasks: BTreeMap::new() };
+        let mut state = Self { specs: BTreeMap::new(), tasks: BTreeMap::new() };
         for kind in ["service", "secret", "config"] {
             for object in list(&swarm.get(&format!("/{kind}s"))) {
                 let name = (kind.to_owned(), text(&object["Spec"]["Name"]));
-                it.specs.insert(name, object["Spec"].clone());
+                state.specs.insert(name, object["Spec"].clone());
             }
         }
         for network in list(&swarm.get("/networks")).filter(|it| it["Scope"] == "swarm") {
-            it.specs.insert(("network".to_owned(), text(&network["Name"])), network.clone());
+            state.specs.insert(("network".to_owned(), text(&network["Name"])), network.clone());
         }
         for task in swarm.tasks().into_iter().filter(Task::counts) {
-            it.tasks.entry(task.service).or_default().insert(task.id);
+            state.tasks.entry(task.service).or_default().insert(task.id);
         }
-        it
+        state
     }
 
     pub fn tasks_of(&self, service: &str) -> BTreeSet<String> {
@@ -89,7 +90,7 @@ impl State {
     }
 }
 
-/// The name of what a change is about.
+/// Returns the kind and name of the object that a change applies to.
 pub fn name_of(change: &Value) -> Name {
     (text(&change["object"]), text(&change["name"]))
 }

@@ -1,4 +1,5 @@
-//! The real Docker: its own client to deploy, the Engine's API to look.
+//! Controls the real test swarm: changes it with the Docker CLI and inspects it through the Engine
+//! API.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Read, Write};
@@ -12,49 +13,50 @@ use serde_json::Value;
 
 use crate::support::number;
 
-/// The swarm that `lab.sh up` made.
+/// The swarm that `lab.sh up` created.
 pub struct Swarm {
     folder: PathBuf,
 }
 
-/// What the manager says of tasks that a node has no room for, whenever it looks at the node again.
+/// The error of a task that the manager rejects because its assigned node lacks the resources.
 pub const TURNED_AWAY: &str = "assigned node no longer meets constraints";
 
-/// A task as Swarm has it.
+/// A task as reported by the manager.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Task {
     pub id: String,
     pub service: String,
     pub image: String,
     pub slot: Option<u64>,
-    /// The host name; none before it is placed.
+    /// The node's host name, or `None` if the task has not been assigned.
     pub node: Option<String>,
     pub state: String,
     pub desired: String,
-    /// Why it waits or ended.
+    /// The reason why the task is pending or has ended.
     pub error: String,
 }
 
 impl Task {
-    /// Whether the manager wants it to run.
+    /// Whether the desired state is `running` or `ready`.
     pub fn is_wanted(&self) -> bool {
         matches!(self.desired.as_str(), "running" | "ready")
     }
 
-    /// Whether it is to run, or ended by itself as one of a job.
+    /// Whether the task fills a slot: it is starting or running, it is a completed task of a job,
+    /// or it was rejected for lack of resources and will be retried.
     pub fn counts(&self) -> bool {
         matches!(self.desired.as_str(), "running" | "ready" | "complete")
             && (self.is_turned_away()
                 || !matches!(self.state.as_str(), "failed" | "rejected" | "shutdown" | "orphaned"))
     }
 
-    /// Whether the manager took it off its node again before it ran: the task that follows waits
-    /// for its node as well.
+    /// Whether the manager rejected the task on its assigned node before it ran. Its replacement
+    /// will wait for the same node.
     pub fn is_turned_away(&self) -> bool {
         self.state == "rejected" && self.error == TURNED_AWAY && self.desired != "shutdown"
     }
 
-    /// Whether its node is to make it run, or to end it.
+    /// Whether the task is starting or stopping.
     pub fn is_on_its_way(&self) -> bool {
         match self.state.as_str() {
             "new" | "assigned" | "accepted" | "preparing" | "ready" | "starting" => true,
@@ -64,7 +66,7 @@ impl Task {
         }
     }
 
-    /// Why it waits for a node, if it does.
+    /// Returns the task's error message if it is pending.
     fn waits(&self) -> Option<String> {
         (self.state == "pending").then(|| self.error.clone())
     }
@@ -87,7 +89,7 @@ impl Task {
 }
 
 impl Swarm {
-    /// The lab, with nothing left of the test before.
+    /// Connects to the lab and removes everything that the previous test left.
     pub fn of_the_lab() -> Self {
         let lab = number("SWARM_LAB").unwrap_or(0);
         let swarm = Self { folder: format!("/tmp/swarm-plan-lab-{lab}").into() };
@@ -107,7 +109,7 @@ impl Swarm {
         self.send("GET", path, &Value::Null).1
     }
 
-    /// Sends something to the Engine: the status of its answer, and what it says.
+    /// Sends a request to the manager, and returns the status code and the JSON body.
     pub fn send(&self, method: &str, path: &str, body: &Value) -> (u16, Value) {
         let body = if body.is_null() { String::new() } else { body.to_string() };
         let length = body.len();
@@ -116,15 +118,14 @@ impl Swarm {
         write!(stream, "{head}\r\nContent-Length: {length}\r\n\r\n{body}").unwrap();
         let mut answer = String::new();
         stream.read_to_string(&mut answer).unwrap();
-        // It says nothing where it crashes.
+        // The response is empty if the Engine's handler crashes.
         let Some((head, body)) = answer.split_once("\r\n\r\n") else { return (500, Value::Null) };
         let status = head.split(' ').nth(1).unwrap().parse().unwrap();
         let body = if body.is_empty() { "null" } else { body };
-        let said = serde_json::from_str(body);
-        (status, said.unwrap_or_else(|error| panic!("{path}: {error}: {answer}")))
+        let result = serde_json::from_str(body);
+        (status, result.unwrap_or_else(|error| panic!("{path}: {error}: {answer}")))
     }
 
-    /// The directory of the lab.
     pub fn directory(&self) -> &Path {
         &self.folder
     }
@@ -133,14 +134,15 @@ impl Swarm {
         self.folder.join(node).join("docker.sock")
     }
 
-    /// Runs Docker's client on the manager: what it prints, or what it complains. Once more where
-    /// the manager wrote the same thing down in between, as it does when it hears of a node.
+    /// Runs the Docker client against the manager, and returns its output or its error message.
+    /// Retries on "update out of sequence", which means that the manager changed the object
+    /// concurrently.
     pub fn docker(&self, args: &[&str]) -> Result<String, String> {
-        let mut said = self.on("n1", args);
-        while said.as_ref().is_err_and(|it| it.ends_with("update out of sequence")) {
-            said = self.on("n1", args);
+        let mut result = self.on("n1", args);
+        while result.as_ref().is_err_and(|it| it.ends_with("update out of sequence")) {
+            result = self.on("n1", args);
         }
-        said
+        result
     }
 
     /// Runs the Docker client against one node, and returns its output or its error message.
@@ -161,14 +163,14 @@ impl Swarm {
         self.docker(&[&deploy, more, &[name]].concat())
     }
 
-    /// The nodes as `docker node inspect` prints them.
+    /// Returns the output of `docker node inspect` for all nodes.
     pub fn nodes(&self) -> String {
         let ids = self.docker(&["node", "ls", "-q"]).unwrap();
         let ids: Vec<_> = ids.lines().collect();
         self.docker(&[&["node", "inspect"], &ids[..]].concat()).unwrap()
     }
 
-    /// Host names by id.
+    /// Returns the host name of each node, by node id.
     pub fn host_names(&self) -> BTreeMap<String, String> {
         self.names("/nodes", |it| &it["Description"]["Hostname"])
     }
@@ -177,16 +179,16 @@ impl Swarm {
         self.names("/services", |it| &it["Spec"]["Name"])
     }
 
-    /// What stands for names in a spec that was taken: names of networks, secrets and configs by id.
+    /// Returns the names of networks, secrets and configs by id. Stored specs refer to them by id.
     pub fn object_names(&self) -> BTreeMap<String, String> {
         let mut found = self.names("/secrets", |it| &it["Spec"]["Name"]);
         found.extend(self.names("/configs", |it| &it["Spec"]["Name"]));
         let networks = self.get("/networks");
         found.extend(list(&networks).map(|it| (text(&it["Id"]), text(&it["Name"]))));
-        // The list leaves out those that every node has.
+        // The list omits the swarm-scoped ids of predefined networks such as `host`.
         for service in list(&self.get("/services")) {
-            for it in list(&service["Spec"]["TaskTemplate"]["Networks"]) {
-                let id = text(&it["Target"]);
+            for network in list(&service["Spec"]["TaskTemplate"]["Networks"]) {
+                let id = text(&network["Target"]);
                 let name = || text(&self.get(&format!("/networks/{id}"))["Name"]);
                 found.entry(id.clone()).or_insert_with(name);
             }
@@ -200,15 +202,15 @@ impl Swarm {
 
     pub fn tasks(&self) -> Vec<Task> {
         let (nodes, services) = (self.host_names(), self.service_names());
-        let task = |it: &Value| Task {
-            id: text(&it["ID"]),
-            service: services.get(&text(&it["ServiceID"])).cloned().unwrap_or_default(),
-            image: text(&it["Spec"]["ContainerSpec"]["Image"]),
-            slot: it["Slot"].as_u64(),
-            node: nodes.get(&text(&it["NodeID"])).cloned(),
-            state: text(&it["Status"]["State"]),
-            desired: text(&it["DesiredState"]),
-            error: text(&it["Status"]["Err"]),
+        let task = |task: &Value| Task {
+            id: text(&task["ID"]),
+            service: services.get(&text(&task["ServiceID"])).cloned().unwrap_or_default(),
+            image: text(&task["Spec"]["ContainerSpec"]["Image"]),
+            slot: task["Slot"].as_u64(),
+            node: nodes.get(&text(&task["NodeID"])).cloned(),
+            state: text(&task["Status"]["State"]),
+            desired: text(&task["DesiredState"]),
+            error: text(&task["Status"]["Err"]),
         };
         let all = self.get("/tasks");
         let is_of_a_service = |it: &&Value| services.contains_key(&text(&it["ServiceID"]));
@@ -217,20 +219,20 @@ impl Swarm {
         tasks
     }
 
-    /// Gives nodes other availabilities.
+    /// Sets the availability of the given nodes.
     pub fn set(&self, availabilities: &BTreeMap<String, String>) {
         for (node, availability) in availabilities {
             self.docker(&["node", "update", "--availability", availability, node]).unwrap();
         }
     }
 
-    /// Gives all nodes the same availability.
+    /// Sets the availability of all nodes.
     pub fn set_all(&self, availability: &str) {
         let nodes = self.host_names().into_values();
         self.set(&nodes.map(|it| (it, availability.to_owned())).collect());
     }
 
-    /// Waits until the nodes that the manager hears of are these.
+    /// Waits until exactly `ready` nodes are ready.
     pub fn wait_for(&self, ready: usize) {
         let start = Instant::now();
         loop {
@@ -239,24 +241,27 @@ impl Swarm {
             if list(&nodes).filter(is_ready).count() == ready {
                 return;
             }
-            assert!(start.elapsed() < Duration::from_secs(90), "no {ready} nodes: {nodes:#}");
+            assert!(
+                start.elapsed() < Duration::from_secs(90),
+                "expected {ready} ready nodes: {nodes:#}"
+            );
             sleep(Duration::from_millis(100));
         }
     }
 
-    /// Everything as the lab made it: five active nodes, and nothing on them.
+    /// Restores the initial state of the lab: five active nodes without any stack.
     pub fn reset(&self) {
         self.clear();
-        self.wait_until("tasks stay", is_of_a_job);
+        self.wait_until("tasks were not removed", is_of_a_job);
         self.remove_networks();
         self.wait_for(5);
     }
 
-    /// Takes all services away and makes all nodes active, and does not wait until tasks are gone:
-    /// those on their way out count for nothing but the resources and ports that they hold.
+    /// Removes all services, secrets and configs, and activates all nodes. Does not wait for tasks
+    /// to stop, so they can still hold resources and ports.
     pub fn clear(&self) {
-        // Swarm forgets to take away the tasks of jobs: those have to end by themselves.
-        self.wait_until("jobs stay", |it| !is_of_a_job(it) || has_ended(it));
+        // Swarm does not remove the tasks of a removed job, so wait for them to finish first.
+        self.wait_until("jobs did not finish", |it| !is_of_a_job(it) || has_ended(it));
         for (path, kind) in
             [("/services", "service"), ("/secrets", "secret"), ("/configs", "config")]
         {
@@ -274,12 +279,12 @@ impl Swarm {
         }
     }
 
-    /// Waits until no task is left of stacks that were taken away.
+    /// Waits until the tasks of these removed stacks are gone, except for those of jobs.
     pub fn wait_for_end_of(&self, stacks: &[String]) {
         let label = "com.docker.stack.namespace";
-        self.wait_until("tasks stay", |it| {
-            let stack = text(&it["Spec"]["ContainerSpec"]["Labels"][label]);
-            is_of_a_job(it) || !stacks.contains(&stack)
+        self.wait_until("tasks were not removed", |task| {
+            let stack = text(&task["Spec"]["ContainerSpec"]["Labels"][label]);
+            is_of_a_job(task) || !stacks.contains(&stack)
         });
     }
 
@@ -295,42 +300,43 @@ impl Swarm {
         }
     }
 
-    /// Waits until every task has its node or says why it waits, and nothing moves any more.
+    /// Waits until every task is assigned to a node or pending with a reason, and returns the
+    /// tasks.
     pub fn placed(&self) -> Vec<Task> {
         self.quiet(Task::is_placed, Duration::from_millis(400))
     }
 
-    /// Waits until every task runs, or says why it waits.
+    /// Waits until every task is running, complete or pending with a reason, and returns the tasks.
     pub fn settled(&self) -> Vec<Task> {
         self.quiet(Task::is_settled, Duration::from_millis(500))
     }
 
-    /// The same, but for services that never do.
+    /// Like `settled`, but ignores the given services.
     pub fn settled_but(&self, services: &[&str]) {
         let start = Instant::now();
         let is_apart = |it: &Task| services.contains(&it.service.as_str());
         let is_settled = |it: &Task| !it.counts() || is_apart(it) || it.is_settled();
         while !self.tasks().iter().all(is_settled) {
-            assert!(start.elapsed() < Duration::from_secs(60), "it does not settle");
+            assert!(start.elapsed() < Duration::from_secs(60), "tasks did not settle");
             sleep(Duration::from_millis(100));
         }
     }
 
-    /// The tasks of a service that are to run on with an image.
+    /// Returns the ids of the service's tasks that use `image` and are not being shut down.
     pub fn tasks_with(&self, service: &str, image: &str) -> BTreeSet<String> {
         let tasks = self.tasks().into_iter();
         let is_one = |it: &Task| it.service == service && it.image == image && it.is_wanted();
         tasks.filter(is_one).map(|it| it.id).collect()
     }
 
-    /// Waits until all tasks are as they are to be, and stay so for a while.
+    /// Waits until all tasks satisfy `is_done` and have not changed for `span`, and returns them.
     pub fn quiet(&self, is_done: fn(&Task) -> bool, span: Duration) -> Vec<Task> {
         let start = Instant::now();
         let (mut last, mut since) = (Vec::new(), Instant::now());
         loop {
             let mut tasks = self.tasks();
             tasks.retain(Task::counts);
-            // Those that are turned away come again and again.
+            // Rejected tasks are recreated continuously, so they do not count as a change.
             let lasting = tasks.iter().filter(|it| !it.is_turned_away());
             let lasting = lasting.map(|it| (it.id.clone(), it.node.clone(), it.waits()));
             let lasting: Vec<_> = lasting.collect();
@@ -340,14 +346,15 @@ impl Swarm {
             if since.elapsed() > span {
                 return tasks;
             }
-            assert!(start.elapsed() < Duration::from_secs(120), "it does not settle: {tasks:#?}");
+            assert!(start.elapsed() < Duration::from_secs(120), "tasks did not settle: {tasks:#?}");
             last = lasting;
             sleep(Duration::from_millis(100));
         }
     }
 
-    /// Removes the networks of all stacks, and waits until none is listed. The manager lists a removed network
-    /// while its own node still has it, and answers "not found" to `network rm`: so only the list counts.
+    /// Removes the networks of all stacks, and waits until none is listed. The manager lists a
+    /// removed network while its own node still has it, and `network rm` then fails with "not
+    /// found", so errors are ignored.
     fn remove_networks(&self) {
         let start = Instant::now();
         let own = "com.docker.stack.namespace";
@@ -358,9 +365,12 @@ impl Swarm {
             if ids.is_empty() {
                 return;
             }
-            let said = self.docker(&[&["network", "rm"], &ids[..]].concat());
-            assert!(start.elapsed() < Duration::from_secs(60), "networks stay: {said:?}");
-            if said.is_err() {
+            let result = self.docker(&[&["network", "rm"], &ids[..]].concat());
+            assert!(
+                start.elapsed() < Duration::from_secs(60),
+                "networks were not removed: {result:?}"
+            );
+            if result.is_err() {
                 sleep(Duration::from_millis(200));
             }
         }
@@ -369,7 +379,7 @@ impl Swarm {
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn the_lab_is_cleaned_while_a_removed_network_is_still_listed() {
+fn cleanup_handles_a_removed_network_that_is_still_listed() {
     let swarm = Swarm::of_the_lab();
     let file = tempfile::NamedTempFile::new().unwrap();
     let service = "image: lab/busybox:1, deploy: {placement: {constraints: [node.role==manager]}}";

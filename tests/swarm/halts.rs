@@ -1,4 +1,5 @@
-//! Deploys that fail: where they stop, in which words, and what is done by then.
+//! Checks the predictions for failing deploys: the error message, and the changes made before the
+//! failure.
 
 use serde_json::Value;
 
@@ -7,62 +8,70 @@ use crate::swarm::difference::{Diff, State, name_of};
 use crate::swarm::docker::{Swarm, list, text};
 use crate::swarm::marked::Marked;
 
-/// The stack that stands in the way of others.
-const BESIDE: &str = "beside";
+/// The name of the stack that the other stacks conflict with.
+const CONFLICTING_STACK: &str = "beside";
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn failing_deploys_stop_where_the_diff_says() {
+fn failing_deploys_stop_where_diff_predicts() {
     let swarm = Swarm::of_the_lab();
-    // Nothing has to run.
+    // No task needs to run, so pause the nodes.
     swarm.set_all("pause");
     let folder = tempfile::tempdir().unwrap();
-    let (beside, cases): (Vec<_>, Vec<_>) =
-        Marked::all("halts", folder.path()).into_iter().partition(|it| it.name == BESIDE);
-    swarm.deploy(BESIDE, &beside[0].old).unwrap();
+    let (beside, cases): (Vec<_>, Vec<_>) = Marked::all("halts", folder.path())
+        .into_iter()
+        .partition(|it| it.name == CONFLICTING_STACK);
+    swarm.deploy(CONFLICTING_STACK, &beside[0].old).unwrap();
     let mut tally = Tally::default();
-    for it in &cases {
-        swarm.deploy(&it.name, &it.old).unwrap();
+    for case in &cases {
+        swarm.deploy(&case.name, &case.old).unwrap();
         let before = State::of(&swarm);
-        let diff = Diff::live(&swarm, &it.name, &it.new, &["--prune"]);
-        let words = swarm.deploy_with(&it.name, &it.new, &["--prune"]).unwrap_err();
+        let diff = Diff::live(&swarm, &case.name, &case.new, &["--prune"]);
+        let words = swarm.deploy_with(&case.name, &case.new, &["--prune"]).unwrap_err();
         let after = State::of(&swarm);
-        println!("{}: {words}", it.name);
-        let said: Vec<String> =
+        println!("{}: {words}", case.name);
+        let predicted: Vec<String> =
             diff.changes().map(|it| text(&it.1["message"])).filter(|it| !it.is_empty()).collect();
-        tally.count("swarm: refusals as predicted", &it.name, said.contains(&words), || {
-            format!("\n    Swarm: {words}\n    diff:  {said:?}")
+        tally.count("swarm: refusals as predicted", &case.name, predicted.contains(&words), || {
+            format!("\n    Swarm: {words}\n    diff:  {predicted:?}")
         });
         let others: Vec<String> = diff
             .changes()
-            .filter(|(step, change)| !is_as_said(&diff, step, change, &before, &after))
+            .filter(|(step, change)| !matches_prediction(&diff, step, change, &before, &after))
             .map(|(step, change)| format!("{} {}: {change:#}", step["kind"], step["done"]))
             .collect();
         tally.count(
             "swarm: done before a deploy stops, as predicted",
-            &it.name,
+            &case.name,
             others.is_empty(),
             || others.join("\n"),
         );
-        swarm.docker(&["stack", "rm", &it.name]).unwrap();
+        swarm.docker(&["stack", "rm", &case.name]).unwrap();
     }
     swarm.reset();
     tally.finish();
 }
 
-/// Whether what the diff says of an object has happened, or not, by the time that the deploy stops.
-fn is_as_said(diff: &Diff, step: &Value, change: &Value, before: &State, after: &State) -> bool {
+/// Whether the deploy applied or skipped a change as the diff predicted.
+fn matches_prediction(
+    diff: &Diff,
+    step: &Value,
+    change: &Value,
+    before: &State,
+    after: &State,
+) -> bool {
     let name = name_of(change);
     let is_done = match text(&change["outcome"]).as_str() {
         "create" => !before.specs.contains_key(&name) && after.specs.contains_key(&name),
         "delete" => !after.specs.contains_key(&name),
         _ => before.specs.get(&name) != after.specs.get(&name),
     };
-    // Where nobody knows what a secret holds, the rest is said for the case that it is the same.
+    // If the content of a secret is unknown, the diff assumes that it is unchanged and predicts no
+    // stop.
     let stops = list(&diff.0["steps"]).any(|it| it["done"] != "all");
     match (text(&step["done"]).as_str(), text(&change["outcome"]).as_str()) {
         ("none", _) | (_, "fails" | "unknown") => !is_done,
-        // Docker takes the objects of a step in random order.
+        // Docker processes the objects of a step in random order.
         ("part", _) | (_, "none" | "ignored") => true,
         _ => is_done == (stops || step["kind"] != "services"),
     }

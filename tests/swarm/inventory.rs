@@ -1,10 +1,10 @@
-//! An inventory of the real swarm, with what runs there.
+//! Builds an inventory of the real swarm, including its services and tasks.
 
 use serde_json::{Map, Value, json};
 
 use crate::swarm::docker::{Swarm, list, text};
 
-/// Nodes, networks, services and tasks, as swarm-plan reads them from `-n`.
+/// Returns the nodes, networks, services and tasks in the format that `-n` reads.
 pub fn of(swarm: &Swarm) -> String {
     let nodes: Map<String, Value> = list(&swarm.get("/nodes"))
         .map(|it| (text(&it["Description"]["Hostname"]), node(it)))
@@ -16,12 +16,12 @@ pub fn of(swarm: &Swarm) -> String {
         .tasks()
         .into_iter()
         .filter(|it| it.node.is_some() && it.state != "new" && it.desired != "remove")
-        .map(|it| {
+        .map(|source| {
             let mut task = json!({
-                "service": it.service, "node": it.node, "state": it.state,
-                "desired_state": it.desired,
+                "service": source.service, "node": source.node, "state": source.state,
+                "desired_state": source.desired,
             });
-            if let Some(slot) = it.slot.filter(|it| *it > 0) {
+            if let Some(slot) = source.slot.filter(|it| *it > 0) {
                 task["slot"] = json!(slot);
             }
             task
@@ -38,25 +38,25 @@ pub fn of(swarm: &Swarm) -> String {
     json!({"nodes": nodes, "networks": networks, "services": services, "tasks": tasks}).to_string()
 }
 
-fn node(it: &Value) -> Value {
-    let (spec, description) = (&it["Spec"], &it["Description"]);
+fn node(node: &Value) -> Value {
+    let (spec, description) = (&node["Spec"], &node["Description"]);
     let resources = &description["Resources"];
     let plugins: Vec<String> = list(&description["Engine"]["Plugins"])
         .map(|it| format!("{}/{}", text(&it["Type"]), text(&it["Name"])))
         .collect();
     let mut generic = Map::new();
-    for it in list(&resources["GenericResources"]) {
-        if let Some(it) = it.get("DiscreteResourceSpec") {
-            generic.insert(text(&it["Kind"]), it["Value"].clone());
+    for resource in list(&resources["GenericResources"]) {
+        if let Some(discrete) = resource.get("DiscreteResourceSpec") {
+            generic.insert(text(&discrete["Kind"]), discrete["Value"].clone());
         } else {
-            let it = &it["NamedResourceSpec"];
-            let names = generic.entry(text(&it["Kind"])).or_insert_with(|| json!([]));
-            names.as_array_mut().unwrap().push(it["Value"].clone());
+            let named_spec = &resource["NamedResourceSpec"];
+            let names = generic.entry(text(&named_spec["Kind"])).or_insert_with(|| json!([]));
+            names.as_array_mut().unwrap().push(named_spec["Value"].clone());
         }
     }
     json!({
-        "id": it["ID"], "role": spec["Role"], "availability": spec["Availability"],
-        "state": it["Status"]["State"], "address": it["Status"]["Addr"],
+        "id": node["ID"], "role": spec["Role"], "availability": spec["Availability"],
+        "state": node["Status"]["State"], "address": node["Status"]["Addr"],
         "os": description["Platform"]["OS"], "arch": description["Platform"]["Architecture"],
         "nano_cpus": resources["NanoCPUs"], "memory_bytes": resources["MemoryBytes"],
         "labels": spec["Labels"], "engine_labels": description["Engine"]["Labels"],

@@ -1,5 +1,5 @@
-//! The running swarm asked as its users ask it: an inventory that plans come true with, a snapshot in
-//! no time, behind a proxy that lets nothing through but GET, over TCP and by a context.
+//! Reads a real swarm through a socket, a read-only TCP proxy and a context, and checks the
+//! resulting snapshots and inventories.
 
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -23,17 +23,18 @@ fn run(args: &[&str]) -> Output {
 
 #[track_caller]
 fn text(output: &Output) -> String {
-    let said = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success() && said.is_empty(), "{said}");
+    let printed = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success() && printed.is_empty(), "{printed}");
     String::from_utf8(output.stdout.clone()).unwrap()
 }
 
-/// A proxy that passes on what begins with `GET ` and nothing else; what it was asked.
+/// Starts a proxy that forwards only GET requests. Returns its address and a log of the request
+/// lines.
 pub fn proxy(socket: PathBuf) -> (String, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("tcp://{}", listener.local_addr().unwrap());
-    let asked = Arc::new(Mutex::new(Vec::new()));
-    let log = asked.clone();
+    let requests = Arc::new(Mutex::new(Vec::new()));
+    let log = requests.clone();
     thread::spawn(move || {
         for client in listener.incoming() {
             let (client, log) = (client.unwrap(), log.clone());
@@ -41,18 +42,18 @@ pub fn proxy(socket: PathBuf) -> (String, Arc<Mutex<Vec<String>>>) {
             let mut back = engine.try_clone().unwrap();
             let mut to = client.try_clone().unwrap();
             thread::spawn(move || std::io::copy(&mut back, &mut to));
-            thread::spawn(move || pass_on(client, engine, &log));
+            thread::spawn(move || forward_get_requests(client, engine, &log));
         }
     });
-    (address, asked)
+    (address, requests)
 }
 
-fn pass_on(mut client: TcpStream, mut engine: UnixStream, log: &Mutex<Vec<String>>) {
+fn forward_get_requests(mut client: TcpStream, mut engine: UnixStream, log: &Mutex<Vec<String>>) {
     let mut piece = [0; 8192];
     while let Ok(count @ 1..) = client.read(&mut piece) {
-        let asked = String::from_utf8_lossy(&piece[..count]);
-        log.lock().unwrap().push(asked.lines().next().unwrap().to_owned());
-        if !asked.starts_with("GET ") {
+        let requests = String::from_utf8_lossy(&piece[..count]);
+        log.lock().unwrap().push(requests.lines().next().unwrap().to_owned());
+        if !requests.starts_with("GET ") {
             let _ = client.write_all(b"HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n");
             return;
         }
@@ -60,8 +61,8 @@ fn pass_on(mut client: TcpStream, mut engine: UnixStream, log: &Mutex<Vec<String
     }
 }
 
-/// Thirty services of a few tasks, with what must not be told.
-fn thirty() -> String {
+/// Returns a stack of thirty services, each with a password that must not be printed.
+fn thirty_services() -> String {
     let mut stack = "services:\n".to_owned();
     for at in 0..30 {
         stack += &format!(
@@ -74,7 +75,7 @@ fn thirty() -> String {
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn the_running_swarm_is_read_as_it_is() {
+fn snapshots_and_inventories_match_the_running_swarm() {
     let swarm = Swarm::of_the_lab();
     let folder = tempfile::tempdir().unwrap();
     let at = |name: &str, text: &str| {
@@ -84,7 +85,7 @@ fn the_running_swarm_is_read_as_it_is() {
     };
     let socket = swarm.socket("n1");
     let host = format!("unix://{}", socket.display());
-    swarm.deploy("many", &at("many.yml", &thirty())).unwrap();
+    swarm.deploy("many", &at("many.yml", &thirty_services())).unwrap();
     swarm.settled();
 
     let start = Instant::now();
@@ -93,17 +94,20 @@ fn the_running_swarm_is_read_as_it_is() {
     assert!(took < Duration::from_secs(1), "{took:?}");
     println!("a snapshot of 5 nodes with 30 services takes {took:?}");
     assert!(!snapshot.contains("Kx9vTq27LmW"));
-    let told: Value = serde_json::from_str(&snapshot).unwrap();
-    let count = |list: &str| told[list].as_array().map_or(0, Vec::len);
+    let parsed: Value = serde_json::from_str(&snapshot).unwrap();
+    let count = |list: &str| parsed[list].as_array().map_or(0, Vec::len);
     assert_eq!((count("nodes"), count("services")), (5, 30));
     assert_eq!(text(&run(&["snapshot", "-H", &host])), snapshot);
 
-    // Every other way leads to the same.
-    let (proxied, asked) = proxy(socket);
+    // A TCP connection and a context give the same snapshot.
+    let (proxied, requests) = proxy(socket);
     let by_tcp = text(&run(&["snapshot", "-H", &proxied]));
     assert_eq!(by_tcp.replace(&proxied, &host), snapshot);
-    let asked = asked.lock().unwrap().clone();
-    assert!(!asked.is_empty() && asked.iter().all(|it| it.starts_with("GET ")), "{asked:?}");
+    let requests = requests.lock().unwrap().clone();
+    assert!(
+        !requests.is_empty() && requests.iter().all(|it| it.starts_with("GET ")),
+        "{requests:?}"
+    );
     let settings = folder.path().join("docker");
     let context = format!("host={host}");
     let made = Command::new("docker")
@@ -119,14 +123,14 @@ fn the_running_swarm_is_read_as_it_is() {
         .unwrap();
     assert_eq!(text(&by_context), snapshot);
 
-    // Whoever is no manager, and who is in no swarm, says so.
+    // Connecting to a worker is an error.
     let worker = format!("unix://{}", swarm.socket("n2").display());
     let refused = run(&["snapshot", "-H", &worker]);
-    let said = String::from_utf8(refused.stderr).unwrap();
+    let printed = String::from_utf8(refused.stderr).unwrap();
     assert_eq!(refused.status.code(), Some(2));
-    assert!(said.contains("it is a worker; choose a manager"), "{said}");
+    assert!(printed.contains("it is a worker; choose a manager"), "{printed}");
 
-    // The inventory says what is there, and plans that are made with it come true.
+    // The exported inventory matches the swarm, and a plan based on it matches the real placement.
     let inventory = text(&run(&["nodes", "export", "-H", &host]));
     let nodes = at("nodes.yml", &inventory);
     let check = run(&["nodes", "check", nodes.to_str().unwrap(), "--live", "-H", &host]);
@@ -147,7 +151,7 @@ fn the_running_swarm_is_read_as_it_is() {
         assert_eq!(planned[service], placed[service], "{service}");
     }
 
-    // A saved swarm stands for the running one, except that it cannot look up images.
+    // A snapshot gives the same diff as the running swarm, except that it cannot look up images.
     let saved = at("swarm.json", &text(&run(&["snapshot", "-H", &host])));
     let diff =
         ["diff", "-s", "placed", "--images=false", "--format", "json", stack.to_str().unwrap()];
@@ -156,12 +160,12 @@ fn the_running_swarm_is_read_as_it_is() {
     let then = String::from_utf8(then).unwrap().replace(saved.to_str().unwrap(), &host);
     assert_eq!(then, String::from_utf8(live).unwrap());
 
-    // What changes meanwhile is found.
+    // A later change to a node is reported as drift.
     swarm.docker(&["node", "update", "--label-add", "zone=z", "n5"]).unwrap();
     let drifted = run(&["nodes", "check", nodes.to_str().unwrap(), "--live", "-H", &host]);
     swarm.docker(&["node", "update", "--label-add", "zone=c", "n5"]).unwrap();
-    let said = String::from_utf8(drifted.stdout).unwrap();
-    assert_eq!(drifted.status.code(), Some(1), "{said}");
-    assert!(said.contains("the label `zone` of `n5` has a different value"), "{said}");
+    let printed = String::from_utf8(drifted.stdout).unwrap();
+    assert_eq!(drifted.status.code(), Some(1), "{printed}");
+    assert!(printed.contains("the label `zone` of `n5` has a different value"), "{printed}");
     swarm.reset();
 }

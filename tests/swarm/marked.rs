@@ -1,5 +1,5 @@
-//! Stack files that hold two sides: `#>` stands before what a line becomes, and behind nothing where
-//! it goes. A folder of them is a folder of edits.
+//! Parses fixtures that contain an old and a new version of a stack file. In a line `old #> new`,
+//! the text after the mark replaces the text before it. An empty side adds or deletes the line.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -12,27 +12,27 @@ use swarm_plan::plan::effect::{self, Row};
 use crate::support::{read, root};
 use crate::swarm::docker::{list, text};
 
-/// One file, with its sides apart.
+/// A fixture, split into two stack files.
 pub struct Marked {
-    /// The file's name, and the stack's.
+    /// The file's stem, which is also the stack's name.
     pub name: String,
     pub old: PathBuf,
     pub new: PathBuf,
 }
 
 impl Marked {
-    /// All of a folder below `fixtures/swarm`, taken apart in another, which holds them as well:
-    /// configs and secrets are made of them.
-    pub fn all(folder: &str, apart: &Path) -> Vec<Self> {
+    /// Splits each file of a directory in `fixtures/swarm` and writes the results to `target`. The
+    /// original files are copied too, because they serve as the content of configs and secrets.
+    pub fn all(folder: &str, target: &Path) -> Vec<Self> {
         let files = fs::read_dir(root().join("fixtures/swarm").join(folder)).unwrap();
         let mut files: Vec<PathBuf> = files.map(|it| it.unwrap().path()).collect();
         files.sort();
         let marked = |file: &PathBuf| {
             let name = file.file_stem().unwrap().to_str().unwrap().to_owned();
             let text = read(file);
-            fs::copy(file, apart.join(file.file_name().unwrap())).unwrap();
+            fs::copy(file, target.join(file.file_name().unwrap())).unwrap();
             let side = |side: &str, text: String| {
-                let path = apart.join(format!("{name}-{side}.yml"));
+                let path = target.join(format!("{name}-{side}.yml"));
                 fs::write(&path, text).unwrap();
                 path
             };
@@ -65,8 +65,9 @@ fn new(text: &str) -> String {
     side.collect()
 }
 
-/// Rows for what no stack file changes, and for drivers of secrets, which the lab has none of.
-const REST: [(&str, &str); 6] = [
+/// The rows that need no edit: fields that a stack file cannot change, and secret drivers, which
+/// the lab lacks.
+const ROWS_WITHOUT_EDIT: [(&str, &str); 6] = [
     ("service", "TaskTemplate"),
     ("service", "TaskTemplate.ForceUpdate"),
     ("service", "TaskTemplate.Placement"),
@@ -77,12 +78,12 @@ const REST: [(&str, &str); 6] = [
 
 #[test]
 fn every_row_of_the_effect_tables_has_an_edit() {
-    let apart = tempfile::tempdir().unwrap();
+    let target = tempfile::tempdir().unwrap();
     let folders = ["edits", "halts"];
-    let mut seen = BTreeSet::from(REST);
-    for it in folders.iter().flat_map(|it| Marked::all(it, apart.path())) {
+    let mut seen = BTreeSet::from(ROWS_WITHOUT_EDIT);
+    for edit in folders.iter().flat_map(|it| Marked::all(it, target.path())) {
         let mut diff = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
-        diff.args(["diff", "--format", "json"]).args([&it.old, &it.new]);
+        diff.args(["diff", "--format", "json"]).args([&edit.old, &edit.new]);
         let diff: Value = serde_json::from_slice(&diff.output().unwrap().stdout).unwrap();
         let changes = list(&diff["steps"]).flat_map(|it| list(&it["changes"]));
         for (change, field) in changes.flat_map(|it| list(&it["fields"]).map(move |at| (it, at))) {
@@ -107,7 +108,7 @@ fn tables() -> [(&'static str, &'static [Row]); 3] {
 }
 
 #[test]
-fn a_marked_file_has_two_sides() {
+fn splits_a_marked_file_into_old_and_new() {
     let text = "a:\n  b: 1  #> b: 2\n  #> c: 3\n  d: 4  #>\n";
     assert_eq!(old(text), "a:\n  b: 1\n  d: 4\n");
     assert_eq!(new(text), "a:\n  b: 2\n  c: 3\n");

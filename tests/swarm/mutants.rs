@@ -1,4 +1,4 @@
-//! What the Engine and the manager refuse of specs that changed stack files make.
+//! Sends the specs of mutated stack files to a real manager, and compares its errors with ours.
 
 use std::fs;
 
@@ -13,17 +13,17 @@ use crate::support::root;
 use crate::swarm::docker::{Swarm, text};
 use crate::swarm::stack::Stack;
 
-/// So many are tried where nobody says how many.
-const USUAL: usize = 500;
+/// The number of mutants if `MUTANTS` is not set.
+const DEFAULT_COUNT: usize = 500;
 
-/// What is not compared: which plugins a swarm has, and what newer Engines than the lab's say of subnets
-/// and take as mounts.
-const APART: [&str; 4] =
+/// Errors with these strings are not compared, because they depend on the installed plugins or on
+/// the Engine's version.
+const IGNORED_ERRORS: [&str; 4] =
     ["plugin", "subnet", "invalid MountType: \"image\"", "invalid MountType: \"cluster\""];
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn the_manager_refuses_of_mutants_what_we_say() {
+fn the_manager_refuses_mutated_specs_as_predicted() {
     let swarm = Swarm::of_the_lab();
     swarm.set_all("drain");
     let refused = fs::read_dir(root().join("fixtures/swarm/refused")).unwrap();
@@ -31,7 +31,7 @@ fn the_manager_refuses_of_mutants_what_we_say() {
     let mut mutants =
         Mutants::new(refused.filter(|it| it.extension().is_some_and(|it| it == "yml")));
     let mut tally = Tally::default();
-    for _ in 0..Mutants::count(USUAL) {
+    for _ in 0..Mutants::count(DEFAULT_COUNT) {
         let mutant = mutants.next();
         let stack = Stack::read("m", &mutant.folder.join("stack.yml"));
         if stack.refusal.is_some_and(|it| it.step != Step::Manager) {
@@ -44,9 +44,9 @@ fn the_manager_refuses_of_mutants_what_we_say() {
     tally.finish();
 }
 
-/// What is to be created, its kind, and what is refused of it.
+/// Returns the kind, the spec and the predicted errors of each object that the deploy would create.
 fn created(specs: Specs) -> Vec<(&'static str, Value, Vec<Refusal>)> {
-    let services = specs.services.into_values().map(alone);
+    let services = specs.services.into_values().map(without_dependencies);
     let services = services.map(|it| ("services", json!(it), validate::service(&it)));
     let networks = specs.networks.values();
     let networks = networks.map(|it| ("networks", json!(it), validate::network(it)));
@@ -55,8 +55,8 @@ fn created(specs: Specs) -> Vec<(&'static str, Value, Vec<Refusal>)> {
     services.chain(networks).chain(secrets).chain(configs).collect()
 }
 
-/// The service without what has to exist before it, and without tasks.
-fn alone(mut spec: ServiceSpec) -> ServiceSpec {
+/// Removes the service's references to networks, secrets and configs, and scales it to zero.
+fn without_dependencies(mut spec: ServiceSpec) -> ServiceSpec {
     spec.task_template.networks.clear();
     spec.task_template.container_spec.secrets.clear();
     spec.task_template.container_spec.configs.clear();
@@ -71,7 +71,7 @@ fn alone(mut spec: ServiceSpec) -> ServiceSpec {
 
 fn judge(swarm: &Swarm, kind: &str, spec: &Value, own: &[Refusal], name: &str, tally: &mut Tally) {
     let (status, answer) = swarm.send("POST", &format!("/{kind}/create"), spec);
-    let said = if status < 300 {
+    let actual = if status < 300 {
         let id = text(if kind == "networks" { &answer["Id"] } else { &answer["ID"] });
         swarm.send("DELETE", &format!("/{kind}/{id}"), &Value::Null);
         "taken".to_owned()
@@ -79,11 +79,12 @@ fn judge(swarm: &Swarm, kind: &str, spec: &Value, own: &[Refusal], name: &str, t
         text(&answer["message"])
     };
     let here = own.first().map_or_else(|| "taken".to_owned(), ToString::to_string);
-    // Of a generic resource without a kind the Engine crashes, and says nothing.
-    if said.is_empty() || APART.iter().any(|it| said.contains(it) || here.contains(it)) {
+    // The message is empty if the Engine crashes, as it does on a generic resource without a kind.
+    if actual.is_empty() || IGNORED_ERRORS.iter().any(|it| actual.contains(it) || here.contains(it))
+    {
         return;
     }
-    tally.count(&format!("swarm: {kind} of mutants"), name, said == here, || {
-        format!("\n    Swarm: {said}\n    here:  {here}\n    of:    {spec}")
+    tally.count(&format!("swarm: {kind} of mutants"), name, actual == here, || {
+        format!("\n    Swarm: {actual}\n    here:  {here}\n    of:    {spec}")
     });
 }

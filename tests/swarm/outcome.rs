@@ -1,4 +1,4 @@
-//! Where tasks are and why others wait: what came, and everything that may come.
+//! Compares the real placement of tasks with the placements that the scheduler considers possible.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,21 +8,21 @@ use swarm_plan::swarm::spec::ServiceSpec;
 
 use crate::swarm::docker::{self, TURNED_AWAY};
 
-/// What becomes of one service.
+/// The placement of one service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Outcome {
-    /// Tasks by node.
+    /// The number of tasks on each node.
     pub nodes: BTreeMap<String, u64>,
-    /// Tasks without a node, by Swarm's words.
+    /// The number of unassigned tasks for each error message.
     pub pending: BTreeMap<String, u64>,
-    /// Swarm's words for the tasks that wait for a certain node.
+    /// The error messages of tasks that are pending on a specific node, by node.
     pub pending_on: BTreeMap<String, String>,
 }
 
-/// By the services' names.
+/// The placement of each service, by name.
 pub type Outcomes = BTreeMap<String, Outcome>;
 
-/// What Swarm did.
+/// Returns the placement of the real tasks.
 pub fn real<'a>(services: impl IntoIterator<Item = &'a str>, tasks: &[docker::Task]) -> Outcomes {
     let mut found: Outcomes =
         services.into_iter().map(|it| (it.to_owned(), Outcome::default())).collect();
@@ -39,7 +39,7 @@ pub fn real<'a>(services: impl IntoIterator<Item = &'a str>, tasks: &[docker::Ta
     found
 }
 
-/// What we say Swarm does.
+/// Returns the placement that the schedule predicts.
 pub fn planned(schedule: &Schedule, cluster: &Cluster) -> Outcomes {
     let mut found = Outcomes::new();
     for service in &schedule.services {
@@ -64,11 +64,11 @@ pub fn planned(schedule: &Schedule, cluster: &Cluster) -> Outcomes {
     found
 }
 
-/// How many lots are drawn to find an outcome.
-const LOTS: u64 = 6_000;
+/// The number of random seeds to try when searching for a placement.
+const SEEDS: u64 = 6_000;
 
-/// Whether Swarm may do this when it takes equals and services in some order. Else some of what it
-/// may do.
+/// Searches for an order of services and tie-breaks that produces `wanted`. If there is none, the
+/// error has up to five placements that were found instead.
 pub fn may_be(
     wanted: &Outcomes,
     services: &[&ServiceSpec],
@@ -77,12 +77,12 @@ pub fn may_be(
 ) -> Result<(), Vec<Outcomes>> {
     let orders = permutations(services.len(), 24);
     let mut others = BTreeSet::new();
-    for lot in 0..LOTS {
-        let order = &orders[(lot / 2) as usize % orders.len()];
+    for seed in 0..SEEDS {
+        let order = &orders[(seed / 2) as usize % orders.len()];
         let services: Vec<_> = order.iter().map(|&it| services[it]).collect();
-        let deploy = if lot % 2 == 0 { Deploy::Together } else { Deploy::Sequential };
+        let deploy = if seed % 2 == 0 { Deploy::Together } else { Deploy::Sequential };
         let options = Options { deploy, ..options.clone() };
-        let schedule = scheduler::by_lot(&services, cluster, &options, lot);
+        let schedule = scheduler::by_lot(&services, cluster, &options, seed);
         let mut found = planned(&schedule, cluster);
         turn_away(&mut found, wanted);
         if found == *wanted {
@@ -95,8 +95,9 @@ pub fn may_be(
     Err(others.into_iter().collect())
 }
 
-/// A task that waits for its node and that the node has no room for is turned away as soon as the
-/// manager looks at the node again, which happens when an overlay network comes to the node.
+/// Replaces the predicted "insufficient resources" with `TURNED_AWAY` for tasks that really have
+/// that error. The manager rejects such a pending task when the node is next updated, for example
+/// when it joins an overlay network.
 pub fn turn_away(outcomes: &mut Outcomes, real: &Outcomes) {
     for (service, outcome) in outcomes {
         for (node, message) in &mut outcome.pending_on {
@@ -109,19 +110,19 @@ pub fn turn_away(outcomes: &mut Outcomes, real: &Outcomes) {
     }
 }
 
-/// Orders of so many things, at most so many of them.
-fn permutations(count: usize, most: usize) -> Vec<Vec<usize>> {
+/// Returns up to `limit` permutations of `0..count`.
+fn permutations(count: usize, limit: usize) -> Vec<Vec<usize>> {
     let mut found = vec![Vec::new()];
     for next in 0..count {
-        let longer = found.iter().flat_map(|it: &Vec<usize>| {
-            (0..=it.len()).map(move |at| {
-                let mut it = it.clone();
-                it.insert(at, next);
-                it
+        let longer = found.iter().flat_map(|shorter: &Vec<usize>| {
+            (0..=shorter.len()).map(move |at| {
+                let mut order = shorter.clone();
+                order.insert(at, next);
+                order
             })
         });
         found = longer.collect();
-        found.truncate(most);
+        found.truncate(limit);
     }
     found
 }

@@ -1,4 +1,5 @@
-//! Where the tasks are, why others wait, and what arrived of the specs.
+//! Compares plans with real deploys: the nodes of tasks, the errors of pending tasks, and the
+//! specs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
@@ -16,31 +17,32 @@ use crate::swarm::planned::Plan;
 use crate::swarm::stack::{self, Stack};
 use crate::swarm::{inventory, specs};
 
-/// The stack that runs beside.
-const BESIDE: &str = "beside";
+/// The name of the second stack of a case.
+const OTHER_STACK: &str = "beside";
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn tasks_go_where_the_plan_says() {
+fn tasks_are_placed_as_planned() {
     let swarm = Swarm::of_the_lab();
     let mut tally = Tally::default();
-    // What still holds something while it ends.
+    // The removed stacks whose stopping tasks may still hold resources or ports.
     let mut ending = Vec::new();
-    for case in mixed(Case::all(Kind::Placement)) {
+    for case in interleave(Case::all(Kind::Placement)) {
         let start = Instant::now();
         if case.needs_room() {
             swarm.wait_for_end_of(&ending);
-            ending = vec![case.name.clone(), BESIDE.to_owned()];
+            ending = vec![case.name.clone(), OTHER_STACK.to_owned()];
         }
-        one(&swarm, &case, &mut tally);
+        run_case(&swarm, &case, &mut tally);
         println!("{}: {:.1} s", case.name, start.elapsed().as_secs_f32());
     }
     swarm.reset();
     tally.finish();
 }
 
-/// Those that need all room come apart from each other, so that none has to wait for long.
-fn mixed(cases: Vec<Case>) -> Vec<Case> {
+/// Spreads out the cases that need free resources, so that the tasks of one can stop before the
+/// next.
+fn interleave(cases: Vec<Case>) -> Vec<Case> {
     let (needy, others): (Vec<_>, Vec<_>) = cases.into_iter().partition(Case::needs_room);
     let between = others.len().div_ceil(needy.len().max(1));
     let mut others = others.into_iter();
@@ -53,11 +55,11 @@ fn mixed(cases: Vec<Case>) -> Vec<Case> {
     mixed
 }
 
-pub fn one(swarm: &Swarm, case: &Case, tally: &mut Tally) {
+pub fn run_case(swarm: &Swarm, case: &Case, tally: &mut Tally) {
     let name = &case.name;
     swarm.set(&case.setup.nodes_before);
     if let Some(beside) = case.beside() {
-        swarm.deploy(BESIDE, &beside).unwrap();
+        swarm.deploy(OTHER_STACK, &beside).unwrap();
         swarm.settled();
     }
     if let Some(before) = case.before() {
@@ -68,7 +70,7 @@ pub fn one(swarm: &Swarm, case: &Case, tally: &mut Tally) {
     let mut nodes: BTreeMap<_, _> = back.collect();
     nodes.extend(case.setup.nodes.clone());
     swarm.set(&nodes);
-    // A swarm where nothing runs is known well enough by its nodes, as Docker prints them.
+    // If nothing is running, the output of `docker node inspect` is a complete inventory.
     let is_fresh = case.before().is_none() && case.beside().is_none();
     let inventory = if is_fresh { swarm.nodes() } else { inventory::of(swarm) };
     let plan = Plan::of(name, &case.stack(), &inventory, &[]);
@@ -82,8 +84,8 @@ pub fn one(swarm: &Swarm, case: &Case, tally: &mut Tally) {
     let real = outcome::real(planned.keys().map(String::as_str), &real);
     outcome::turn_away(&mut planned, &real);
     let stack = Stack::read(name, &case.stack());
-    for (kind, it) in [("stacks", &real), ("plans that may come true", &planned)] {
-        let may_be = may_be(it, &stack, &inventory);
+    for (kind, outcomes) in [("stacks", &real), ("possible plans", &planned)] {
+        let may_be = may_be(outcomes, &stack, &inventory);
         tally.count(&format!("swarm: {kind}"), name, may_be.is_ok(), || {
             let others = may_be.unwrap_err();
             let others: Vec<_> = others.iter().map(|it| format!("{it:?}")).collect();
@@ -96,30 +98,30 @@ pub fn one(swarm: &Swarm, case: &Case, tally: &mut Tally) {
         // On a busy machine, the manager schedules the services one by one, in the client's order.
         let varies = plan.varies(service) || plan.depends_on_order();
         let kind = match (varies, real == planned) {
-            (true, true) => "services with equals, as planned",
-            (true, false) => "services with equals, by another lot",
+            (true, true) => "services with ties, as planned",
+            (true, false) => "services with ties, with other tie-breaks",
             (false, _) => "services as planned",
         };
         tally.count(&format!("swarm: {kind}"), service, varies || real == planned, || {
             format!("\n    Swarm: {real:?}\n    plan:  {planned:?}")
         });
     }
-    waiting(case, &plan, &real, tally);
+    compare_pending(case, &plan, &real, tally);
     compare_specs(swarm, &stack, tally);
     changes_nothing(swarm, name, &case.stack(), tally);
     swarm.clear();
 }
 
-/// The messages of tasks that wait, and how many do.
-fn waiting(case: &Case, plan: &Plan, real: &Outcomes, tally: &mut Tally) {
+/// Compares the number and the error messages of pending tasks with the plan.
+fn compare_pending(case: &Case, plan: &Plan, real: &Outcomes, tally: &mut Tally) {
     let count: u64 =
         real.values().map(|it| it.pending.values().sum::<u64>() + it.pending_on.len() as u64).sum();
     let (least, most) = plan.waiting();
-    let is_told = (least..=most).contains(&count);
-    // Where Swarm draws lots among equals, one that waits may be bad luck.
+    let is_as_planned = (least..=most).contains(&count);
+    // If Swarm breaks ties at random, an unlucky choice can leave a task pending.
     let has_luck = |it: (&String, &Outcome)| it.1.pending.is_empty() || plan.varies(it.0);
-    let kind = if is_told { "as told" } else { "by another lot" };
-    let agrees = is_told || real.iter().all(has_luck);
+    let kind = if is_as_planned { "as planned" } else { "with other tie-breaks" };
+    let agrees = is_as_planned || real.iter().all(has_luck);
     tally.count(&format!("swarm: tasks left waiting, {kind}"), &case.name, agrees, || {
         format!("{count} wait, here {least} to {most}")
     });
@@ -129,9 +131,9 @@ fn waiting(case: &Case, plan: &Plan, real: &Outcomes, tally: &mut Tally) {
     let messages: BTreeSet<_> = real.values().flat_map(|it| it.pending.keys()).collect();
     let planned = plan.outcomes();
     let planned: BTreeSet<_> = planned.values().flat_map(|it| it.pending.keys()).collect();
-    if is_told && least == most && !messages.is_empty() {
-        let told = || format!("\n    Swarm: {messages:?}\n    plan:  {planned:?}");
-        tally.count("swarm: messages, word for word", &case.name, messages == planned, told);
+    if is_as_planned && least == most && !messages.is_empty() {
+        let difference = || format!("\n    Swarm: {messages:?}\n    plan:  {planned:?}");
+        tally.count("swarm: messages, word for word", &case.name, messages == planned, difference);
     }
 }
 
@@ -167,7 +169,7 @@ fn compare_specs(swarm: &Swarm, stack: &Stack, tally: &mut Tally) {
     }
     for spec in &stack.specs.secrets {
         let mut sent = json!(spec);
-        // Docker never gives a secret's content back.
+        // The API never returns the content of a secret.
         sent["Data"] = Value::Null;
         let found = specs::differences(&sent, &objects("/secrets", &spec.name).unwrap(), &names);
         tally.count("swarm: specs of secrets", &spec.name, found.is_empty(), || {

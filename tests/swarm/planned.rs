@@ -1,4 +1,4 @@
-//! What the program says of a stack and an inventory.
+//! Runs `swarm-plan plan` and reads its JSON output.
 
 use std::path::Path;
 use std::process::Command;
@@ -8,20 +8,20 @@ use serde_json::Value;
 use crate::swarm::docker::{list, text};
 use crate::swarm::outcome::{Outcome, Outcomes};
 
-/// Milliseconds that the lab's containers need.
+/// The timing of the lab's containers, in milliseconds.
 #[derive(Clone, Copy)]
 pub struct Speed {
-    /// To be made.
+    /// The time to prepare a container.
     pub pull: u64,
-    /// Until they run.
+    /// The time to start a prepared container.
     pub start: u64,
-    /// Until they are gone after the signal.
+    /// The time from the stop signal to the container's exit.
     pub stop: u64,
 }
 
-/// As long as it takes where little else goes on.
+/// The timing on an idle machine.
 pub const USUAL: Speed = Speed { pull: 300, start: 600, stop: 300 };
-/// What it takes on machines that are faster, or busier.
+/// The timings to try, covering faster and busier machines.
 pub const SPEEDS: [Speed; 6] = [
     USUAL,
     Speed { pull: 200, start: 150, stop: 1_200 },
@@ -32,14 +32,14 @@ pub const SPEEDS: [Speed; 6] = [
 ];
 
 impl Speed {
-    /// Milliseconds until they are gone. A node lets two seconds pass before it tells a task to stop,
-    /// for the others to hear that it goes.
+    /// Returns the total time to stop a task, in milliseconds. A node waits two seconds before
+    /// sending the signal, so that other nodes can stop routing to the task.
     pub fn gone(self) -> u64 {
         swarm_plan::plan::WITHDRAWAL + self.stop
     }
 }
 
-/// The plan as JSON.
+/// The JSON output of `plan`.
 pub struct Plan(pub Value);
 
 impl Plan {
@@ -48,15 +48,15 @@ impl Plan {
         Self::at(USUAL, name, stack, inventory, more)
     }
 
-    /// The same on a machine of another speed.
-    pub fn at(it: Speed, name: &str, stack: &Path, inventory: &str, more: &[&str]) -> Self {
+    /// Like `of`, but assumes the given container timing.
+    pub fn at(speed: Speed, name: &str, stack: &Path, inventory: &str, more: &[&str]) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let nodes = folder.path().join("nodes.json");
         std::fs::write(&nodes, inventory).unwrap();
         let output = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
             .args(["plan", "--format", "json", "-s", name])
             .arg("--assume")
-            .arg(format!("pull={}ms,start={}ms,stop={}ms", it.pull, it.start, it.stop))
+            .arg(format!("pull={}ms,start={}ms,stop={}ms", speed.pull, speed.start, speed.stop))
             .arg("-c")
             .arg(stack)
             .arg("-n")
@@ -70,7 +70,7 @@ impl Plan {
         Self(serde_json::from_slice(&output.stdout).unwrap())
     }
 
-    /// The tasks per node and the messages, by service.
+    /// Returns the planned placement of each service.
     pub fn outcomes(&self) -> Outcomes {
         let services = list(&self.0["services"]).map(|it| (text(&it["name"]), Outcome::default()));
         let mut found: Outcomes = services.collect();
@@ -86,7 +86,7 @@ impl Plan {
         found
     }
 
-    /// Whether the plan says that Swarm may place the service's tasks otherwise.
+    /// Whether the plan reports that the service's placement can vary.
     pub fn varies(&self, service: &str) -> bool {
         list(&self.0["services"]).any(|it| it["name"] == service && it["varies"] == true)
     }
@@ -97,7 +97,8 @@ impl Plan {
         least != most
     }
 
-    /// How many tasks wait at first, at least and at most; those of jobs may have their turn later.
+    /// Returns the minimum and maximum number of initially pending tasks. Tasks of jobs may run
+    /// later.
     pub fn waiting(&self) -> (u64, u64) {
         let services = list(&self.0["services"]);
         let planned: u64 = services.map(|it| it["pending"].as_u64().unwrap()).sum();

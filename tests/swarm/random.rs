@@ -1,5 +1,6 @@
-//! Random stacks on a swarm with random nodes away, and random updates of what runs there. `STACKS`
-//! says how many stacks are tried, `UPDATES` how many times five updates, `STACKS_SEED` which.
+//! Compares plans with a real swarm for random stacks, updates and node availabilities. `STACKS`
+//! sets the number of stacks, `UPDATES` the number of batches of five updates, and `STACKS_SEED`
+//! the seed.
 
 use std::fmt::Write;
 use std::fs;
@@ -13,10 +14,10 @@ use crate::swarm::case::Case;
 use crate::swarm::docker::Swarm;
 use crate::swarm::{placement, update};
 
-/// So many are tried where nobody says how many.
-const USUAL: usize = 12;
-/// So many times some updates at once.
-const USUAL_UPDATES: usize = 3;
+/// The number of stacks if `STACKS` is not set.
+const DEFAULT_STACKS: usize = 12;
+/// The number of batches of updates if `UPDATES` is not set.
+const DEFAULT_UPDATES: usize = 3;
 
 const CONSTRAINTS: &[&str] = &[
     "node.role == worker",
@@ -38,17 +39,17 @@ const AVAILABILITIES: &[&str] = &["active", "active", "active", "pause", "drain"
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn random_stacks_go_where_the_plan_says() {
+fn random_stacks_are_placed_as_planned() {
     let mut dice = Dice::new(number("STACKS_SEED").unwrap_or(1) as u64);
     let swarm = Swarm::of_the_lab();
     let work = tempfile::tempdir().unwrap();
     let mut tally = Tally::default();
-    for count in 0..number("STACKS").unwrap_or(USUAL) {
+    for count in 0..number("STACKS").unwrap_or(DEFAULT_STACKS) {
         let folder = work.path().join(format!("random-{count}"));
         fs::create_dir(&folder).unwrap();
         write(&folder, &mut dice);
         swarm.reset();
-        placement::one(&swarm, &Case::read(&folder), &mut tally);
+        placement::run_case(&swarm, &Case::read(&folder), &mut tally);
     }
     swarm.reset();
     tally.finish();
@@ -56,26 +57,26 @@ fn random_stacks_go_where_the_plan_says() {
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn random_updates_go_as_the_plan_says() {
+fn random_updates_run_as_planned() {
     let mut dice = Dice::new(number("STACKS_SEED").unwrap_or(1) as u64);
     let swarm = Swarm::of_the_lab();
     let work = tempfile::tempdir().unwrap();
     let mut tally = Tally::default();
-    for count in 0..number("UPDATES").unwrap_or(USUAL_UPDATES) {
+    for count in 0..number("UPDATES").unwrap_or(DEFAULT_UPDATES) {
         let (before, after) = (availabilities(&mut dice), availabilities(&mut dice));
         let mut cases = Vec::new();
-        for at in 0..update::AT_ONCE {
+        for at in 0..update::CONCURRENT_UPDATES {
             let folder = work.path().join(format!("random-{count}-{at}"));
             fs::create_dir(&folder).unwrap();
             write_update(&folder, at, (&before, &after), &mut dice);
             cases.push(Case::read(&folder));
         }
-        update::together(&swarm, &cases, &mut tally);
+        update::run_with_retries(&swarm, &cases, &mut tally);
     }
     tally.finish();
 }
 
-/// A service, and what is to become of it.
+/// Writes a random update case to `folder`.
 fn write_update(folder: &Path, at: usize, nodes: (&Value, &Value), dice: &mut Dice) {
     let (before, after, has_fault) = updated(8200 + at, dice);
     let mut setup = json!({ "kind": "update", "nodes_before": nodes.0, "nodes": nodes.1 });
@@ -88,13 +89,13 @@ fn write_update(folder: &Path, at: usize, nodes: (&Value, &Value), dice: &mut Di
     fs::write(folder.join("stack.yml"), after).unwrap();
 }
 
-/// A stack before and after, and whether the new tasks crash.
+/// Generates the old and new stack files of an update, and whether the new tasks crash.
 fn updated(port: usize, dice: &mut Dice) -> (String, String, bool) {
     let is_global = dice.one_in(6);
     let has_port = dice.one_in(5);
     let mut replicas = 1 + dice.below(6);
     let mut placement = placement_of(dice);
-    let pace = pace(dice);
+    let update_config = update_config(dice);
     let mut one = |image: &str, dice: &mut Dice, is_later: bool| {
         if is_later && dice.one_in(4) {
             replicas = 1 + dice.below(6);
@@ -113,7 +114,7 @@ fn updated(port: usize, dice: &mut Dice) -> (String, String, bool) {
         } else {
             let _ = writeln!(text, "      replicas: {replicas}");
         }
-        text + &placement + &pace + "networks:\n  node: {external: true, name: host}\n"
+        text + &placement + &update_config + "networks:\n  node: {external: true, name: host}\n"
     };
     let has_fault = dice.one_in(4);
     let before = one("busybox:1", dice, false);
@@ -121,8 +122,8 @@ fn updated(port: usize, dice: &mut Dice) -> (String, String, bool) {
     (before, after, has_fault)
 }
 
-/// How a service is updated.
-fn pace(dice: &mut Dice) -> String {
+/// Generates the `update_config` and `rollback_config` of a service.
+fn update_config(dice: &mut Dice) -> String {
     let order = dice.of(&["start-first", "stop-first"]);
     let failure = dice.of(&["pause", "continue", "rollback"]);
     let (parallelism, delay) = (dice.below(4), 2 * dice.below(2));
@@ -135,7 +136,7 @@ fn pace(dice: &mut Dice) -> String {
     )
 }
 
-/// A stack, often one that runs beside it already, and the availabilities of nodes.
+/// Writes a random placement case: a stack, node availabilities, and sometimes a second stack.
 fn write(folder: &Path, dice: &mut Dice) {
     let nodes = availabilities(dice);
     let setup = json!({ "nodes_before": nodes, "nodes": nodes });

@@ -1,4 +1,4 @@
-//! What the manager says in place of taking a stack.
+//! Compares our messages for refused stacks with those of a real manager.
 
 use std::fs;
 use std::path::Path;
@@ -8,12 +8,12 @@ use crate::support::root;
 use crate::swarm::docker::{Swarm, list, text};
 use crate::swarm::stack::Stack;
 
-/// How often a stack is deployed until its services come in the order that is looked for.
+/// The maximum number of deploys to get the order of services that produces our message.
 const ATTEMPTS: usize = 16;
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn refusals_are_in_the_managers_words() {
+fn refusal_messages_match_the_manager() {
     let swarm = Swarm::of_the_lab();
     let mut tally = Tally::default();
     let files = fs::read_dir(root().join("fixtures/swarm/refused")).unwrap();
@@ -24,36 +24,36 @@ fn refusals_are_in_the_managers_words() {
         let name = file.file_stem().unwrap().to_str().unwrap();
         let stack = Stack::read(name, &file);
         let here = stack.refusal.as_ref().map_or("taken", |it| it.text.as_ref());
-        let mut said = String::new();
-        // Docker draws lots for which of several services comes first.
+        let mut actual = String::new();
+        // Docker creates the services in random order.
         let attempts = if stack.specs.services.len() > 1 { ATTEMPTS } else { 1 };
         let agrees = (0..attempts).any(|_| {
-            said = deploy(&swarm, name, &file);
+            actual = deploy(&swarm, name, &file);
             swarm.reset();
-            said == here
+            actual == here
         });
         tally.count("swarm: refusals", name, agrees, || {
-            format!("\n    Swarm: {said}\n    here:  {here}")
+            format!("\n    Swarm: {actual}\n    here:  {here}")
         });
     }
     tally.finish();
 }
 
-/// What Swarm says to a stack.
+/// Deploys a stack, and returns the normalized error message or "taken".
 fn deploy(swarm: &Swarm, name: &str, file: &Path) -> String {
-    let said = match swarm.deploy(name, file) {
+    let actual = match swarm.deploy(name, file) {
         Ok(_) => "taken".to_owned(),
         Err(words) => words,
     };
-    // What Docker's client puts before the manager's words names the object at hand.
+    // Remove the client's prefix, which only names the failing object.
     let error = "Error response from daemon: ";
-    match said.split_once(error) {
+    match actual.split_once(error) {
         Some((_, words)) => without_ids(&format!("{error}{words}"), swarm),
-        None => said,
+        None => actual,
     }
 }
 
-/// Only the swarm knows the ids of services.
+/// Replaces service ids, which cannot be predicted, with a placeholder.
 fn without_ids(words: &str, swarm: &Swarm) -> String {
     let services = swarm.get("/services");
     let ids = list(&services).map(|it| text(&it["ID"]));

@@ -1,10 +1,10 @@
-//! What we say is sent is what arrives.
+//! Compares the specs that we predict with those that the manager stores.
 
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
-/// What the Engine fills in where a stack says nothing.
+/// Returns the defaults that the Engine fills in for omitted fields.
 fn filled_in() -> Vec<(&'static str, Value)> {
     vec![
         ("TaskTemplate.ContainerSpec.DNSConfig", json!({})),
@@ -20,7 +20,8 @@ fn filled_in() -> Vec<(&'static str, Value)> {
     ]
 }
 
-/// Every place where two JSON values differ; nothing and empty are the same.
+/// Describes each difference between two specs, treating absent and empty values as equal. `names`
+/// maps object ids to names.
 pub fn differences(sent: &Value, arrived: &Value, names: &BTreeMap<String, String>) -> Vec<String> {
     let mut found = Vec::new();
     compare("", sent, arrived, names, &mut found);
@@ -52,7 +53,7 @@ fn compare(
         }
         _ if sent == arrived || (is_empty(sent) && is_empty(arrived)) => {}
         (Value::Number(a), Value::Number(b)) if a.as_f64() == b.as_f64() => {}
-        // The client looks ids of secrets and configs up; networks it gives by name.
+        // Our specs have a placeholder for the id of a secret or config, and the name of a network.
         (Value::String(name), Value::String(id))
             if names
                 .get(id)

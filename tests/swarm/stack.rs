@@ -1,4 +1,4 @@
-//! A stack of the lab as swarm-plan reads it.
+//! Loads the lab's stack files and inventories with the library.
 
 use std::fs;
 use std::path::Path;
@@ -13,15 +13,15 @@ use swarm_plan::swarm::manager;
 use swarm_plan::swarm::spec::Specs;
 use swarm_plan::swarm::validate;
 
-/// A stack file and what it is turned into.
+/// The result of loading and converting a stack file.
 pub struct Stack {
     pub specs: Specs,
-    /// What Docker would say in place of taking it.
+    /// The predicted error, if Docker refuses the stack.
     pub refusal: Option<stack::Verdict>,
 }
 
 impl Stack {
-    /// Reads a file that is to be deployed under a name.
+    /// Loads a file as the stack `name`.
     pub fn read(name: &str, file: &Path) -> Self {
         let mut sources = Sources::default();
         let id = sources.add(file.display().to_string(), fs::read_to_string(file).unwrap());
@@ -47,7 +47,7 @@ impl Stack {
     }
 }
 
-/// What is refused of contents, which are read here.
+/// Returns the manager's first error about the content of a secret or config.
 fn content(specs: &Specs) -> Option<stack::Verdict> {
     let secrets = specs.secrets.iter().flat_map(validate::secret);
     let refusal = secrets.chain(specs.configs.iter().flat_map(validate::config)).next()?;
@@ -55,7 +55,7 @@ fn content(specs: &Specs) -> Option<stack::Verdict> {
     Some(stack::Verdict { step: stack::Step::Manager, text, at: None })
 }
 
-/// The swarm as swarm-plan reads it from an inventory.
+/// Parses an inventory. Panics if it has a problem.
 pub fn cluster(text: &str) -> Cluster {
     let id = Sources::default().add("nodes.json", text);
     let (cluster, problems) = inventory::read(id, text);

@@ -1,4 +1,5 @@
-//! A real swarm in trouble: failed jobs, paused updates, dead nodes and changes by hand. Also `export`.
+//! Tests against a real swarm with failed jobs, paused updates, dead nodes and manual changes, and
+//! of `export`.
 
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -40,7 +41,7 @@ impl<'a> Project<'a> {
         )
     }
 
-    /// Asserts the exit code of a command, and that its output contains each text.
+    /// Asserts the exit code of a command, and that its output contains each string.
     #[track_caller]
     fn expect(&self, line: &str, code: i32, texts: &[&str]) {
         let (actual, output) = self.run(line);
@@ -184,7 +185,7 @@ configs:
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn the_diff_of_a_repository_sees_configs_strays_images_and_outages() {
+fn repository_diff_reports_drift_and_outages() {
     let swarm = Swarm::of_the_lab();
     let project = Project::new(&swarm);
     let web = "image: \"lab/busybox:${TAG}\", stop_signal: SIGKILL, configs: [site]";

@@ -1,5 +1,5 @@
-//! Swarms that are not in their best state, which is when people ask: what `diff --live` says then, and
-//! what the deploy does. Each stack is one case; they run next to each other.
+//! Compares `diff --live` with real deploys on a swarm with paused updates, crashing tasks or port
+//! conflicts. Each stack is one case, and all run concurrently.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,7 +12,8 @@ use serde_json::Value;
 use crate::swarm::difference::{Diff, State};
 use crate::swarm::docker::{Swarm, list, text};
 
-/// A stack of one service `a` with so many tasks, in the network of the nodes: it starts at once.
+/// Writes a stack with one service `a` and `tasks` replicas. It uses the host network to start
+/// quickly.
 fn stack(folder: &Path, name: &str, tasks: usize, more: &str) -> PathBuf {
     let path = folder.join(format!("{name}.yml"));
     let text = format!(
@@ -25,7 +26,7 @@ fn stack(folder: &Path, name: &str, tasks: usize, more: &str) -> PathBuf {
     path
 }
 
-/// The change of the stack's service `a`.
+/// Returns the change of the service `a`.
 fn change(diff: &Diff) -> &Value {
     diff.changes().map(|it| it.1).find(|it| it["key"] == "a").unwrap()
 }
@@ -40,7 +41,7 @@ fn wait_for(swarm: &Swarm, service: &str, state: &str) {
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn a_swarm_in_trouble_is_told_as_it_is() {
+fn diff_predicts_deploys_over_paused_and_failing_services() {
     let swarm = Swarm::of_the_lab();
     let folder = tempfile::tempdir().unwrap();
     let file = |name: &str, tasks, more: &str| stack(folder.path(), name, tasks, more);
@@ -67,17 +68,17 @@ fn a_swarm_in_trouble_is_told_as_it_is() {
     }
     wait_for(&swarm, "hand_a", "completed");
 
-    // The same file again goes on with the update, and takes the tasks that still run.
+    // Redeploying the same file resumes the update, and replaces the old tasks that still run.
     let healthy = |service: &str| swarm.tasks_with(service, "lab/busybox:1");
     let before = healthy("again_a").len();
     let diff = Diff::live(&swarm, "again", &bad, &[]);
-    let said = change(&diff);
+    let reported = change(&diff);
     assert_eq!(
-        (&said["outcome"], said["replaced"].as_u64()),
+        (&reported["outcome"], reported["replaced"].as_u64()),
         (&"restart".into(), Some(before as u64))
     );
-    assert!(before > 0 && text(&said["notes"][0]).contains("did not finish"), "{said:#}");
-    // The file before leaves alone what is still of its version.
+    assert!(before > 0 && text(&reported["notes"][0]).contains("did not finish"), "{reported:#}");
+    // Deploying the previous file keeps the tasks that still have its version.
     let kept = healthy("back_a");
     let diff = Diff::live(&swarm, "back", &good, &[]);
     assert_eq!(change(&diff)["replaced"], 3 - kept.len(), "{:#}", change(&diff));
@@ -90,13 +91,13 @@ fn a_swarm_in_trouble_is_told_as_it_is() {
     wait_for(&swarm, "again_a", "paused");
     assert!(healthy("again_a").len() < before);
 
-    // Tasks that crash do not run, and the file changes nothing about it.
+    // Crashing tasks do not count as running, and redeploying their file does not fix them.
     let diff = Diff::live(&swarm, "crash", &crash, &[]);
     let notes = text(&change(&diff)["notes"][0]);
     assert!(notes.contains("of 3 tasks run: task: non-zero exit (1)"), "{notes}");
     assert_eq!(diff.0["summary"]["verdict"], "doubtful");
 
-    // Without asking the registry Docker keeps an image that was set by hand.
+    // With `--resolve-image never`, Docker keeps an image that was set by hand.
     let before = State::of(&swarm).tasks_of("hand_a");
     let diff = Diff::live(&swarm, "hand", &hand, &["--resolve-image", "never"]);
     assert_eq!(change(&diff)["outcome"], "none");
@@ -106,7 +107,8 @@ fn a_swarm_in_trouble_is_told_as_it_is() {
     sleep(Duration::from_millis(500));
     assert_eq!(State::of(&swarm).tasks_of("hand_a"), before);
 
-    // An inventory tells a part of what runs, and a task that finds no node is its own stack's trouble.
+    // An inventory has only some settings of the running services, and a pending task of another
+    // stack does not fail the plan.
     let gpu = file("gpu", 1, "image: lab/busybox:1");
     let text_of = fs::read_to_string(&gpu).unwrap();
     let constrained =
@@ -123,18 +125,19 @@ fn a_swarm_in_trouble_is_told_as_it_is() {
     assert!(run(&["nodes", "export", "-H", &host, "-o", "nodes.yml"]).status.success());
     let lost = lost.to_str().unwrap();
     let plan = run(&["plan", "-n", "nodes.yml", "-s", "lost", "-c", lost]);
-    let said = String::from_utf8(plan.stdout).unwrap();
-    assert!(plan.status.success() && said.contains("all settings of lost_a"), "{said}");
+    let reported = String::from_utf8(plan.stdout).unwrap();
+    assert!(plan.status.success() && reported.contains("all settings of lost_a"), "{reported}");
     let diff = run(&["diff", "--live", "-H", &host, "-s", "lost", "-c", lost]);
-    let said = String::from_utf8(diff.stdout).unwrap();
-    assert!(diff.status.success() && said.contains("1 service restarts"), "{said}");
+    let reported = String::from_utf8(diff.stdout).unwrap();
+    assert!(diff.status.success() && reported.contains("1 service restarts"), "{reported}");
     swarm.reset();
 }
 
-/// A port that one service hands to another is free only once the first is updated, and a moment later.
+/// A port that moves from one service to another is free only shortly after the first one is
+/// updated.
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn ports_are_handed_over_as_the_diff_says() {
+fn ports_move_between_services_as_diff_predicts() {
     let swarm = Swarm::of_the_lab();
     let folder = tempfile::tempdir().unwrap();
     let stack = |name: &str, ports: [u64; 2]| {
@@ -149,7 +152,8 @@ fn ports_are_handed_over_as_the_diff_says() {
         fs::write(&path, format!("services:\n{services}")).unwrap();
         path
     };
-    // In the first of each two stacks the deploy is tried as it is, in the second as the diff advises.
+    // The first stack of each pair is deployed directly, and the second after running the suggested
+    // fix.
     let moved = |port| ([port, 0], [0, port], false);
     let swapped = |port| ([port, port + 1], [port + 1, port], true);
     let cases = [
@@ -186,10 +190,10 @@ fn ports_are_handed_over_as_the_diff_says() {
             continue;
         }
         let words: Vec<String> = diff.changes().map(|it| text(&it.1["message"])).collect();
-        // Where only the order matters, it works now and then.
+        // A moved port can succeed or fail, depending on the order of the services.
         match swarm.deploy(name, &new) {
             Ok(_) => assert!(!is_refused, "{name}"),
-            Err(said) => assert!(words.contains(&said), "{name}: {said}: {words:?}"),
+            Err(reported) => assert!(words.contains(&reported), "{name}: {reported}: {words:?}"),
         }
     }
     swarm.reset();

@@ -1,4 +1,5 @@
-//! What is left over after many deploys: removing what `swarm-plan unused` names breaks nothing.
+//! Checks that removing the objects that `swarm-plan unused` lists after many deploys breaks
+//! nothing.
 
 use std::process::Command;
 
@@ -6,7 +7,7 @@ use serde_json::Value;
 
 use crate::swarm::docker::{Swarm, list, text};
 
-/// A stack that gets a new config, secret and network with each version.
+/// Returns a stack that has a new config, secret and network in each version.
 fn stack(version: usize) -> String {
     format!(
         "services:\n  web:\n    image: lab/busybox:1\n    configs: [site]\n    secrets: [key]\n    \
@@ -19,7 +20,7 @@ fn stack(version: usize) -> String {
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn what_is_unused_can_be_removed() {
+fn removing_unused_objects_keeps_rollback_working() {
     let swarm = Swarm::of_the_lab();
     let (folder, empty) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     for version in 1..=10 {
@@ -29,7 +30,7 @@ fn what_is_unused_can_be_removed() {
         swarm.deploy("left", &file).unwrap();
     }
     swarm.settled();
-    // Containers that Swarm did not start use networks also.
+    // Standalone containers can use networks too.
     swarm.docker(&["network", "create", "-d", "overlay", "--attachable", "by-hand"]).unwrap();
     let own = ["run", "-d", "--name", "by-hand", "--network", "by-hand", "lab/busybox:1"];
     swarm.docker(&own).unwrap();
@@ -42,10 +43,10 @@ fn what_is_unused_can_be_removed() {
         serde_json::from_slice(&done.stdout).unwrap()
     };
     let found = unused();
-    for it in list(&found["commands"]) {
+    for removal in list(&found["commands"]) {
         let mut shell = Command::new("sh");
-        let done = shell.args(["-c", &text(it)]).env("DOCKER_HOST", &host).output().unwrap();
-        assert!(done.status.success(), "{it}: {}", String::from_utf8_lossy(&done.stderr));
+        let done = shell.args(["-c", &text(removal)]).env("DOCKER_HOST", &host).output().unwrap();
+        assert!(done.status.success(), "{removal}: {}", String::from_utf8_lossy(&done.stderr));
     }
     assert_eq!(list(&unused()["unused"]).count(), 0);
     let names = |path: &str, name: &str| -> Vec<String> {

@@ -1,4 +1,5 @@
-//! How updates go: the fewest tasks that run, how it ends, and with which versions.
+//! Compares planned updates with real ones: the minimum of running tasks, the final state and the
+//! images.
 
 use std::collections::BTreeMap;
 use std::slice;
@@ -16,62 +17,63 @@ use crate::swarm::inventory;
 use crate::swarm::planned::{Plan, SPEEDS, Speed};
 use crate::swarm::stack::{self, Stack};
 
-/// How one service's update went.
+/// The result of one service's update.
 #[derive(Debug, PartialEq, Eq)]
-struct Seen {
-    /// Swarm's word, or none.
+struct UpdateResult {
+    /// The `UpdateStatus.State` of the service, or an empty string.
     state: String,
-    /// Swarm's words without the task's id.
+    /// The `UpdateStatus.Message`, without the task id.
     message: String,
-    /// The fewest running tasks at a time.
+    /// The minimum number of tasks that ran at the same time.
     min_running: u64,
-    /// The images of the tasks that are wanted in the end.
+    /// The number of tasks per image at the end, excluding tasks that are being shut down.
     images: Counts,
 }
 
-/// How many there are of something, by its name.
+/// Task counts by node or image name.
 type Counts = BTreeMap<String, u64>;
 
-/// The tasks that have their place in the end.
+/// The tasks that are assigned to a node at the end of an update.
 #[derive(Default)]
 struct Placed {
     nodes: Counts,
     images: Counts,
 }
 
-/// How many updates go on at a time; none needs what another has.
-pub const AT_ONCE: usize = 5;
-/// How many more times an update is tried that does not go as the plan says.
-const MORE_TRIES: usize = 2;
+/// The number of updates that run concurrently. They do not compete for resources.
+pub const CONCURRENT_UPDATES: usize = 5;
+/// The number of retries for an update that differs from the plan.
+const RETRIES: usize = 2;
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn updates_go_as_the_plan_says() {
+fn updates_run_as_planned() {
     let swarm = Swarm::of_the_lab();
     let mut tally = Tally::default();
-    for cases in Case::all(Kind::Update).chunks(AT_ONCE) {
-        together(&swarm, cases, &mut tally);
+    for cases in Case::all(Kind::Update).chunks(CONCURRENT_UPDATES) {
+        run_with_retries(&swarm, cases, &mut tally);
     }
     tally.finish();
 }
 
-/// Updates that go on at the same time, with the nodes as the first case has them. What differs is
-/// tried again, alone: a busy machine may hold one task up for longer than another's turn takes.
-pub fn together(swarm: &Swarm, cases: &[Case], tally: &mut Tally) {
-    for (case, mut compared) in cases.iter().zip(side_by_side(swarm, cases)) {
-        for _ in 0..MORE_TRIES {
+/// Runs the updates concurrently, with the node availabilities of the first case. An update that
+/// differs from the plan is retried alone, because a busy machine can delay a task enough to change
+/// the result.
+pub fn run_with_retries(swarm: &Swarm, cases: &[Case], tally: &mut Tally) {
+    for (case, mut compared) in cases.iter().zip(run_concurrently(swarm, cases)) {
+        for _ in 0..RETRIES {
             let difference = compared.differences().next().cloned();
             if let Some(difference) = difference {
                 println!("again: {difference}");
-                compared = side_by_side(swarm, slice::from_ref(case)).remove(0);
+                compared = run_concurrently(swarm, slice::from_ref(case)).remove(0);
             }
         }
         tally.add(compared);
     }
 }
 
-/// What agrees with the plan, for each case.
-fn side_by_side(swarm: &Swarm, cases: &[Case]) -> Vec<Tally> {
+/// Runs the updates concurrently, and returns one tally for each case.
+fn run_concurrently(swarm: &Swarm, cases: &[Case]) -> Vec<Tally> {
     let start = Instant::now();
     swarm.set(&cases[0].setup.nodes_before);
     for case in cases {
@@ -83,7 +85,7 @@ fn side_by_side(swarm: &Swarm, cases: &[Case]) -> Vec<Tally> {
         swarm.settled();
     }
     let inventory = inventory::of(swarm);
-    let real: Vec<(Seen, Placed)> = thread::scope(|scope| {
+    let real: Vec<(UpdateResult, Placed)> = thread::scope(|scope| {
         let watchers: Vec<_> =
             cases.iter().map(|case| scope.spawn(move || watch(swarm, case))).collect();
         watchers.into_iter().map(|it| it.join().unwrap()).collect()
@@ -92,7 +94,7 @@ fn side_by_side(swarm: &Swarm, cases: &[Case]) -> Vec<Tally> {
     for (case, real) in cases.iter().zip(&real) {
         let mut compared = SPEEDS.iter().map(|it| compare_at(*it, case, real, &inventory));
         let usual = compared.next().unwrap();
-        // What happens first may depend on how fast the machine is.
+        // The order of events can depend on the machine's speed, so accept any timing that matches.
         let agrees = |it: &Tally| it.differences().next().is_none();
         let best = if agrees(&usual) { None } else { compared.find(agrees) };
         tallies.push(best.unwrap_or(usual));
@@ -103,10 +105,10 @@ fn side_by_side(swarm: &Swarm, cases: &[Case]) -> Vec<Tally> {
     tallies
 }
 
-/// Compares with what is said for a machine of some speed.
-fn compare_at(speed: Speed, case: &Case, real: &(Seen, Placed), inventory: &str) -> Tally {
+/// Compares a real update with the predictions for one container timing.
+fn compare_at(speed: Speed, case: &Case, real: &(UpdateResult, Placed), inventory: &str) -> Tally {
     let mut tally = Tally::default();
-    let here = played(speed, case, inventory);
+    let here = simulate(speed, case, inventory);
     compare(speed, case, real, inventory, &here, &mut tally);
     if case.setup.fault.is_none() {
         compare_deploy(speed, case, real, inventory, &here, &mut tally);
@@ -117,42 +119,43 @@ fn compare_at(speed: Speed, case: &Case, real: &(Seen, Placed), inventory: &str)
 fn compare(
     speed: Speed,
     case: &Case,
-    (real, placed): &(Seen, Placed),
+    (real, placed): &(UpdateResult, Placed),
     inventory: &str,
-    here: &[Played],
+    here: &[SimulatedUpdate],
     tally: &mut Tally,
 ) {
     let name = &case.name;
     let before = case.before().unwrap();
     let [old, new] = [&before, &case.stack()].map(|it| Stack::read(name, it));
     let is_possible = here.iter().any(|it| it.seen == *real);
-    tally.count("swarm: updates played through", name, is_possible, || {
+    tally.count("swarm: simulated updates", name, is_possible, || {
         format!("\n    Swarm: {real:?}\n    here:  {:?}", here[0].seen)
     });
-    // The plan says how another image would fare, one that is well or one that crashes.
+    // A plan predicts only a change of the image, to one that works or one that crashes.
     let [old, new] = [&old, &new].map(|it| it.specs.services.values().next().unwrap());
     let is_planned = case.setup.fault.as_ref().is_none_or(Fault::is_a_crash);
-    if !is_planned || !is_another_image(old, new) {
+    if !is_planned || !differs_only_in_image(old, new) {
         return;
     }
     let plan = Plan::at(speed, name, &before, inventory, &[]);
     let update = list(&plan.0["update"]).find(|it| it["service"] == new.name.as_str());
-    // Where no task runs, there is none to be replaced.
+    // The plan has no update for a service without running tasks.
     let Some(update) = update else {
-        let is_so = real.images.keys().all(|it| *it == old.task_template.container_spec.image);
-        tally.count("swarm: updates that replace nothing", name, is_so, || format!("{real:?}"));
+        let agrees = real.images.keys().all(|it| *it == old.task_template.container_spec.image);
+        tally.count("swarm: updates that replace nothing", name, agrees, || format!("{real:?}"));
         return;
     };
-    let said = if case.setup.fault.is_some() { &update["crash"] } else { update };
-    let planned = (text(&said["state"]).to_lowercase(), said["min_running"].as_u64().unwrap());
+    let predicted = if case.setup.fault.is_some() { &update["crash"] } else { update };
+    let planned =
+        (text(&predicted["state"]).to_lowercase(), predicted["min_running"].as_u64().unwrap());
     let seen = (real.state.clone(), real.min_running);
     tally.count("swarm: updates as planned", name, is_admissible(&seen, &planned, here), || {
         format!("\n    Swarm: {seen:?}\n    plan:  {planned:?}")
     });
-    if let Some(planned) = said["old_running"].as_u64() {
+    if let Some(planned) = predicted["old_running"].as_u64() {
         let image = &old.task_template.container_spec.image;
         let count = |it: &Counts| it.get(image).copied().unwrap_or_default();
-        // Some may only now look for a node, and not each finds one.
+        // Some tasks with the old image may still be pending, and may or may not find a node.
         let left = count(&placed.images)..=count(&real.images);
         tally.count("swarm: tasks left as they were", name, left.contains(&planned), || {
             format!("\n    Swarm: {left:?}\n    plan:  {planned}")
@@ -160,20 +163,22 @@ fn compare(
     }
 }
 
-/// Whether a state and the fewest running tasks are as planned. Where the update may go in several
-/// ways, or others end after it is over, the plan tells the worst of it.
-fn is_admissible(seen: &(String, u64), planned: &(String, u64), here: &[Played]) -> bool {
+/// Whether the final state and the minimum of running tasks match the plan. The plan gives the
+/// worst case, so the real minimum may be higher if the simulations vary or tasks fail after the
+/// update.
+fn is_admissible(seen: &(String, u64), planned: &(String, u64), here: &[SimulatedUpdate]) -> bool {
     let is_sure = here.iter().all(|it| it.seen == here[0].seen && it.lowest == seen.1);
     seen == planned || !is_sure && seen.0 == planned.0 && seen.1 > planned.1
 }
 
-/// What the plan of the new stack says, on an inventory that holds what runs.
+/// Compares a real update with the plan of the new stack file, based on an inventory of the running
+/// tasks.
 fn compare_deploy(
     speed: Speed,
     case: &Case,
-    (real, Placed { nodes, .. }): &(Seen, Placed),
+    (real, Placed { nodes, .. }): &(UpdateResult, Placed),
     inventory: &str,
-    here: &[Played],
+    here: &[SimulatedUpdate],
     tally: &mut Tally,
 ) {
     let (name, service) = (&case.name, format!("{}_web", case.name));
@@ -181,21 +186,21 @@ fn compare_deploy(
     let update = list(&plan.0["update"]).find(|it| it["service"] == service.as_str());
     let update = update.filter(|it| it["deploy"] == true);
     let placed = plan.outcomes().remove(&service).unwrap_or_default().nodes;
-    // What changes no task is no update.
+    // A deploy that replaces no task has no update in the plan.
     let all: u64 = placed.values().sum();
     let planned = update.map_or_else(
         || (real.state.clone(), all),
         |it| (text(&it["state"]).to_lowercase(), it["min_running"].as_u64().unwrap()),
     );
     let seen = (real.state.clone(), real.min_running);
-    let is_so = is_admissible(&seen, &planned, here);
-    tally.count("swarm: deploys over what runs, as planned", name, is_so, || {
+    let agrees = is_admissible(&seen, &planned, here);
+    tally.count("swarm: deploys over what runs, as planned", name, agrees, || {
         format!("\n    Swarm: {seen:?}\n    plan:  {planned:?}")
     });
-    // The stacks that are updated at the same time decide which of equal nodes has fewer tasks, and
-    // where lots are drawn, the number of tasks is all that is sure.
-    let spread = |it: &Counts| {
-        let mut counts: Vec<u64> = it.values().copied().collect();
+    // Concurrent updates of other stacks affect which of two equal nodes is chosen, so ignore node
+    // names. If the placement varies, compare only the total number of tasks.
+    let spread = |per_node: &Counts| {
+        let mut counts: Vec<u64> = per_node.values().copied().collect();
         counts.sort_unstable();
         counts
     };
@@ -206,23 +211,23 @@ fn compare_deploy(
     });
 }
 
-/// Whether nothing but the image is another.
-fn is_another_image(old: &ServiceSpec, new: &ServiceSpec) -> bool {
+/// Whether the specs differ only in their image.
+fn differs_only_in_image(old: &ServiceSpec, new: &ServiceSpec) -> bool {
     let image = |it: &ServiceSpec| it.task_template.container_spec.image.clone();
     let mut same = new.clone();
     same.task_template.container_spec.image = image(old);
-    // Docker's client writes the image down there.
+    // The client also stores the image in a label.
     same.labels.clone_from(&old.labels);
     image(old) != image(new) && same == *old
 }
 
-/// For how long nothing may happen until an update is said to hang.
-const PATIENCE: Duration = Duration::from_secs(10);
-/// The same while some task is on its way, which takes long on a busy machine.
-const MORE_PATIENCE: Duration = Duration::from_secs(30);
+/// The time without any change after which an update counts as stuck.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(10);
+/// Like `IDLE_TIMEOUT`, but while a task is starting or stopping, which is slow on a busy machine.
+const BUSY_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Updates the stack's only service, and looks on until that is over or nothing happens any more.
-fn watch(swarm: &Swarm, case: &Case) -> (Seen, Placed) {
+/// Deploys the new stack file, and polls its only service until the update ends or is stuck.
+fn watch(swarm: &Swarm, case: &Case) -> (UpdateResult, Placed) {
     let service = &format!("{}_web", case.name);
     swarm.deploy(&case.name, &case.stack()).unwrap();
     let start = Instant::now();
@@ -238,10 +243,11 @@ fn watch(swarm: &Swarm, case: &Case) -> (Seen, Placed) {
         if now != last {
             (last, since) = (now, Instant::now());
         }
-        let patience = if tasks.iter().any(Task::is_on_its_way) { MORE_PATIENCE } else { PATIENCE };
+        let timeout =
+            if tasks.iter().any(Task::is_on_its_way) { BUSY_TIMEOUT } else { IDLE_TIMEOUT };
         let state = text(&status["State"]);
         let over = ["completed", "paused", "rollback_completed", "rollback_paused"];
-        if over.contains(&state.as_str()) || since.elapsed() > patience {
+        if over.contains(&state.as_str()) || since.elapsed() > timeout {
             let message = text(&status["Message"]);
             let message = match message.split_once(" of task ") {
                 Some((before, _)) => format!("{before} of task "),
@@ -258,36 +264,39 @@ fn watch(swarm: &Swarm, case: &Case) -> (Seen, Placed) {
                     *placed.images.entry(task.image.clone()).or_default() += 1;
                 }
             }
-            return (Seen { state, message, min_running, images }, placed);
+            return (UpdateResult { state, message, min_running, images }, placed);
         }
-        assert!(start.elapsed() < Duration::from_secs(200), "the update goes on: {tasks:#?}");
+        assert!(
+            start.elapsed() < Duration::from_secs(200),
+            "the update did not finish: {tasks:#?}"
+        );
         sleep(Duration::from_millis(60));
     }
 }
 
-/// How an update goes in virtual time.
-struct Played {
-    /// Until it is over.
-    seen: Seen,
-    /// The fewest running tasks at a time, also later.
+/// The result of a simulated update.
+struct SimulatedUpdate {
+    /// The result at the time when the update ends.
+    seen: UpdateResult,
+    /// The minimum number of running tasks, including the time after the update.
     lowest: u64,
 }
 
-/// How many ways are tried in which an update may go, besides the usual one.
-const WAYS: u64 = 12;
+/// The number of random orders to simulate, in addition to the two fixed ones.
+const RANDOM_ORDERS: u64 = 12;
 
-/// The same update in virtual time, in some of the orders that Swarm may take.
-fn played(speed: Speed, case: &Case, inventory: &str) -> Vec<Played> {
+/// Simulates the update in several of the orders that Swarm can choose.
+fn simulate(speed: Speed, case: &Case, inventory: &str) -> Vec<SimulatedUpdate> {
     let [old, new] = [case.before().unwrap(), case.stack()].map(|it| Stack::read(&case.name, &it));
     let cluster = stack::cluster(inventory);
     let networks: NetworkDrivers = scheduler::network_drivers(&new.specs, &cluster);
     let spec = new.specs.services.values().next().unwrap();
     let usual =
         Behaviour { prepare: speed.pull, start: speed.start, stop: speed.gone(), fault: None };
-    let fault = case.setup.fault.as_ref().map(|it| rollout::Fault {
-        kind: it.kind.into(),
-        after: it.after_ms,
-        first: it.first,
+    let fault = case.setup.fault.as_ref().map(|fault| rollout::Fault {
+        kind: fault.kind.into(),
+        after: fault.after_ms,
+        first: fault.first,
     });
     let image = spec.task_template.container_spec.image.clone();
     let images = BTreeMap::from([(image, Behaviour { fault, ..usual })]);
@@ -301,7 +310,8 @@ fn played(speed: Speed, case: &Case, inventory: &str) -> Vec<Played> {
         steps: vec![Step { at: 0, action: Action::Update(&spec.name, spec) }],
         until: 0,
     };
-    let ways = [Choice::ByName, Choice::Reverse].into_iter().chain((0..WAYS).map(Choice::random));
+    let ways =
+        [Choice::ByName, Choice::Reverse].into_iter().chain((0..RANDOM_ORDERS).map(Choice::random));
     ways.map(|way| {
         scenario.until = 120_000;
         let whole = rollout::play_by(&scenario, way.clone());
@@ -309,19 +319,19 @@ fn played(speed: Speed, case: &Case, inventory: &str) -> Vec<Played> {
         let over = whole.outcome(&spec.name).map(|it| it.0);
         scenario.until = over.unwrap_or(scenario.until);
         let timeline = if over.is_some() { rollout::play_by(&scenario, way) } else { whole };
-        Played { seen: seen(&timeline, &spec.name), lowest }
+        SimulatedUpdate { seen: seen(&timeline, &spec.name), lowest }
     })
     .collect()
 }
 
-fn seen(timeline: &Timeline, service: &str) -> Seen {
+fn seen(timeline: &Timeline, service: &str) -> UpdateResult {
     let course = timeline.course(service).unwrap();
     let update = course.update.clone().unwrap_or_default();
     let mut images = Counts::new();
     for (_, image) in &course.last {
         *images.entry(image.to_string()).or_default() += 1;
     }
-    Seen {
+    UpdateResult {
         state: update.state.to_string().to_lowercase(),
         message: update.message,
         min_running: course.min_running,

@@ -1,4 +1,5 @@
-//! Deploys that end in each way, followed by `swarm-plan watch`: the right word, and in time.
+//! Checks that `swarm-plan watch` reports the right result in time for each way that a deploy can
+//! end.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -13,23 +14,23 @@ use serde_json::Value;
 use crate::swarm::docker::{Swarm, list, text};
 use crate::swarm::live::proxy;
 
-/// How long it may take to say what can be known.
-const IN_TIME: Duration = Duration::from_secs(10);
+/// The maximum delay between a result becoming visible in the API and `watch` reporting it.
+const MAX_DELAY: Duration = Duration::from_secs(10);
 
-/// A deploy over another one, or over none, and how it ends.
-struct Row {
+/// A test case: the running stack file (if any), the new one, and the expected final state.
+struct DeployCase {
     name: &'static str,
     old: Option<String>,
     new: String,
     state: &'static str,
 }
 
-/// A stack of one service.
+/// Returns a stack file with one service.
 fn stack(image: &str, deploy: &str, more: &str) -> String {
     format!("services:\n  web:\n    image: {image}\n    deploy: {{{deploy}}}\n{more}")
 }
 
-fn rows() -> Vec<Row> {
+fn rows() -> Vec<DeployCase> {
     let of = |image: &str, deploy: &str| stack(image, deploy, "");
     let update = |action: &str, monitor: &str| {
         format!(
@@ -42,7 +43,7 @@ fn rows() -> Vec<Row> {
     let (one, two, crash) = ("lab/busybox:1", "lab/busybox:2", "lab/crash:1");
     let nowhere = "placement: {constraints: [node.labels.zone == x]}";
     let later = "    command: [sh, -c, \"sleep 4; exit 3\"]\n";
-    let row = |name, old, new, state| Row { name, old, new, state };
+    let row = |name, old, new, state| DeployCase { name, old, new, state };
     vec![
         row("good", Some(of(one, &pause)), of(two, &pause), "converged"),
         row("same", Some(of(one, "replicas: 2")), of(one, "replicas: 2"), "converged"),
@@ -66,8 +67,8 @@ fn rows() -> Vec<Row> {
     ]
 }
 
-/// Whether the end of a row can be known, from its service and the tasks of it that are to be as it is.
-fn is_known(row: &Row, service: &Value, tasks: &[&Value]) -> bool {
+/// Whether the service and its current tasks already show the expected final state.
+fn is_known(row: &DeployCase, service: &Value, tasks: &[&Value]) -> bool {
     let in_state = |state: &str| tasks.iter().filter(|it| it["Status"]["State"] == state).count();
     let update = text(&service["UpdateStatus"]["State"]);
     match row.state {
@@ -75,12 +76,13 @@ fn is_known(row: &Row, service: &Value, tasks: &[&Value]) -> bool {
         "rolled_back" => update == "rollback_completed",
         "crashing" => in_state("failed") >= 3,
         "no_image" => in_state("rejected") > 0,
-        // No task of the old version is left to make room.
+        // Wait until no old task is left that could free resources.
         "pending" => in_state("running") == 0 && in_state("pending") > 0,
         _ => {
             let image = &service["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"];
-            let runs = |it: &&Value| {
-                it["Status"]["State"] == "running" && it["Spec"]["ContainerSpec"]["Image"] == *image
+            let runs = |task: &&Value| {
+                task["Status"]["State"] == "running"
+                    && task["Spec"]["ContainerSpec"]["Image"] == *image
             };
             update != "updating"
                 && tasks.iter().all(|it| runs(it) && it["DesiredState"] == "running")
@@ -88,16 +90,17 @@ fn is_known(row: &Row, service: &Value, tasks: &[&Value]) -> bool {
     }
 }
 
-/// Notes when the end of each row can be known.
+/// Polls the swarm, and returns the time at which each case's final state first became visible.
 fn observe(
     swarm: &Swarm,
-    rows: &[Row],
+    rows: &[DeployCase],
     begun: &Mutex<BTreeMap<&str, u64>>,
     is_over: &AtomicBool,
 ) -> BTreeMap<&'static str, Instant> {
     let mut known = BTreeMap::new();
     loop {
-        // One more look when all has ended: `watch` can be the first to see the last end.
+        // Poll once more after all commands have exited, because `watch` can see a result before we
+        // do.
         let is_last = is_over.load(Ordering::Relaxed);
         let (services, tasks) = (swarm.get("/services"), swarm.get("/tasks"));
         for row in rows.iter().filter(|it| !known.contains_key(it.name)).collect::<Vec<_>>() {
@@ -110,11 +113,11 @@ fn observe(
                 continue;
             }
             let image = &service["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"];
-            let is_own = |it: &&Value| {
-                let is_fresh = it["Spec"]["ContainerSpec"]["Image"] == *image;
-                it["ServiceID"] == service["ID"]
-                    && (is_fresh || it["Status"]["State"] == "running")
-                    && (it["DesiredState"] != "shutdown" || it["Status"]["State"] != "shutdown")
+            let is_own = |task: &&Value| {
+                let is_fresh = task["Spec"]["ContainerSpec"]["Image"] == *image;
+                task["ServiceID"] == service["ID"]
+                    && (is_fresh || task["Status"]["State"] == "running")
+                    && (task["DesiredState"] != "shutdown" || task["Status"]["State"] != "shutdown")
             };
             if is_known(row, service, &list(&tasks).filter(is_own).collect::<Vec<_>>()) {
                 known.insert(row.name, Instant::now());
@@ -127,8 +130,13 @@ fn observe(
     }
 }
 
-/// Deploys a row and follows it: its last events, the exit code, and when it ended.
-fn watched(row: &Row, file: &Path, host: &str, docker: &str) -> (Vec<Value>, Option<i32>, Instant) {
+/// Deploys a case under `watch`. Returns the JSON events, the exit code and the time of exit.
+fn watched(
+    row: &DeployCase,
+    file: &Path,
+    host: &str,
+    docker: &str,
+) -> (Vec<Value>, Option<i32>, Instant) {
     let words =
         ["watch", "--format", "json", "--timeout", "4m", "-H", host, "--", "docker", "-H", docker];
     let deploy =
@@ -139,19 +147,19 @@ fn watched(row: &Row, file: &Path, host: &str, docker: &str) -> (Vec<Value>, Opt
         .output()
         .unwrap();
     let ended = Instant::now();
-    let said = String::from_utf8(done.stdout).unwrap();
-    let events: Vec<Value> = said.lines().map(|it| serde_json::from_str(it).unwrap()).collect();
+    let printed = String::from_utf8(done.stdout).unwrap();
+    let events: Vec<Value> = printed.lines().map(|it| serde_json::from_str(it).unwrap()).collect();
     assert!(events.len() > 1, "{}: {}", row.name, String::from_utf8_lossy(&done.stderr));
     (events, done.status.code(), ended)
 }
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn deploys_are_followed_to_their_end() {
+fn watch_reports_the_result_of_each_deploy_in_time() {
     let swarm = Swarm::of_the_lab();
     let folder = tempfile::tempdir().unwrap();
     let rows = rows();
-    let at = |row: &Row, text: &str| -> PathBuf {
+    let at = |row: &DeployCase, text: &str| -> PathBuf {
         let place = folder.path().join(row.name);
         std::fs::create_dir_all(&place).unwrap();
         std::fs::write(place.join("stack.yml"), text).unwrap();
@@ -167,9 +175,9 @@ fn deploys_are_followed_to_their_end() {
     });
     swarm.settled();
     let docker = format!("unix://{}", swarm.socket("n1").display());
-    let (proxied, asked) = proxy(swarm.socket("n1"));
+    let (proxied, requests) = proxy(swarm.socket("n1"));
     let versions = swarm.get("/services");
-    let version = |row: &Row| {
+    let version = |row: &DeployCase| {
         let name = format!("{}_web", row.name);
         let found = list(&versions).find(|it| it["Spec"]["Name"] == name);
         found.map_or(0, |it| it["Version"]["Index"].as_u64().unwrap())
@@ -180,7 +188,7 @@ fn deploys_are_followed_to_their_end() {
         let observer = scope.spawn(|| observe(&swarm, &rows, &begun, &is_over));
         let start = |row| {
             let file = at(row, &row.new);
-            // One of them asks through what writes down each question.
+            // One case goes through the proxy, which logs its requests.
             let host = if row.name == "good" { proxied.clone() } else { docker.clone() };
             let docker = docker.clone();
             (row, scope.spawn(move || watched(row, &file, &host, &docker)))
@@ -197,14 +205,17 @@ fn deploys_are_followed_to_their_end() {
         let is_good = row.state == "converged";
         println!("{}: {}, {late:?} after it could be known", row.name, last["text"]);
         let is_right = last["state"] == row.state && code == Some(i32::from(!is_good));
-        // A good end has to last for as long as Swarm watches new tasks.
-        let most = if is_good { IN_TIME + Duration::from_secs(5) } else { IN_TIME };
+        // Success is reported only after Swarm's monitoring period for new tasks.
+        let most = if is_good { MAX_DELAY + Duration::from_secs(5) } else { MAX_DELAY };
         if !is_right || late.is_none_or(|it| it > most) {
             wrong.push(format!("{}: {code:?} {late:?} {last} {end}", row.name));
         }
     }
-    let asked = asked.lock().unwrap().clone();
-    assert!(asked.len() > 10 && asked.iter().all(|it| it.starts_with("GET ")), "{asked:?}");
+    let requests = requests.lock().unwrap().clone();
+    assert!(
+        requests.len() > 10 && requests.iter().all(|it| it.starts_with("GET ")),
+        "{requests:?}"
+    );
     swarm.reset();
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
