@@ -1,4 +1,4 @@
-//! `check --fix` as a user runs it: files, links, modes, standard input, differences.
+//! End-to-end tests of `check --fix` and `--diff`: files, symlinks, permissions and standard input.
 
 use std::fs;
 use std::io::Write;
@@ -7,14 +7,14 @@ use std::process::{Command, Output, Stdio};
 
 use tempfile::TempDir;
 
-const WRONG: &str =
+const UNFIXED: &str =
     "services:\n  web:\n    image: nginx:1.27\n    labels: {on: true}\n    privileged: true\n";
-const RIGHT: &str =
+const FIXED: &str =
     "services:\n  web:\n    image: nginx:1.27\n    labels: {on: \"true\"}\n    privileged: true\n";
 
 fn folder() -> TempDir {
     let folder = tempfile::tempdir().unwrap();
-    fs::write(folder.path().join("stack.yml"), WRONG).unwrap();
+    fs::write(folder.path().join("stack.yml"), UNFIXED).unwrap();
     folder
 }
 
@@ -40,29 +40,29 @@ fn text(path: &Path) -> String {
 }
 
 #[test]
-fn files_are_fixed_in_place_and_the_rest_is_told() {
+fn fixes_files_in_place_and_reports_the_remaining_findings() {
     let folder = folder();
     let file = folder.path().join("stack.yml");
     let output = run(folder.path(), &["--fix", "--format", "short"], "");
-    assert_eq!(text(&file), RIGHT);
+    assert_eq!(text(&file), FIXED);
     assert_eq!(err(&output), "fixed 1 problem in 1 file; 1 more with `--fix --unsafe-fixes`\n");
     assert!(out(&output).contains("[key-ignored]") && !out(&output).contains("[yaml-bool-value]"));
     assert_eq!(output.status.code(), Some(0));
 
     let output = run(folder.path(), &["--fix", "--unsafe-fixes", "--format", "short"], "");
-    assert_eq!(text(&file), RIGHT.replace("    privileged: true\n", ""));
+    assert_eq!(text(&file), FIXED.replace("    privileged: true\n", ""));
     assert_eq!(err(&output), "fixed 1 problem in 1 file\n");
     let output = run(folder.path(), &["--fix", "--unsafe-fixes", "-q"], "");
     assert_eq!((out(&output), err(&output)), ("", ""));
-    assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1, "nothing is left beside");
+    assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1, "no temporary file is left");
 }
 
 #[test]
-fn a_difference_changes_nothing() {
+fn diff_does_not_modify_files() {
     let folder = folder();
     let output = run(folder.path(), &["--diff"], "");
     assert_eq!(out(&run(folder.path(), &["--fix", "--diff"], "")), out(&output));
-    assert_eq!(text(&folder.path().join("stack.yml")), WRONG);
+    assert_eq!(text(&folder.path().join("stack.yml")), UNFIXED);
     let name = out(&output).lines().next().unwrap().strip_prefix("--- ").unwrap().to_owned();
     let expected = format!(
         "--- {name}\n+++ {name}\n@@ -1,5 +1,5 @@\n services:\n   web:\n     image: nginx:1.27\n\
@@ -73,13 +73,13 @@ fn a_difference_changes_nothing() {
     assert_eq!(output.status.code(), Some(1));
     let output = run(folder.path(), &["--diff", "--color", "always"], "");
     assert!(out(&output).contains("\u{1b}[32m+    labels"), "{}", out(&output));
-    fs::write(folder.path().join("stack.yml"), RIGHT).unwrap();
+    fs::write(folder.path().join("stack.yml"), FIXED).unwrap();
     let output = run(folder.path(), &["--diff"], "");
     assert_eq!((out(&output), output.status.code()), ("", Some(0)));
 }
 
 #[test]
-fn a_difference_shows_no_secret() {
+fn diff_masks_secrets() {
     let folder = folder();
     let text = "services:\n  db:\n    image: postgres:17\n    environment:\n      POSTGRES_PASSWORD: hunter2-correct-horse\n      DEBUG: true\n";
     fs::write(folder.path().join("stack.yml"), text).unwrap();
@@ -91,24 +91,24 @@ fn a_difference_shows_no_secret() {
 }
 
 #[test]
-fn standard_input_comes_back_fixed() {
+fn prints_fixed_standard_input() {
     let folder = folder();
-    let output = run(folder.path(), &["--fix", "-"], WRONG);
-    assert_eq!(out(&output), RIGHT);
+    let output = run(folder.path(), &["--fix", "-"], UNFIXED);
+    assert_eq!(out(&output), FIXED);
     assert!(err(&output).contains("Swarm ignores `privileged`"), "{}", err(&output));
     let output = run(folder.path(), &["--fix", "-"], "services: {}\n");
     assert_eq!(out(&output), "services: {}\n");
 }
 
 #[test]
-fn unsafe_fixes_are_only_for_who_fixes() {
+fn unsafe_fixes_requires_fix_or_diff() {
     let folder = folder();
     assert_eq!(run(folder.path(), &["--unsafe-fixes"], "").status.code(), Some(2));
 }
 
 #[cfg(unix)]
 #[test]
-fn links_stay_links_and_modes_stay() {
+fn preserves_symlinks_and_permissions() {
     use std::os::unix::fs::{PermissionsExt, symlink};
     let folder = folder();
     let file = folder.path().join("stack.yml");
@@ -118,37 +118,37 @@ fn links_stay_links_and_modes_stay() {
     symlink("../stack.yml", &link).unwrap();
     run(folder.path(), &["--fix", "links/link.yml"], "");
     assert!(fs::symlink_metadata(&link).unwrap().is_symlink());
-    assert_eq!(text(&file), RIGHT);
+    assert_eq!(text(&file), FIXED);
     assert_eq!(fs::metadata(&file).unwrap().permissions().mode() & 0o7777, 0o640);
 }
 
 #[cfg(unix)]
 #[test]
-fn a_read_only_file_is_named_and_stays() {
+fn reports_a_read_only_file_and_leaves_it_unchanged() {
     use std::os::unix::fs::PermissionsExt;
     let folder = folder();
     let file = folder.path().join("stack.yml");
     fs::set_permissions(&file, fs::Permissions::from_mode(0o444)).unwrap();
     let output = run(folder.path(), &["--fix", "stack.yml"], "");
-    assert_eq!(text(&file), WRONG);
+    assert_eq!(text(&file), UNFIXED);
     assert!(err(&output).contains("swarm-plan: cannot fix stack.yml: the file is read-only"));
     assert_eq!(output.status.code(), Some(2));
 }
 
 #[test]
-fn other_encodings_stay() {
+fn preserves_utf_16() {
     let folder = folder();
     let wide = |text: &str| -> Vec<u8> {
         [0xff, 0xfe].into_iter().chain(text.encode_utf16().flat_map(u16::to_le_bytes)).collect()
     };
     let file = folder.path().join("wide.yml");
-    fs::write(&file, wide(WRONG)).unwrap();
+    fs::write(&file, wide(UNFIXED)).unwrap();
     run(folder.path(), &["--fix", "wide.yml"], "");
-    assert_eq!(fs::read(&file).unwrap(), wide(RIGHT));
+    assert_eq!(fs::read(&file).unwrap(), wide(FIXED));
 }
 
 #[test]
-fn a_fix_that_needs_a_secret_says_how_to_create_it() {
+fn prints_the_command_to_create_a_new_secret() {
     let folder = folder();
     let file = folder.path().join("db.yml");
     let stack = "services:\n  db:\n    image: postgres:17\n    environment:\n      \

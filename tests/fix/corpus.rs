@@ -1,5 +1,5 @@
-//! Fixes of real stack files. `CORPUS_DIR` names the folder. Where Docker's client is installed, it has
-//! the last word on what it takes.
+//! Fixes the real-world stack files in `CORPUS_DIR`. If the Docker CLI is installed, it verifies
+//! the results.
 
 use std::fmt::Write;
 use std::path::PathBuf;
@@ -13,9 +13,8 @@ use swarm_plan::value::release::Release;
 
 use crate::support::Case;
 
-/// Whether Docker's client takes a stack file that lies alone in its folder; none where there is no
-/// client.
-fn docker_takes(text: &str) -> Option<bool> {
+/// Returns whether `docker stack config` accepts the file, or `None` if Docker is not installed.
+fn docker_accepts(text: &str) -> Option<bool> {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("stack.yml"), text).unwrap();
     let path = std::env::var_os("PATH").unwrap_or_default();
@@ -26,8 +25,8 @@ fn docker_takes(text: &str) -> Option<bool> {
     docker.status().ok().map(|it| it.success())
 }
 
-/// What Docker accepts it accepts after the safe fixes, and after all; a second run changes
-/// nothing; what is sent stays where the fixes that were applied say so.
+/// A file that Docker accepts must still be accepted after safe and unsafe fixes. Fixing again must
+/// change nothing, and fixes that claim to have no effect must not change the specs.
 #[test]
 #[ignore = "needs real stack files in CORPUS_DIR; the gate runs it"]
 fn corpus_files_stay_accepted_when_fixed() {
@@ -36,17 +35,17 @@ fn corpus_files_stay_accepted_when_fixed() {
     let verdicts: Vec<Value> = serde_json::from_str(&verdicts).unwrap();
     let mut wrong = String::new();
     let mut counts = [0; 2];
-    let mut asked = 0;
-    for it in &verdicts {
-        let file = it["file"].as_str().unwrap();
+    let mut verified = 0;
+    for entry in &verdicts {
+        let file = entry["file"].as_str().unwrap();
         let text = source::decode(std::fs::read(folder.join(file)).unwrap()).unwrap();
         let mut case = Case::of(&text).all_rules();
         case.environment = case.environment.with_release(Release::V28);
         let before = case.check();
         let accepted = config_verdict(&before.analysis.stack.problems).is_none();
-        let taken = docker_takes(&text);
-        for (at, most) in [Safety::Safe, Safety::Unsafe].into_iter().enumerate() {
-            let fixed = case.fix(most);
+        let accepted_by_docker = docker_accepts(&text);
+        for (at, max_safety) in [Safety::Safe, Safety::Unsafe].into_iter().enumerate() {
+            let fixed = case.fix(max_safety);
             counts[at] += fixed.applied.len();
             if let Some(to) = std::env::var_os("FIXED_DIR") {
                 let name = format!("{}.{at}.yml", file.replace('/', "_"));
@@ -57,9 +56,9 @@ fn corpus_files_stay_accepted_when_fixed() {
                 .unwrap();
             }
             let after = case.fixed(&fixed);
-            if taken == Some(true) && !fixed.applied.is_empty() {
-                asked += 1;
-                if docker_takes(&fixed.sources.all().next().unwrap().1.text) != Some(true) {
+            if accepted_by_docker == Some(true) && !fixed.applied.is_empty() {
+                verified += 1;
+                if docker_accepts(&fixed.sources.all().next().unwrap().1.text) != Some(true) {
                     writeln!(wrong, "{file}: refused by Docker after {:?}", fixed.applied).unwrap();
                 }
             }
@@ -67,9 +66,10 @@ fn corpus_files_stay_accepted_when_fixed() {
             if accepted && verdict.is_some() {
                 writeln!(wrong, "{file}: {verdict:?} after {:?}", fixed.applied).unwrap();
             }
-            let again = after.fix(most);
+            let again = after.fix(max_safety);
             if !again.applied.is_empty() {
-                writeln!(wrong, "{file}: not fixed at once: {:?}", again.applied).unwrap();
+                writeln!(wrong, "{file}: a second run applied more fixes: {:?}", again.applied)
+                    .unwrap();
             }
             let offered = |rule: &str| {
                 let all = &before.analysis.diagnostics;
@@ -78,17 +78,17 @@ fn corpus_files_stay_accepted_when_fixed() {
                     .filter_map(|it| it.fix.as_ref())
                     .collect::<Vec<_>>()
             };
-            let keeps = |it: &swarm_plan::fix::Applied| {
-                let offers = offered(it.rule);
+            let keeps = |applied: &swarm_plan::fix::Applied| {
+                let offers = offered(applied.rule);
                 !offers.is_empty() && offers.iter().all(|it| it.effect == Effect::None)
             };
             if fixed.applied.iter().all(keeps) && before.analysis.specs != fixed.analysis.specs {
-                writeln!(wrong, "{file}: other specs after {:?}", fixed.applied).unwrap();
+                writeln!(wrong, "{file}: the specs changed after {:?}", fixed.applied).unwrap();
             }
         }
     }
     println!(
-        "corpus: {} files, {} safe fixes, {} with the others; Docker was asked of {asked}",
+        "corpus: {} files, {} safe fixes, {} with the others; {verified} results verified by Docker",
         verdicts.len(),
         counts[0],
         counts[1]

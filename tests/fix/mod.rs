@@ -1,4 +1,4 @@
-//! Fixes do what they say, once, and keep every other byte.
+//! Tests that fixes make the recorded changes, are idempotent, and preserve the rest of the file.
 
 mod command;
 mod corpus;
@@ -16,7 +16,7 @@ use swarm_plan::rules;
 
 use crate::support::{Case, examples, expect_file, root, rule_fixtures};
 
-/// Every fixture of a rule and every example of its page, by name.
+/// Returns every rule fixture and every example of a rule page, with a name for error messages.
 fn cases() -> Vec<(String, Case)> {
     let paths = rule_fixtures();
     let fixture =
@@ -30,7 +30,7 @@ fn cases() -> Vec<(String, Case)> {
     cases
 }
 
-/// What a fix changed in the stack's files.
+/// Returns the diff of the stack's files after fixing.
 fn difference(case: &Case, fixed: &Fixed) -> String {
     let mut out = termcolor::NoColor::new(Vec::new());
     for ((name, old), (_, new)) in case.files.iter().zip(fixed.sources.all()) {
@@ -41,15 +41,15 @@ fn difference(case: &Case, fixed: &Fixed) -> String {
     String::from_utf8(out.into_inner()).unwrap()
 }
 
-/// `fixtures/fixed` holds what the fixes of each fixture change: the safe ones, and all. Matters of
-/// taste are fixed only where the fixture is about one.
+/// `fixtures/fixed` has the diff of each fixture after the safe fixes and after all fixes. Style
+/// rules are enabled only for their own fixtures.
 #[test]
 fn fixtures_are_fixed_as_recorded() {
     let mut expected = BTreeSet::new();
     for (name, case) in cases().into_iter().filter(|it| !it.0.starts_with("example")) {
-        let is_taste = |it: &rules::Entry| it.rule.preset == Preset::All;
-        let taste = rules::find(&name.replace('_', "-")).is_some_and(is_taste);
-        let preset = if taste { Preset::All } else { Preset::Pedantic };
+        let is_style_rule = |it: &rules::Entry| it.rule.preset == Preset::All;
+        let is_style_fixture = rules::find(&name.replace('_', "-")).is_some_and(is_style_rule);
+        let preset = if is_style_fixture { Preset::All } else { Preset::Pedantic };
         let case = Case { preset, ..case };
         let safe = difference(&case, &case.fix(Safety::Safe));
         let all = difference(&case, &case.fix(Safety::Unsafe));
@@ -62,47 +62,49 @@ fn fixtures_are_fixed_as_recorded() {
             expected.insert(format!("{name}.unsafe.diff"));
         }
     }
-    let there = std::fs::read_dir(root().join("fixtures/fixed")).unwrap();
-    let there: BTreeSet<_> =
-        there.map(|it| it.unwrap().file_name().into_string().unwrap()).collect();
-    assert_eq!(there, expected, "remove from fixtures/fixed what nothing fixes any more");
+    let recorded = std::fs::read_dir(root().join("fixtures/fixed")).unwrap();
+    let recorded: BTreeSet<_> =
+        recorded.map(|it| it.unwrap().file_name().into_string().unwrap()).collect();
+    assert_eq!(recorded, expected, "remove obsolete diffs from fixtures/fixed");
 }
 
 #[test]
-fn fixed_texts_have_nothing_left_to_fix_and_no_new_error() {
+fn fixing_is_idempotent_and_adds_no_error() {
     let mut wrong = String::new();
     for (name, case) in cases() {
         let case = case.all_rules();
         let before = case.check();
-        for most in [Safety::Safe, Safety::Unsafe] {
-            let fixed = case.fix(most);
-            let again = case.fixed(&fixed).fix(most);
+        for max_safety in [Safety::Safe, Safety::Unsafe] {
+            let fixed = case.fix(max_safety);
+            let again = case.fixed(&fixed).fix(max_safety);
             if !again.applied.is_empty() {
-                writeln!(wrong, "\n{name}: not fixed at once: {:?}", again.applied).unwrap();
+                writeln!(wrong, "\n{name}: a second run applied more fixes: {:?}", again.applied)
+                    .unwrap();
             }
-            let errors = |it: &[swarm_plan::diagnostic::Diagnostic]| -> BTreeSet<_> {
-                let errors = it.iter().filter(|it| it.severity == Severity::Error);
+            let errors = |findings: &[swarm_plan::diagnostic::Diagnostic]| -> BTreeSet<_> {
+                let errors = findings.iter().filter(|it| it.severity == Severity::Error);
                 errors.map(|it| (it.rule, it.message.clone())).collect()
             };
             let old = errors(&before.analysis.diagnostics);
             let new = errors(&fixed.analysis.diagnostics);
-            for it in new.difference(&old).filter(|it| !REVEALED.contains(&it.0)) {
-                writeln!(wrong, "\n{name}: a new error after {:?}: {it:?}", fixed.applied).unwrap();
+            for error in new.difference(&old).filter(|it| !REVEALED.contains(&it.0)) {
+                writeln!(wrong, "\n{name}: a new error after {:?}: {error:?}", fixed.applied)
+                    .unwrap();
             }
-            for it in fixed
+            for finding in fixed
                 .analysis
                 .diagnostics
                 .iter()
                 .filter(|it| it.notes.iter().any(|it| it.starts_with("not fixed")))
             {
-                writeln!(wrong, "\n{name}: {}: {:?}", it.rule, it.notes).unwrap();
+                writeln!(wrong, "\n{name}: {}: {:?}", finding.rule, finding.notes).unwrap();
             }
         }
     }
     assert!(wrong.is_empty(), "{wrong}");
 }
 
-/// Rules about what Docker looks at only after it took the rest of the file.
+/// Rules whose errors a fix can reveal, because Docker checks them only in an otherwise valid file.
 const REVEALED: &[&str] = &["env-file-missing", "image-reference-invalid"];
 
 #[test]
@@ -113,8 +115,8 @@ fn every_fix_of_a_fixture_is_applied() {
         let case = case.all_rules();
         let found = case.check().analysis.diagnostics;
         offered.extend(found.iter().filter(|it| it.fix.is_some()).map(|it| it.rule));
-        for most in [Safety::Safe, Safety::Unsafe] {
-            applied.extend(case.fix(most).applied.iter().map(|it| it.rule));
+        for max_safety in [Safety::Safe, Safety::Unsafe] {
+            applied.extend(case.fix(max_safety).applied.iter().map(|it| it.rule));
         }
     }
     let missing: Vec<_> = offered.difference(&applied).collect();
@@ -122,9 +124,9 @@ fn every_fix_of_a_fixture_is_applied() {
     assert!(applied.len() >= 30, "{applied:?}");
 }
 
-/// Fixing what Windows wrote gives what Windows would have written of the fixed text.
+/// Fixing and converting to CRLF with a byte order mark give the same result in either order.
 #[test]
-fn line_breaks_and_the_byte_order_mark_stay() {
+fn preserves_line_endings_and_the_byte_order_mark() {
     let windows = |text: &str| {
         format!("\u{feff}{}", text.trim_start_matches('\u{feff}').replace('\n', "\r\n"))
     };
@@ -134,9 +136,9 @@ fn line_breaks_and_the_byte_order_mark_stay() {
         for file in &mut theirs.files {
             file.1 = windows(&file.1);
         }
-        for most in [Safety::Safe, Safety::Unsafe] {
-            let ours = case.fixed(&case.fix(most));
-            let theirs = theirs.fixed(&theirs.fix(most));
+        for max_safety in [Safety::Safe, Safety::Unsafe] {
+            let ours = case.fixed(&case.fix(max_safety));
+            let theirs = theirs.fixed(&theirs.fix(max_safety));
             for (own, other) in ours.files.iter().zip(&theirs.files) {
                 assert_eq!(windows(&own.1), other.1, "{name}");
             }

@@ -1,24 +1,24 @@
-//! Fixes of what several services share, of what lies in several files, and of what is silenced.
+//! Tests for fixes that involve YAML anchors, several files or suppression comments.
 
 use swarm_plan::diagnostic::Safety;
 
 use crate::support::Case;
 
-/// The text after its fixes.
-fn fixed(text: &str, most: Safety) -> String {
+/// Returns `text` after applying the fixes.
+fn fixed(text: &str, max_safety: Safety) -> String {
     let case = Case::of(text);
-    case.fixed(&case.fix(most)).files[0].1.clone()
+    case.fixed(&case.fix(max_safety)).files[0].1.clone()
 }
 
 #[test]
-fn what_all_who_share_it_have_wrong_is_fixed_where_it_is_written() {
+fn fixes_an_anchor_if_all_its_users_need_the_fix() {
     let text = "x-labels: &labels {on: true}\nservices:\n  a:\n    image: a:1\n    labels: *labels\n  b:\n    image: b:1\n    labels:\n      <<: *labels\n";
     let expected = text.replace("{on: true}", "{on: \"true\"}");
     assert_eq!(fixed(text, Safety::Safe), expected);
 }
 
 #[test]
-fn what_only_one_of_those_who_share_it_has_wrong_stays() {
+fn keeps_an_anchor_if_only_one_user_needs_the_fix() {
     let text = "x-deploy: &deploy\n  replicas: 2\n  labels: {x: y}\nservices:\n  a:\n    image: a:1\n    deploy:\n      <<: *deploy\n      mode: global\n  b:\n    image: b:1\n    deploy: *deploy\n";
     let case = Case::of(text);
     let result = case.fix(Safety::Unsafe);
@@ -33,7 +33,7 @@ fn what_only_one_of_those_who_share_it_has_wrong_stays() {
 }
 
 #[test]
-fn each_file_of_a_stack_is_fixed_where_it_is_wrong() {
+fn fixes_only_the_file_that_has_the_problem() {
     let mut case =
         Case::of("version: '3.1'\nservices:\n  a:\n    image: a:1\n    deploy: {mode: global}\n");
     let other =
@@ -45,7 +45,7 @@ fn each_file_of_a_stack_is_fixed_where_it_is_wrong() {
 }
 
 #[test]
-fn a_version_goes_in_all_files_at_once() {
+fn removes_the_version_from_all_files_together() {
     let mut case = Case::of("version: '3.1'\n\nservices:\n  a:\n    image: a:1\n    init: true\n");
     case.files.push(("override.yml".to_owned(), "version: '3.1'\nservices: {}\n".to_owned()));
     let files = case.fixed(&case.fix(Safety::Safe)).files;
@@ -61,13 +61,13 @@ fn silenced_findings_are_not_fixed() {
 }
 
 #[test]
-fn what_an_anchor_is_needed_for_stays() {
+fn keeps_a_value_whose_anchor_is_in_use() {
     let text = "services:\n  a:\n    image: a:1\n    privileged: &yes true\n  b:\n    image: b:1\n    init: *yes\n";
     assert_eq!(fixed(text, Safety::Unsafe), text);
 }
 
 #[test]
-fn many_fixes_come_together() {
+fn applies_hundreds_of_fixes_in_one_run() {
     let mut text = "services:\n".to_owned();
     for at in 0..300 {
         let service = format!(
@@ -92,7 +92,7 @@ fn a_config_gets_another_name_when_its_content_changes() {
     };
     case = case.fixed(&case.fix(Safety::Safe));
     let first = name(&case);
-    // The first digits of the hash of `one`.
+    // The suffix is the start of the SHA-256 hash of `one`.
     assert_eq!(first, "site.7692c3ad3540");
     assert!(case.fix(Safety::Safe).applied.is_empty());
     case.put("site.conf", b"two".to_vec());
