@@ -1,5 +1,5 @@
-//! Placing tasks, on the sizes of which it is known how long `SwarmKit`'s own scheduler takes: like
-//! is compared with like, the pass over the tasks alone, and the same with the reading of nodes.
+//! Benchmarks the scheduler on the cluster sizes for which SwarmKit's own scheduler was measured,
+//! both for the scheduling pass alone and including loading the nodes.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -14,8 +14,8 @@ use swarm_plan::scheduler::{Choice, Demand, Live, NetworkDrivers, Options, State
 use swarm_plan::source::{Named, Spanned};
 use swarm_plan::swarm::spec::ServiceSpec;
 
-/// What is placed, and how many milliseconds `SwarmKit` takes: for its first pass, without its
-/// store, and with the reading of its store.
+/// A problem size, with SwarmKit's time in milliseconds for the scheduling pass alone (`pass`) and
+/// including loading its store (`whole`). 0 means that it was not measured.
 #[derive(Clone, Copy)]
 struct Size {
     nodes: usize,
@@ -29,7 +29,7 @@ const fn size(nodes: usize, tasks: u64, services: u64, pass: f64, whole: f64) ->
     Size { nodes, tasks, services, pass, whole }
 }
 
-/// Services that ask for nothing.
+/// Services without constraints, preferences or reservations.
 const PLAIN: [Size; 12] = [
     size(50, 3_000, 1, 0.0, 0.0),
     size(50, 1_000, 200, 0.0, 0.0),
@@ -45,8 +45,8 @@ const PLAIN: [Size; 12] = [
     size(100_000, 1_000_000, 1, 55_000.0, 15_000.0),
 ];
 
-/// Services with a constraint, two preferences and reservations: `SwarmKit` was measured with one of
-/// these, the quickest of which counts.
+/// Services with a constraint, two preferences and reservations. SwarmKit was measured with one of
+/// these features at a time, and its fastest result is listed.
 const RICH: [Size; 12] = [
     size(50, 3_000, 1, 0.0, 0.0),
     size(50, 1_000, 200, 0.0, 0.0),
@@ -115,7 +115,7 @@ fn services(number: u64, tasks: u64, rich: bool) -> Vec<ServiceSpec> {
     (0..number).map(service).collect()
 }
 
-/// How both were measured.
+/// The description of the measurement that is printed above the table.
 const METHOD: &str = "\
 Placement beside SwarmKit's own scheduler (3e72cb64d of August 2026, Go 1.26): milliseconds of CPU time,
 the least of several runs. SwarmKit: user and system time to load its store, which is in memory, and to
@@ -123,15 +123,15 @@ place all tasks in one pass, garbage collection included, nothing written back. 
 only thread to read the nodes, which are in memory, and to place and list all tasks.
 ";
 
-/// For how long one size is measured at most, and how often.
-const PATIENCE: Duration = Duration::from_secs(5);
+/// The time after which no further run of a size is started. `RUNS` is the maximum number of runs.
+const TIME_LIMIT: Duration = Duration::from_secs(5);
 const RUNS: usize = 10;
 
-/// How long a run takes at least, in which small sizes are placed again and again: Linux counts a thread's time
-/// in steps of several milliseconds.
-const ROUND: Duration = Duration::from_millis(200);
+/// The minimum duration of a run. Small sizes are repeated to fill it, because Linux counts a
+/// thread's CPU time in steps of several milliseconds.
+const MIN_RUN_TIME: Duration = Duration::from_millis(200);
 
-/// Prints how long the placement takes beside `SwarmKit`'s own figures.
+/// Prints a table of our placement times and SwarmKit's recorded times.
 pub(super) fn compare() {
     println!("{METHOD}");
     println!(
@@ -139,7 +139,7 @@ pub(super) fn compare() {
     );
     for (sizes, rich) in [(PLAIN, false), (RICH, true)] {
         for size in sizes.into_iter().filter(|it| it.whole > 0.0) {
-            let own = least(size, rich).as_secs_f64() * 1e3;
+            let own = fastest_run(size, rich).as_secs_f64() * 1e3;
             let Size { nodes, tasks, services, whole, .. } = size;
             let (asks, times) = (if rich { "room and zones" } else { "nothing" }, whole / own);
             println!(
@@ -150,34 +150,35 @@ pub(super) fn compare() {
     println!();
 }
 
-/// The least time that the thread takes for one size.
-fn least(size: Size, rich: bool) -> Duration {
+/// Returns the lowest CPU time of several runs for one size.
+fn fastest_run(size: Size, rich: bool) -> Duration {
     let (cluster, services) = (cluster(size.nodes), services(size.services, size.tasks, rich));
     let services: Vec<&ServiceSpec> = services.iter().collect();
     let options = Options::default();
     let start = Instant::now();
     let run = |_| {
-        let (wall, before, mut times) = (Instant::now(), cpu(), 0);
-        while times == 0 || wall.elapsed() < ROUND {
+        let (wall, before, mut times) = (Instant::now(), thread_cpu_time(), 0);
+        while times == 0 || wall.elapsed() < MIN_RUN_TIME {
             let schedule = schedule(&services, &cluster, &options);
             let placed: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
             assert_eq!(placed as u64, size.tasks / size.services * size.services);
             times += 1;
         }
-        let took = cpu().zip(before).map(|(after, before)| after.saturating_sub(before));
+        let took =
+            thread_cpu_time().zip(before).map(|(after, before)| after.saturating_sub(before));
         took.unwrap_or_else(|| wall.elapsed()) / times
     };
-    let runs = (0..RUNS).take_while(|it| *it == 0 || start.elapsed() < PATIENCE);
+    let runs = (0..RUNS).take_while(|it| *it == 0 || start.elapsed() < TIME_LIMIT);
     runs.map(run).min().unwrap()
 }
 
-/// What the thread has taken of a processor, where the system tells.
-fn cpu() -> Option<Duration> {
+/// Returns the CPU time used by this thread, or `None` if the system does not report it.
+fn thread_cpu_time() -> Option<Duration> {
     let text = fs::read_to_string("/proc/thread-self/schedstat").ok()?;
     text.split(' ').next()?.parse().ok().map(Duration::from_nanos)
 }
 
-/// With the reading of the nodes, and with all that is told of each task.
+/// Measures scheduling, including loading the nodes and listing every task.
 fn whole(bencher: Bencher, size: Size, rich: bool) {
     let (cluster, services) = (cluster(size.nodes), services(size.services, size.tasks, rich));
     let services: Vec<&ServiceSpec> = services.iter().collect();
@@ -195,7 +196,7 @@ fn place<'a>(mut state: State<'a>, demands: &[Demand<'a>], count: u64) -> State<
     state
 }
 
-/// The pass over the services' tasks alone.
+/// Measures only the scheduling pass.
 fn pass(bencher: Bencher, size: Size, rich: bool) {
     let (cluster, services) = (cluster(size.nodes), services(size.services, size.tasks, rich));
     let networks = NetworkDrivers::default();

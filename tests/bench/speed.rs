@@ -1,5 +1,5 @@
-//! `cargo bench`: the placement beside `SwarmKit`'s own; then parse, load and check on a small, a middle
-//! and a huge stack file, in MB/s.
+//! `cargo bench`: compares placement with SwarmKit, then measures the throughput of parsing,
+//! loading and checking a small, a medium and a huge stack file.
 
 #![expect(
     clippy::unwrap_used,
@@ -28,7 +28,7 @@ fn main() {
     divan::main();
 }
 
-/// Twenty lines; 200 services of some 25 lines; 5 MB.
+/// The sizes of the generated stack files. One service takes about 20 lines.
 const SIZES: [&str; 3] = ["20 lines", "200 services", "5 MB"];
 
 fn text(size: &str) -> String {

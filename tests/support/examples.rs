@@ -1,4 +1,4 @@
-//! The examples in the pages of rules. `src/rules/mod.rs` says how they are written.
+//! Parses the examples in rule pages. `src/rules/mod.rs` describes their syntax.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -7,22 +7,22 @@ use swarm_plan::value::shlex;
 
 use crate::support::{Case, FOLDER};
 
-/// A block with a verdict, and what it is checked with.
+/// A code block marked `good` or `bad`, and the case that checks it.
 pub struct Example {
     pub is_good: bool,
-    /// The file that the block holds; none where it holds commands.
+    /// The name of the file that the block shows, or `None` for a block of commands.
     pub file: Option<String>,
-    /// The block as it stands in the page.
+    /// The content of the block.
     pub text: String,
     pub case: Case,
-    /// The rules that a bad example cannot do without.
+    /// The other rules that a bad example is allowed to trigger.
     pub also: Vec<String>,
 }
 
-/// The examples of a page, in its order.
+/// Returns the examples of a rule page, in order.
 pub fn examples(markdown: &str) -> Vec<Example> {
     let mut found = Vec::new();
-    let mut world = Case::of("services: {}\n");
+    let mut context = Case::of("services: {}\n");
     for block in markdown.split("\n```").skip(1).step_by(2) {
         let (info, text) = block.split_once('\n').unwrap();
         let text = format!("{text}\n");
@@ -41,14 +41,14 @@ pub fn examples(markdown: &str) -> Vec<Example> {
             assert!(is_free, "```{info}: name the file, or say `bad` or `good`:\n{text}");
             continue;
         }
-        let mut case = world.clone();
+        let mut case = context.clone();
         let file = if language == "console" { None } else { Some(name.unwrap_or("stack.yml")) };
         match file {
             Some(file) => case.put(file, text.clone().into_bytes()),
-            None => enter(&text, &mut case),
+            None => apply_commands(&text, &mut case),
         }
         if verdict != Some("good") {
-            world = case.clone();
+            context = case.clone();
         }
         if let Some(verdict) = verdict {
             let file = file.map(str::to_owned);
@@ -59,12 +59,12 @@ pub fn examples(markdown: &str) -> Vec<Example> {
     found
 }
 
-/// Does to a case what commands do to a shell's surroundings.
-fn enter(commands: &str, case: &mut Case) {
+/// Applies the effects of the shell commands in a `console` block to a case.
+fn apply_commands(commands: &str, case: &mut Case) {
     let mut lines = commands.lines();
     while let Some(line) = lines.next() {
         let words = line.strip_prefix("$ ").and_then(|it| shlex::split(it).ok());
-        let words = words.unwrap_or_else(|| panic!("{line:?} is no command"));
+        let words = words.unwrap_or_else(|| panic!("{line:?} is not a command"));
         match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
             ["export", variable] => {
                 let (name, value) = variable.split_once('=').unwrap();
@@ -88,7 +88,7 @@ fn enter(commands: &str, case: &mut Case) {
                 let size = size.unwrap_or_else(|_| panic!("{output:?} is not what `wc` prints"));
                 case.sizes.insert(Path::new(FOLDER).join(file), size);
             }
-            _ => panic!("no example is made with {line:?}"),
+            _ => panic!("unsupported command in an example: {line:?}"),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! A folder of files, and what the program says in it.
+//! A temporary directory in which tests run the program.
 
 use std::fs;
 use std::path::Path;
@@ -9,7 +9,7 @@ use tempfile::TempDir;
 
 pub struct Folder(TempDir);
 
-/// What a command says, and how it ends.
+/// The exit code and output of a command.
 #[derive(Debug, PartialEq)]
 pub struct Said {
     pub code: i32,
@@ -19,11 +19,11 @@ pub struct Said {
 
 impl Folder {
     pub fn with(files: &[(&str, &str)]) -> Self {
-        let it = Self(tempfile::tempdir().unwrap());
+        let folder = Self(tempfile::tempdir().unwrap());
         for (name, text) in files {
-            it.write(name, text);
+            folder.write(name, text);
         }
-        it
+        folder
     }
 
     pub fn path(&self) -> &Path {

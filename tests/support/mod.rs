@@ -36,7 +36,7 @@ pub fn root() -> PathBuf {
     env!("CARGO_MANIFEST_DIR").into()
 }
 
-/// The number that a variable of the environment holds.
+/// Returns the value of an environment variable, or `None` if it is unset or not a number.
 pub fn number(name: &str) -> Option<usize> {
     env::var(name).ok().and_then(|it| it.parse().ok())
 }
@@ -45,7 +45,7 @@ pub fn read(path: &Path) -> String {
     fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// The files below a folder, sorted.
+/// Returns all files under a directory of the repository, recursively and sorted.
 pub fn files(folder: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut open = vec![root().join(folder)];
@@ -59,7 +59,7 @@ pub fn files(folder: &str) -> Vec<PathBuf> {
     found
 }
 
-/// The names of the folders in a folder, sorted; there are some.
+/// Returns the sorted names of the subdirectories of `folder`. Panics if there are fewer than four.
 pub fn folders(folder: &str) -> Vec<String> {
     let entries = fs::read_dir(root().join(folder)).unwrap().map(Result::unwrap);
     let folders = entries.filter(|it| it.path().is_dir());
@@ -69,28 +69,29 @@ pub fn folders(folder: &str) -> Vec<String> {
     names
 }
 
-/// Holds values against a published schema, and lets objects have no fields but those that it describes.
+/// Returns a validator for a published schema that also rejects fields the schema does not
+/// describe.
 pub fn validator(schema: &str) -> jsonschema::Validator {
     let text = read(&root().join(format!("schemas/{schema}.schema.json")));
     let mut schema = serde_json::from_str(&text).unwrap();
-    close(&mut schema);
+    forbid_additional_properties(&mut schema);
     jsonschema::validator_for(&schema).unwrap()
 }
 
-fn close(schema: &mut Value) {
+fn forbid_additional_properties(schema: &mut Value) {
     match schema {
         Value::Object(map) => {
-            map.values_mut().for_each(close);
+            map.values_mut().for_each(forbid_additional_properties);
             if map.contains_key("properties") && !map.contains_key("additionalProperties") {
                 map.insert("additionalProperties".to_owned(), Value::Bool(false));
             }
         }
-        Value::Array(items) => items.iter_mut().for_each(close),
+        Value::Array(items) => items.iter_mut().for_each(forbid_additional_properties),
         _ => {}
     }
 }
 
-/// The fixtures of the rules: stack files, and folders with files beside one.
+/// Returns the rule fixtures. Each is a stack file, or a directory with a stack and related files.
 pub fn rule_fixtures() -> Vec<PathBuf> {
     let entries = fs::read_dir(root().join("fixtures/rules")).unwrap();
     let mut found: Vec<_> = entries.map(|it| it.unwrap().path()).collect();
@@ -98,45 +99,45 @@ pub fn rule_fixtures() -> Vec<PathBuf> {
     found
 }
 
-/// A stack and what surrounds it.
+/// An in-memory stack with its related files, settings and swarm.
 #[derive(Clone, Debug, Default)]
 pub struct Case {
     /// The stack's files, in the order in which they are merged.
     pub files: Vec<(String, String)>,
     pub environment: Environment,
-    /// The files beside them, by absolute path.
+    /// The other files that the stack can read, by absolute path.
     pub beside: BTreeMap<PathBuf, Vec<u8>>,
-    /// The files beside them that a repository keeps.
+    /// The files that are tracked by Git.
     pub tracked: Vec<PathBuf>,
-    /// Files of which only the size is known.
+    /// The sizes in bytes of files that have no content here.
     pub sizes: BTreeMap<PathBuf, u64>,
-    /// What the stack is called, if not `shop`.
+    /// The stack's name. The default is `shop`.
     pub name: Option<String>,
-    /// The settings file.
+    /// The content of the settings file.
     pub settings: String,
     pub preset: Preset,
-    /// What is in the swarm already.
+    /// The secrets, configs and networks that exist in the swarm.
     pub existing: Existing,
-    /// The inventory, which says what exists in place of `existing`.
+    /// The inventory. If set, it replaces `existing`.
     pub nodes: Option<String>,
-    /// The stack as it was deployed.
+    /// The stack file of the previous deploy.
     pub old: Option<String>,
-    /// The running swarm, as an inventory, that the inventory is compared with.
+    /// An inventory of the running swarm, which is compared with `nodes` to find drift.
     pub live: Option<String>,
     /// Another stack, `blog`, that the same script deploys.
     pub blog: Option<String>,
 }
 
-/// Where the stacks of all cases are.
+/// The virtual directory that contains the files of every case.
 const FOLDER: &str = "/stack";
 
 impl Case {
-    /// One file and nothing else.
+    /// Creates a case with a single stack file.
     pub fn of(text: &str) -> Self {
         Self { files: vec![("stack.yml".to_owned(), text.to_owned())], ..Self::default() }
     }
 
-    /// A fixture: a stack file, or a folder with the files that [`Case::put`] takes.
+    /// Loads a fixture: a stack file, or a directory whose files are passed to [`Case::put`].
     pub fn fixture(path: &Path) -> Self {
         if path.is_file() {
             return Self::of(&read(path));
@@ -150,14 +151,22 @@ impl Case {
         case
     }
 
-    /// Adds a file, or replaces it. `stack.yml` and `override.yml` are the stack, `nodes.yml` is the
-    /// inventory, `live.yml` the running swarm that it is compared with, `blog.yml` another stack that the
-    /// same script deploys, `settings.toml` the settings,
-    /// `name.txt` the stack's name, `old.yml` the stack as it was deployed, and `env.json` the
-    /// environment; `tracked.txt` lists files that a repository keeps, `sizes.json` gives files by
-    /// size alone, and `swarm.json` the names of what
-    /// exists: `secrets`, `configs`, and `networks` with their scopes. All others are files beside
-    /// the stack.
+    /// Adds or replaces a file. These names have a special meaning:
+    ///
+    /// - `stack.yml`, `override.yml`: the stack files
+    /// - `old.yml`: the stack file of the previous deploy
+    /// - `blog.yml`: another stack that the same script deploys
+    /// - `nodes.yml`: the inventory
+    /// - `live.yml`: the running swarm that the inventory is compared with
+    /// - `settings.toml`: the settings
+    /// - `name.txt`: the stack's name
+    /// - `env.json`: the environment variables
+    /// - `registry.json`: the images in the registry
+    /// - `tracked.txt`: the files that Git tracks
+    /// - `sizes.json`: the sizes of files without content
+    /// - `swarm.json`: the existing `secrets` and `configs`, and the `networks` with their scopes
+    ///
+    /// Any other file is placed in the stack's directory.
     pub fn put(&mut self, name: &str, bytes: Vec<u8>) {
         let text = || String::from_utf8(bytes.clone()).unwrap();
         match name {
@@ -195,7 +204,7 @@ impl Case {
         }
     }
 
-    /// The text of a file beside the stack.
+    /// Returns the content of a file in `beside`.
     pub fn text(&self, name: &str) -> String {
         String::from_utf8(self.beside[&Path::new(FOLDER).join(name)].clone()).unwrap()
     }
@@ -207,12 +216,12 @@ impl Case {
         })
     }
 
-    /// Applies the fixes, with [`Safety::Unsafe`] all.
-    pub fn fix(&self, most: Safety) -> Fixed {
-        self.with(|sources, files, analyze| fix::fix(&sources, files, most, analyze))
+    /// Applies the fixes up to the given level. [`Safety::Unsafe`] applies all of them.
+    pub fn fix(&self, max_safety: Safety) -> Fixed {
+        self.with(|sources, files, analyze| fix::fix(&sources, files, max_safety, analyze))
     }
 
-    /// The same with the texts that a fix made.
+    /// Returns a copy of this case with the fixed stack files.
     pub fn fixed(&self, fixed: &Fixed) -> Self {
         let mut case = self.clone();
         for (file, (_, source)) in case.files.iter_mut().zip(fixed.sources.all()) {
@@ -221,7 +230,8 @@ impl Case {
         case
     }
 
-    /// The texts of the stack and of the inventory, the files of the stack, and what analyzes them.
+    /// Calls `work` with the sources, the ids of the stack files, and a function that analyzes the
+    /// stack.
     fn with<T>(
         &self,
         work: impl FnOnce(Sources, &[SourceId], &mut dyn FnMut(&mut Sources) -> Analysis) -> T,
@@ -287,11 +297,11 @@ impl Case {
         Neighbor { stack: Arc::new(of_stack(&stack, "blog", "blog.yml")), tie: Tie::Deployed }
     }
 
-    /// What a deploy of another text left.
+    /// Returns the state of the swarm after deploying the stack file `text`.
     fn running(&self, text: &str) -> Running {
         let mut sources = Sources::default();
         let files = [sources.add("old.yml", text)];
-        let old = Old(self);
+        let old = PreviousFiles(self);
         let input = stack::Input {
             files: &files,
             working_dir: Path::new(FOLDER),
@@ -320,16 +330,16 @@ impl Case {
         levels
     }
 
-    /// The same with every rule.
+    /// Enables every rule.
     pub fn all_rules(self) -> Self {
         Self { preset: Preset::All, ..self }
     }
 }
 
-/// The files beside a stack as they were.
-struct Old<'a>(&'a Case);
+/// The files at the time of the previous deploy. A file under `old/` replaces the current one.
+struct PreviousFiles<'a>(&'a Case);
 
-impl Files for Old<'_> {
+impl Files for PreviousFiles<'_> {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         let below = path.strip_prefix(FOLDER).unwrap_or(path);
         self.0.read(&Path::new(FOLDER).join("old").join(below)).or_else(|_| self.0.read(path))
@@ -357,27 +367,27 @@ impl Files for Case {
     }
 }
 
-/// What was found, and the texts it was found in.
+/// The result of checking a case, and the sources that it refers to.
 pub struct Findings {
     pub sources: Sources,
     pub analysis: Analysis,
 }
 
 impl Findings {
-    /// File, line from one, and rule of each finding, sorted.
+    /// Returns the file name, 1-based line and rule id of each finding, sorted.
     pub fn places(&self) -> Vec<(String, usize, String)> {
-        let place = |it: &Diagnostic| {
-            let source = self.sources.get(it.span.source);
-            let line = source.line_of(it.span.start()) + 1;
-            (file_name(&source.name), line, it.rule.to_owned())
+        let place = |finding: &Diagnostic| {
+            let source = self.sources.get(finding.span.source);
+            let line = source.line_of(finding.span.start()) + 1;
+            (file_name(&source.name), line, finding.rule.to_owned())
         };
         let mut places: Vec<_> = self.analysis.diagnostics.iter().map(place).collect();
         places.sort();
         places
     }
 
-    /// What the texts say that is to be found: `#~ rule other` at the end of a line for that line,
-    /// `#~^ rule` for the line above.
+    /// Returns the findings that the files expect, in the form of `places`. `#~ rule other` marks
+    /// its own line, and `#~^ rule` the line above.
     pub fn marked(&self) -> Vec<(String, usize, String)> {
         let mut marked = Vec::new();
         for (_, source) in self.sources.all() {
@@ -396,7 +406,7 @@ impl Findings {
         marked
     }
 
-    /// The rules that found something.
+    /// Returns the rule id of each finding.
     pub fn rules(&self) -> Vec<&'static str> {
         self.analysis.diagnostics.iter().map(|it| it.rule).collect()
     }
@@ -408,7 +418,7 @@ impl Findings {
     }
 }
 
-/// What all rules say about one problem.
+/// Runs all rules on one problem, and returns their findings.
 pub fn wording(problem: &Problem, sources: &Sources) -> Vec<Diagnostic> {
     let mut words = Found::default();
     let mut stack = Stack::default();
@@ -421,7 +431,7 @@ pub fn wording(problem: &Problem, sources: &Sources) -> Vec<Diagnostic> {
     words.listed().to_vec()
 }
 
-/// A report without colours.
+/// Renders a report without colors.
 pub fn report(sources: &Sources, diagnostics: &[Diagnostic], format: CheckFormat) -> String {
     write(Checked::new(sources, diagnostics), format)
 }
@@ -433,15 +443,15 @@ fn write(stack: Checked, format: CheckFormat) -> String {
     String::from_utf8(out.into_inner()).unwrap()
 }
 
-/// The formats in which a command writes, as its own words list them.
+/// Returns the values that a command accepts for `--format`, parsed from its usage error.
 pub fn formats_of(command: &str) -> Vec<String> {
-    let mut it = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
-    let said = it.args([command, "--format", "nonsense"]).output().unwrap().stderr;
-    let said = String::from_utf8(said).unwrap();
-    let (_, rest) = said.split_once("[possible values: ").unwrap();
+    let mut program = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+    let message = program.args([command, "--format", "nonsense"]).output().unwrap().stderr;
+    let message = String::from_utf8(message).unwrap();
+    let (_, rest) = message.split_once("[possible values: ").unwrap();
     let (names, _) = rest.split_once(']').unwrap();
     let names: Vec<_> = names.split(',').map(|it| it.trim().to_owned()).collect();
-    assert!(names.len() > 2, "{said}");
+    assert!(names.len() > 2, "{message}");
     names
 }
 
@@ -459,7 +469,7 @@ fn file_name(path: &str) -> String {
     path.rsplit('/').next().unwrap_or(path).to_owned()
 }
 
-/// Compares with a file below the project's folder; `UPDATE=1` rewrites the file instead.
+/// Asserts that a file of the repository has this content. `UPDATE=1` rewrites the file instead.
 #[track_caller]
 pub fn expect_file(path: &str, actual: &str) {
     let file = root().join(path);
@@ -471,7 +481,7 @@ pub fn expect_file(path: &str, actual: &str) {
     assert!(actual == expected, "{path} differs; run `UPDATE=1 cargo test` and review\n{actual}");
 }
 
-/// A report without its last section, which names what was not checked.
+/// Returns a report without its final "Not checked" section.
 pub fn answer(report: &str) -> &str {
     report.split_once("\nNot checked:\n").map_or(report, |it| it.0)
 }
