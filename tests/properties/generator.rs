@@ -1,4 +1,4 @@
-//! Random swarms and stacks: small ones, in which tasks compete for everything.
+//! Generates random swarms and stacks. They are small, so that tasks compete for resources.
 
 use serde_json::{Value, json};
 use swarm_plan::cluster::{Availability, Cluster, Node, NodeStatus, Platform, Plugin};

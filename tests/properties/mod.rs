@@ -22,7 +22,7 @@ use crate::support::Dice;
 const PLACED: u64 = 2_000;
 const PLANNED: u64 = if cfg!(debug_assertions) { 40 } else { 1_000 };
 
-fn with_plan<T>(specs: &Specs, cluster: &Cluster, look: impl FnOnce(&Plan) -> T) -> T {
+fn with_plan<T>(specs: &Specs, cluster: &Cluster, inspect: impl FnOnce(&Plan) -> T) -> T {
     let (policy, what_if) = (Policy::default(), WhatIf::default());
     let plan = plan::plan(&Request {
         stack: "x",
@@ -32,7 +32,7 @@ fn with_plan<T>(specs: &Specs, cluster: &Cluster, look: impl FnOnce(&Plan) -> T)
         what_if: &what_if,
         assumptions: Assumptions::default(),
     });
-    look(&plan)
+    inspect(&plan)
 }
 
 /// Returns the cluster after the plan has been carried out.
@@ -47,10 +47,10 @@ fn after(schedule: &Schedule, cluster: &Cluster) -> Cluster {
     running(services.collect(), cluster)
 }
 
-fn running(them: Vec<(&ServiceSpec, &[scheduler::Task])>, cluster: &Cluster) -> Cluster {
+fn running(service_tasks: Vec<(&ServiceSpec, &[scheduler::Task])>, cluster: &Cluster) -> Cluster {
     let mut tasks = Vec::new();
     let mut services = Vec::new();
-    for (spec, own) in them {
+    for (spec, own) in service_tasks {
         for task in own.iter().filter(|it| is_running(it)) {
             tasks.push(Task {
                 service: plain(spec.name.clone()),
@@ -291,8 +291,8 @@ fn reported_spare_capacity_is_exact() {
                 let spec = specs.services.get_mut(&key).unwrap();
                 let running = later.tasks.iter().flatten();
                 let running = running.filter(|it| it.service.value == spec.name).count() as u64;
-                let Mode::Replicated(them) = &mut spec.mode else { panic!() };
-                them.replicas = Some(running + add);
+                let Mode::Replicated(replicated) = &mut spec.mode else { panic!() };
+                replicated.replicas = Some(running + add);
                 let name = spec.name.clone();
                 specs.services.retain(|it, _| *it == key);
                 with_plan(&specs, &later, |plan| {
@@ -332,14 +332,14 @@ fn a_deploy_replaces_only_changed_tasks() {
             let never_ends = plan.updates.iter().filter(|it| it.is_deploy && it.never_ends());
             // If only the placement changes, a task that is pending on its node is not replaced. It
             // keeps waiting with its old spec.
-            let waits_for_what_was = plan.services.iter().any(|service| {
+            let waits_with_old_spec = plan.services.iter().any(|service| {
                 service.waiting() > 0
                     && service.change.as_ref().is_some_and(|it| it.fields == ["placement"])
             });
-            if never_ends.count() == 0 && !waits_for_what_was {
+            if never_ends.count() == 0 && !waits_with_old_spec {
                 naive::check(&naive::of_plan(plan), &later, seed);
             } else {
-                stuck += usize::from(!waits_for_what_was);
+                stuck += usize::from(!waits_with_old_spec);
                 assert!(!plan.succeeds(), "seed {seed}");
             }
             for service in plan.services.iter().filter(|it| !it.spec.mode.is_job()) {
@@ -350,8 +350,8 @@ fn a_deploy_replaces_only_changed_tasks() {
                     continue;
                 };
                 replaced += change.replaced;
-                let is_mere = change.fields.iter().all(|it| *it == "replicas");
-                if is_mere && service.waiting() == 0 {
+                let is_only_scaled = change.fields.iter().all(|it| *it == "replicas");
+                if is_only_scaled && service.waiting() == 0 {
                     kept += count(&Fate::Kept);
                     assert_eq!(change.replaced, 0, "seed {seed}: {}", service.name);
                     assert!(count(&Fate::Removed) == 0 || count(&Fate::Placed) == 0, "seed {seed}");

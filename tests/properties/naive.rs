@@ -9,7 +9,7 @@ use swarm_plan::swarm::spec::{Mode, ServiceSpec};
 /// The node index and spec of each placed task.
 pub type Placed<'a> = Vec<(u32, &'a ServiceSpec)>;
 
-/// The tasks that have a node in the end.
+/// Returns the tasks that are running after the plan has been carried out.
 pub fn placed<'p>(plan: &'p Plan) -> Placed<'p> {
     let of = |service: &'p swarm_plan::plan::Service| {
         let own = service.tasks.iter().filter(|it| is_running(it));
@@ -108,21 +108,21 @@ pub struct ServiceTasks<'a> {
 }
 
 pub fn of_plan<'p>(plan: &'p Plan) -> Vec<ServiceTasks<'p>> {
-    let seen = |it: &'p swarm_plan::plan::Service| ServiceTasks {
-        spec: it.spec,
-        tasks: &it.tasks,
-        message: it.message.as_deref(),
-        is_deployed: it.key.is_some(),
+    let seen = |service: &'p swarm_plan::plan::Service| ServiceTasks {
+        spec: service.spec,
+        tasks: &service.tasks,
+        message: service.message.as_deref(),
+        is_deployed: service.key.is_some(),
     };
     plan.services.iter().map(seen).collect()
 }
 
 pub fn of_schedule<'s>(schedule: &'s Schedule) -> Vec<ServiceTasks<'s>> {
-    let seen = |it: &'s swarm_plan::scheduler::Scheduled| ServiceTasks {
-        spec: it.spec,
-        tasks: &it.tasks,
-        message: it.message.as_deref(),
-        is_deployed: it.is_deployed,
+    let seen = |service: &'s swarm_plan::scheduler::Scheduled| ServiceTasks {
+        spec: service.spec,
+        tasks: &service.tasks,
+        message: service.message.as_deref(),
+        is_deployed: service.is_deployed,
     };
     schedule.services.iter().map(seen).collect()
 }
@@ -163,7 +163,10 @@ pub fn check(services: &[ServiceTasks], cluster: &Cluster, seed: u64) -> (usize,
                 Fate::Pending(own) => {
                     waiting += 1;
                     let message = own.as_deref().or(service.message).unwrap_or_default();
-                    assert!(!message.is_empty(), "seed {seed}: {name} waits without a word");
+                    assert!(
+                        !message.is_empty(),
+                        "seed {seed}: {name} is pending without a message"
+                    );
                     let nodes = task.node.map_or(0..cluster.nodes.len() as u32, |it| it..it + 1);
                     let mut there = staying.clone();
                     there.extend(ending.iter().filter(|it| it.1.name != *name));

@@ -1,4 +1,4 @@
-//! `diff --live` while services are down, rolled back or changed by hand.
+//! Tests for `diff --live` while services are down, rolled back or changed by hand.
 
 use serde_json::json;
 
@@ -28,14 +28,14 @@ fn constraints_of_a_global_service_start_and_stop_tasks() {
 fn reports_a_global_service_without_a_node() {
     let manager = Manager::with(&global("node.labels.gpu == yes"));
     for _ in ["running", "new"] {
-        let said = manager.run(DIFF);
-        expect(&said, said.code, &["available node matches its constraints", "not: ✓"]);
+        let output = manager.run(DIFF);
+        expect(&output, output.code, &["available node matches its constraints", "not: ✓"]);
         manager.state().services.clear();
     }
 }
 
 #[test]
-fn says_that_this_version_was_rolled_back() {
+fn reports_that_this_version_was_rolled_back() {
     let manager = Manager::with(&stack("image: \"web:1\""));
     manager.state().service("shop_web")["UpdateStatus"] = json!({ "State": "rollback_completed" });
     manager.state().task("shop_web.1 n1 running running");

@@ -1,4 +1,4 @@
-//! `export` writes stack files that give the running services again.
+//! Tests that the stack files from `export` reproduce the running services.
 
 use std::collections::BTreeSet;
 
@@ -75,7 +75,7 @@ fn every_accepted_conformance_stack_survives_a_round_trip() {
             "networks": recorded["networks"],
         }))
         .unwrap();
-        // The client accepts some services that no manager does.
+        // The client accepts some services that the manager refuses.
         if recorded["ok"] != true
             || original.services.values().any(|it| !validate::service(it).is_empty())
         {
@@ -89,16 +89,16 @@ fn every_accepted_conformance_stack_survives_a_round_trip() {
                 &json!({ "services": recorded["services"], "networks": recorded["networks"] }),
             );
         }
-        let said = manager.run(&format!("export {name} --show-secrets"));
-        assert_eq!(said.code, 0, "{case}: {said:?}");
+        let output = manager.run(&format!("export {name} --show-secrets"));
+        assert_eq!(output.code, 0, "{case}: {output:?}");
         total += 1;
-        let keys = differences(&said.out, name, &Environment::new(), &original);
-        let comments = said.out.lines().filter_map(|it| it.strip_prefix("  # "));
+        let keys = differences(&output.out, name, &Environment::new(), &original);
+        let comments = output.out.lines().filter_map(|it| it.strip_prefix("  # "));
         let comments = comments.collect::<Vec<_>>().join(" ");
         if keys.iter().any(|it| !comments.contains(it.as_str()))
             || keys.is_empty() != comments.is_empty()
         {
-            wrong.push(format!("{case}: {keys:?}\n{}", said.out));
+            wrong.push(format!("{case}: {keys:?}\n{}", output.out));
         } else if !keys.is_empty() {
             commented.push(format!("{case}: {keys:?}"));
         }
@@ -111,9 +111,9 @@ fn every_accepted_conformance_stack_survives_a_round_trip() {
 #[test]
 fn writes_a_tidy_file_with_variables_for_passwords() {
     let manager = Manager::with(&read(&root().join("fixtures/export/stack.yml")));
-    let said = manager.run("export shop");
-    expect(&said, 0, &["not: Zr5cJm9x", "not: Gp8sYv2n", "not: Tk4wHb7e", "not: cannot express"]);
-    expect_file("fixtures/export/exported.txt", &said.out);
+    let output = manager.run("export shop");
+    expect(&output, 0, &["not: Zr5cJm9x", "not: Gp8sYv2n", "not: Tk4wHb7e", "not: cannot express"]);
+    expect_file("fixtures/export/exported.txt", &output.out);
     let variables = [
         ("DB_PASSWORD", "Zr5cJm9x$Wd3KqL7t"),
         ("REPORTS_DB_PASSWORD", "Gp8sYv2nFe6RuC4h"),
@@ -126,12 +126,12 @@ fn writes_a_tidy_file_with_variables_for_passwords() {
             .unwrap();
     let original = json!({ "services": specs["services"], "networks": specs["networks"] });
     let original = serde_json::from_value(original).unwrap();
-    assert_eq!(differences(&said.out, "shop", &environment, &original), [""; 0]);
+    assert_eq!(differences(&output.out, "shop", &environment, &original), [""; 0]);
     expect(&manager.run("export shop --show-secrets"), 0, &["Zr5cJm9x$$Wd3KqL7t", "not: :?}"]);
 }
 
 #[test]
-fn names_what_a_stack_file_cannot_express() {
+fn reports_settings_that_a_stack_file_cannot_express() {
     let manager = Manager::with("services:\n  web: {image: \"web:1\"}\n");
     let digest = format!("sha256:{}", "a".repeat(64));
     let set = |key: &str, value: Value| {

@@ -20,11 +20,11 @@ pub struct State {
     pub secrets: Vec<Value>,
     pub configs: Vec<Value>,
     pub volumes: Vec<Value>,
-    /// The lists that a proxy forbids.
+    /// The endpoints that respond with 403, as behind a socket proxy.
     pub forbidden: Vec<&'static str>,
-    /// A raw response to every request.
+    /// If set, the raw response to every request.
     pub broken: Option<&'static str>,
-    /// One change after each poll of `watch`.
+    /// Queued changes, one of which is applied after each poll of `watch`.
     steps: VecDeque<Step>,
 }
 
@@ -60,7 +60,8 @@ impl Manager {
         Self { state, server, folder: Folder::with(&[]) }
     }
 
-    /// A manager with the services of the stack `shop`, whose file is `stack.yml`. They have no tasks.
+    /// Creates a manager on which `stack` is deployed as `shop` from `stack.yml`. The services have
+    /// no tasks.
     pub fn with(stack: &str) -> Self {
         let manager = Self::new();
         manager.folder.write("stack.yml", stack);
@@ -70,16 +71,16 @@ impl Manager {
 
     /// Creates the objects of a stack file in the working directory.
     pub fn deploy(&self, name: &str, file: &str) {
-        let said = self.folder.run(&format!("specs -c {file} -s {name} --show-secrets"));
-        assert_eq!(said.code, 0, "{said:?}");
-        self.state().add_specs(&serde_json::from_str(&said.out).unwrap());
+        let result = self.folder.run(&format!("specs -c {file} -s {name} --show-secrets"));
+        assert_eq!(result.code, 0, "{result:?}");
+        self.state().add_specs(&serde_json::from_str(&result.out).unwrap());
     }
 
     pub fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap()
     }
 
-    /// Makes a change after the next poll of `watch` that has none yet.
+    /// Queues a change. One queued change is applied after each poll of `watch`.
     pub fn then(&self, step: impl FnOnce(&mut State) + Send + 'static) -> &Self {
         self.state().steps.push_back(Box::new(step));
         self
@@ -89,12 +90,12 @@ impl Manager {
         self.server.socket()
     }
 
-    /// Runs a command against this manager, and checks that it only reads.
+    /// Runs a command against this manager, and asserts that it sends only GET requests.
     pub fn run(&self, command: &str) -> Said {
         let (name, rest) = command.split_once(' ').unwrap_or((command, ""));
-        let said = self.folder.run(format!("{name} -H {} {rest}", self.host()).trim_end());
+        let result = self.folder.run(format!("{name} -H {} {rest}", self.host()).trim_end());
         assert!(self.server.asked().iter().all(|it| it.starts_with("GET ")));
-        said
+        result
     }
 }
 
@@ -193,12 +194,13 @@ impl State {
     }
 }
 
-/// Asserts the exit code, and that the output contains each text, regardless of line breaks.
+/// Asserts the exit code, and that the output contains each string, ignoring line breaks. A string
+/// with the prefix `not: ` must be absent.
 #[track_caller]
-pub fn expect(said: &Said, code: i32, texts: &[&str]) {
-    let output = format!("{}{}", said.out, said.err);
+pub fn expect(result: &Said, code: i32, texts: &[&str]) {
+    let output = format!("{}{}", result.out, result.err);
     let line = output.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert_eq!(said.code, code, "{output}");
+    assert_eq!(result.code, code, "{output}");
     for text in texts {
         let is_right =
             text.strip_prefix("not: ").map_or(line.contains(text), |it| !line.contains(it));

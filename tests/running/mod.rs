@@ -1,4 +1,4 @@
-//! Commands that read a running swarm, against a mock manager whose services are in trouble.
+//! Tests for commands that read a running swarm, against a mock manager with failing services.
 
 mod diff;
 mod export;

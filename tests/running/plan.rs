@@ -15,11 +15,11 @@ fn competing(free: u64) -> Manager {
 }
 
 #[test]
-fn says_when_chance_decides_which_service_is_left_pending() {
+fn reports_that_either_of_two_services_can_be_left_pending() {
     let either = "either shop_api or shop_web can be left pending";
     for option in ["--drain n3", "--down n3", "--down n3 --format markdown"] {
-        let said = competing(4).run(&format!("plan --live -s shop -c stack.yml {option}"));
-        assert!(said.out.replace('\\', "").replace('\n', " ").contains(either), "{said:?}");
+        let output = competing(4).run(&format!("plan --live -s shop -c stack.yml {option}"));
+        assert!(output.out.replace('\\', "").replace('\n', " ").contains(either), "{output:?}");
     }
     let command = "plan --live -s shop -c stack.yml --drain n3";
     expect(&competing(2).run(command), 1, &["not: can be left pending"]);
@@ -47,8 +47,8 @@ fn a_rejected_task_does_not_count_as_running() {
             .state()
             .task(&format!("shop_web.1 n2 rejected {desired} bind source path does not exist"));
         for command in ["plan", "diff"] {
-            let said = manager.run(&format!("{command} --live -s shop -c stack.yml"));
-            expect(&said, said.code, &["0 of 1 task", "bind source path", "not: ✓ shop"]);
+            let output = manager.run(&format!("{command} --live -s shop -c stack.yml"));
+            expect(&output, output.code, &["0 of 1 task", "bind source path", "not: ✓ shop"]);
         }
     }
 }

@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::running::manager::{Manager, expect};
 
 #[test]
-fn spares_the_secrets_of_cluster_volumes() {
+fn secrets_of_cluster_volumes_are_not_unused() {
     let manager = Manager::new();
     let secret = |name: &str| json!({ "ID": format!("id{name}"), "Spec": { "Name": name } });
     manager.state().secrets = ["account", "key", "retired"].map(secret).into();
@@ -18,7 +18,7 @@ fn spares_the_secrets_of_cluster_volumes() {
 }
 
 #[test]
-fn a_replaced_task_on_a_dead_node_needs_nothing() {
+fn a_secret_of_a_replaced_task_on_a_dead_node_is_unused() {
     let manager = Manager::with("services:\n  web: {image: \"web:1\"}\n");
     manager.state().secrets.push(json!({ "ID": "idold", "Spec": { "Name": "old" } }));
     manager.state().task("shop_web.1 n2 running shutdown")["Spec"]["ContainerSpec"]["Secrets"] =

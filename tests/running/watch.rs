@@ -1,4 +1,4 @@
-//! `watch` ends with the right verdict when the swarm is in trouble.
+//! Tests that `watch` ends with the right verdict when tasks or nodes fail.
 
 use serde_json::json;
 use swarm_plan::value::sha256::sha256;
@@ -10,7 +10,7 @@ fn stack(deploy: &str) -> String {
     format!("services:\n  web: {{image: \"web:1\", deploy: {{{deploy}}}}}\n")
 }
 
-/// Judges the manager's current state at `seconds`, without waiting.
+/// Feeds the manager's current state to `watch` at the simulated time `seconds`.
 fn observe(watch: &mut Option<Watch>, manager: &Manager, seconds: u64) -> (Progress, Details) {
     let state = manager.state();
     let tasks: Vec<watch::Task> = state.tasks.iter().filter_map(watch::Task::read).collect();
@@ -64,7 +64,7 @@ fn fails_when_swarm_stops_restarting() {
     // With a window, Swarm can restart more often than `max_attempts`.
     let retried = with_tasks(limited, &[failed, failed, "1 n1 ready ready"]);
     assert_eq!(state_after(&retried, 20), State::Restarting);
-    // Swarm has forgotten the first failures.
+    // Swarm has already removed the first failed tasks from its history.
     let forgotten = with_tasks("restart_policy: {max_attempts: 9}", &[failed, failed]);
     assert_eq!(state_after(&forgotten, 20), State::Failed);
 }
@@ -102,7 +102,7 @@ fn a_task_on_a_dead_node_does_not_hide_a_pending_task() {
     let tasks = ["1 n2 running shutdown", "1 - pending running no suitable node"];
     let manager = with_tasks("", &tasks);
     assert_eq!(state_after(&manager, 10), State::Updating);
-    // Without access to the nodes, the task is given up on after its grace period.
+    // If the node is not known to be down, the old task is ignored only after its grace period.
     assert_eq!(state_after(&manager, 60), State::Pending);
     manager.state().set_down(2);
     expect(
@@ -130,7 +130,7 @@ fn reports_a_global_service_without_a_node() {
 }
 
 #[test]
-fn says_that_the_old_version_still_runs() {
+fn reports_that_the_old_version_still_runs() {
     let manager = with_tasks("replicas: 2", &["1 n1 running running", "2 n2 running running"]);
     {
         let mut state = manager.state();

@@ -13,8 +13,8 @@ fn without_files(service: &str) -> Manager {
 fn check_finds_a_password_and_does_not_print_it() {
     let manager = without_files("environment: {DB_PASSWORD: Hn4wQz8rTk2VbX6m}");
     for format in ["human", "json", "sarif", "markdown"] {
-        let said = manager.run(&format!("check --live --verbose --format {format}"));
-        expect(&said, 1, &["shop", "PASSWORD", "not: Hn4wQz8rTk2VbX6m"]);
+        let output = manager.run(&format!("check --live --verbose --format {format}"));
+        expect(&output, 1, &["shop", "PASSWORD", "not: Hn4wQz8rTk2VbX6m"]);
     }
 }
 
