@@ -1,4 +1,4 @@
-//! GitHub's action writes one comment on a pull request. A small server on this machine stands for GitHub.
+//! Tests for the GitHub action and the GitLab job, against a local mock of both APIs.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -15,12 +15,12 @@ use tempfile::TempDir;
 
 use crate::support::root;
 
-/// What GitHub knows: the comments of one pull request, and the requests that it got.
+/// The state of the mock API: the comments of one pull request, and the method of each request.
 #[derive(Default)]
 struct Github {
     comments: Vec<String>,
     requests: Vec<String>,
-    /// Whether the token may only read.
+    /// Whether the token lacks write permission, as for a pull request from a fork.
     is_read_only: bool,
 }
 
@@ -54,8 +54,8 @@ fn serve(stream: &mut TcpStream, github: &Mutex<Github>) {
     let (mut head, mut length) = (String::new(), 0);
     while reader.read_line(&mut head).unwrap() > 2 {
         let last = head.lines().last().unwrap().to_lowercase();
-        if let Some(it) = last.strip_prefix("content-length:") {
-            length = it.trim().parse().unwrap();
+        if let Some(value) = last.strip_prefix("content-length:") {
+            length = value.trim().parse().unwrap();
         }
     }
     let mut body = vec![0; length];
@@ -70,7 +70,7 @@ fn serve(stream: &mut TcpStream, github: &Mutex<Github>) {
     write!(stream, "HTTP/1.1 {code} -\r\nContent-Length: {length}\r\n\r\n{answer}").unwrap();
 }
 
-/// A pull request whose checkout is edited, and the GitHub that it is on.
+/// A CI job for a pull request: its checkout and its mock API.
 struct Job {
     folder: TempDir,
     github: Arc<Mutex<Github>>,
@@ -84,7 +84,7 @@ const VARIABLES: [(&str, &str); 3] =
     [("SWARM_PLAN_VARIABLES", "TOKEN TAG"), ("TAG", "1.27"), ("DEPLOY_HOST", "internal")];
 
 /// A stack that tries to print the variables of the job.
-const PRYING: &str = "services: {web: {image: \"nginx:$TAG\", \
+const STACK_USING_JOB_VARIABLES: &str = "services: {web: {image: \"nginx:$TAG\", \
                       networks: [\"${TOKEN:-no}-${DEPLOY_HOST:-no}-$TAG\"]}}\n";
 
 impl Job {
@@ -140,7 +140,7 @@ impl Job {
 }
 
 #[test]
-fn a_pull_request_has_one_comment() {
+fn updates_its_pull_request_comment_instead_of_adding_another() {
     let job = Job::new();
     job.github.lock().unwrap().comments.push("Looks good to me".to_owned());
     fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
@@ -162,7 +162,7 @@ fn a_pull_request_has_one_comment() {
 }
 
 #[test]
-fn a_fork_that_may_not_write_is_told_in_the_summary() {
+fn reports_a_read_only_token_in_the_job_summary() {
     let job = Job::new();
     job.github.lock().unwrap().is_read_only = true;
     job.run();
@@ -172,7 +172,7 @@ fn a_fork_that_may_not_write_is_told_in_the_summary() {
     assert!(summary.contains("could not write its comment: GitHub answered 403"), "{summary}");
 }
 
-/// Runs the lines of the manual as GitLab does.
+/// Runs the script from `docs/ci.md` with the variables that GitLab sets.
 #[test]
 fn a_merge_request_gets_a_note() {
     let job = Job::new();
@@ -195,7 +195,7 @@ fn a_merge_request_gets_a_note() {
 #[test]
 fn the_comment_sees_only_the_listed_variables() {
     let job = Job::new();
-    fs::write(job.path("stack.yml"), PRYING).unwrap();
+    fs::write(job.path("stack.yml"), STACK_USING_JOB_VARIABLES).unwrap();
     job.run();
     assert!(job.comments()[0].contains("no-no-1.27"), "{:?}", job.comments());
 }
@@ -210,7 +210,7 @@ fn ci_file(name: &str) -> Node {
     yaml::parse(SourceId::default(), &fs::read_to_string(root().join(name)).unwrap()).root
 }
 
-/// Runs a CI script with a stand-in for the program, which records its arguments and variables.
+/// Runs a CI script with a fake `swarm-plan`, and returns the arguments and variables it received.
 fn calls(shell: &str, script: &str, variables: &[(&str, &str)]) -> String {
     let folder = tempfile::tempdir().unwrap();
     let (program, log) = (folder.path().join("swarm-plan"), folder.path().join("calls"));

@@ -1,4 +1,4 @@
-//! Whatever the files hold or are, the program ends with a clear answer: exit code 0, 1 or 2.
+//! Tests that malformed, huge or special files give a clear message and exit code 0, 1 or 2.
 
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, Write};
@@ -19,16 +19,16 @@ use swarm_plan::output::CheckFormat;
 const GOOD: &str = "services:\n  web:\n    image: nginx:1.27\n";
 const BAD: &str = "services:\n  web:\n    imaeg: nginx:1.27\n    image: nginx:1.27\n";
 
-/// No test takes nearly as long; a program that hangs does.
-const PATIENCE: Duration = Duration::from_secs(60);
+/// The time after which the program is assumed to hang.
+const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// What a run of the program came to.
+/// The result of running the program.
 #[derive(Debug)]
-struct Done {
+struct RunResult {
     code: i32,
     out: String,
     err: String,
-    /// The most memory it had, in MiB; 0 where the system does not tell.
+    /// The peak resident memory in MiB, or 0 if the system does not report it.
     peak: u64,
 }
 
@@ -46,8 +46,8 @@ fn command(folder: &Path, args: &[&str]) -> Command {
     command
 }
 
-/// Runs a command to its end, and ends it when it hangs.
-fn finish(mut command: Command) -> Done {
+/// Runs a command and captures its output. Kills it and panics if it exceeds `TIMEOUT`.
+fn finish(mut command: Command) -> RunResult {
     let (mut out, mut err) = (tempfile::tempfile().unwrap(), tempfile::tempfile().unwrap());
     command.stdout(out.try_clone().unwrap()).stderr(err.try_clone().unwrap());
     let mut child = command.spawn().unwrap();
@@ -56,9 +56,9 @@ fn finish(mut command: Command) -> Done {
         file.rewind().unwrap();
         let mut bytes = Vec::new();
         file.read_to_end(&mut bytes).unwrap();
-        String::from_utf8(bytes).expect("the output is a text")
+        String::from_utf8(bytes).expect("the output is UTF-8")
     };
-    Done { code, out: text(&mut out), err: text(&mut err), peak }
+    RunResult { code, out: text(&mut out), err: text(&mut err), peak }
 }
 
 fn wait(child: &mut Child) -> (i32, u64) {
@@ -69,7 +69,7 @@ fn wait(child: &mut Child) -> (i32, u64) {
         if let Some(status) = child.try_wait().unwrap() {
             return (status.code().expect("the program was killed"), peak);
         }
-        if start.elapsed() > PATIENCE {
+        if start.elapsed() > TIMEOUT {
             child.kill().unwrap();
             panic!("the program hangs");
         }
@@ -77,33 +77,33 @@ fn wait(child: &mut Child) -> (i32, u64) {
     }
 }
 
-/// The most memory that a running process had, in MiB.
+/// Returns the peak resident memory of a running process, in MiB.
 fn memory(process: u32) -> Option<u64> {
     let status = fs::read_to_string(format!("/proc/{process}/status")).ok()?;
     let line = status.lines().find_map(|it| it.strip_prefix("VmHWM:"))?;
     line.trim().strip_suffix(" kB")?.parse::<u64>().ok().map(|it| it / 1024)
 }
 
-/// Checks in one format: an exit code that means something, and nothing that a terminal obeys.
-fn check_as(format: &str, folder: &Path, args: &[&str]) -> Done {
+/// Runs `check` in one format. Asserts that the exit code is valid and that the output has no
+/// terminal control characters.
+fn check_as(format: &str, folder: &Path, args: &[&str]) -> RunResult {
     let done = finish(command(folder, &[&["check", "--format", format], args].concat()));
     assert!((0..=2).contains(&done.code), "{args:?} {done:?}");
     assert!(!done.err.contains("internal error"), "{args:?} {}", done.err);
     assert!(done.err.chars().all(is_harmless), "{args:?} {:?}", done.err);
-    let is_for_people = ["human", "short"].contains(&format);
-    let allowed = |c: char| is_harmless(c) || (!is_for_people && !c.is_control());
+    let is_human_readable = ["human", "short"].contains(&format);
+    let allowed = |c: char| is_harmless(c) || (!is_human_readable && !c.is_control());
     assert!(done.out.chars().all(allowed), "{format} {args:?} {:?}", done.out);
     done
 }
 
-/// Checks in the short form.
-fn short(folder: &Path, args: &[&str]) -> Done {
+fn short(folder: &Path, args: &[&str]) -> RunResult {
     check_as("short", folder, args)
 }
 
-/// Checks in every format: the same exit code each time, and as many findings in JSON as there are
-/// lines in the short form, which comes back.
-fn check(folder: &Path, args: &[&str]) -> Done {
+/// Runs `check` in every format and returns the result of `short`. Asserts that the exit codes
+/// agree, and that `json` and `short` have the same number of findings.
+fn check(folder: &Path, args: &[&str]) -> RunResult {
     let short = short(folder, args);
     for format in formats_of("check").iter().filter(|it| *it != "short") {
         let done = check_as(format, folder, args);
@@ -118,12 +118,12 @@ fn check(folder: &Path, args: &[&str]) -> Done {
 }
 
 fn is_harmless(c: char) -> bool {
-    let turns = matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    c == '\n' || !(c.is_control() || turns)
+    let is_bidi_control = matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    c == '\n' || !(c.is_control() || is_bidi_control)
 }
 
 #[test]
-fn the_encoding_of_a_text_changes_nothing() {
+fn encoding_and_line_endings_do_not_affect_findings() {
     let plain = folder(&[("stack.yml", BAD)]);
     let expected = check(plain.path(), &["stack.yml"]);
     assert_eq!(expected.code, 1);
@@ -146,33 +146,34 @@ fn the_encoding_of_a_text_changes_nothing() {
 }
 
 #[test]
-fn a_text_without_a_mapping_is_named() {
-    let it = folder(&[]);
+fn reports_a_file_that_is_not_a_mapping() {
+    let dir = folder(&[]);
     for text in ["\n \n", "# nothing\n", "\u{feff}", "---\n", "null\n", "--- ~\n...\n", "[]\n", "x"]
     {
-        fs::write(it.path().join("stack.yml"), text).unwrap();
-        let done = check(it.path(), &["stack.yml"]);
+        fs::write(dir.path().join("stack.yml"), text).unwrap();
+        let done = check(dir.path(), &["stack.yml"]);
         assert_eq!(done.code, 1, "{text:?}");
         assert!(done.out.contains("[not-a-mapping]"), "{text:?} {}", done.out);
     }
 }
 
 #[test]
-fn what_may_not_be_read_is_named() {
-    let it = folder(&[("stack.yml", GOOD)]);
-    let path = it.path().join("stack.yml");
+fn reports_a_file_without_read_permission() {
+    let dir = folder(&[("stack.yml", GOOD)]);
+    let path = dir.path().join("stack.yml");
     fs::set_permissions(&path, fs::Permissions::from_mode(0o0)).unwrap();
     if fs::read(&path).is_ok() {
-        // An administrator may read everything.
+        // Permissions do not apply to root.
         return;
     }
-    let done = check(it.path(), &["stack.yml"]);
+    let done = check(dir.path(), &["stack.yml"]);
     let expected = "swarm-plan: cannot read stack.yml: Permission denied";
     assert!(done.code == 2 && done.err.starts_with(expected), "{done:?}");
 }
 
-/// A folder with all kinds of files but good ones; `../outside` of it is a good one.
-fn zoo() -> (TempDir, std::path::PathBuf) {
+/// Creates a directory of unusable files, such as a pipe and a symlink loop. `../outside` is a
+/// valid file.
+fn special_files() -> (TempDir, std::path::PathBuf) {
     let outer = folder(&[("outside", "A=1\n")]);
     let inner = outer.path().join("inner");
     fs::create_dir_all(inner.join("folder")).unwrap();
@@ -190,8 +191,8 @@ fn zoo() -> (TempDir, std::path::PathBuf) {
 }
 
 #[test]
-fn odd_files_beside_a_stack_are_findings_and_never_block() {
-    let (_outer, folder) = zoo();
+fn special_files_referenced_by_a_stack_are_reported_without_blocking() {
+    let (_outer, folder) = special_files();
     let env_file = "services:\n  web:\n    image: nginx:1.27\n    env_file: \"FILE\"\n";
     let object = "OBJECTs:\n  a:\n    file: \"FILE\"\nservices:\n  web:\n    image: nginx:1.27\n    \
                   OBJECTs: [a]\n";
@@ -240,8 +241,8 @@ fn odd_files_beside_a_stack_are_findings_and_never_block() {
 }
 
 #[test]
-fn docker_is_quoted_only_on_what_it_says() {
-    let (_outer, folder) = zoo();
+fn quotes_dockers_open_error_only_if_docker_would_print_it() {
+    let (_outer, folder) = special_files();
     for (file, quoted) in [("absent", true), ("loop", true), ("pipe", false), ("/dev/zero", false)]
     {
         for text in [
@@ -251,15 +252,15 @@ fn docker_is_quoted_only_on_what_it_says() {
             fs::write(folder.join("stack.yml"), text).unwrap();
             let done = finish(command(&folder, &["check", "stack.yml"]));
             let words: Vec<_> = done.out.split_whitespace().collect();
-            let tells = words.join(" ").contains("Docker's error: open /");
-            assert_eq!((done.code, tells), (1, quoted), "{file}: {}", done.out);
+            let quotes_docker = words.join(" ").contains("Docker's error: open /");
+            assert_eq!((done.code, quotes_docker), (1, quoted), "{file}: {}", done.out);
         }
     }
 }
 
 #[test]
-fn odd_files_on_the_command_line_are_errors_and_never_block() {
-    let (_outer, folder) = zoo();
+fn special_files_on_the_command_line_fail_without_blocking() {
+    let (_outer, folder) = special_files();
     fs::write(folder.join("stack.yml"), GOOD).unwrap();
     let cases = [
         ("absent", "No such file or directory"),
@@ -296,10 +297,10 @@ fn odd_files_on_the_command_line_are_errors_and_never_block() {
 }
 
 #[test]
-fn the_size_of_a_config_and_of_a_secret_is_counted_to_the_byte() {
+fn size_limits_of_configs_and_secrets_are_exact() {
     let text = "services:\n  web:\n    image: nginx:1.27\n    configs: [a]\n    secrets: [a]\n\
                 configs: {a: {file: config}}\nsecrets: {a: {file: secret}}\n";
-    let it = folder(&[("stack.yml", text)]);
+    let dir = folder(&[("stack.yml", text)]);
     let cases: &[(u64, u64, &[&str])] = &[
         (511_999, 511_999, &[]),
         (1_023_999, 511_999, &["warning config-too-large"]),
@@ -311,9 +312,9 @@ fn the_size_of_a_config_and_of_a_secret_is_counted_to_the_byte() {
     ];
     for (config, secret, expected) in cases {
         for (name, size) in [("config", config), ("secret", secret)] {
-            File::create(it.path().join(name)).unwrap().set_len(*size).unwrap();
+            File::create(dir.path().join(name)).unwrap().set_len(*size).unwrap();
         }
-        let done = short(it.path(), &["stack.yml"]);
+        let done = short(dir.path(), &["stack.yml"]);
         let finding = |line: &str| {
             let severity = line.split(": ").nth(1).unwrap();
             let rule = line.rsplit_once('[').unwrap().1.trim_end_matches(']');
@@ -327,15 +328,15 @@ fn the_size_of_a_config_and_of_a_secret_is_counted_to_the_byte() {
 }
 
 #[test]
-fn texts_are_as_deep_as_docker_takes_them() {
+fn nesting_limit_matches_docker() {
     let flow = |levels: usize| format!("x-a: {}{}\n", "[".repeat(levels), "]".repeat(levels));
     let pairs = |levels: usize| flow(levels).replace('[', "[a: ");
     let block = |levels: usize| format!("x-a:\n {}x\n", "- ".repeat(levels));
     let maps = |levels: usize| -> String {
         (0..levels).map(|level| format!("{}x-a:\n", " ".repeat(level))).collect()
     };
-    let it = folder(&[]);
-    for (text, is_taken) in [
+    let dir = folder(&[]);
+    for (text, is_accepted) in [
         (flow(600), true),
         (flow(10_000), true),
         (flow(10_001), false),
@@ -344,9 +345,9 @@ fn texts_are_as_deep_as_docker_takes_them() {
         (block(10_000), false),
         (maps(1_000), true),
     ] {
-        fs::write(it.path().join("stack.yml"), format!("{text}{GOOD}")).unwrap();
-        let done = short(it.path(), &["stack.yml"]);
-        if is_taken {
+        fs::write(dir.path().join("stack.yml"), format!("{text}{GOOD}")).unwrap();
+        let done = short(dir.path(), &["stack.yml"]);
+        if is_accepted {
             assert_eq!((done.code, done.out.as_str()), (0, ""), "{text:.20} {}", done.err);
         } else {
             assert_eq!((done.code, done.out.lines().count()), (1, 1), "{text:.20} {}", done.out);
@@ -357,7 +358,7 @@ fn texts_are_as_deep_as_docker_takes_them() {
 }
 
 #[test]
-fn aliases_that_multiply_are_refused() {
+fn rejects_excessive_alias_expansion() {
     let list = |name: char, of: &str| format!("{name}: &{name} [{}]\n", [of; 9].join(", "));
     let mut laughs = list('a', "lol");
     let mut maps = "a: &a {k0: v}\n".to_owned();
@@ -376,7 +377,7 @@ fn aliases_that_multiply_are_refused() {
     }
     let itself = "a: &a [*a, *a]\n".to_owned();
     let text = format!("a: &a {}\nb: [{}]\n", "x".repeat(1 << 20), vec!["*a"; 3_000].join(", "));
-    let it = folder(&[]);
+    let dir = folder(&[]);
     for (text, expected) in [
         (laughs, "document contains excessive aliasing"),
         (maps, "document contains excessive aliasing"),
@@ -385,8 +386,8 @@ fn aliases_that_multiply_are_refused() {
         (itself, "an anchor contains an alias of itself"),
         (text, "aliases repeat more than 16 MiB of text"),
     ] {
-        fs::write(it.path().join("stack.yml"), format!("{text}{GOOD}")).unwrap();
-        let done = short(it.path(), &["stack.yml"]);
+        fs::write(dir.path().join("stack.yml"), format!("{text}{GOOD}")).unwrap();
+        let done = short(dir.path(), &["stack.yml"]);
         let found = done.code == 1 && done.out.contains(expected);
         assert!(found, "{text:.60} {done:?}");
         assert!(done.peak < 512, "{} MiB", done.peak);
@@ -394,7 +395,7 @@ fn aliases_that_multiply_are_refused() {
 }
 
 #[test]
-fn a_long_line_is_cut() {
+fn truncates_long_lines_in_the_output() {
     let (longest, long) = ("x".repeat(1 << 18), "x".repeat(1 << 13));
     for services in [
         r#"web: {image: nginx:1.27, imaeg: "LONGEST", privileged: true}"#,
@@ -449,7 +450,7 @@ fn a_long_line_is_cut() {
 }
 
 #[test]
-fn no_text_gives_a_terminal_orders() {
+fn escapes_control_characters_from_file_contents() {
     let bad = r"\e[31m\u202e\u009b2J\x07\r\n\u2066";
     let escaped = format!(
         "services:\n  \"w{bad}\":\n    image: \"x{bad}\"\n    \"k{bad}\": 1\n    command: \"'{bad}\"\n    \
@@ -470,69 +471,69 @@ fn no_text_gives_a_terminal_orders() {
     let colons = format!("services:\n  web: {raw}: a: {raw}\n");
     let anchors = format!("a: *{raw}x\nb: &{raw} 1\n");
     let deleted = "services:\n  web:\n    image: x\n    a\u{7f}b n:c\n".to_owned();
-    let it = folder(&[]);
+    let dir = folder(&[]);
     for text in [escaped, written, broken, colons, anchors, deleted] {
-        fs::write(it.path().join("stack.yml"), &text).unwrap();
-        let done = check(it.path(), &["stack.yml"]);
+        fs::write(dir.path().join("stack.yml"), &text).unwrap();
+        let done = check(dir.path(), &["stack.yml"]);
         assert_eq!(done.code, 1, "{text} {done:?}");
-        fs::write(it.path().join("other.yml"), GOOD).unwrap();
-        check(it.path(), &["-c", "other.yml", "-c", "stack.yml"]);
+        fs::write(dir.path().join("other.yml"), GOOD).unwrap();
+        check(dir.path(), &["-c", "other.yml", "-c", "stack.yml"]);
     }
 }
 
 #[test]
-fn no_name_of_a_file_gives_a_terminal_orders() {
+fn escapes_control_characters_in_file_names() {
     let name = "n\u{1b}[31m\u{202e}\nswarm-plan: x.yml";
-    let it = folder(&[(name, BAD)]);
-    let done = check(it.path(), &[name]);
+    let dir = folder(&[(name, BAD)]);
+    let done = check(dir.path(), &[name]);
     let shown = r"n\u{1b}[31m\u{202e}\u{a}swarm-plan: x.yml";
     assert!(done.out.starts_with(&format!("{shown}:3:5: error: ")), "{}", done.out);
-    let done = check(it.path(), &[&format!("absent{name}")]);
+    let done = check(dir.path(), &[&format!("absent{name}")]);
     assert!(
         done.err.starts_with(&format!("swarm-plan: cannot read absent{shown}: No")),
         "{done:?}"
     );
-    fs::write(it.path().join("s\u{1b}.toml"), "fial-on = \"\\u001b\"\n").unwrap();
-    let done = check(it.path(), &[name, "--settings", "s\u{1b}.toml"]);
+    fs::write(dir.path().join("s\u{1b}.toml"), "fial-on = \"\\u001b\"\n").unwrap();
+    let done = check(dir.path(), &[name, "--settings", "s\u{1b}.toml"]);
     assert!(done.code == 2 && done.err.contains(r"s\u{1b}.toml:1:1"), "{done:?}");
-    fs::write(it.path().join("e\u{1b}\n.env"), "x\n").unwrap();
-    let done = check(it.path(), &[name, "--env-file", "e\u{1b}\n.env"]);
+    fs::write(dir.path().join("e\u{1b}\n.env"), "x\n").unwrap();
+    let done = check(dir.path(), &[name, "--env-file", "e\u{1b}\n.env"]);
     assert!(done.err.starts_with(r"swarm-plan: e\u{1b}\u{a}.env:1: expected"), "{done:?}");
     for (folder, text) in [("a\u{1b}b", "x: 1\n"), ("c\nd", GOOD)] {
-        fs::create_dir(it.path().join(folder)).unwrap();
-        fs::write(it.path().join(folder).join("stack.yml"), text).unwrap();
+        fs::create_dir(dir.path().join(folder)).unwrap();
+        fs::write(dir.path().join(folder).join("stack.yml"), text).unwrap();
     }
-    let done = check(it.path(), &["-v"]);
+    let done = check(dir.path(), &["-v"]);
     assert!(done.err.contains(r"checks c-d: c\u{a}d/stack.yml"), "{done:?}");
 }
 
 #[test]
-fn a_large_text_is_answered() {
-    let it = folder(&[]);
-    let path = it.path().join("stack.yml");
+fn large_files_use_bounded_memory_and_output() {
+    let dir = folder(&[]);
+    let path = dir.path().join("stack.yml");
     let value = "x".repeat(5 << 20);
     for text in [format!("{GOOD}    hostname: \"{value}\"\n"), format!("{GOOD}# {value}\n")] {
         fs::write(&path, &text).unwrap();
-        let done = short(it.path(), &["stack.yml"]);
+        let done = short(dir.path(), &["stack.yml"]);
         assert!(done.code < 2 && done.err.is_empty(), "{text:.80} {:.200}", done.err);
         assert!(done.out.len() < 4_000, "{text:.80} {}", done.out.len());
         assert!(done.peak < 256, "{text:.80}: {} MiB", done.peak);
     }
-    // Nobody's stack file is as large as this one, of which nothing is read.
+    // A file above the size limit is rejected without being read.
     File::create(&path).unwrap().set_len((64 << 20) + 1).unwrap();
-    let done = short(it.path(), &["stack.yml"]);
+    let done = short(dir.path(), &["stack.yml"]);
     assert_eq!((done.code, done.out.as_str()), (2, ""));
     assert!(done.err.starts_with("swarm-plan: cannot read stack.yml: "), "{}", done.err);
     assert!(done.peak < 64, "{} MiB", done.peak);
 }
 
 #[test]
-fn long_lists_of_names_take_no_longer_than_their_length() {
+fn long_lists_of_names_finish_with_bounded_memory() {
     let names = |pattern: &str| -> String {
         (0..2_000).map(|at| pattern.replace('#', &at.to_string())).collect()
     };
     let env = names("NAME#=1\n");
-    let it = folder(&[("names.env", &env)]);
+    let dir = folder(&[("names.env", &env)]);
     for text in [
         format!("{GOOD}    env_file: names.env\n"),
         format!("{GOOD}    environment:\n{}", names("      - NAME#=1\n")),
@@ -549,80 +550,80 @@ fn long_lists_of_names_take_no_longer_than_their_length() {
             + "volumes:\n"
             + &names("  v#:\n"),
     ] {
-        fs::write(it.path().join("stack.yml"), &text).unwrap();
-        let done = finish(command(it.path(), &["check", "--format", "short", "stack.yml"]));
+        fs::write(dir.path().join("stack.yml"), &text).unwrap();
+        let done = finish(command(dir.path(), &["check", "--format", "short", "stack.yml"]));
         assert!(done.code < 2 && done.err.is_empty(), "{text:.80} {}", done.err);
         assert!(done.peak < 512, "{text:.80}: {} MiB", done.peak);
     }
 }
 
 #[test]
-fn of_countless_mistakes_the_first_are_told_and_the_others_counted() {
+fn findings_above_the_limit_are_counted_but_not_listed() {
     let keys: String = (0..3_000).map(|at| format!("    key{at}: 1\n")).collect();
     let findings = Case::of(&format!("{GOOD}{keys}")).check().analysis.diagnostics;
     assert_eq!(findings.len(), MOST + 1);
-    let told = |at: usize| findings[at].message.contains(&format!("`key{at}`"));
-    assert!((0..MOST).all(told), "{:?}", findings[MOST - 1]);
+    let is_listed = |at: usize| findings[at].message.contains(&format!("`key{at}`"));
+    assert!((0..MOST).all(is_listed), "{:?}", findings[MOST - 1]);
     let last = &findings[MOST];
     assert_eq!(last.message, "2000 more findings of this rule are not listed, the first is here");
     assert_eq!(findings.iter().filter(|it| it.severity == Severity::Error).count(), MOST + 1);
 }
 
 #[test]
-fn what_is_not_told_still_counts() {
+fn unlisted_findings_still_affect_suppressions_and_the_exit_code() {
     let variables = |reason: &str| -> String {
         let comment = "# swarm-plan: ignore[secret-in-environment]";
         let line = |at| format!("      A{at}_PASSWORD: 7h3-n1ght {comment} {reason}\n");
         (0..1_500).map(line).collect()
     };
     let silent = format!("{GOOD}    environment:\n{}", variables("all of them"));
-    let it = Case::of(&silent).check();
-    assert_eq!(it.analysis.diagnostics.len(), 0, "no comment is called unused");
-    assert_eq!(it.analysis.silenced.len(), MOST + 1);
+    let findings = Case::of(&silent).check();
+    assert_eq!(findings.analysis.diagnostics.len(), 0, "no suppression is reported as unused");
+    assert_eq!(findings.analysis.silenced.len(), MOST + 1);
 
-    let loud = format!("{silent}      LAST_PASSWORD: 7h3-n1ght\n");
-    let it = Case::of(&loud).check();
-    let [last] = &it.analysis.diagnostics[..] else { panic!("{:?}", it.rules()) };
+    let unsilenced = format!("{silent}      LAST_PASSWORD: 7h3-n1ght\n");
+    let findings = Case::of(&unsilenced).check();
+    let [last] = &findings.analysis.diagnostics[..] else { panic!("{:?}", findings.rules()) };
     assert_eq!(last.message, "one more finding of this rule is not listed");
-    assert_eq!(&loud[last.span.range()], "7h3-n1ght");
-    let folder = folder(&[("stack.yml", &loud)]);
+    assert_eq!(&unsilenced[last.span.range()], "7h3-n1ght");
+    let folder = folder(&[("stack.yml", &unsilenced)]);
     assert_eq!(short(folder.path(), &["stack.yml"]).code, 1);
 }
 
 #[test]
-fn a_shared_file_is_told_once() {
+fn reports_a_secret_in_a_shared_file_once() {
     let text = "services:\n  a: &a\n    image: nginx:1.27\n    env_file: shared.env\n  b: *a\n\
                 configs:\n  c: &c {file: shared.env}\n  d: *c\n";
-    let it = folder(&[("stack.yml", text), ("shared.env", "DB_PASSWORD=7h3-n1ght-0w1\n")]);
-    let done = check(it.path(), &["stack.yml"]);
+    let dir = folder(&[("stack.yml", text), ("shared.env", "DB_PASSWORD=7h3-n1ght-0w1\n")]);
+    let done = check(dir.path(), &["stack.yml"]);
     for rule in ["[secret-in-env-file]", "[secret-in-config]"] {
         assert_eq!(done.out.matches(rule).count(), 1, "{}", done.out);
     }
 }
 
 #[test]
-fn a_file_twice_is_merged_with_itself() {
+fn a_file_given_twice_is_merged_with_itself() {
     let text = "services:\n  web:\n    image: nginx:1.27\n    ports: [\"80:80\"]\n    \
                 volumes: [\"nfs:/a\"]\n    networks: [n]\nnetworks: {n: {}}\nvolumes:\n  \
                 nfs: {driver_opts: {type: nfs, o: addr=10.0.0.9, device: \":/a\"}}\n";
-    let it = folder(&[("good.yml", text), ("bad.yml", BAD)]);
+    let dir = folder(&[("good.yml", text), ("bad.yml", BAD)]);
     for args in [&["-c", "good.yml", "-c", "good.yml"][..], &["-c", "good.yml", "-c", "./good.yml"]]
     {
-        let done = check(it.path(), args);
+        let done = check(dir.path(), args);
         assert_eq!((done.code, done.out.as_str()), (0, ""), "{args:?}");
     }
-    let done = check(it.path(), &["-c", "bad.yml", "-c", "bad.yml"]);
+    let done = check(dir.path(), &["-c", "bad.yml", "-c", "bad.yml"]);
     assert!(done.code == 1 && done.out.contains("bad.yml:3:5: error: unknown key `imaeg`"));
-    let done = check(it.path(), &["good.yml", "good.yml"]);
+    let done = check(dir.path(), &["good.yml", "good.yml"]);
     assert_eq!((done.code, done.out.as_str()), (0, ""));
 }
 
 #[test]
-fn closed_streams_are_no_trouble() {
-    let it = folder(&[("bad.yml", BAD)]);
+fn handles_closed_standard_streams() {
+    let dir = folder(&[("bad.yml", BAD)]);
     let shell = |line: &str| {
         let mut command = Command::new("sh");
-        command.current_dir(it.path()).args(["-c", line, env!("CARGO_BIN_EXE_swarm-plan")]);
+        command.current_dir(dir.path()).args(["-c", line, env!("CARGO_BIN_EXE_swarm-plan")]);
         finish(command)
     };
     let closed = shell("exec \"$0\" check - --format short <&-");
@@ -642,12 +643,12 @@ fn closed_streams_are_no_trouble() {
 }
 
 #[test]
-fn a_reader_who_leaves_in_the_middle_is_no_error() {
+fn broken_pipe_during_output_is_not_an_error() {
     let long = "x".repeat(300);
     let keys: String = (0..300).map(|at| format!("    {long}{at}: 1\n")).collect();
-    let it = folder(&[("stack.yml", &format!("{GOOD}{keys}"))]);
+    let dir = folder(&[("stack.yml", &format!("{GOOD}{keys}"))]);
     for format in &formats_of("check") {
-        let mut command = command(it.path(), &["check", "stack.yml", "--format", format]);
+        let mut command = command(dir.path(), &["check", "stack.yml", "--format", format]);
         let mut err = tempfile::tempfile().unwrap();
         command.stdout(Stdio::piped()).stderr(err.try_clone().unwrap());
         let mut child = command.spawn().unwrap();
@@ -662,13 +663,13 @@ fn a_reader_who_leaves_in_the_middle_is_no_error() {
 }
 
 #[test]
-fn standard_input_that_stops_half_way_is_a_text() {
-    let it = folder(&[]);
+fn truncated_standard_input_is_checked_as_a_file() {
+    let dir = folder(&[]);
     for (text, code) in [(GOOD, 0), ("services:\n  web:\n    image: \"ngi", 1), ("", 1)] {
         let mut input = tempfile::tempfile().unwrap();
         input.write_all(text.as_bytes()).unwrap();
         input.rewind().unwrap();
-        let mut command = command(it.path(), &["check", "-", "--format", "short"]);
+        let mut command = command(dir.path(), &["check", "-", "--format", "short"]);
         command.stdin(input);
         let done = finish(command);
         assert_eq!(done.code, code, "{text:?} {done:?}");

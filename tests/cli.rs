@@ -1,4 +1,4 @@
-//! The program as a user runs it: exit codes, bad input, files that are found.
+//! End-to-end tests of the command line: exit codes, bad input and the search for stack files.
 
 use std::fs;
 use std::io::Write;
@@ -14,7 +14,7 @@ pub(crate) const GOOD: &str = "services:\n  web:\n    image: nginx:1.27\n";
 pub(crate) const BAD: &str = "services:\n  web:\n    imaeg: nginx:1.27\n    image: nginx:1.27\n";
 pub(crate) const WARNED: &str = "services:\n  web:\n    image: nginx:1.27\n    privileged: true\n";
 
-/// A folder with files.
+/// Creates a temporary directory from pairs of a relative path and its content.
 pub(crate) fn folder(files: &[(&str, &str)]) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     for (name, text) in files {
@@ -55,7 +55,7 @@ pub(crate) fn err(output: &Output) -> &str {
     std::str::from_utf8(&output.stderr).unwrap()
 }
 
-/// The paths and rules of the findings.
+/// Runs `check` and returns the path and rule id of each finding.
 pub(crate) fn findings(folder: &Path, args: &[&str]) -> Vec<(String, String)> {
     let args: Vec<_> = ["check", "--format", "json"].iter().chain(args).copied().collect();
     let output = run(folder, &args);
@@ -68,8 +68,8 @@ pub(crate) fn findings(folder: &Path, args: &[&str]) -> Vec<(String, String)> {
 }
 
 #[test]
-fn exit_codes_say_clean_findings_or_failure() {
-    let it = folder(&[("good.yml", GOOD), ("bad.yml", BAD), ("warned.yml", WARNED)]);
+fn exit_codes_distinguish_success_findings_and_failure() {
+    let dir = folder(&[("good.yml", GOOD), ("bad.yml", BAD), ("warned.yml", WARNED)]);
     let cases: &[(&[&str], i32)] = &[
         (&["check", "good.yml"], 0),
         (&["check", "bad.yml"], 1),
@@ -97,18 +97,18 @@ fn exit_codes_say_clean_findings_or_failure() {
         (&["dump", "stack", "bad.yml"], 0),
     ];
     for (args, expected) in cases {
-        let output = run(it.path(), args);
+        let output = run(dir.path(), args);
         assert_eq!(code(&output), *expected, "{args:?}\n{}{}", out(&output), err(&output));
         let (printed, complained) = (!out(&output).is_empty(), !err(&output).is_empty());
-        assert!(printed || complained, "{args:?} says nothing");
+        assert!(printed || complained, "{args:?} prints nothing");
         assert_eq!(complained, *expected == 2, "{args:?} {}", err(&output));
     }
 }
 
 #[test]
-fn what_cannot_be_read_is_named_and_the_rest_is_checked() {
-    let it = folder(&[("bad.yml", BAD), ("empty.yml", "")]);
-    let path = it.path();
+fn reports_unreadable_files_and_checks_the_others() {
+    let dir = folder(&[("bad.yml", BAD), ("empty.yml", "")]);
+    let path = dir.path();
     fs::write(path.join("binary.yml"), b"\x7fELF\0\x01").unwrap();
     fs::write(path.join("latin1.yml"), b"services:\n  web: {image: \xe4}\n").unwrap();
     fs::write(path.join("odd.yml"), b"\xff\xfea\0\0").unwrap();
@@ -136,28 +136,28 @@ fn what_cannot_be_read_is_named_and_the_rest_is_checked() {
 }
 
 #[test]
-fn too_large_a_file_is_refused_unread() {
-    let it = folder(&[]);
-    let file = fs::File::create(it.path().join("huge.yml")).unwrap();
+fn rejects_a_file_above_the_size_limit() {
+    let dir = folder(&[]);
+    let file = fs::File::create(dir.path().join("huge.yml")).unwrap();
     file.set_len(65 << 20).unwrap();
-    let output = run(it.path(), &["check", "huge.yml"]);
+    let output = run(dir.path(), &["check", "huge.yml"]);
     let expected = "swarm-plan: cannot read huge.yml: larger than the 64 MiB that are read\n";
     assert_eq!((code(&output), err(&output)), (2, expected));
 }
 
 #[test]
 fn utf_16_is_read_as_docker_reads_it() {
-    let it = folder(&[]);
+    let dir = folder(&[]);
     let units = std::iter::once(0xfeff).chain(BAD.encode_utf16());
     let bytes: Vec<u8> = units.flat_map(u16::to_le_bytes).collect();
-    fs::write(it.path().join("stack.yml"), bytes).unwrap();
-    assert_eq!(findings(it.path(), &["stack.yml"]), [pair("stack.yml", "unknown-key")]);
+    fs::write(dir.path().join("stack.yml"), bytes).unwrap();
+    assert_eq!(findings(dir.path(), &["stack.yml"]), [pair("stack.yml", "unknown-key")]);
 }
 
 #[test]
-fn standard_input_is_a_file_named_minus() {
-    let it = folder(&[("base.yml", GOOD)]);
-    let output = with_input(it.path(), &["check", "-", "--format", "short"], BAD.as_bytes());
+fn a_dash_reads_standard_input() {
+    let dir = folder(&[("base.yml", GOOD)]);
+    let output = with_input(dir.path(), &["check", "-", "--format", "short"], BAD.as_bytes());
     assert_eq!(code(&output), 1);
     assert!(
         out(&output).starts_with("<stdin>:3:5: error: unknown key `imaeg`"),
@@ -165,16 +165,16 @@ fn standard_input_is_a_file_named_minus() {
         out(&output)
     );
     let merged = ["check", "-c", "base.yml", "-c", "-", "--format", "short"];
-    let output = with_input(it.path(), &merged, BAD.as_bytes());
+    let output = with_input(dir.path(), &merged, BAD.as_bytes());
     assert!(out(&output).contains("<stdin>:3:5"), "{}", out(&output));
-    let output = with_input(it.path(), &["check", "-"], b"\xc3");
+    let output = with_input(dir.path(), &["check", "-"], b"\xc3");
     assert_eq!(err(&output), "swarm-plan: cannot read -: byte 0 (line 1) is not UTF-8\n");
 }
 
 #[test]
-fn stack_files_are_found_below_a_folder() {
+fn finds_stack_files_in_subdirectories() {
     let compose = "services:\n  web:\n    image: nginx:1.27\n    deplyo: {}\n    deploy: {}\n";
-    let it = folder(&[
+    let dir = folder(&[
         ("stack.yml", BAD),
         ("a/stack.yaml", BAD),
         ("a/shop.stack.yml", BAD),
@@ -189,7 +189,7 @@ fn stack_files_are_found_below_a_folder() {
         ("ignored/stack.yml", BAD),
         (".gitignore", "ignored/\n"),
     ]);
-    std::os::unix::fs::symlink("stack.yml", it.path().join("link-stack.yml")).unwrap();
+    std::os::unix::fs::symlink("stack.yml", dir.path().join("link-stack.yml")).unwrap();
     let expected = [
         "a/docker-stack.prod.yml",
         "a/shop-stack.yml",
@@ -199,55 +199,55 @@ fn stack_files_are_found_below_a_folder() {
         "c/docker-compose.yml",
         "stack.yml",
     ];
-    let found = findings(it.path(), &[]);
+    let found = findings(dir.path(), &[]);
     assert_eq!(found.iter().map(|it| it.0.as_str()).collect::<Vec<_>>(), expected);
-    assert_eq!(findings(it.path(), &["a"]).len(), 4);
-    assert_eq!(findings(it.path(), &["d/other.yml"]).len(), 1, "a named file is always checked");
-    assert_eq!(findings(it.path(), &["link-stack.yml"]).len(), 1, "even through a link");
+    assert_eq!(findings(dir.path(), &["a"]).len(), 4);
+    assert_eq!(findings(dir.path(), &["d/other.yml"]).len(), 1, "a named file is always checked");
+    assert_eq!(findings(dir.path(), &["link-stack.yml"]).len(), 1, "even through a link");
 
-    let output = run(it.path(), &["check", "-v"]);
+    let output = run(dir.path(), &["check", "-v"]);
     let reason = "not checked: d/stack.yml: it has no `services`";
     assert!(err(&output).contains(reason), "{}", err(&output));
 }
 
 #[test]
-fn settings_apply_from_the_nearest_file_up_to_the_repository() {
-    let it = folder(&[
+fn uses_the_nearest_settings_file_within_the_repository() {
+    let dir = folder(&[
         ("swarm-plan.toml", "[rules]\nkey-ignored = \"off\"\n"),
         ("a/b/stack.yml", WARNED),
         ("repository/.git/HEAD", ""),
         ("repository/a/stack.yml", WARNED),
         ("loud.toml", "fail-on = \"warning\"\n[rules]\nkey-ignored = \"warning\"\n"),
     ]);
-    assert!(findings(it.path(), &["a/b/stack.yml"]).is_empty());
-    assert!(findings(&it.path().join("a/b"), &["stack.yml"]).is_empty());
-    assert_eq!(findings(it.path(), &["repository/a/stack.yml"]).len(), 1);
+    assert!(findings(dir.path(), &["a/b/stack.yml"]).is_empty());
+    assert!(findings(&dir.path().join("a/b"), &["stack.yml"]).is_empty());
+    assert_eq!(findings(dir.path(), &["repository/a/stack.yml"]).len(), 1);
 
     let file = "a/b/stack.yml";
-    let loud = run(it.path(), &["check", file, "--settings", "loud.toml", "--format", "short"]);
+    let loud = run(dir.path(), &["check", file, "--settings", "loud.toml", "--format", "short"]);
     assert_eq!((code(&loud), out(&loud).contains(": warning: ")), (1, true), "{}", out(&loud));
     let strict = ["check", file, "--settings", "loud.toml", "--fail-on", "error"];
-    assert_eq!(code(&run(it.path(), &strict)), 0, "the option wins");
-    assert_eq!(code(&run(it.path(), &["check", file, "--settings", "absent.toml"])), 2);
+    assert_eq!(code(&run(dir.path(), &strict)), 0, "the option wins");
+    assert_eq!(code(&run(dir.path(), &["check", file, "--settings", "absent.toml"])), 2);
 }
 
 #[test]
-fn overrides_follow_the_path_from_the_settings() {
+fn override_patterns_are_relative_to_the_settings_file() {
     let settings = "[[overrides]]\nfiles = [\"lab/**\"]\nrules = { key-ignored = \"off\" }\n";
-    let it = folder(&[
+    let dir = folder(&[
         ("swarm-plan.toml", settings),
         ("lab/x/stack.yml", WARNED),
         ("prod/stack.yml", WARNED),
     ]);
-    assert_eq!(findings(it.path(), &[]), [pair("prod/stack.yml", "key-ignored")]);
-    assert!(findings(&it.path().join("lab/x"), &["stack.yml"]).is_empty());
+    assert_eq!(findings(dir.path(), &[]), [pair("prod/stack.yml", "key-ignored")]);
+    assert!(findings(&dir.path().join("lab/x"), &["stack.yml"]).is_empty());
 }
 
 #[test]
 fn settings_group_files_into_one_stack() {
     let settings = "[[stacks]]\nname = \"shop\"\nfiles = [\"base.yml\", \"stack.prod.yml\"]\n\
                     env-files = [\"prod.env\"]\n";
-    let it = folder(&[
+    let dir = folder(&[
         ("swarm-plan.toml", settings),
         ("base.yml", "services:\n  web:\n    image: nginx:${TAG:?}\n"),
         ("stack.prod.yml", "services:\n  web:\n    deploy: {endpoint_mode: vip}\n"),
@@ -255,18 +255,18 @@ fn settings_group_files_into_one_stack() {
     ]);
     for args in [&[][..], &["base.yml"], &["stack.prod.yml"], &["stack.prod.yml", "base.yml"]] {
         let all: Vec<_> = ["check"].iter().chain(args).copied().collect();
-        let output = run(it.path(), &all);
+        let output = run(dir.path(), &all);
         let expected = "✓ no problems found in base.yml and stack.prod.yml\n";
         assert_eq!(crate::support::answer(out(&output)), expected, "{args:?} {}", err(&output));
     }
-    let alone = findings(it.path(), &["-c", "base.yml"]);
+    let alone = findings(dir.path(), &["-c", "base.yml"]);
     assert_eq!(alone, [pair("base.yml", "required-variable-missing")]);
 }
 
 #[test]
-fn mistakes_in_the_settings_are_shown_in_place() {
-    let it = folder(&[("swarm-plan.toml", "fial-on = \"error\"\n"), ("stack.yml", GOOD)]);
-    let output = run(it.path(), &["check"]);
+fn errors_in_the_settings_include_their_location() {
+    let dir = folder(&[("swarm-plan.toml", "fial-on = \"error\"\n"), ("stack.yml", GOOD)]);
+    let output = run(dir.path(), &["check"]);
     assert_eq!(code(&output), 2);
     assert!(err(&output).contains("unknown key `fial-on`"), "{}", err(&output));
     assert!(err(&output).contains("swarm-plan.toml:1:1"), "{}", err(&output));
@@ -275,81 +275,81 @@ fn mistakes_in_the_settings_are_shown_in_place() {
 }
 
 #[test]
-fn variables_come_from_the_shell_and_then_from_env_files() {
+fn shell_variables_take_precedence_over_env_files() {
     let text = "services:\n  web:\n    image: nginx:${TAG:?}\n    hostname: ${NAME:?}\n";
-    let it = folder(&[("stack.yml", text), ("a.env", "TAG=Upper case\nNAME=x\n")]);
-    let mut command = command(it.path(), &["check", "stack.yml", "--env-file", "a.env"]);
+    let dir = folder(&[("stack.yml", text), ("a.env", "TAG=Upper case\nNAME=x\n")]);
+    let mut command = command(dir.path(), &["check", "stack.yml", "--env-file", "a.env"]);
     let output = command.env("TAG", "1.27").output().unwrap();
     assert_eq!(
         (code(&output), crate::support::answer(out(&output))),
         (0, "✓ no problems found in stack.yml\n")
     );
-    fs::write(it.path().join("a.env"), "A=1\nno equals sign\n").unwrap();
-    let output = run(it.path(), &["check", "stack.yml", "--env-file", "a.env"]);
+    fs::write(dir.path().join("a.env"), "A=1\nno equals sign\n").unwrap();
+    let output = run(dir.path(), &["check", "stack.yml", "--env-file", "a.env"]);
     assert_eq!((code(&output), err(&output)), (2, "swarm-plan: a.env:2: expected `NAME=value`\n"));
 }
 
-/// Nobody commits a file of secrets: it holds for the old side as the shell's own variables do.
+/// An env file is often not committed, so it applies to the old revision too, like shell variables.
 #[test]
-fn env_files_hold_for_both_sides_of_a_comparison() {
+fn env_files_apply_to_both_sides_of_a_diff() {
     let text = "services:\n  web:\n    image: nginx:${TAG:?}\n";
-    let it = folder(&[("stack.yml", text)]);
+    let dir = folder(&[("stack.yml", text)]);
     let git = "git init -q . && git add . \
                && git -c user.name=a -c user.email=a@example.com commit -q -m first";
-    let done = Command::new("sh").args(["-c", git]).current_dir(it.path()).output().unwrap();
+    let done = Command::new("sh").args(["-c", git]).current_dir(dir.path()).output().unwrap();
     assert!(done.status.success(), "{done:?}");
-    fs::write(it.path().join("stack.yml"), format!("{text}    hostname: x\n")).unwrap();
-    fs::write(it.path().join("prod.env"), "TAG=1.27\n").unwrap();
+    fs::write(dir.path().join("stack.yml"), format!("{text}    hostname: x\n")).unwrap();
+    fs::write(dir.path().join("prod.env"), "TAG=1.27\n").unwrap();
     for named in [&[][..], &["-c", "stack.yml"]] {
         let args = [&["diff", "--git", "HEAD", "--env-file", "prod.env"], named].concat();
-        let output = run(it.path(), &args);
+        let output = run(dir.path(), &args);
         assert_eq!((code(&output), err(&output)), (0, ""), "{args:?}");
         assert!(out(&output).contains("hostname"), "{}", out(&output));
     }
-    let nothing = run(it.path(), &["diff", "--git", "HEAD", "-s", "nothing"]);
+    let nothing = run(dir.path(), &["diff", "--git", "HEAD", "-s", "nothing"]);
     assert_eq!((code(&nothing), out(&nothing)), (2, ""));
     assert!(err(&nothing).contains("`nothing`"), "{}", err(&nothing));
 }
 
 #[test]
-fn colours_are_for_terminals_and_for_who_asks() {
-    let it = folder(&[("stack.yml", BAD)]);
-    assert!(!out(&run(it.path(), &["check"])).contains('\u{1b}'));
-    assert!(out(&run(it.path(), &["check", "--color", "always"])).contains('\u{1b}'));
-    assert!(!out(&run(it.path(), &["check", "--color", "never"])).contains('\u{1b}'));
+fn piped_output_has_color_only_on_request() {
+    let dir = folder(&[("stack.yml", BAD)]);
+    assert!(!out(&run(dir.path(), &["check"])).contains('\u{1b}'));
+    assert!(out(&run(dir.path(), &["check", "--color", "always"])).contains('\u{1b}'));
+    assert!(!out(&run(dir.path(), &["check", "--color", "never"])).contains('\u{1b}'));
 }
 
 #[test]
-fn quiet_says_only_what_fails_the_run() {
-    let it = folder(&[("warned.yml", WARNED), ("bad.yml", BAD)]);
-    let output = run(it.path(), &["check", "-q", "warned.yml"]);
+fn quiet_prints_only_findings_that_fail_the_run() {
+    let dir = folder(&[("warned.yml", WARNED), ("bad.yml", BAD)]);
+    let output = run(dir.path(), &["check", "-q", "warned.yml"]);
     assert_eq!((code(&output), out(&output), err(&output)), (0, "", ""));
-    let output = run(it.path(), &["check", "-q", "--format", "short", "warned.yml", "bad.yml"]);
+    let output = run(dir.path(), &["check", "-q", "--format", "short", "warned.yml", "bad.yml"]);
     assert_eq!((code(&output), out(&output).lines().count()), (1, 1));
 }
 
 #[test]
 fn the_value_of_a_secret_is_not_shown() {
     let flow = "services: {web: {imaeg: x, image: y, environment: {DB_PASSWORD: 7h3-n1ght-0w1}}}\n";
-    let it = folder(&[("stack.yml", flow)]);
-    let masked = run(it.path(), &["check"]);
+    let dir = folder(&[("stack.yml", flow)]);
+    let masked = run(dir.path(), &["check"]);
     assert!(out(&masked).contains("DB_PASSWORD: *************}"), "{}", out(&masked));
-    let shown = run(it.path(), &["check", "--show-secrets"]);
+    let shown = run(dir.path(), &["check", "--show-secrets"]);
     assert!(out(&shown).contains("DB_PASSWORD: 7h3-n1ght-0w1}"), "{}", out(&shown));
     let between = "services:\n  web:\n    image: x\n    environment:\n      A: 1\n      \
                    DB_PASSWORD: 7h3-n1ght-0w1\n      A: 2\n";
-    fs::write(it.path().join("between.yml"), between).unwrap();
-    let masked = run(it.path(), &["check", "between.yml"]);
+    fs::write(dir.path().join("between.yml"), between).unwrap();
+    let masked = run(dir.path(), &["check", "between.yml"]);
     assert!(out(&masked).contains("DB_PASSWORD: *************\n"), "{}", out(&masked));
     for format in ["short", "json"] {
-        assert!(!out(&run(it.path(), &["check", "--format", format])).contains("7h3"));
+        assert!(!out(&run(dir.path(), &["check", "--format", format])).contains("7h3"));
     }
 }
 
 #[test]
-fn a_reader_who_leaves_is_no_error() {
-    let it = folder(&[("stack.yml", BAD)]);
-    let mut command = command(it.path(), &["check"]);
+fn broken_pipe_is_not_an_error() {
+    let dir = folder(&[("stack.yml", BAD)]);
+    let mut command = command(dir.path(), &["check"]);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     drop(child.stdout.take());
     let output = child.wait_with_output().unwrap();
@@ -358,48 +358,48 @@ fn a_reader_who_leaves_is_no_error() {
 
 #[test]
 fn a_full_disk_is_an_error() {
-    let it = folder(&[("stack.yml", BAD)]);
+    let dir = folder(&[("stack.yml", BAD)]);
     let full = fs::OpenOptions::new().write(true).open("/dev/full").unwrap();
-    let output = command(it.path(), &["check"]).stdout(full).output().unwrap();
+    let output = command(dir.path(), &["check"]).stdout(full).output().unwrap();
     assert_eq!(code(&output), 2);
     assert!(err(&output).starts_with("swarm-plan: cannot write: "), "{}", err(&output));
 }
 
 #[test]
 fn config_prints_what_docker_prints() {
-    let it = folder(&[("stack.yml", GOOD), ("bad.yml", BAD), ("nameless.yml", "a: 1\n")]);
-    let output = run(it.path(), &["config", "-c", "stack.yml"]);
+    let dir = folder(&[("stack.yml", GOOD), ("bad.yml", BAD), ("nameless.yml", "a: 1\n")]);
+    let output = run(dir.path(), &["config", "-c", "stack.yml"]);
     let expected = "version: \"3.13\"\nservices:\n  web:\n    image: nginx:1.27\n";
     assert_eq!((code(&output), out(&output)), (0, expected));
-    let output = run(it.path(), &["config", "-c", "bad.yml"]);
+    let output = run(dir.path(), &["config", "-c", "bad.yml"]);
     let refusal = "swarm-plan: bad.yml:3:5: Docker's error: services.web Additional property imaeg is \
                    not allowed\nrun `swarm-plan check -c bad.yml` to see all problems and how to fix them\n";
     assert_eq!((code(&output), err(&output), out(&output)), (1, refusal, ""));
-    assert_eq!(out(&run(it.path(), &["config"])), expected, "the only stack here");
+    assert_eq!(out(&run(dir.path(), &["config"])), expected, "the only stack here");
 }
 
 #[test]
-fn specs_are_printed_in_the_form_of_the_engine() {
-    let it = folder(&[("stack.yml", GOOD), ("bad.yml", BAD)]);
-    let output = run(it.path(), &["specs", "-c", "stack.yml", "-s", "shop"]);
+fn specs_are_printed_in_the_engine_api_format() {
+    let dir = folder(&[("stack.yml", GOOD), ("bad.yml", BAD)]);
+    let output = run(dir.path(), &["specs", "-c", "stack.yml", "-s", "shop"]);
     assert_eq!(code(&output), 0, "{}", err(&output));
     let json: Value = serde_json::from_slice(&output.stdout).unwrap();
     assert_eq!(json["schema"], "swarm-plan/specs/1");
     assert_eq!(json["services"]["web"]["Name"], "shop_web");
     assert_eq!(json["networks"]["shop_default"]["Driver"], "overlay");
-    assert_eq!(code(&run(it.path(), &["specs", "-c", "bad.yml"])), 1);
+    assert_eq!(code(&run(dir.path(), &["specs", "-c", "bad.yml"])), 1);
 }
 
 #[test]
-fn a_stack_needs_a_name() {
-    let it = folder(&[("stack.yml", GOOD)]);
-    let found = findings(it.path(), &["-c", "stack.yml", "-s", " "]);
+fn reports_a_blank_stack_name() {
+    let dir = folder(&[("stack.yml", GOOD)]);
+    let found = findings(dir.path(), &["-c", "stack.yml", "-s", " "]);
     assert_eq!(found, [pair("stack.yml", "stack-name-invalid")]);
 }
 
 #[test]
-fn deep_and_hostile_texts_end_with_an_answer() {
-    let it = folder(&[]);
+fn pathological_yaml_gives_findings_and_bounded_output() {
+    let dir = folder(&[]);
     let texts = [
         "[".repeat(100_000),
         "{a: ".repeat(20_000),
@@ -414,7 +414,7 @@ fn deep_and_hostile_texts_end_with_an_answer() {
         "${".repeat(100_000),
     ];
     for text in texts {
-        let output = with_input(it.path(), &["check", "-", "--format", "short"], text.as_bytes());
+        let output = with_input(dir.path(), &["check", "-", "--format", "short"], text.as_bytes());
         assert_eq!(code(&output), 1, "{:.40}: {:.300}", text, err(&output));
         assert!(output.stdout.len() < 4 << 20, "{:.40}: {}", text, output.stdout.len());
     }
@@ -422,9 +422,9 @@ fn deep_and_hostile_texts_end_with_an_answer() {
 
 #[test]
 fn each_rule_is_listed_and_has_its_page() {
-    let it = folder(&[]);
-    let list = run(it.path(), &["rules"]);
-    let json = run(it.path(), &["rules", "--format", "json"]);
+    let dir = folder(&[]);
+    let list = run(dir.path(), &["rules"]);
+    let json = run(dir.path(), &["rules", "--format", "json"]);
     let json: Value = serde_json::from_slice(&json.stdout).unwrap();
     for (entry, row) in rules::ALL.iter().zip(json["rules"].as_array().unwrap()) {
         let (rule, page) = (entry.rule, entry.documentation());
@@ -436,19 +436,19 @@ fn each_rule_is_listed_and_has_its_page() {
     }
     for id in ["single-manager", "node-service-port"] {
         let rule = rules::find(id).unwrap();
-        let output = run(it.path(), &["rules", id]);
+        let output = run(dir.path(), &["rules", id]);
         let page = rule.documentation();
         assert!(out(&output).contains(page.lines().next().unwrap()), "{}", out(&output));
-        let says_so = out(&output).contains("with the preset pedantic");
-        assert_eq!(says_so, rule.rule.preset == Preset::Pedantic, "{}", out(&output));
+        let mentions_preset = out(&output).contains("with the preset pedantic");
+        assert_eq!(mentions_preset, rule.rule.preset == Preset::Pedantic, "{}", out(&output));
     }
 }
 
 #[test]
-fn help_fits_a_page() {
-    let it = folder(&[]);
+fn help_fits_in_100_columns() {
+    let dir = folder(&[]);
     for args in [&["--help"][..], &["check", "--help"], &["rules"]] {
-        let output = run(it.path(), args);
+        let output = run(dir.path(), args);
         let most = out(&output).lines().map(|it| it.chars().count()).max().unwrap();
         assert!(most <= 100, "{args:?}: {most} columns\n{}", out(&output));
     }
@@ -459,17 +459,17 @@ fn pair(path: &str, rule: &str) -> (String, String) {
 }
 
 #[test]
-fn some_rules_run_alone_or_not_at_all() {
+fn select_and_ignore_choose_the_rules() {
     let text = "services:\n  web:\n    imaeg: x\n    image: nginx\n    tmpfs: /t\n";
     let settings = "[rules]\nimage-latest-tag = \"off\"\n";
-    let it = folder(&[("swarm-plan.toml", settings), ("stack.yml", text), ("bad.yml", "a: [\n")]);
+    let dir = folder(&[("swarm-plan.toml", settings), ("stack.yml", text), ("bad.yml", "a: [\n")]);
     let rules = |args: &[&str]| {
-        let found = findings(it.path(), &[args, &["stack.yml"]].concat());
+        let found = findings(dir.path(), &[args, &["stack.yml"]].concat());
         found.into_iter().map(|it| it.1).collect::<Vec<_>>()
     };
     let latest = ["--select", "image-latest-tag"];
     assert_eq!(rules(&latest), ["image-latest-tag"], "the settings turn it off");
-    // The id of an earlier release.
+    // `image-without-tag` is the former id of `image-latest-tag`.
     let both = ["--select", "unknown-key,image-without-tag"];
     assert_eq!(rules(&both), ["unknown-key", "image-latest-tag"]);
     let ignored = [&both[..], &["--ignore", "image-latest-tag"]].concat();
@@ -477,9 +477,9 @@ fn some_rules_run_alone_or_not_at_all() {
     let rest = rules(&["--ignore", "image-latest-tag"]);
     assert!(!rest.is_empty() && !rest.contains(&"image-latest-tag".to_owned()), "{rest:?}");
 
-    let unread = run(it.path(), &["check", "--select", "unknown-key", "bad.yml"]);
-    assert_eq!(code(&unread), 1, "nobody knows what is in it");
-    let wrong = run(it.path(), &["check", "--ignore", "unknown-kay", "stack.yml"]);
+    let unread = run(dir.path(), &["check", "--select", "unknown-key", "bad.yml"]);
+    assert_eq!(code(&unread), 1, "a syntax error fails the run even with --select");
+    let wrong = run(dir.path(), &["check", "--ignore", "unknown-kay", "stack.yml"]);
     let expected = "swarm-plan: unknown rule `unknown-kay`; did you mean `unknown-key`?\n";
     assert_eq!((code(&wrong), err(&wrong)), (2, expected));
 }

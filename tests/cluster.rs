@@ -1,4 +1,4 @@
-//! The inventory's published schema.
+//! Checks that the published schema of inventories is up to date.
 
 use swarm_plan::cluster::inventory;
 

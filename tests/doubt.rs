@@ -1,19 +1,19 @@
-//! One fault hides no other: what is wrong elsewhere is reported all the same.
+//! Tests that an error in one part of a file does not hide findings about other parts.
 
 use crate::support::{Case, Dice, Findings, rule_fixtures};
 
-/// Something that nothing else has to do with, and that is wrong: a service, or a line at the end.
+/// Errors that are unrelated to the rest of a file: an extra service, or a line to append.
 const FAULTS: [&str; 10] = [
-    // The client refuses them.
+    // Errors from the Docker CLI.
     "  unrelated-fault:\n    image: Example/API:2.0\n    \
      deploy: {resources: {limits: {memory: 64M}}}\n",
     "  unrelated-fault:\n    image: example/api:2.0\n    ports: [\"99999999:80\"]\n",
     "  unrelated-fault:\n    image: example/api:2.0\n    deploy: {replicas: many}\n",
     "  unrelated-fault:\n    image: example/api:2.0\n    networks: [unrelated-network]\n    \
      deploy: {resources: {limits: {memory: 64M}}}\n",
-    // The manager refuses it.
+    // An error from the manager.
     "  unrelated-fault:\n    image: example/api:2.0\n    deploy: {resources: {limits: {memory: 1M}}}\n",
-    // Nobody can read them.
+    // Invalid YAML.
     "  unrelated-fault:\n    image: \"example/api:2.0\n",
     "  unrelated-fault:\n    command: [serve, --port\n",
     "  unrelated-fault:\n    ima\n",
@@ -21,22 +21,22 @@ const FAULTS: [&str; 10] = [
     "  unrelated-fault\n",
 ];
 
-/// The findings that are about something else, each with the text that it marks.
-fn elsewhere(findings: &Findings) -> Vec<(String, String)> {
+/// Returns the rule id and marked source of each finding that is not about the inserted service.
+fn other_findings(findings: &Findings) -> Vec<(String, String)> {
     let diagnostics = findings.analysis.diagnostics.iter();
     let mut found: Vec<_> = diagnostics
         .filter(|it| it.service.as_deref() != Some("unrelated-fault"))
-        .map(|it| {
-            let text = &findings.sources.get(it.span.source).text;
-            (it.rule.to_owned(), text[it.span.range()].to_owned())
+        .map(|finding| {
+            let text = &findings.sources.get(finding.span.source).text;
+            (finding.rule.to_owned(), text[finding.span.range()].to_owned())
         })
         .collect();
     found.sort();
     found
 }
 
-/// The text with something behind its services, or with a line at its end. None where the services
-/// are written in an unusual way.
+/// Inserts `fault` after the services if it is indented, and otherwise at the end of the file.
+/// Returns `None` if the layout of the file does not allow that.
 fn with_fault(text: &str, fault: &str) -> Option<String> {
     let start = text.find("services:\n  ")? + "services:\n".len();
     if !fault.starts_with(' ') {
@@ -51,21 +51,21 @@ fn with_fault(text: &str, fault: &str) -> Option<String> {
 }
 
 #[test]
-fn a_fault_hides_no_finding_about_something_else() {
+fn an_unrelated_error_does_not_hide_findings() {
     let mut dice = Dice::new(7);
     let (mut tried, mut lost) = (0, Vec::new());
     for path in rule_fixtures() {
         let case = Case::fixture(&path);
         let (name, text) = case.files[0].clone();
-        let before = elsewhere(&case.check());
+        let before = other_findings(&case.check());
         let fault = dice.of(&FAULTS);
         let Some(changed) = with_fault(&text, fault) else { continue };
         let mut other = case.clone();
         other.put(&name, changed.into_bytes());
-        let after = elsewhere(&other.check());
+        let after = other_findings(&other.check());
         tried += 1;
-        for it in before.iter().filter(|it| !after.contains(it)) {
-            lost.push(format!("{}: {} at {:?}, by\n{fault}", path.display(), it.0, it.1));
+        for finding in before.iter().filter(|it| !after.contains(it)) {
+            lost.push(format!("{}: {} at {:?}, by\n{fault}", path.display(), finding.0, finding.1));
         }
     }
     assert!(tried > 100, "only {tried} fixtures could be changed");

@@ -1,4 +1,5 @@
-//! Pasted errors of Docker.
+//! Tests for `swarm-plan explain`, which explains Docker's error messages, and for
+//! `swarm-plan rules`.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +17,7 @@ fn every_recorded_example_is_explained_by_its_entry() {
     for (at, entry) in ENTRIES.iter().enumerate() {
         assert!(!entry.examples.is_empty(), "entry {at} has no example");
         for text in &entry.examples {
-            assert!(seen.insert(text), "{text:?} stands twice");
+            assert!(seen.insert(text), "{text:?} appears twice");
             for wrapped in [text.clone(), format!("$ docker stack deploy\n{text}\n")] {
                 let found = explain(&wrapped);
                 let rules: Vec<_> = found.iter().map(|it| it.rule).collect();
@@ -27,16 +28,16 @@ fn every_recorded_example_is_explained_by_its_entry() {
 }
 
 #[test]
-fn an_explanation_says_what_why_and_what_to_do() {
+fn every_explanation_has_a_meaning_a_cause_and_advice() {
     let open = regex::Regex::new(r"[^{]\{[a-z]+\}").unwrap();
     for entry in ENTRIES.iter() {
-        for it in entry.examples.iter().flat_map(|it| explain(it)) {
-            for words in [&it.means, &it.why, &it.todo] {
+        for explanation in entry.examples.iter().flat_map(|it| explain(it)) {
+            for words in [&explanation.means, &explanation.why, &explanation.todo] {
                 assert!(
                     words.ends_with(['.', '"', '\'', '`', ')']) || words.contains(": "),
-                    "{it:?}"
+                    "{explanation:?}"
                 );
-                assert!(!words.is_empty() && !open.is_match(words), "{it:?}");
+                assert!(!words.is_empty() && !open.is_match(words), "{explanation:?}");
             }
         }
         if let Some(rule) = &entry.rule {
@@ -45,9 +46,8 @@ fn an_explanation_says_what_why_and_what_to_do() {
     }
 }
 
-/// Everything that the real program was recorded to say about stack files.
 #[test]
-fn a_command_to_copy_takes_a_name_for_one_word() {
+fn suggested_commands_quote_names_for_the_shell() {
     let found = explain("service web: secret not found: a$(ls)");
     assert_eq!(found[0].todo, "Run `docker secret create 'a$(ls)' FILE`.");
     assert!(found[0].means.contains("`a$(ls)`"));
@@ -74,19 +74,25 @@ fn every_error_of_the_conformance_cases_is_explained() {
     assert!(unknown.is_empty(), "{unknown:#?}");
 }
 
-fn one(text: &str) -> Explanation {
+fn explain_one(text: &str) -> Explanation {
     let mut found = explain(text);
     assert_eq!(found.len(), 1, "{found:?}");
     found.remove(0)
 }
 
 #[test]
-fn the_specific_text_is_told_and_not_the_general_one() {
-    assert_eq!(one("services.web.depends_on must be a list").rule, Some("depends-on-long-form"));
-    assert_eq!(one("services.web.ports must be a list").rule, Some("wrong-type"));
+fn prefers_the_most_specific_explanation() {
+    assert_eq!(
+        explain_one("services.web.depends_on must be a list").rule,
+        Some("depends-on-long-form")
+    );
+    assert_eq!(explain_one("services.web.ports must be a list").rule, Some("wrong-type"));
     let text = "service web: undefined network \"nope\"";
-    assert_eq!(one(text).means, "`web` uses the network `nope`, which the file does not define.");
-    assert!(one("no suitable node").means.starts_with("No node can run the task"));
+    assert_eq!(
+        explain_one(text).means,
+        "`web` uses the network `nope`, which the file does not define."
+    );
+    assert!(explain_one("no suitable node").means.starts_with("No node can run the task"));
     let several = explain(
         "no suitable node (insufficient resources on 7 nodes; scheduling constraints not satisfied \
          on 4 nodes; 1 node not available for new tasks)",
@@ -99,10 +105,10 @@ fn the_specific_text_is_told_and_not_the_general_one() {
 }
 
 #[test]
-fn the_command_takes_words_and_standard_input() {
-    let it = folder(&[]);
+fn reads_the_message_from_arguments_or_standard_input() {
+    let dir = folder(&[]);
     let text = "services.web.depends_on must be a list";
-    let output = run(it.path(), &["explain", text]);
+    let output = run(dir.path(), &["explain", text]);
     assert_eq!(code(&output), 0, "{}", err(&output));
     assert!(out(&output).starts_with(text), "{}", out(&output));
     assert!(
@@ -112,24 +118,24 @@ fn the_command_takes_words_and_standard_input() {
     );
     assert!(out(&output).lines().all(|it| it.chars().count() <= 80), "{}", out(&output));
     let words: Vec<_> = ["explain"].into_iter().chain(text.split(' ')).collect();
-    assert_eq!(run(it.path(), &words).stdout, output.stdout);
-    assert_eq!(with_input(it.path(), &["explain", "-"], text.as_bytes()).stdout, output.stdout);
+    assert_eq!(run(dir.path(), &words).stdout, output.stdout);
+    assert_eq!(with_input(dir.path(), &["explain", "-"], text.as_bytes()).stdout, output.stdout);
 
-    let json = run(it.path(), &["explain", "--format", "json", text]);
+    let json = run(dir.path(), &["explain", "--format", "json", text]);
     let json: Value = serde_json::from_slice(&json.stdout).unwrap();
     assert_eq!(json["errors"][0]["rule"], "depends-on-long-form");
 
-    let output = run(it.path(), &["explain", "all is well"]);
+    let output = run(dir.path(), &["explain", "all is well"]);
     assert_eq!((code(&output), out(&output)), (2, ""));
-    assert_eq!(code(&run(it.path(), &["explain"])), 2);
+    assert_eq!(code(&run(dir.path(), &["explain"])), 2);
 }
 
 #[test]
-fn the_name_of_a_rule_is_answered_with_its_page() {
-    let it = folder(&[]);
-    let output = run(it.path(), &["explain", "image-without-tag"]);
+fn a_rule_id_prints_the_rule_page() {
+    let dir = folder(&[]);
+    let output = run(dir.path(), &["explain", "image-without-tag"]);
     assert_eq!(code(&output), 0, "{}", err(&output));
-    assert_eq!(out(&output), out(&run(it.path(), &["rules", "image-without-tag"])));
+    assert_eq!(out(&output), out(&run(dir.path(), &["rules", "image-without-tag"])));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! No output holds the value of a secret, whatever else is wrong with the file.
+//! Tests that no output contains the value of a secret, even if the file has other errors.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -15,25 +15,25 @@ use termcolor::NoColor;
 
 use crate::support::{Case, Findings, formats_of, read, root};
 
-/// Nothing else in a stack or in our words looks like this.
+/// A secret value that appears nowhere else in a stack or a message.
 const VALUE: &str = "Zq7-wV93kTmX-41pR";
 
-/// Everything that the program says about a file, in all formats.
-fn said(path: &Path, args: &[&str]) -> String {
-    let mut said = String::new();
+/// Runs `check` on a file in every format, and returns all of its output.
+fn check_output(path: &Path, args: &[&str]) -> String {
+    let mut printed = String::new();
     for format in &formats_of("check") {
         let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
         command.current_dir(path.parent().unwrap()).env_clear();
         command.arg("check").arg(path).args(["--format", format]).args(args);
         let output = command.output().unwrap();
         assert!(output.status.code().is_some_and(|it| it < 2), "{output:?}");
-        said += &without_pages(std::str::from_utf8(&output.stdout).unwrap());
-        said += std::str::from_utf8(&output.stderr).unwrap();
+        printed += &without_pages(std::str::from_utf8(&output.stdout).unwrap());
+        printed += std::str::from_utf8(&output.stderr).unwrap();
     }
-    said
+    printed
 }
 
-/// All formats of some findings.
+/// Renders findings in every format.
 fn formats(findings: &Findings) -> String {
     let (sources, analysis) = (&findings.sources, &findings.analysis);
     let hidden = &hidden(sources, &analysis.stack, &Environment::new());
@@ -47,27 +47,27 @@ fn formats(findings: &Findings) -> String {
     without_pages(&String::from_utf8(out.into_inner()).unwrap())
 }
 
-/// What was said without the pages of rules, whose examples the fixtures share.
-fn without_pages(said: &str) -> String {
+/// Removes rule pages from the output, because their examples have the same values as the fixtures.
+fn without_pages(output: &str) -> String {
     static PAGES: LazyLock<Vec<String>> = LazyLock::new(|| {
         let pages = rules::ALL.iter().map(|it| serde_json::to_string(&it.documentation()));
         pages.collect::<Result<_, _>>().unwrap()
     });
-    let mut said = said.to_owned();
+    let mut printed = output.to_owned();
     for page in PAGES.iter() {
-        if said.contains(page) {
-            said = said.replace(page, "\"\"");
+        if printed.contains(page) {
+            printed = printed.replace(page, "\"\"");
         }
     }
-    said
+    printed
 }
 
-/// The values that the rules of a fixture point at, if they stand nowhere else.
+/// Returns the values that the `secret-in-*` rules mark in a fixture.
 fn values(path: &Path) -> BTreeSet<String> {
     let findings = Case::fixture(path).check();
     let secret = |it: &&Diagnostic| it.rule.starts_with("secret-in-");
-    let text = |it: &Diagnostic| {
-        let text = &findings.sources.get(it.span.source).text[it.span.range()];
+    let text = |finding: &Diagnostic| {
+        let text = &findings.sources.get(finding.span.source).text[finding.span.range()];
         text.trim_matches(['"', '\'']).to_owned()
     };
     findings.analysis.diagnostics.iter().filter(secret).map(text).collect()
@@ -84,7 +84,7 @@ fn fixtures() -> Vec<PathBuf> {
 }
 
 #[test]
-fn no_fixture_gives_its_secrets_away() {
+fn secrets_in_rule_fixtures_are_never_printed() {
     let mut count = 0;
     for path in fixtures() {
         let values = values(&path);
@@ -94,16 +94,16 @@ fn no_fixture_gives_its_secrets_away() {
         let copy = directory.path().join(path.file_name().unwrap());
         assert!(Command::new("cp").arg("-R").args([&path, &copy]).status().unwrap().success());
         let stack = if path.is_dir() { copy.join("stack.yml") } else { copy };
-        let said = said(&stack, &[]);
+        let printed = check_output(&stack, &[]);
         for value in &values {
-            assert!(!said.contains(value.as_str()), "{}: {value}\n{said}", stack.display());
+            assert!(!printed.contains(value.as_str()), "{}: {value}\n{printed}", stack.display());
         }
         count += values.len();
     }
     assert!(count > 8, "{count} values");
 }
 
-/// Each line with a secret is broken in each of these ways.
+/// Ways to introduce an error into a line that has a secret.
 const BREAKS: &[fn(&str) -> String] = &[
     |line| line.replacen(": ", ":", 1),
     |line| line.replacen(": ", ": \"", 1),
@@ -129,7 +129,7 @@ const BREAKS: &[fn(&str) -> String] = &[
 ];
 
 #[test]
-fn no_broken_line_gives_its_secret_away() {
+fn secrets_on_malformed_lines_are_never_printed() {
     let mut shown = String::new();
     let (mut texts, mut leaks) = (0, 0);
     for path in fixtures().into_iter().filter(|it| it.is_file()) {
@@ -143,8 +143,8 @@ fn no_broken_line_gives_its_secret_away() {
                 let broken = lines.collect::<Vec<_>>().join("\n");
                 texts += 1;
                 let findings = Case::of(&broken).check();
-                let said = formats(&findings);
-                if said.contains(&value) {
+                let printed = formats(&findings);
+                if printed.contains(&value) {
                     leaks += 1;
                     shown += &format!("{} {} way {way}: {value}\n", path.display(), at + 1);
                 }
@@ -155,7 +155,7 @@ fn no_broken_line_gives_its_secret_away() {
     assert_eq!(leaks, 0, "{leaks} of {texts}\n{shown}");
 }
 
-/// Where a secret may stand, rightly or wrongly, in a stack.
+/// Valid and invalid stacks in which `VALUE` is a secret because of its context.
 const PLACES: &[&str] = &[
     "services: {web: {image: nginx:1, environment: {DB_PASSWORD: VALUE}}}",
     "services: {web: {image: nginx:1, environment: [DB_PASSWORD=VALUE]}}",
@@ -207,7 +207,7 @@ const PLACES: &[&str] = &[
     "services:\n  web:\n    environment:\n      DB_PASSWORD: [VALUE\n",
 ];
 
-/// Token shapes are secrets wherever they stand: where Docker wants something else, too.
+/// Stacks with `TOKEN` in various positions. A value in a known token format is a secret anywhere.
 const TOKEN_PLACES: &[&str] = &[
     "services: {web: {image: TOKEN}}",
     "services: {web: {image: \"nginx:TOKEN:x\"}}",
@@ -269,22 +269,22 @@ const TOKEN_PLACES: &[&str] = &[
 ];
 
 #[test]
-fn no_place_of_a_stack_gives_a_secret_away() {
+fn secrets_are_masked_in_every_position_of_a_stack() {
     let token = format!("ghp_{}", "9aK2mP4xR7tV1wY3zB5cD8eF0gH6jL2nQ4sU");
     let named = PLACES.iter().map(|it| (it.replace("VALUE", VALUE), VALUE));
     let shaped = TOKEN_PLACES.iter().map(|it| (it.replace("TOKEN", &token), token.as_str()));
     let mut leaks = String::new();
     for (text, secret) in named.chain(shaped) {
-        let said = formats(&Case::of(&text).check());
-        if said.contains(&secret[4..]) {
-            leaks += &format!("\n=== {text}\n{said}");
+        let printed = formats(&Case::of(&text).check());
+        if printed.contains(&secret[4..]) {
+            leaks += &format!("\n=== {text}\n{printed}");
         }
     }
     assert!(leaks.is_empty(), "{leaks}");
 }
 
 #[test]
-fn what_docker_says_keeps_the_secrets_of_a_stack() {
+fn secrets_are_masked_in_dockers_errors() {
     let folder = tempfile::tempdir().unwrap();
     let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).unwrap();
     let text = "services:\n  web:\n    image: nginx:1.27\n    environment: {DB_PASSWORD: VALUE}\n    \
@@ -296,21 +296,29 @@ fn what_docker_says_keeps_the_secrets_of_a_stack() {
         for (command, shows) in
             [("config", false), ("specs", false), ("plan", false), ("specs", true)]
         {
-            let mut it = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
-            it.current_dir(folder.path()).env_clear();
-            it.args([command, "-c", "stack.yml", "-n", "nodes.yml", "--env-file", "shell.env"]);
-            let output = it.args(shows.then_some("--show-secrets")).output().unwrap();
-            let said = String::from_utf8(output.stderr).unwrap();
+            let mut program = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+            program.current_dir(folder.path()).env_clear();
+            program.args([
+                command,
+                "-c",
+                "stack.yml",
+                "-n",
+                "nodes.yml",
+                "--env-file",
+                "shell.env",
+            ]);
+            let output = program.args(shows.then_some("--show-secrets")).output().unwrap();
+            let printed = String::from_utf8(output.stderr).unwrap();
             if command != "config" {
-                assert!(said.contains("unknown mode: "), "{command} {said}");
+                assert!(printed.contains("unknown mode: "), "{command} {printed}");
             }
-            assert_eq!(said.contains(VALUE), shows, "{command} {said}");
+            assert_eq!(printed.contains(VALUE), shows, "{command} {printed}");
         }
     }
 }
 
 #[test]
-fn files_beside_a_stack_keep_their_secrets() {
+fn secrets_in_referenced_files_are_never_printed() {
     let folder = tempfile::tempdir().unwrap();
     let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).unwrap();
     let text = "services:\n  web:\n    image: nginx:${TAG}\n    env_file: [a.env, b.env]\n    \
@@ -325,40 +333,40 @@ fn files_beside_a_stack_keep_their_secrets() {
     write("shell.env", &format!("DB_PASSWORD={VALUE}\nTAG={VALUE}:\n"));
     let stack = folder.path().join("stack.yml");
     for args in [&[][..], &["--env-file", "shell.env"]] {
-        let said = said(&stack, args);
-        assert!(said.contains("[env-file-format]"), "{said}");
-        assert!(!said.contains(VALUE), "{said}");
+        let printed = check_output(&stack, args);
+        assert!(printed.contains("[env-file-format]"), "{printed}");
+        assert!(!printed.contains(VALUE), "{printed}");
     }
 }
 
 #[test]
-fn who_asks_sees_the_values() {
+fn show_secrets_prints_the_values() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("stack.yml");
     let text = "services:\n  web:\n    environment:\n      DB_PASSWORD:VALUE\n";
     fs::write(&path, text.replace("VALUE", VALUE)).unwrap();
-    assert!(!said(&path, &[]).contains(VALUE));
-    assert!(said(&path, &["--show-secrets"]).contains(VALUE));
+    assert!(!check_output(&path, &[]).contains(VALUE));
+    assert!(check_output(&path, &["--show-secrets"]).contains(VALUE));
 }
 
 #[test]
-fn only_what_is_hidden_everywhere_is_starred_out() {
+fn a_service_name_that_equals_a_password_is_not_masked() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("stack.yml");
     let text = "services:\n  postgres:\n    imaeg: x\n    environment:\n      \
                 POSTGRES_PASSWORD: postgres\n";
     fs::write(&path, text).unwrap();
-    let said = said(&path, &[]);
-    assert!(said.contains("unknown key `imaeg` in service `postgres`"), "{said}");
+    let printed = check_output(&path, &[]);
+    assert!(printed.contains("unknown key `imaeg` in service `postgres`"), "{printed}");
 }
 
 #[test]
-fn what_is_missing_elsewhere_hides_no_more_of_a_line() {
+fn masks_only_the_secret_if_a_referenced_file_is_missing() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("stack.yml");
     let text = "services:\n  backup:\n    image: postgres:16\n    env_file: missing.env\n    \
                 command: |\n      sh -c \"PGPASSWORD=VALUE pg_dump -h db shop > /backup/shop\"\n";
     fs::write(&path, text.replace("VALUE", VALUE)).unwrap();
-    let said = said(&path, &[]);
-    assert!(said.contains("* pg_dump -h db shop") && !said.contains(VALUE), "{said}");
+    let printed = check_output(&path, &[]);
+    assert!(printed.contains("* pg_dump -h db shop") && !printed.contains(VALUE), "{printed}");
 }

@@ -1,5 +1,5 @@
-//! Files as people write and save them: the same answer in every form, or a message that names the
-//! cause; no value of a secret in any of them.
+//! Tests that input files give the same result in any encoding or spelling, or a message that names
+//! the cause, and that no message contains a secret.
 
 use std::fs;
 use std::path::Path;
@@ -9,42 +9,42 @@ use serde_json::json;
 
 use crate::support::{Folder, Said};
 
-/// Stands where a secret does.
+/// A marker that is used as the value of a secret.
 const SECRET: &str = "MARKx9f8e7d";
 
 const STACK: &str = "services:\n  web:\n    image: nginx:1.27\n";
 
 #[test]
-fn what_docker_nests_is_read() {
+fn accepts_deep_nesting_that_docker_accepts() {
     let deep = format!("{STACK}x-a: {}{}\n", "[".repeat(600), "]".repeat(600));
-    let it = Folder::with(&[("stack.yml", &deep), ("nodes.yml", "nodes: {a: }\n")]);
+    let dir = Folder::with(&[("stack.yml", &deep), ("nodes.yml", "nodes: {a: }\n")]);
     for words in ["check stack.yml", "specs -c stack.yml", "plan -c stack.yml -n nodes.yml"] {
-        assert_eq!(it.run(words).code, 0, "{words}");
+        assert_eq!(dir.run(words).code, 0, "{words}");
     }
-    assert!(it.run("config -c stack.yml").out.contains(&"- ".repeat(599)));
+    assert!(dir.run("config -c stack.yml").out.contains(&"- ".repeat(599)));
 }
 
 #[test]
 fn an_env_file_is_read_as_a_shell_reads_it() {
     let stack = "services: {web: {image: \"web:${TAG}\", environment: {LEVEL: \"${LEVEL}\"}}}\n";
     let env = "LEVEL=info  # checked\nTAG=\"1.4\" # quoted\n";
-    let it = Folder::with(&[("stack.yml", stack), ("prod.env", env)]);
-    let config = it.run("config --env-file prod.env -c stack.yml").out;
+    let dir = Folder::with(&[("stack.yml", stack), ("prod.env", env)]);
+    let config = dir.run("config --env-file prod.env -c stack.yml").out;
     assert!(config.contains("image: web:1.4\n") && config.contains("LEVEL: info\n"), "{config}");
 }
 
 #[test]
 fn lines_of_an_env_file_may_end_in_a_carriage_return_alone() {
     let stack = "services:\n  web:\n    image: ${IMAGE}:${TAG}\n";
-    let it = Folder::with(&[("stack.yml", stack), ("prod.env", "# shop\rIMAGE=web\rTAG=1.4\r")]);
-    let said = it.run("config -c stack.yml --env-file prod.env");
-    assert!(said.out.contains("image: web:1.4\n"), "{said:?}");
+    let dir = Folder::with(&[("stack.yml", stack), ("prod.env", "# shop\rIMAGE=web\rTAG=1.4\r")]);
+    let output = dir.run("config -c stack.yml --env-file prod.env");
+    assert!(output.out.contains("image: web:1.4\n"), "{output:?}");
 }
 
 #[test]
-fn no_line_of_an_env_file_is_repeated() {
+fn errors_do_not_quote_lines_of_an_env_file() {
     let stack = "services: {web: {image: web:1.4, env_file: app.env}}\n";
-    let it = Folder::with(&[("stack.yml", stack), ("nodes.yml", "nodes: {a: }\n")]);
+    let dir = Folder::with(&[("stack.yml", stack), ("nodes.yml", "nodes: {a: }\n")]);
     let line = |start: &str| [start.as_bytes(), SECRET.as_bytes(), b"\xe4\n"].concat();
     let bytes = |it: &[u8]| it.iter().map(u8::to_string).collect::<Vec<_>>().join(" ");
     for (line, help) in [
@@ -53,7 +53,7 @@ fn no_line_of_an_env_file_is_repeated() {
         (format!("{SECRET} a=b\n").into_bytes(), "NAME=VALUE"),
         (format!("\u{a0}a b={SECRET}\n").into_bytes(), "NAME=VALUE"),
     ] {
-        it.write("app.env", [b"LOG_LEVEL=info\n", line.as_slice()].concat());
+        dir.write("app.env", [b"LOG_LEVEL=info\n", line.as_slice()].concat());
         for words in [
             "config -c stack.yml",
             "specs -c stack.yml",
@@ -63,24 +63,27 @@ fn no_line_of_an_env_file_is_repeated() {
             "check stack.yml",
             "check stack.yml --format json",
         ] {
-            let Said { out, err, .. } = it.run(words);
-            let is_told = [&out, &err]
+            let Said { out, err, .. } = dir.run(words);
+            let is_leaked = [&out, &err]
                 .iter()
                 .any(|it| it.contains(SECRET) || it.contains(&bytes(SECRET.as_bytes())));
-            assert!(!is_told, "{words}: {out}{err}");
+            assert!(!is_leaked, "{words}: {out}{err}");
         }
-        assert!(it.run("check stack.yml").out.contains(help));
+        assert!(dir.run("check stack.yml").out.contains(help));
     }
 }
 
 #[test]
-fn what_an_inventory_says_is_understood_or_refused() {
+fn inventory_values_are_parsed_or_rejected_with_a_location() {
     let stack = "services:\n  web:\n    image: web:1.4\n    deploy:\n      resources: \
                  {reservations: {memory: 100G}}\n";
-    let it = Folder::with(&[("stack.yml", stack)]);
+    let dir = Folder::with(&[("stack.yml", stack)]);
     let plan = |node: &str| {
-        it.write("nodes.yml", format!("nodes:\n  m1: {{role: manager, memory: 4GiB}}\n  {node}\n"));
-        it.run("plan -s shop -c stack.yml -n nodes.yml")
+        dir.write(
+            "nodes.yml",
+            format!("nodes:\n  m1: {{role: manager, memory: 4GiB}}\n  {node}\n"),
+        );
+        dir.run("plan -s shop -c stack.yml -n nodes.yml")
     };
     for enough in [
         "w1: {memory: 200Gi}",
@@ -116,22 +119,22 @@ fn what_an_inventory_says_is_understood_or_refused() {
 }
 
 #[test]
-fn a_value_under_secrets_is_starred() {
+fn masks_a_value_under_secrets() {
     let stack = format!(
         "services:\n  web:\n    image: web:1.4\n    secrets: [db, tok, api]\nsecrets:\n  \
          db: {{content: {SECRET}-1}}\n  tok:\n    value: {SECRET}-2\n  api: {SECRET}-3\n"
     );
-    let it = Folder::with(&[("stack.yml", &stack)]);
+    let dir = Folder::with(&[("stack.yml", &stack)]);
     for words in ["check stack.yml", "config -c stack.yml", "check --format json stack.yml"] {
-        let Said { code, out, err } = it.run(words);
+        let Said { code, out, err } = dir.run(words);
         assert_eq!(code, 1, "{words}");
         assert!(!out.contains(SECRET) && !err.contains(SECRET), "{words}: {out}{err}");
     }
-    assert!(it.run("check stack.yml").out.contains("db: {content: ***"));
+    assert!(dir.run("check stack.yml").out.contains("db: {content: ***"));
 }
 
 #[test]
-fn a_value_under_secrets_is_starred_where_the_line_is_mistyped() {
+fn masks_a_value_under_secrets_on_a_malformed_line() {
     for lines in [
         "  db:~",
         "  db:\u{a0}~",
@@ -144,9 +147,9 @@ fn a_value_under_secrets_is_starred_where_the_line_is_mistyped() {
         "  api:\n    external: true\n\n# more\n  db=~",
     ] {
         let stack = format!("{STACK}secrets:\n{}\n", lines.replace('~', SECRET));
-        let it = Folder::with(&[("stack.yml", &stack)]);
+        let dir = Folder::with(&[("stack.yml", &stack)]);
         for words in ["check stack.yml", "config -c stack.yml", "check --format json stack.yml"] {
-            let Said { code, out, err } = it.run(words);
+            let Said { code, out, err } = dir.run(words);
             assert_eq!(code, 1, "{words}: {lines}");
             assert!(!out.contains(SECRET) && !err.contains(SECRET), "{words}: {out}{err}");
         }
@@ -158,13 +161,13 @@ fn a_value_under_secrets_is_starred_where_the_line_is_mistyped() {
 }
 
 #[test]
-fn a_command_to_copy_takes_a_name_for_one_word() {
+fn suggested_commands_quote_names_for_the_shell() {
     let stack = "services: {web: {image: web:1.4, secrets: [tok], networks: [front]}}\nsecrets:\n  \
                  tok: {external: true, name: \"tok; touch HACKED\"}\nnetworks:\n  \
                  front: {external: true, name: \"front$$(touch HACKED)\"}\n";
     let nodes = "nodes: {m1: {role: manager}}\nsecrets: []\nnetworks: {}\n";
-    let it = Folder::with(&[("stack.yml", stack), ("nodes.yml", nodes)]);
-    let found = it.json("check -n nodes.yml stack.yml");
+    let dir = Folder::with(&[("stack.yml", stack), ("nodes.yml", nodes)]);
+    let found = dir.json("check -n nodes.yml stack.yml");
     let found = found["findings"].as_array().unwrap().iter();
     let helps: Vec<&str> = found.filter_map(|it| it["help"].as_str()).collect();
     for command in [
@@ -174,9 +177,9 @@ fn a_command_to_copy_takes_a_name_for_one_word() {
         assert!(helps.iter().any(|it| it.contains(command)), "{command}: {helps:?}");
     }
     let nodes = "nodes: {'-rf; ls': {role: manager, availability: drain}}\n";
-    it.write("nodes.yml", nodes);
-    it.write("stack.yml", STACK);
-    let plan = it
+    dir.write("nodes.yml", nodes);
+    dir.write("stack.yml", STACK);
+    let plan = dir
         .run("plan -c stack.yml -n nodes.yml")
         .out
         .split_whitespace()
@@ -185,7 +188,7 @@ fn a_command_to_copy_takes_a_name_for_one_word() {
     assert!(plan.contains("--availability active -- '-rf; ls'"), "{plan}");
 }
 
-/// How else a file is saved, with the same content.
+/// Returns the same content in different encodings and line endings, each with a description.
 fn forms(text: &str) -> Vec<(&'static str, Vec<u8>)> {
     let wide = |bytes: fn(u16) -> [u8; 2]| {
         let units = "\u{feff}".encode_utf16().chain(text.encode_utf16());
@@ -195,7 +198,7 @@ fn forms(text: &str) -> Vec<(&'static str, Vec<u8>)> {
         ("as it is", text.into()),
         ("Windows' line ends", text.replace('\n', "\r\n").into()),
         ("no line end at the end", text.trim_end().into()),
-        ("blanks at the ends of lines", text.replace('\n', "  \n").into()),
+        ("trailing spaces", text.replace('\n', "  \n").into()),
         ("a byte order mark", format!("\u{feff}{text}").into()),
         ("UTF-16", wide(u16::to_le_bytes)),
         ("UTF-16, the high byte first", wide(u16::to_be_bytes)),
@@ -203,7 +206,7 @@ fn forms(text: &str) -> Vec<(&'static str, Vec<u8>)> {
 }
 
 #[test]
-fn every_file_gives_the_same_answer_however_it_is_saved() {
+fn every_input_file_gives_the_same_result_in_any_encoding() {
     let stack = "services:\n  web:\n    image: nginx:1.27\n    hostname: \"${CITY}\"\n    \
                  deploy:\n      placement: {constraints: [node.labels.city == Köln]}\n";
     let nodes = "nodes:\n  a:\n    role: manager\n    labels: {city: Köln}\n";
@@ -234,16 +237,16 @@ fn every_file_gives_the_same_answer_however_it_is_saved() {
         }],
         "tasks": [],
     });
-    let it = Folder::with(&[
+    let dir = Folder::with(&[
         ("stack.yml", stack),
         ("nodes.yml", nodes),
         ("prod.env", "# Köln\nCITY=Köln\n"),
         ("settings.toml", settings),
         ("swarm.json", &format!("{swarm:#}\n")),
     ]);
-    let report = it.run("check stack.yml --format json").out;
-    it.write("baseline.json", &report);
-    it.run("diff --snapshot swarm.json -s shop -c stack.yml --output changes.json");
+    let report = dir.run("check stack.yml --format json").out;
+    dir.write("baseline.json", &report);
+    dir.run("diff --snapshot swarm.json -s shop -c stack.yml --output changes.json");
     let number = Regex::new(r"(?m)([ :])(\d+)(,?)$").unwrap();
     for (file, words) in [
         ("stack.yml", "config -c stack.yml --env-file prod.env"),
@@ -255,26 +258,26 @@ fn every_file_gives_the_same_answer_however_it_is_saved() {
         ("swarm.json", "plan -n swarm.json -s shop -c stack.yml"),
         ("changes.json", "diff --snapshot swarm.json -s shop -c stack.yml --check changes.json"),
     ] {
-        let text = fs::read_to_string(it.path().join(file)).unwrap();
-        let expected = it.run(words);
+        let text = fs::read_to_string(dir.path().join(file)).unwrap();
+        let expected = dir.run(words);
         assert!(expected.code < 2, "{words}: {}", expected.err);
         let pointed = number.replace_all(&text, "$1$2.0$3");
         let is_json = Path::new(file).extension().is_some_and(|it| it == "json");
         assert!(!is_json || pointed != text, "{file} has no numbers");
         let pointed = is_json.then(|| ("whole numbers with a point", pointed.as_bytes().to_vec()));
         for (form, bytes) in forms(&text).into_iter().chain(pointed) {
-            it.write(file, bytes);
-            assert_eq!(it.run(words), expected, "{file} with {form}");
+            dir.write(file, bytes);
+            assert_eq!(dir.run(words), expected, "{file} with {form}");
         }
-        it.write(file, text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>());
-        let Said { code, err, .. } = it.run(words);
+        dir.write(file, text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>());
+        let Said { code, err, .. } = dir.run(words);
         assert!(code == 2 && err.contains("save it as UTF-8"), "{file}: {err}");
-        it.write(file, text);
+        dir.write(file, text);
     }
 }
 
 #[test]
-fn other_programs_write_the_same_json_otherwise() {
+fn snapshots_may_have_unicode_escapes_and_decimal_points() {
     let spec = |memory: &str| {
         format!(
             r#"{{"schema": "swarm-plan/snapshot/1", "source": "\ud83d\ude00 K\u00f6ln", "hashed": false,
@@ -284,30 +287,30 @@ fn other_programs_write_the_same_json_otherwise() {
             {{"Reservations": {{"MemoryBytes": {memory}}}}}}}}}}}]}}"#
         )
     };
-    let it = Folder::with(&[("stack.yml", STACK), ("swarm.json", &spec("2000"))]);
+    let dir = Folder::with(&[("stack.yml", STACK), ("swarm.json", &spec("2000"))]);
     let words = "plan -n swarm.json -s shop -c stack.yml";
-    let expected = it.run(words);
+    let expected = dir.run(words);
     assert!(expected.out.contains("😀") && expected.code == 0, "{expected:?}");
-    it.write("swarm.json", spec("2000.0"));
-    assert_eq!(it.run(words), expected);
+    dir.write("swarm.json", spec("2000.0"));
+    assert_eq!(dir.run(words), expected);
 }
 
 #[test]
-fn settings_know_their_words_in_any_letters() {
-    let it = Folder::with(&[("stack.yml", "services: {web: {image: nginx}}\n")]);
+fn setting_values_are_case_insensitive() {
+    let dir = Folder::with(&[("stack.yml", "services: {web: {image: nginx}}\n")]);
     for (level, severity) in [("ERROR", "error"), (" Error ", "error"), ("Warning", "warning")] {
-        it.write("swarm-plan.toml", format!("[rules]\nimage-latest-tag = \"{level}\"\n"));
-        let found = it.json("check stack.yml");
+        dir.write("swarm-plan.toml", format!("[rules]\nimage-latest-tag = \"{level}\"\n"));
+        let found = dir.json("check stack.yml");
         let mut found = found["findings"].as_array().unwrap().iter();
         let found = found.find(|it| it["rule"] == "image-latest-tag").unwrap();
         assert_eq!(found["severity"], severity, "{level}");
     }
-    it.write("swarm-plan.toml", "preset = \"Pedantic\"\n[rules]\nimage-latest-tag = \"OFF\"\n");
-    assert!(!it.run("check stack.yml").out.contains("image-latest-tag"));
+    dir.write("swarm-plan.toml", "preset = \"Pedantic\"\n[rules]\nimage-latest-tag = \"OFF\"\n");
+    assert!(!dir.run("check stack.yml").out.contains("image-latest-tag"));
 }
 
 #[test]
-fn an_invisible_character_is_named_where_docker_refuses_it() {
+fn names_the_invisible_character_that_causes_an_error() {
     for (character, name) in [
         ("\u{a0}", "this is a no-break space (U+00A0)"),
         ("\u{3000}", "replace each U+3000 with a normal space"),
@@ -323,38 +326,38 @@ fn an_invisible_character_is_named_where_docker_refuses_it() {
             "services:\n  web:\n    image: web:1.4\n    ports:\n    -~80:80\n",
             "services:\n  web:\n    image: web:1.4\n    networks: [default,~a]\nnetworks: {a: }\n",
         ] {
-            let it = Folder::with(&[("stack.yml", &stack.replace('~', character))]);
-            let said = it.run("check stack.yml");
-            assert!(said.code == 1 && said.out.contains(name), "{stack}{}", said.out);
+            let dir = Folder::with(&[("stack.yml", &stack.replace('~', character))]);
+            let output = dir.run("check stack.yml");
+            assert!(output.code == 1 && output.out.contains(name), "{stack}{}", output.out);
         }
     }
 }
 
 #[test]
-fn a_no_break_space_in_a_text_is_not_blamed_for_another_error() {
+fn a_harmless_no_break_space_is_not_blamed_for_another_error() {
     for line in ["comand: echo a\u{a0}", "init: 10\u{a0}km", "init: 1 # a:\u{a0}b"] {
-        let it = Folder::with(&[("stack.yml", &format!("\u{feff}a: b\n{STACK}    {line}\n"))]);
-        let said = it.run("check stack.yml");
-        assert!(said.out.contains("2 errors") && !said.out.contains("U+"), "{}", said.out);
+        let dir = Folder::with(&[("stack.yml", &format!("\u{feff}a: b\n{STACK}    {line}\n"))]);
+        let output = dir.run("check stack.yml");
+        assert!(output.out.contains("2 errors") && !output.out.contains("U+"), "{}", output.out);
     }
 }
 
 #[test]
 fn a_no_break_space_is_named_in_an_inventory_an_env_file_and_settings() {
     let nodes = "nodes:\n  a: {role: manager}\n\u{a0} b: {}\n";
-    let it = Folder::with(&[("stack.yml", STACK), ("nodes.yml", nodes)]);
-    let said = it.run("plan -s shop -c stack.yml -n nodes.yml");
-    assert_eq!((said.code, said.out.as_str()), (2, ""));
-    assert!(said.err.contains("nodes.yml:3:1: this is a no-break space"), "{}", said.err);
-    assert!(it.run("check stack.yml -n nodes.yml").out.contains("this is a no-break space"));
-    it.write("prod.env", "export\u{a0}TAG=1.4\n");
-    let said = it.run("check stack.yml --env-file prod.env");
-    assert!(said.err.contains("prod.env:1: there is a no-break space"), "{}", said.err);
-    it.write("prod.env", "A=1\nTAG\u{200b}=1.4\n");
-    let said = it.run("check stack.yml --env-file prod.env");
-    assert!(said.err.contains("prod.env:2: there is an invisible character"), "{}", said.err);
+    let dir = Folder::with(&[("stack.yml", STACK), ("nodes.yml", nodes)]);
+    let output = dir.run("plan -s shop -c stack.yml -n nodes.yml");
+    assert_eq!((output.code, output.out.as_str()), (2, ""));
+    assert!(output.err.contains("nodes.yml:3:1: this is a no-break space"), "{}", output.err);
+    assert!(dir.run("check stack.yml -n nodes.yml").out.contains("this is a no-break space"));
+    dir.write("prod.env", "export\u{a0}TAG=1.4\n");
+    let output = dir.run("check stack.yml --env-file prod.env");
+    assert!(output.err.contains("prod.env:1: there is a no-break space"), "{}", output.err);
+    dir.write("prod.env", "A=1\nTAG\u{200b}=1.4\n");
+    let output = dir.run("check stack.yml --env-file prod.env");
+    assert!(output.err.contains("prod.env:2: there is an invisible character"), "{}", output.err);
     for line in ["preset\u{a0}= \"all\"\n", "preset =\u{a0}\"all\"\n"] {
-        it.write("swarm-plan.toml", line);
-        assert!(it.run("check stack.yml").err.contains("this is a no-break space"), "{line}");
+        dir.write("swarm-plan.toml", line);
+        assert!(dir.run("check stack.yml").err.contains("this is a no-break space"), "{line}");
     }
 }

@@ -1,8 +1,8 @@
-//! What stacks of one swarm do to each other: `swarm-plan check` on several stacks.
+//! Tests for conflicts between stacks that are deployed to the same swarm.
 
 use crate::cli::{code, err, folder, out, run};
 
-/// Settings for 2 stacks.
+/// Settings that declare two stacks.
 const STACKS: &str = "[[stacks]]\nname = \"a\"\nfiles = [\"a.yml\"]\n\
                       [[stacks]]\nname = \"b\"\nfiles = [\"b.yml\"]\n";
 
@@ -12,13 +12,14 @@ fn service(name: &str, rest: &str) -> String {
     format!("services:\n  {name}:\n    image: example/{name}:4.2\n{rest}")
 }
 
-/// The messages of a rule for 2 stacks, with these settings before the list of stacks.
+/// Checks the stacks `a` and `b`, and returns the findings of `rule`. `settings` is prepended to
+/// `STACKS`.
 fn messages(rule: &str, settings: &str, a: &str, b: &str) -> Vec<String> {
     let settings = format!("{settings}{STACKS}");
     let files =
         [("swarm-plan.toml", settings.as_str()), ("nodes.yml", NODES), ("a.yml", a), ("b.yml", b)];
-    let it = folder(&files);
-    let done = run(it.path(), &["check", "--format", "short", "--select", rule]);
+    let dir = folder(&files);
+    let done = run(dir.path(), &["check", "--format", "short", "--select", rule]);
     assert_eq!(err(&done), "");
     let lines = out(&done).lines().map(str::to_owned);
     lines.filter(|it| it.contains(rule)).collect()
@@ -29,9 +30,9 @@ const WITHOUT_NODES: &str = "nodes = \"\"\n";
 const PORT: &str = "port-held-by-another-service";
 
 #[test]
-fn a_port_belongs_to_one_stack_of_a_swarm() {
+fn reports_an_ingress_port_published_by_two_stacks() {
     let port = "    ports: [\"8080:80\"]\n";
-    // Stacks by different people call their services alike.
+    // Different stacks can use the same service name.
     for (one, other) in [("shop", "blog"), ("web", "web")] {
         let (a, b) = (service(one, port), service(other, port));
         let found = messages(PORT, WITH_NODES, &a, &b);
@@ -45,7 +46,7 @@ fn a_port_belongs_to_one_stack_of_a_swarm() {
         ];
         assert_eq!(found, expected);
     }
-    // Nothing says which nodes these are.
+    // Without an inventory, it is not certain that both stacks go to the same swarm.
     let found = messages(PORT, WITHOUT_NODES, &service("shop", port), &service("blog", port));
     assert!(found.len() == 2 && found.iter().all(|it| it.contains(" warning: ")), "{found:?}");
     let found = messages(PORT, WITHOUT_NODES, &service("web", port), &service("web", port));
@@ -57,7 +58,7 @@ fn a_port_belongs_to_one_stack_of_a_swarm() {
 }
 
 #[test]
-fn a_port_of_a_node_belongs_to_one_task() {
+fn reports_a_host_port_only_if_the_tasks_must_share_a_node() {
     let on = |node: &str, rest: &str| {
         let port = "    ports: [{target: 80, published: 8080, mode: host}]\n";
         let constraint = format!("constraints: [node.hostname == {node}]");
@@ -76,7 +77,7 @@ fn a_port_of_a_node_belongs_to_one_task() {
 }
 
 #[test]
-fn names_and_subnets_are_shared() {
+fn reports_conflicting_aliases_and_subnets_across_stacks() {
     let on = |network: &str| {
         format!("    networks: [{network}]\nnetworks: {{{network}: {{external: true}}}}\n")
     };
@@ -98,19 +99,19 @@ fn names_and_subnets_are_shared() {
 }
 
 #[test]
-fn a_script_deploys_its_stacks_to_one_swarm() {
+fn stacks_of_one_script_are_assumed_to_share_a_swarm() {
     let port = "    ports: [\"8080:80\"]\n";
     let (shop, blog) = (service("shop", port), service("blog", port));
     let find = |files: &[(&str, &str)]| {
-        let it = folder(files);
-        let done = run(it.path(), &["check", "--format", "short", "--select", PORT]);
+        let dir = folder(files);
+        let done = run(dir.path(), &["check", "--format", "short", "--select", PORT]);
         assert_eq!(code(&done), 0, "{}", err(&done));
         out(&done).matches(PORT).count()
     };
     let script = "docker stack deploy -c shop.yml shop\ndocker stack deploy -c blog.yml blog\n";
     let stacks = [("shop.yml", shop.as_str()), ("blog.yml", blog.as_str())];
     assert_eq!(find(&[&stacks[..], &[("deploy.sh", script)]].concat()), 2);
-    // What a document shows are examples.
+    // Commands in documentation are only examples.
     let document = format!("```sh\n{script}```\n");
     assert_eq!(find(&[&stacks[..], &[("README.md", document.as_str())]].concat()), 0);
     let script = "docker stack deploy -c prod/stack.yml shop\n\

@@ -1,4 +1,4 @@
-//! The program where people work: baselines, continuous integration, terminals.
+//! End-to-end tests of baselines, formats for CI, terminal features and `init`.
 
 use std::fs;
 
@@ -8,10 +8,10 @@ use swarm_plan::rules;
 use crate::cli::{BAD, GOOD, WARNED, code, command, err, folder, out, run};
 
 #[test]
-fn a_baseline_accepts_what_was_there() {
+fn a_baseline_accepts_only_existing_findings() {
     let latest = GOOD.replace("1.27", "latest");
-    let it = folder(&[("stack.yml", &latest), ("warned-stack.yml", WARNED), ("no.json", "{}")]);
-    let path = it.path();
+    let dir = folder(&[("stack.yml", &latest), ("warned-stack.yml", WARNED), ("no.json", "{}")]);
+    let path = dir.path();
     let saved = run(path, &["check", "--format", "json"]);
     fs::write(path.join("base.json"), &saved.stdout).unwrap();
     let check = ["check", "--baseline", "base.json", "--format", "human"];
@@ -41,38 +41,38 @@ fn a_baseline_accepts_what_was_there() {
     }
 }
 
-/// A report of the first release has no keys, other words, and rules that were merged since.
+/// A report of the first release has no `key` fields, different messages, and former rule ids.
 #[test]
-fn a_baseline_of_an_earlier_release_accepts_what_was_there() {
+fn a_baseline_from_an_earlier_release_still_matches() {
     let stack = "services:\n  web:\n    image: nginx\n    tmpfs: /x\n  api:\n    image: redis\n";
-    let it = folder(&[("stack.yml", stack)]);
-    let saved = run(it.path(), &["check", "--format", "json", "./stack.yml"]);
+    let dir = folder(&[("stack.yml", stack)]);
+    let saved = run(dir.path(), &["check", "--format", "json", "./stack.yml"]);
     let mut saved: Value = serde_json::from_slice(&saved.stdout).unwrap();
-    for it in saved["findings"].as_array_mut().unwrap() {
-        let it = it.as_object_mut().unwrap();
-        it.remove("key");
-        it.insert("message".to_owned(), "in other words".into());
-        it.insert("fingerprint".to_owned(), "0".into());
+    for finding in saved["findings"].as_array_mut().unwrap() {
+        let fields = finding.as_object_mut().unwrap();
+        fields.remove("key");
+        fields.insert("message".to_owned(), "in other words".into());
+        fields.insert("fingerprint".to_owned(), "0".into());
         if let Some(former) =
-            rules::find(it["rule"].as_str().unwrap()).unwrap().rule.formerly.first()
+            rules::find(fields["rule"].as_str().unwrap()).unwrap().rule.formerly.first()
         {
-            it.insert("rule".to_owned(), (*former).into());
+            fields.insert("rule".to_owned(), (*former).into());
         }
     }
-    fs::write(it.path().join("base.json"), saved.to_string()).unwrap();
+    fs::write(dir.path().join("base.json"), saved.to_string()).unwrap();
     let check = ["check", "--baseline", "base.json", "--format", "short", "stack.yml"];
     for text in [stack.to_owned(), format!("# moved\n\n{stack}")] {
-        fs::write(it.path().join("stack.yml"), text).unwrap();
-        assert_eq!(out(&run(it.path(), &check)), "");
+        fs::write(dir.path().join("stack.yml"), text).unwrap();
+        assert_eq!(out(&run(dir.path(), &check)), "");
     }
-    fs::write(it.path().join("stack.yml"), format!("{stack}    imaeeg: y\n")).unwrap();
-    let output = run(it.path(), &check);
+    fs::write(dir.path().join("stack.yml"), format!("{stack}    imaeeg: y\n")).unwrap();
+    let output = run(dir.path(), &check);
     assert_eq!(out(&output).lines().count(), 1, "{}", out(&output));
 }
 
 #[test]
 fn a_document_is_written_even_when_nothing_was_found() {
-    let it = folder(&[("stack.yml", GOOD)]);
+    let dir = folder(&[("stack.yml", GOOD)]);
     let cases = [
         ("json", "\"findings\": []"),
         ("sarif", "\"results\": []"),
@@ -83,18 +83,18 @@ fn a_document_is_written_even_when_nothing_was_found() {
     for (format, expected) in cases {
         for quiet in [&[][..], &["-q"]] {
             let args = [&["check", "--format", format], quiet].concat();
-            let output = run(it.path(), &args);
+            let output = run(dir.path(), &args);
             assert_eq!(code(&output), 0);
             assert!(out(&output).contains(expected), "{format}: {}", out(&output));
         }
     }
-    assert_eq!(out(&run(it.path(), &["check", "--format", "github"])), "");
+    assert_eq!(out(&run(dir.path(), &["check", "--format", "github"])), "");
 }
 
 #[test]
-fn machines_are_told_paths_from_the_current_folder() {
-    let it = folder(&[("a/stack.yml", BAD)]);
-    let path = it.path().canonicalize().unwrap();
+fn machine_readable_paths_are_relative_to_the_current_directory() {
+    let dir = folder(&[("a/stack.yml", BAD)]);
+    let path = dir.path().canonicalize().unwrap();
     let absolute = path.join("a/stack.yml");
     let prints: Vec<_> = ["a/stack.yml", "./a/stack.yml", absolute.to_str().unwrap()]
         .map(|file| {
@@ -112,35 +112,35 @@ fn no_secret_reaches_any_format() {
     let text = "services:\n  web:\n    image: x:1\n    environment:\n      DB_PASSWORD: \
                 7h3-n1ght-0w1\n      # swarm-plan: ignore[secret-in-environment] it is \
                 7h3-n1ght-0w2\n      API_PASSWORD: 7h3-n1ght-0w2\n";
-    let it = folder(&[("stack.yml", text)]);
+    let dir = folder(&[("stack.yml", text)]);
     for format in ["human", "short", "json", "sarif", "github", "gitlab", "junit", "checkstyle"] {
-        let output = run(it.path(), &["check", "--format", format]);
+        let output = run(dir.path(), &["check", "--format", format]);
         assert!(out(&output).contains("secret-in-environment"), "{format}: {}", out(&output));
         assert!(!out(&output).contains("7h3-n1ght"), "{format}: {}", out(&output));
     }
 }
 
 #[test]
-fn many_files_are_told_in_the_order_of_their_paths() {
+fn files_are_reported_in_path_order() {
     let files: Vec<_> = (0..200).map(|at| (format!("{at:03}/stack.yml"), BAD)).collect();
     let files: Vec<_> = files.iter().map(|(name, text)| (name.as_str(), *text)).collect();
-    let it = folder(&files);
-    let output = run(it.path(), &["check", "--format", "short"]);
-    let told: Vec<_> = out(&output).lines().map(|it| it.split(':').next().unwrap()).collect();
-    assert_eq!(told, files.iter().map(|it| it.0).collect::<Vec<_>>());
+    let dir = folder(&files);
+    let output = run(dir.path(), &["check", "--format", "short"]);
+    let reported: Vec<_> = out(&output).lines().map(|it| it.split(':').next().unwrap()).collect();
+    assert_eq!(reported, files.iter().map(|it| it.0).collect::<Vec<_>>());
 }
 
 #[test]
 fn verbose_counts_findings_files_and_lines() {
-    let it = folder(&[("stack.yml", BAD), ("b-stack.yml", BAD), ("c-stack.yml", GOOD)]);
-    let output = run(it.path(), &["check", "-v"]);
+    let dir = folder(&[("stack.yml", BAD), ("b-stack.yml", BAD), ("c-stack.yml", GOOD)]);
+    let output = run(dir.path(), &["check", "-v"]);
     assert!(err(&output).contains("      2  unknown-key\n"), "{}", err(&output));
     assert!(err(&output).contains("\n3 stacks, 3 files, 11 lines, "), "{}", err(&output));
 }
 
 #[test]
-fn variables_say_whether_there_are_colours() {
-    let it = folder(&[("stack.yml", BAD)]);
+fn environment_variables_control_color() {
+    let dir = folder(&[("stack.yml", BAD)]);
     let cases: [(&[(&str, &str)], bool); 4] = [
         (&[("CLICOLOR_FORCE", "1")], true),
         (&[("CLICOLOR_FORCE", "0")], false),
@@ -148,31 +148,31 @@ fn variables_say_whether_there_are_colours() {
         (&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "")], true),
     ];
     for (variables, colored) in cases {
-        let mut command = command(it.path(), &["check"]);
+        let mut command = command(dir.path(), &["check"]);
         let output = command.envs(variables.iter().copied()).output().unwrap();
         assert_eq!(out(&output).contains('\u{1b}'), colored, "{variables:?}");
     }
 }
 
 #[test]
-fn files_are_links_where_the_terminal_knows_them() {
-    let it = folder(&[("a b/stack.yml", BAD)]);
-    let mut command = command(it.path(), &["check", "--color", "always"]);
+fn paths_are_hyperlinks_if_the_terminal_supports_them() {
+    let dir = folder(&[("a b/stack.yml", BAD)]);
+    let mut command = command(dir.path(), &["check", "--color", "always"]);
     let output = command.env("FORCE_HYPERLINK", "1").output().unwrap();
-    let folder = it.path().canonicalize().unwrap();
+    let folder = dir.path().canonicalize().unwrap();
     let link = format!(
         "\u{1b}]8;;file://{}/a%20b/stack.yml\u{1b}\\a b/stack.yml\u{1b}]8;;\u{1b}\\:3:5",
         folder.display()
     );
     assert!(out(&output).contains(&link), "{:?}", out(&output));
-    let plain = run(it.path(), &["check", "--color", "always"]);
+    let plain = run(dir.path(), &["check", "--color", "always"]);
     assert!(!out(&plain).contains("]8;;"));
 }
 
 #[test]
-fn init_writes_files_that_the_program_takes_and_overwrites_none() {
-    let it = folder(&[("stack.yml", GOOD)]);
-    let path = it.path();
+fn init_writes_valid_files_and_never_overwrites() {
+    let dir = folder(&[("stack.yml", GOOD)]);
+    let path = dir.path();
     let output = run(path, &["init"]);
     assert_eq!(code(&output), 0, "{}", err(&output));
     assert!(out(&output).starts_with("wrote ./swarm-plan.toml\nwrote ./nodes.yml\n"));
@@ -182,7 +182,7 @@ fn init_writes_files_that_the_program_takes_and_overwrites_none() {
     let plan = run(path, &["plan", "-c", "stack.yml", "-n", "nodes.yml"]);
     assert_eq!(code(&plan), 0, "{}{}", out(&plan), err(&plan));
 
-    // What is a comment is true, too.
+    // The commented-out settings must be valid too.
     let text = fs::read_to_string(path.join("swarm-plan.toml")).unwrap();
     let bare = |line: &str| match line.strip_prefix("# ") {
         Some(rest) if rest.starts_with('[') || rest.contains(" = ") => rest.to_owned(),
@@ -201,15 +201,15 @@ fn init_writes_files_that_the_program_takes_and_overwrites_none() {
 }
 
 #[test]
-fn completions_and_the_manual_know_every_command() {
-    let it = folder(&[]);
+fn completions_and_the_man_page_list_the_commands() {
+    let dir = folder(&[]);
     for shell in ["bash", "zsh", "fish", "elvish", "powershell"] {
-        let output = run(it.path(), &["completions", shell]);
+        let output = run(dir.path(), &["completions", shell]);
         for word in ["check", "explain", "baseline"] {
             assert!(out(&output).contains(word), "{shell}: no {word}");
         }
     }
-    let output = run(it.path(), &["man"]);
+    let output = run(dir.path(), &["man"]);
     for word in [".TH swarm-plan 1", "\\-\\-baseline", ".SH \"EXPLAIN\""] {
         assert!(out(&output).contains(word), "{word}");
     }
@@ -217,18 +217,18 @@ fn completions_and_the_manual_know_every_command() {
 }
 
 #[test]
-fn absent_files_of_a_stack_are_shown_in_the_settings() {
+fn a_missing_stack_file_is_reported_at_its_location_in_the_settings() {
     let settings = "[[stacks]]\nname = \"shop\"\nfiles = [\"stack.yml\", \"prod.yml\"]\n";
-    let it = folder(&[("swarm-plan.toml", settings), ("stack.yml", GOOD), ("other.yml", GOOD)]);
-    let output = run(it.path(), &["check", "stack.yml"]);
+    let dir = folder(&[("swarm-plan.toml", settings), ("stack.yml", GOOD), ("other.yml", GOOD)]);
+    let output = run(dir.path(), &["check", "stack.yml"]);
     assert_eq!((code(&output), out(&output)), (2, ""));
     assert!(err(&output).contains("swarm-plan.toml:3:23"), "{}", err(&output));
     assert!(err(&output).contains("there is no file `prod.yml`"), "{}", err(&output));
-    assert_eq!(code(&run(it.path(), &["check", "other.yml"])), 0, "it is no matter of others");
+    assert_eq!(code(&run(dir.path(), &["check", "other.yml"])), 0, "other stacks are not affected");
 }
 
 #[test]
-fn a_file_that_git_ignores_is_there_when_the_stack_is_deployed() {
+fn a_missing_file_that_git_ignores_is_not_an_error() {
     let text = "services: {web: {image: 'nginx:1.27', env_file: [.env, web.env]}}\n\
                 secrets: {key: {file: keys/key.txt}, other: {file: keys/public.txt}}\n";
     let folder = folder(&[
@@ -246,13 +246,13 @@ fn a_file_that_git_ignores_is_there_when_the_stack_is_deployed() {
 }
 
 #[test]
-fn of_many_places_some_are_told() {
+fn a_repeated_finding_lists_only_its_first_locations() {
     let services: String =
         (0..40).map(|it| format!("  s{it}: {{image: 'x:1', on: 1}}\n")).collect();
-    let it = folder(&[("stack.yml", &format!("services:\n{services}"))]);
-    let output = run(it.path(), &["check"]);
+    let dir = folder(&[("stack.yml", &format!("services:\n{services}"))]);
+    let output = run(dir.path(), &["check"]);
     let text = out(&output).split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(text.contains("7 (`s5`) and 34 more"), "{text}");
-    let lines = run(it.path(), &["check", "--format", "short"]);
+    let lines = run(dir.path(), &["check", "--format", "short"]);
     assert!(out(&lines).lines().count() >= 40);
 }

@@ -1,4 +1,4 @@
-//! A team's own rules, from the settings to the findings.
+//! Tests for custom policies, from their declaration in the settings to their findings.
 
 use serde_json::Value;
 
@@ -22,8 +22,8 @@ fn check(files: &[(&str, &str)], args: &[&str]) -> (Vec<String>, String) {
     let report: Value =
         serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", err(&output)));
     let findings = report["findings"].as_array().unwrap().iter().filter(|it| it["rule"] == "own");
-    let place = |it: &Value| {
-        format!("{}:{} {}", it["path"], it["range"]["start"]["line"], it["severity"])
+    let place = |finding: &Value| {
+        format!("{}:{} {}", finding["path"], finding["range"]["start"]["line"], finding["severity"])
             .replace('"', "")
     };
     (findings.map(place).collect(), out(&output).to_owned())
@@ -35,7 +35,7 @@ fn places(settings: &str, schema: &str, stack: &str, args: &[&str]) -> Vec<Strin
 }
 
 #[test]
-fn marks_the_value_or_the_key_above_a_missing_one() {
+fn marks_the_invalid_value_or_the_parent_of_a_missing_key() {
     for (schema, line) in [
         (NEEDS_LIMITS, 6),
         (r#"{"required": ["user"]}"#, 2),
@@ -126,15 +126,15 @@ fn an_invalid_declaration_is_a_usage_error() {
 }
 
 #[test]
-fn every_format_and_baselines_know_a_policy() {
+fn policy_findings_work_in_every_format_and_in_baselines() {
     let stack = "services:\n  web: {image: 'nginx:1.27', deploy: {replicas: 2}}\n";
-    let it =
+    let dir =
         folder(&[("swarm-plan.toml", SETTINGS), ("own.json", NEEDS_LIMITS), ("stack.yml", stack)]);
     for format in crate::support::formats_of("check") {
-        let output = run(it.path(), &["check", "--format", &format]);
+        let output = run(dir.path(), &["check", "--format", &format]);
         assert!(code(&output) == 1 && out(&output).contains("own"), "{format}: {}", out(&output));
     }
-    let report = run(it.path(), &["check", "--format", "json"]).stdout;
-    std::fs::write(it.path().join("base.json"), report).unwrap();
-    assert_eq!(code(&run(it.path(), &["check", "--baseline", "base.json"])), 0);
+    let report = run(dir.path(), &["check", "--format", "json"]).stdout;
+    std::fs::write(dir.path().join("base.json"), report).unwrap();
+    assert_eq!(code(&run(dir.path(), &["check", "--baseline", "base.json"])), 0);
 }

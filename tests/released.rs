@@ -1,5 +1,5 @@
-//! Programs that were written against the first release still compile: what they read has its old name and
-//! type, though it is deprecated.
+//! Tests that programs written against the first release still compile. Deprecated items must keep
+//! their names and types.
 
 use crate::support::Case;
 use std::collections::BTreeSet;
@@ -30,11 +30,11 @@ use swarm_plan::value::{
 use swarm_plan::yaml;
 use termcolor::NoColor;
 
-/// Each closure takes something apart as a program may; that it compiles is the test.
+/// Each closure accesses fields as a user of the library might. The test is that it compiles.
 #[test]
-fn texts_are_strings() {
-    let _ = |it: Diagnostic| -> (String, Option<String>, Vec<String>) {
-        (it.message, it.help, it.notes)
+fn message_fields_are_strings() {
+    let _ = |finding: Diagnostic| -> (String, Option<String>, Vec<String>) {
+        (finding.message, finding.help, finding.notes)
     };
     let _ = |it: Label| -> (Span, String) { (it.span, it.text) };
     let _ = |it: Fix| -> String { it.title };
@@ -42,62 +42,64 @@ fn texts_are_strings() {
     let _ = |it: cluster::Problem| -> String { it.message };
     let _ = |it: Verdict| -> String { it.text };
     let _ = |it: yaml::Document| -> Option<String> { it.duplicates_answer };
-    let _ = |it: yaml::Error| -> (String, String, Option<String>, Option<(Span, String)>) {
-        (it.message, it.docker, it.help, it.related)
+    let _ = |error: yaml::Error| -> (String, String, Option<String>, Option<(Span, String)>) {
+        (error.message, error.docker, error.help, error.related)
     };
 }
 
 #[test]
-fn what_swarm_says_is_a_string() {
+fn swarm_status_messages_are_strings() {
     let _ = |it: plan::Crash| -> String { it.message };
     let _ = |it: plan::Waits| -> String { it.message };
     let _ = |it: plan::Pending| -> Vec<(String, usize)> { it.messages };
     let _ = |it: plan::Service| -> Option<String> { it.message };
     let _ = |it: diff::Change| -> Option<String> { it.message };
-    let _ = |it: plan::Outcome| -> Option<String> {
-        if let plan::Outcome::Pending(message, _) = it { Some(message) } else { None }
+    let _ = |outcome: plan::Outcome| -> Option<String> {
+        if let plan::Outcome::Pending(message, _) = outcome { Some(message) } else { None }
     };
     let _ = |it: Scheduled| -> Option<String> { it.message };
     let _ = |it: Pass| -> String { it.message };
-    let _ = |it: Fate| -> Option<Box<str>> { if let Fate::Pending(it) = it { it } else { None } };
+    let _ =
+        |it: Fate| -> Option<Box<str>> { if let Fate::Pending(text) = it { text } else { None } };
     let _ = |it: Status| -> String { it.message };
     let _ =
         |it: (DeadEnd, Left, Stuck)| -> [Rc<str>; 3] { [it.0.message, it.1.message, it.2.message] };
-    let _ =
-        |it: What| -> Option<Rc<str>> { if let What::Waits(it) = it { Some(it) } else { None } };
+    let _ = |it: What| -> Option<Rc<str>> {
+        if let What::Waits(text) = it { Some(text) } else { None }
+    };
 }
 
-/// Whatever makes a `String` is taken.
+/// The methods accept any `impl Into<String>`.
 #[test]
-fn a_finding_takes_any_text() {
-    fn say(finding: &mut Diagnostic, text: impl Into<String> + Clone) -> Option<Fix> {
+fn diagnostic_methods_accept_any_into_string() {
+    fn annotate(finding: &mut Diagnostic, text: impl Into<String> + Clone) -> Option<Fix> {
         let span = finding.span;
         finding.help(text.clone()).note(text.clone()).related(span, text.clone());
         Patch::safe(Some(Patch::default()), text)
     }
     let findings = Case::of("services: { web: { image: nginx } }").check();
     let mut finding = findings.analysis.diagnostics[0].clone();
-    let fix = say(&mut finding, 'x').unwrap();
+    let fix = annotate(&mut finding, 'x').unwrap();
     assert_eq!((finding.help.as_deref(), fix.title.as_str()), (Some("x"), "x"));
 }
 
-/// A program may take apart what is wrong with a stack, and print what Docker says of it.
+/// Users of the library can match on a problem's kind and read Docker's error message.
 #[test]
-fn problems_have_a_kind_and_dockers_words() {
-    let said = |it: Problem| -> [String; 2] {
-        let kind = match it.kind {
+fn problems_expose_their_kind_and_dockers_message() {
+    let describe = |problem: Problem| -> [String; 2] {
+        let kind = match problem.kind {
             Kind::Value { grammar: Grammar::Command, text, reason } => format!("{text}: {reason}"),
             Kind::Refused { subject: Refused::PortConflict, reason: _, other } => other.unwrap().1,
             Kind::UnsupportedKey { key } => key,
             kind => format!("{kind:?}"),
         };
-        [kind, it.refusal.map(|it| it.group + ": " + &it.text).unwrap_or_default()]
+        [kind, problem.refusal.map(|it| it.group + ": " + &it.text).unwrap_or_default()]
     };
     let stack = "services:
   a: { image: nginx, ports: [\"80:80\"], restart: always }
   b: { image: nginx, ports: [\"80:80\"], command: \"echo 'a\" }";
     let found = Case::of(stack).check().analysis.stack.problems;
-    let found: Vec<_> = found.into_iter().map(said).collect();
+    let found: Vec<_> = found.into_iter().map(describe).collect();
     let port_taken = ": Error response from daemon: rpc error: code = InvalidArgument desc = port '80' is \
                       already in use by service 'shop_a' (<service-id>) as an ingress port";
     let unclosed = "EOF found when expecting closing quote";
@@ -111,12 +113,12 @@ fn problems_have_a_kind_and_dockers_words() {
     );
 }
 
-/// A program may have a word for each.
+/// Users of the library can match on `Note` exhaustively.
 #[test]
-fn notes_of_a_change_are_of_known_kinds() {
+fn diff_notes_can_be_matched_exhaustively() {
     let _ = |it: diff::Change| -> Vec<diff::Note> { it.notes };
-    let _ = |it: diff::Note| -> String {
-        match it {
+    let _ = |note: diff::Note| -> String {
+        match note {
             diff::Note::RunsAgain | diff::Note::TakenOver => "taken over".to_owned(),
             diff::Note::WasPaused | diff::Note::Unseen => "not known".to_owned(),
             diff::Note::RollbackLost { image } => image,
@@ -129,7 +131,7 @@ fn notes_of_a_change_are_of_known_kinds() {
 }
 
 #[test]
-fn a_report_is_put_together_from_its_parts() {
+fn a_report_can_be_built_from_struct_literals() {
     let mut findings = Case::of("services: { web: { image: nginx } }").check();
     findings.analysis.diagnostics[0].fix = Some(Fix {
         title: "name a version".to_owned(),
@@ -156,38 +158,38 @@ fn a_report_is_put_together_from_its_parts() {
 }
 
 #[test]
-fn what_is_not_listed_keeps_its_names() {
+fn unlisted_findings_keep_their_deprecated_names() {
     let mut found = Found::default();
     found.told.clear();
     let _ = |it: Found| -> (Vec<Diagnostic>, Vec<Untold>) { (it.told, it.untold) };
     let _ = |it: Analysis| -> Vec<Untold> { it.untold };
 }
 
-/// Whatever reads a text says in Docker's words why it refuses one.
+/// Every value parser returns Docker's error message as a string.
 #[test]
-fn refusals_are_words() {
-    fn words<T>(read: fn(&str) -> Result<T, Refusal>, text: &str) -> String {
+fn parse_errors_are_strings() {
+    fn error_message<T>(read: fn(&str) -> Result<T, Refusal>, text: &str) -> String {
         read(text).err().map(|it| it.message).unwrap_or_default()
     }
-    let said = [
-        words(constraint::parse, "a"),
-        words(cpus::parse, "a"),
-        words(digest::check, "a"),
-        words(duration::parse, "a"),
-        words(image::parse, "A"),
-        words(mount::parse, ""),
-        words(port::parse, "a"),
-        words(restart::parse, "a"),
-        words(shlex::split, "'"),
-        words(size::parse, "a"),
+    let messages = [
+        error_message(constraint::parse, "a"),
+        error_message(cpus::parse, "a"),
+        error_message(digest::check, "a"),
+        error_message(duration::parse, "a"),
+        error_message(image::parse, "A"),
+        error_message(mount::parse, ""),
+        error_message(port::parse, "a"),
+        error_message(restart::parse, "a"),
+        error_message(shlex::split, "'"),
+        error_message(size::parse, "a"),
         number::atoi("a").unwrap_err(),
         number::parse_float("a").unwrap_err(),
         Cast::Integer.apply("a").unwrap_err(),
     ];
-    assert!(said.iter().all(|it| !it.is_empty()), "{said:?}");
+    assert!(messages.iter().all(|it| !it.is_empty()), "{messages:?}");
     assert_eq!(restart::parse("always:3"), Ok(Restart::Any));
     assert_eq!(restart::parse("on-failure:3"), Ok(Restart::OnFailure { max_attempts: 3 }));
-    assert!(Cast::message("a", &said[12]).ends_with(&said[12]));
+    assert!(Cast::message("a", &messages[12]).ends_with(&messages[12]));
     let _ = |it: env_file::BadLine| -> Refusal { it.refusal };
     let _ = |it: validate::Refusal| -> (validate::By, String) { (it.by, it.message) };
     let _ = |it: &Newer| -> &'static str { it.docker };

@@ -1,5 +1,6 @@
-//! Repositories as people keep them: what is deployed, in which combinations, and what a change does. Each
-//! folder of `fixtures/repositories` is one, with its commits and the right answers in `case.json`.
+//! Tests on realistic Git repositories: which stacks they deploy, and what a commit changes. Each
+//! directory of `fixtures/repositories` has the commits of one, and the expected results in
+//! `case.json`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -12,7 +13,7 @@ use tempfile::TempDir;
 use crate::lsp::client::Client;
 use crate::support::root;
 
-/// A repository with all its commits, and what is right to say of it.
+/// A temporary Git repository built from a fixture, with the expected results.
 struct Repository {
     name: String,
     case: Value,
@@ -27,28 +28,30 @@ impl Repository {
             .collect();
         folders.sort();
         assert!(folders.len() >= 16);
-        folders.iter().map(|it| Self::made(it)).collect()
+        folders.iter().map(|it| Self::from_fixture(it)).collect()
     }
 
-    fn made(from: &Path) -> Self {
+    fn from_fixture(from: &Path) -> Self {
         let case = serde_json::from_str(&fs::read_to_string(from.join("case.json")).unwrap());
         let folder = tempfile::tempdir().unwrap();
-        let it = Self {
+        let repository = Self {
             name: from.file_name().unwrap().to_string_lossy().into_owned(),
             case: case.unwrap(),
             folder,
         };
-        it.git(&["init", "-q"]);
+        repository.git(&["init", "-q"]);
         let commits = fs::read_to_string(from.join("commits")).unwrap();
         for (at, message) in commits.lines().enumerate() {
-            copy(&from.join((at + 1).to_string()), it.path());
+            copy(&from.join((at + 1).to_string()), repository.path());
             if let Ok(removed) = fs::read_to_string(from.join(format!("{}.removed", at + 1))) {
-                removed.split_whitespace().for_each(|path| it.git(&["rm", "-q", "--", path]));
+                removed
+                    .split_whitespace()
+                    .for_each(|path| repository.git(&["rm", "-q", "--", path]));
             }
-            it.git(&["add", "-A"]);
-            it.git(&["commit", "-q", "--allow-empty", "-m", message]);
+            repository.git(&["add", "-A"]);
+            repository.git(&["commit", "-q", "--allow-empty", "-m", message]);
         }
-        it
+        repository
     }
 
     fn path(&self) -> &Path {
@@ -61,14 +64,15 @@ impl Repository {
         assert!(output.unwrap().status.success(), "{}: git {args:?}", self.name);
     }
 
-    /// What a command prints as JSON; it must be an answer, and no failure.
+    /// Runs a command with `--format json` and parses its output. Panics unless the exit code is 0
+    /// or 1.
     fn json(&self, args: &[&str]) -> Value {
         let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
         command.args(args).args(["--format", "json"]).current_dir(self.path()).env_clear();
         command.env("PATH", std::env::var_os("PATH").unwrap());
         let output = command.output().unwrap();
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(matches!(output.status.code(), Some(0 | 1)), "{}: {args:?}: {said}", self.name);
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert!(matches!(output.status.code(), Some(0 | 1)), "{}: {args:?}: {stderr}", self.name);
         serde_json::from_slice(&output.stdout).unwrap()
     }
 }
@@ -86,51 +90,65 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-fn texts(it: &Value) -> Vec<String> {
-    it.as_array().unwrap().iter().map(|it| it.as_str().unwrap().to_owned()).collect()
+fn texts(list: &Value) -> Vec<String> {
+    list.as_array().unwrap().iter().map(|it| it.as_str().unwrap().to_owned()).collect()
 }
 
 #[test]
-fn what_a_repository_deploys_is_checked_and_nothing_else() {
-    for it in Repository::all() {
-        let report = it.json(&["check"]);
+fn checks_exactly_the_stacks_that_a_repository_deploys() {
+    for repository in Repository::all() {
+        let report = repository.json(&["check"]);
         let stacks = |value: &Value| -> BTreeSet<(String, Vec<String>, Vec<String>)> {
             let all = value["stacks"].as_array().unwrap().iter();
             let text = |it: &Value| it.as_str().unwrap().to_owned();
-            // An env file that only the server has is none to read.
-            let here = |file: &String| it.path().join(file).exists();
+            // Skip env files that exist only on the server.
+            let here = |file: &String| repository.path().join(file).exists();
             let env_files = |it: &Value| texts(&it["env_files"]).into_iter().filter(here).collect();
             all.map(|it| (text(&it["name"]), texts(&it["files"]), env_files(it))).collect()
         };
-        assert_eq!(stacks(&report), stacks(&it.case), "{}", it.name);
+        assert_eq!(stacks(&report), stacks(&repository.case), "{}", repository.name);
         let files: BTreeSet<String> = stacks(&report).into_iter().flat_map(|it| it.1).collect();
-        let mut spoken = BTreeSet::new();
+        let mut paths_with_findings = BTreeSet::new();
         for finding in report["findings"].as_array().unwrap() {
             let path = finding["path"].as_str().unwrap().to_owned();
-            assert_ne!(finding["severity"], "error", "{}: {finding:#}", it.name);
-            spoken.insert(path);
+            assert_ne!(finding["severity"], "error", "{}: {finding:#}", repository.name);
+            paths_with_findings.insert(path);
         }
         // Each deployed file has a key that Swarm ignores.
-        assert!(files.is_subset(&spoken), "{}: {files:?} {spoken:?}", it.name);
+        assert!(
+            files.is_subset(&paths_with_findings),
+            "{}: {files:?} {paths_with_findings:?}",
+            repository.name
+        );
     }
 }
 
 #[test]
-fn a_change_is_told_service_by_service() {
-    for it in Repository::all() {
-        let Some(wanted) = it.case.get("diff") else { continue };
-        let report = it.json(&["diff", "--git", wanted["from"].as_str().unwrap()]);
+fn diff_reports_the_outcome_of_each_service() {
+    for repository in Repository::all() {
+        let Some(wanted) = repository.case.get("diff") else { continue };
+        let report = repository.json(&["diff", "--git", wanted["from"].as_str().unwrap()]);
         let mut found = BTreeMap::new();
         services(&report, &mut found);
         for (name, outcome) in wanted["services"].as_object().unwrap() {
             let own = found.iter().find(|it| it.0.ends_with(&format!("_{name}")));
-            assert_eq!(own.map(|it| it.1.as_str()), outcome.as_str(), "{}: {name}", it.name);
+            assert_eq!(
+                own.map(|it| it.1.as_str()),
+                outcome.as_str(),
+                "{}: {name}",
+                repository.name
+            );
         }
-        assert_eq!(found.len(), wanted["services"].as_object().unwrap().len(), "{}", it.name);
+        assert_eq!(
+            found.len(),
+            wanted["services"].as_object().unwrap().len(),
+            "{}",
+            repository.name
+        );
     }
 }
 
-/// The outcome of each service, wherever it stands.
+/// Collects the outcome of each service from any depth of a JSON report.
 fn services(value: &Value, found: &mut BTreeMap<String, String>) {
     match value {
         Value::Array(items) => items.iter().for_each(|it| services(it, found)),
@@ -148,31 +166,37 @@ fn services(value: &Value, found: &mut BTreeMap<String, String>) {
 }
 
 #[test]
-fn the_editor_shows_in_a_file_what_check_says_of_it() {
-    for it in Repository::all() {
-        let report = it.json(&["check"]);
-        let mut said: BTreeMap<String, BTreeSet<(u64, String)>> = BTreeMap::new();
+fn the_language_server_reports_the_same_findings_as_check() {
+    for repository in Repository::all() {
+        let report = repository.json(&["check"]);
+        let mut reported: BTreeMap<String, BTreeSet<(u64, String)>> = BTreeMap::new();
         for finding in report["findings"].as_array().unwrap() {
             let line = finding["range"]["start"]["line"].as_u64().unwrap() - 1;
             let rule = finding["rule"].as_str().unwrap().to_owned();
-            said.entry(finding["path"].as_str().unwrap().to_owned())
+            reported
+                .entry(finding["path"].as_str().unwrap().to_owned())
                 .or_default()
                 .insert((line, rule));
         }
         let uri = |path: &Path| format!("file://{}", path.display());
         let pulls = json!({ "textDocument": { "diagnostic": {} } });
-        let (mut client, _) = Client::at(it.path(), pulls);
-        for file in yaml_files(it.path()) {
-            let name = file.strip_prefix(it.path()).unwrap().to_string_lossy().into_owned();
+        let (mut client, _) = Client::at(repository.path(), pulls);
+        for file in yaml_files(repository.path()) {
+            let name = file.strip_prefix(repository.path()).unwrap().to_string_lossy().into_owned();
             client.open(&uri(&file), &fs::read_to_string(&file).unwrap());
             let wanted = json!({ "textDocument": { "uri": uri(&file) } });
             let answer = client.ask("textDocument/diagnostic", wanted);
-            let shown = answer["items"].as_array().unwrap().iter().map(|it| {
-                let line = it["range"]["start"]["line"].as_u64().unwrap();
-                (line, it["code"].as_str().unwrap().to_owned())
+            let shown = answer["items"].as_array().unwrap().iter().map(|item| {
+                let line = item["range"]["start"]["line"].as_u64().unwrap();
+                (line, item["code"].as_str().unwrap().to_owned())
             });
             let shown: BTreeSet<_> = shown.collect();
-            assert_eq!(shown, said.remove(&name).unwrap_or_default(), "{}: {name}", it.name);
+            assert_eq!(
+                shown,
+                reported.remove(&name).unwrap_or_default(),
+                "{}: {name}",
+                repository.name
+            );
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Which files are one stack: what the settings list, and overrides beside their base.
+//! Tests for grouping files into stacks, by the settings or as overrides next to a base file.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -8,12 +8,12 @@ use std::os::unix::process::CommandExt;
 use crate::cli::{BAD, GOOD, code, command, err, folder, out, run};
 
 const BASE: &str = "services:\n  web:\n    image: nginx:1.27\n";
-const ABOVE: &str = "services:\n  web:\n    deploy:\n      replicas: 2\n";
+const OVERRIDE: &str = "services:\n  web:\n    deploy:\n      replicas: 2\n";
 
 #[test]
 fn an_override_without_images_is_checked_on_top_of_its_base() {
-    let it = folder(&[("docker-compose.yml", BASE), ("docker-compose.prod.yml", ABOVE)]);
-    let path = it.path();
+    let dir = folder(&[("docker-compose.yml", BASE), ("docker-compose.prod.yml", OVERRIDE)]);
+    let path = dir.path();
     let both = ["check", "docker-compose.prod.yml", "docker-compose.yml"];
     for args in [&["check"][..], &["check", "docker-compose.prod.yml"], &both] {
         let output = run(path, args);
@@ -33,38 +33,38 @@ fn an_override_without_images_is_checked_on_top_of_its_base() {
 }
 
 #[test]
-fn init_lists_an_override_with_its_base_and_invents_nothing() {
-    let it = folder(&[
+fn init_writes_guessed_stacks_as_comments() {
+    let dir = folder(&[
         ("docker-compose.yml", BASE),
-        ("docker-compose.prod.yml", ABOVE),
+        ("docker-compose.prod.yml", OVERRIDE),
         (
             "db.stack.yml",
             "services: {db: {image: 'x:1', deploy: {placement: {constraints: [node.labels.db == true]}}}}",
         ),
     ]);
-    assert_eq!(code(&run(it.path(), &["init"])), 0);
-    let text = fs::read_to_string(it.path().join("swarm-plan.toml")).unwrap();
+    assert_eq!(code(&run(dir.path(), &["init"])), 0);
+    let text = fs::read_to_string(dir.path().join("swarm-plan.toml")).unwrap();
     assert!(
         text.contains("\n# files = [\"docker-compose.yml\", \"docker-compose.prod.yml\"]\n"),
         "{text}"
     );
     assert!(text.contains("# looks like a stack; the name is a guess\n# [[stacks]]\n"), "{text}");
     assert!(text.contains("\n# files = [\"db.stack.yml\"]\n"), "{text}");
-    let output = run(it.path(), &["check"]);
+    let output = run(dir.path(), &["check"]);
     assert_eq!(code(&output), 0, "{}{}", out(&output), err(&output));
     assert!(out(&output).contains("in 2 stacks"), "{}", out(&output));
 }
 
-/// A stack of two files, with a variable from a third.
+/// Settings for a stack with two stack files and an env file.
 const SETTINGS: &str = "nodes = \"nodes.yml\"\n[[stacks]]\nname = \"shop\"\n\
                         files = [\"base.yml\", \"above.yml\"]\nenv-files = [\"prod.env\"]\n";
 
 #[test]
-fn every_command_takes_a_stack_of_the_settings() {
-    let it = folder(&[
+fn every_command_accepts_a_stack_from_the_settings() {
+    let dir = folder(&[
         ("swarm-plan.toml", SETTINGS),
         ("base.yml", "services:\n  web:\n    image: nginx:${TAG:?}\n"),
-        ("above.yml", ABOVE),
+        ("above.yml", OVERRIDE),
         ("prod.env", "TAG=1.27\n"),
         ("nodes.yml", "nodes: {one: {role: manager, address: 192.0.2.1, cpus: 4, memory: 8GiB}}\n"),
     ]);
@@ -72,40 +72,40 @@ fn every_command_takes_a_stack_of_the_settings() {
     for command in ["specs", "plan", "ports"] {
         for chosen in [&files[..], &["-s", "shop"], &[]] {
             let args: Vec<_> = [command].iter().chain(chosen).copied().collect();
-            let output = run(it.path(), &args);
+            let output = run(dir.path(), &args);
             assert_eq!(code(&output), 0, "{args:?} {}", err(&output));
             assert!(out(&output).contains("shop"), "{args:?} {}", out(&output));
         }
     }
-    let output = run(it.path(), &["config", "-s", "shop"]);
+    let output = run(dir.path(), &["config", "-s", "shop"]);
     assert!(out(&output).contains("image: nginx:1.27"), "{}", err(&output));
-    let output = run(it.path(), &["check", "-s", "shop"]);
+    let output = run(dir.path(), &["check", "-s", "shop"]);
     let expected = "✓ no problems found in base.yml and above.yml, 1 info (--show info)";
     assert_eq!(out(&output).lines().next(), Some(expected), "{}", err(&output));
-    assert_eq!(code(&run(it.path(), &["specs", "-s", "other"])), 2);
+    assert_eq!(code(&run(dir.path(), &["specs", "-s", "other"])), 2);
 }
 
 #[test]
-fn a_folder_that_cannot_be_read_is_a_failure() {
-    let it = folder(&[("stack.yml", GOOD), ("closed/stack.yml", BAD)]);
+fn an_unreadable_directory_is_an_error() {
+    let dir = folder(&[("stack.yml", GOOD), ("closed/stack.yml", BAD)]);
     let allow = |path, mode| fs::set_permissions(path, fs::Permissions::from_mode(mode)).unwrap();
-    allow(it.path().to_owned(), 0o755);
-    allow(it.path().join("closed"), 0o000);
-    let mut check = command(it.path(), &["check"]);
-    if fs::metadata(it.path()).unwrap().uid() == 0 {
-        // Nothing is closed to root.
+    allow(dir.path().to_owned(), 0o755);
+    allow(dir.path().join("closed"), 0o000);
+    let mut check = command(dir.path(), &["check"]);
+    if fs::metadata(dir.path()).unwrap().uid() == 0 {
+        // Permissions do not apply to root, so run as the user `nobody`.
         check.uid(65534);
     }
     let output = check.output().unwrap();
-    allow(it.path().join("closed"), 0o755);
+    allow(dir.path().join("closed"), 0o755);
     assert_eq!(code(&output), 2, "{}", err(&output));
     assert_eq!(err(&output), "swarm-plan: cannot read closed: Permission denied\n");
     assert_eq!(out(&output).lines().next(), Some("✓ no problems found in stack.yml"));
 }
 
 #[test]
-fn a_broken_stack_is_not_passed_over_beside_a_good_one() {
-    let it = folder(&[
+fn the_search_does_not_skip_broken_stack_files() {
+    let dir = folder(&[
         ("stack.yml", GOOD),
         ("a.stack.yml", "services:\n  web:\n    image: [nginx\n"),
         ("b-stack.yml", "services:\n\tweb:\n    image: nginx:1.27\n"),
@@ -113,7 +113,7 @@ fn a_broken_stack_is_not_passed_over_beside_a_good_one() {
         ("d-stack.yml", "version: \"3.8\"\n  services:\n  web:\n    image: nginx:1.27\n"),
         ("e-stack.yml", "services:\n  web:\n    imaeg: nginx:1.27\n"),
     ]);
-    let output = run(it.path(), &["check", "--format", "short"]);
+    let output = run(dir.path(), &["check", "--format", "short"]);
     assert_eq!(code(&output), 1);
     let broken: BTreeSet<&str> = out(&output)
         .lines()

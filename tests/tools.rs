@@ -201,8 +201,8 @@ fn labels_of_a_tool_are_not_changes() {
             "networks": [network], "configs": [], "secrets": [],
         });
         folder.write("swarm.json", snapshot.to_string());
-        let said = folder.run("diff --snapshot swarm.json --exit-code");
-        assert_eq!(said.code, code, "{said:?}");
+        let result = folder.run("diff --snapshot swarm.json --exit-code");
+        assert_eq!(result.code, code, "{result:?}");
     }
 }
 
@@ -219,7 +219,7 @@ fn dokploy_supplies_its_network_and_env_file_and_misreads_modes() {
 }
 
 #[test]
-fn files_of_tools_name_their_stacks() {
+fn finds_stacks_in_the_configuration_of_deploy_tools() {
     let templates = r#"{"templates": [{"type": 2, "name": "Shop", "repository": {"stackfile": "shop/compose.yaml"}}]}"#;
     let workflow = "jobs:\n  a:\n    steps:\n      - uses: example/portainer-deploy@v1\n        with: {name: shop, file: shop/compose.yaml}\n";
     for (name, text, tool) in [
@@ -254,7 +254,8 @@ fn templates_and_inline_mappings_are_part_of_the_stack() {
     }
 }
 
-/// A filter, a line of the service `web`, the top-level entries, and whether Docker accepts the output.
+/// Test cases of a filter command, a line for the service `web`, top-level entries, and whether
+/// Docker accepts the filtered output of Compose.
 const PIPELINE_ROWS: [(&str, &str, &str, bool); 21] = [
     ("cat", "", "", false),
     ("sed '/^name:/d'", "ports: ['8080:80']", "", false),
@@ -302,7 +303,7 @@ fn pipeline(filter: &str, line: &str, top: &str) -> Folder {
 }
 
 #[test]
-fn the_pipeline_is_judged_by_the_output_of_compose() {
+fn a_compose_pipeline_is_checked_on_its_filtered_output() {
     for (filter, line, top, is_accepted) in PIPELINE_ROWS {
         let errors = findings(&pipeline(filter, line, top), "error");
         assert_eq!(errors.is_empty(), is_accepted, "{line} {top}: {errors:?}");

@@ -1,4 +1,5 @@
-//! All commands judge the same deploy, and none shows a green tick for a change that breaks.
+//! Tests that all commands agree about a deploy, and that none reports success for a breaking
+//! change.
 
 use std::fs;
 use std::process::Command;
@@ -48,7 +49,7 @@ fn changed(old: &str, new: &str) -> Folder {
     folder
 }
 
-/// The rules of the findings that `diff` reports for the only stack.
+/// Returns the rule ids of the findings that `diff` reports for the only stack.
 fn introduced(folder: &Folder) -> Vec<String> {
     let report = folder.json("diff --git main stack.yml");
     let findings = report["findings"].as_array().unwrap();
@@ -68,8 +69,8 @@ fn kinds(report: &Value) -> Vec<&str> {
 fn a_major_upgrade_of_a_database_fails_in_every_format() {
     let folder = changed(DATABASE, &DATABASE.replace("15.8", "17.2"));
     for format in ["human", "json", "markdown", "html"] {
-        let said = folder.run(&format!("diff --git main stack.yml --format {format}"));
-        assert!(said.code == 1 && said.out.contains("image-major-jump"), "{said:?}");
+        let output = folder.run(&format!("diff --git main stack.yml --format {format}"));
+        assert!(output.code == 1 && output.out.contains("image-major-jump"), "{output:?}");
     }
 }
 
@@ -87,9 +88,12 @@ fn a_service_that_loses_its_data_gets_no_green_tick() {
     let moved = DATABASE.replace("app1", "app2");
     let excluded = DATABASE.replace("== app1", "!= app1");
     for new in [renamed, moved, excluded] {
-        let said = changed(DATABASE, &new).run("diff --git main");
-        assert!(said.out.starts_with('!') && said.out.contains("without its data"), "{said:?}");
-        assert_eq!(said.code, 0);
+        let output = changed(DATABASE, &new).run("diff --git main");
+        assert!(
+            output.out.starts_with('!') && output.out.contains("without its data"),
+            "{output:?}"
+        );
+        assert_eq!(output.code, 0);
     }
 }
 
@@ -100,21 +104,27 @@ fn only_an_error_that_stops_tasks_fails_a_diff() {
     assert_eq!(capability.run("diff --git main").code, 1);
 
     let password = changed(&web(""), &web("    environment: {API_PASSWORD: Kx9-vTq27LmW}\n"));
-    let said = password.run("diff --git main");
-    assert!(said.out.starts_with('!') && said.out.contains("secret-in-environment"), "{said:?}");
-    assert!(said.code == 0 && !said.out.contains("Kx9"), "{said:?}");
+    let output = password.run("diff --git main");
+    assert!(
+        output.out.starts_with('!') && output.out.contains("secret-in-environment"),
+        "{output:?}"
+    );
+    assert!(output.code == 0 && !output.out.contains("Kx9"), "{output:?}");
 }
 
 #[test]
 fn a_commit_that_repairs_a_refused_stack_gets_a_report() {
     let folder =
         changed(&web("    deploy: {replicas: two}\n"), &web("    deploy: {replicas: 2}\n"));
-    let said = folder.run("diff --git main");
-    assert!(said.code == 0 && said.out.contains("Docker refuses the old version"), "{said:?}");
+    let output = folder.run("diff --git main");
+    assert!(
+        output.code == 0 && output.out.contains("Docker refuses the old version"),
+        "{output:?}"
+    );
 }
 
 #[test]
-fn diff_uses_the_nearest_inventory_or_says_that_it_has_none() {
+fn diff_uses_the_nearest_inventory_or_reports_that_there_is_none() {
     let replicas = |count: u8| {
         web(&format!(
             "    deploy: {{replicas: {count}, resources: {{reservations: {{cpus: '1.5'}}}}}}\n"
@@ -123,16 +133,19 @@ fn diff_uses_the_nearest_inventory_or_says_that_it_has_none() {
     let folder = changed(&replicas(4), &replicas(9));
     assert!(kinds(&folder.json("diff --git main")).contains(&"placement"));
     folder.write("nodes.yml", NODES);
-    let said = folder.run("diff --git main");
-    assert!(said.code == 1 && said.out.contains("4 tasks cannot run"), "{said:?}");
+    let output = folder.run("diff --git main");
+    assert!(output.code == 1 && output.out.contains("4 tasks cannot run"), "{output:?}");
     assert!(!kinds(&folder.json("diff --git main")).contains(&"placement"));
 }
 
 #[test]
 fn a_change_to_an_unknown_value_is_not_predicted() {
     let folder = changed(&web(""), &web("").replace("1.4", "${TAG}"));
-    let said = folder.run("diff --git main");
-    assert!(said.out.contains("might restart") && said.out.contains("depends on TAG"), "{said:?}");
+    let output = folder.run("diff --git main");
+    assert!(
+        output.out.contains("might restart") && output.out.contains("depends on TAG"),
+        "{output:?}"
+    );
 }
 
 #[test]
@@ -188,8 +201,12 @@ fn a_network_exists_only_after_the_stack_that_creates_it() {
             ("nodes.yml", &nodes),
             ("Makefile", &makefile),
         ];
-        let said = repository(&files).run("check");
-        assert_eq!(said.out.contains("missing-external-network"), is_missing, "{makefile}{said:?}");
+        let output = repository(&files).run("check");
+        assert_eq!(
+            output.out.contains("missing-external-network"),
+            is_missing,
+            "{makefile}{output:?}"
+        );
     }
 }
 
@@ -200,8 +217,11 @@ fn stacks_of_one_name_are_alternatives() {
     let files =
         [("test.yml", &*stack), ("live.yml", &stack), ("Makefile", makefile), ("nodes.yml", NODES)];
     let folder = repository(&files);
-    let said = folder.run("plan -s shop");
-    assert!(said.code == 2 && said.err.contains("`-c live.yml` or `-c test.yml`"), "{said:?}");
+    let output = folder.run("plan -s shop");
+    assert!(
+        output.code == 2 && output.err.contains("`-c live.yml` or `-c test.yml`"),
+        "{output:?}"
+    );
     assert_eq!(folder.json("plan . live.yml")["summary"]["tasks"], 1);
 }
 
@@ -212,8 +232,11 @@ fn all_commands_accept_the_same_names_for_a_stack() {
     let folder = repository(&files);
     for command in ["check", "plan", "ports", "specs", "config", "diff --git main"] {
         for name in ["blog", "./blog", "blog/stack.yml", "-s blog"] {
-            let said = folder.run(&format!("{command} {name}"));
-            assert!(said.code == 0 && !said.out.contains("wiki"), "{command} {name}: {said:?}");
+            let output = folder.run(&format!("{command} {name}"));
+            assert!(
+                output.code == 0 && !output.out.contains("wiki"),
+                "{command} {name}: {output:?}"
+            );
         }
     }
 }
