@@ -10,11 +10,21 @@ work=$(mktemp -d)
 trap 'kill "${registry:-}" 2> /dev/null || true; rm -rf "$work"' EXIT
 packages="$work/packages"
 export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-$project/target/install}" CARGO_INSTALL_ROOT="$work/cargo"
-export CARGO_PROFILE_RELEASE_OPT_LEVEL=0 PIP_DISABLE_PIP_VERSION_CHECK=1 PRE_COMMIT_HOME="$work/hooks"
+export PIP_DISABLE_PIP_VERSION_CHECK=1 PRE_COMMIT_HOME="$work/hooks"
 export GIT_CONFIG_GLOBAL="$work/gitconfig"
 git config --global user.name test
 git config --global user.email test@example.org
 git config --global safe.directory '*'
+
+# `cargo install` uses the debug profile here, whose dependencies the gate has already compiled.
+mkdir "$work/bin"
+cat > "$work/bin/cargo" << SHELL
+#!/bin/sh
+[ "\$1" != install ] || set -- "\$@" --debug
+exec "$(command -v cargo)" "\$@"
+SHELL
+chmod +x "$work/bin/cargo"
+PATH="$work/bin:$PATH"
 
 mkdir "$work/stacks"
 right='services: {web: {image: "nginx:1.27"}}'
