@@ -183,10 +183,14 @@ const tests = {
     });
   },
   async "a fix makes a list, and the finding goes"() {
-    await go(5, 8);
-    await press("Control+.");
     const action = page.locator(".action-widget .monaco-list-row.action").filter({ hasText: /list/ }).first();
-    await action.waitFor();
+    // VS Code drops its request for fixes if the findings change meanwhile, as they do after the last save.
+    await until("the fix is offered", async () => {
+      await press("Escape");
+      await go(5, 8);
+      await press("Control+.");
+      return action.waitFor({ timeout: 5000 }).then(() => true, () => false);
+    });
     await picture("fix");
     await action.click();
     await until("depends_on is a list", async () => /depends_on:(?: \[ ?db ?\]|\n +- db)\n/.test(await save()));
