@@ -2,6 +2,7 @@
 
 use std::env;
 use std::ffi::OsString;
+use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 use std::sync::LazyLock;
 
@@ -23,8 +24,10 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
         Command::Lsp { .. } | Command::Completions(_) | Command::Man(_) | Command::Schema(_) => {
             return Terminal::verbatim(color);
         }
-        // Their output is deployed. Stars would silently become the password.
-        Command::Config(_) | Command::Specs(_) => Terminal::verbatim(color),
+        // In a pipe or a file their output is deployed, and stars would silently become the password.
+        Command::Config(_) | Command::Specs(_) if !io::stdout().is_terminal() => {
+            Terminal::verbatim(color)
+        }
         _ => Terminal::new(color),
     };
     let text = |it: OsString| it.to_string_lossy().into_owned();

@@ -8,6 +8,7 @@ use swarm_plan::source::SourceId;
 use swarm_plan::yaml::{self, Node};
 
 use super::{NODES, Repository, STACK, both, finish};
+use crate::engine::{Server, engine};
 use crate::support::{Dice, Said, formats_of, number};
 
 /// A stack that uses every key which takes a string.
@@ -201,6 +202,38 @@ fn output_that_is_deployed_keeps_its_secrets() {
     repository.write("stack.yml", format!("{STACK}    environment: [\"A=$TOKEN\"]\n# {token}\n"));
     for arguments in ["config", "specs", "check --fix - < stack.yml"] {
         assert!(run_with_token(&repository, arguments, token).out.contains(token), "{arguments}");
+    }
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn config_and_specs_hide_secrets_in_a_terminal() {
+    let repository = Repository::new();
+    let token = "Qbcdfghj2Kmnpqrs3";
+    repository.write("stack.yml", format!("{STACK}    environment: [\"A=$TOKEN\"]\n"));
+    let in_terminal = |arguments: &str| {
+        let script = format!("script -qec 'swarm-plan {arguments}' /dev/null");
+        finish(repository.command(&script).env("TOKEN", token)).out
+    };
+    for command in ["config", "specs"] {
+        let hidden = in_terminal(command);
+        assert!(hidden.contains("nginx:1.27") && !hidden.contains(token), "{hidden}");
+        assert!(in_terminal(&format!("{command} --show-secrets")).contains(token));
+    }
+}
+
+#[test]
+fn task_errors_in_watch_lose_the_secrets_of_their_service() {
+    let mut swarm = crate::watch::paused();
+    let task = swarm["/tasks"].as_array_mut().unwrap().iter_mut().find(|it| it["ID"] == "t0");
+    task.unwrap()["Status"] =
+        json!({ "State": "rejected", "Err": "unknown capability CAP_KX9VTQ27LMW" });
+    let server = Server::start(engine(swarm));
+    for format in ["human", "json"] {
+        let arguments = format!("watch shop -H {} --format {format}", server.socket());
+        let output = both(&Repository::new().run(&arguments));
+        assert!(output.contains("unknown capability"), "{output}");
+        assert!(!output.to_lowercase().contains("kx9vtq27lmw"), "{output}");
     }
 }
 
