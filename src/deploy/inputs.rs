@@ -22,7 +22,7 @@ use crate::swarm::spec::Specs;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Inputs {
     pub deploy: Deploy,
-    /// The texts of the stack files, then that of the inventory.
+    /// The content of the stack files, followed by that of the inventory.
     pub sources: Sources,
     /// The stack files, in the order in which they are merged.
     pub files: Vec<SourceId>,
@@ -39,7 +39,7 @@ pub(crate) struct Inputs {
     pub inventory: Vec<cluster::Problem>,
     /// The networks, secrets and configs that exist when the deploy starts.
     pub existing: Existing,
-    /// Whether an editor asks, whose variables are not those of the deploy.
+    /// Whether the language server reads the deploy. It does not have the variables of the deploy.
     pub in_editor: bool,
 }
 
@@ -56,7 +56,7 @@ pub(crate) enum Contents<'a> {
 }
 
 impl Inputs {
-    /// The same deploy to another swarm.
+    /// Returns a copy of these inputs for another swarm.
     pub(crate) fn with_cluster(&self, cluster: Cluster) -> Self {
         let existing = self.deploy.existing_in(Some(&cluster));
         Self { cluster: Some(cluster), inventory: Vec::new(), existing, ..self.clone() }
@@ -77,7 +77,7 @@ impl Inputs {
         }
     }
 
-    /// Runs the rules. `sources` is a copy of [`Inputs::sources`], possibly with edited texts.
+    /// Runs the rules. `sources` is a copy of [`Inputs::sources`], which fixes can have edited.
     pub(crate) fn analyze(&self, sources: &mut Sources) -> Analysis {
         analysis::analyze_among(sources, &self.request(), &self.deploy.neighbors)
     }
@@ -87,7 +87,7 @@ impl Inputs {
         self.with_sources(|inputs, sources| analysis::load(sources, &inputs.request(), true))
     }
 
-    /// The same without replacing variables.
+    /// Like [`Inputs::load`], but does not interpolate variables.
     pub(crate) fn load_uninterpolated(&mut self) -> Stack {
         self.with_sources(|inputs, sources| analysis::load(sources, &inputs.request(), false))
     }
@@ -97,7 +97,8 @@ impl Inputs {
         self.with_sources(|inputs, sources| inputs.prepare_with(sources, contents))
     }
 
-    /// The same with a copy of the sources, which gains the texts of env files.
+    /// Like [`Inputs::prepare`], but adds the env files to `sources` instead of
+    /// [`Inputs::sources`].
     pub(crate) fn prepare_with(&self, sources: &mut Sources, contents: Contents) -> Side {
         let stack = analysis::load(sources, &self.request(), true);
         let convert = |existing: &Existing, files: &dyn Files, read_data: bool| {
@@ -136,10 +137,10 @@ impl Inputs {
         files.map(|file| clean(&self.working_dir.join(&file.value))).collect()
     }
 
-    /// The absolute paths of the env files of a stack's services.
+    /// The absolute paths of the env files of a stack's services, including those that are missing.
     pub(crate) fn service_env_files(&self, stack: &Stack) -> BTreeSet<PathBuf> {
-        let names = stack.env_files.iter().map(|id| &self.sources.get(*id).name);
-        names.map(|name| clean(&self.working_dir.join(name))).collect()
+        let files = stack.services.iter().flat_map(|it| it.value.env_file.iter());
+        files.map(|file| clean(&self.working_dir.join(&file.value))).collect()
     }
 
     /// Lends the sources mutably while the other fields stay readable.
