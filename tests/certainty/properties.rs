@@ -1,6 +1,8 @@
-//! Properties that hold for every fixture of the rules.
+//! Properties that hold for every fixture.
 
 use std::collections::BTreeSet;
+use std::fs;
+use std::path::PathBuf;
 
 use swarm_plan::diagnostic::{Safety, Severity};
 use swarm_plan::source::{SourceId, Span};
@@ -8,7 +10,7 @@ use swarm_plan::stack::unknown::{Elsewhere, Partial, Unknown};
 use swarm_plan::stack::{Stack, config_verdict};
 use swarm_plan::yaml::{self, Node, Value};
 
-use crate::support::{Case, Dice, number, rule_fixtures};
+use crate::support::{Case, Dice, files, number, root, rule_fixtures};
 
 /// Returns the rules that report an error or offer a safe fix.
 fn certain(case: &Case) -> BTreeSet<(&'static str, &'static str)> {
@@ -88,12 +90,26 @@ fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
     assert!(failures.is_empty(), "{}", String::from_iter(failures));
 }
 
+/// Returns the stack files among all other fixtures, without the copies of a text.
+fn other_stack_files() -> Vec<PathBuf> {
+    let mut texts = BTreeSet::new();
+    let mut paths = files("fixtures");
+    paths.retain(|path| {
+        let is_yaml = path.extension().is_some_and(|it| it == "yml" || it == "yaml");
+        let is_new_stack = |text: String| text.contains("services:") && texts.insert(text);
+        is_yaml
+            && !path.starts_with(root().join("fixtures/rules"))
+            && fs::read_to_string(path).is_ok_and(is_new_stack)
+    });
+    paths
+}
+
 #[test]
 fn a_stack_that_loads_still_loads_after_its_fixes() {
     let loads =
         |stack: &Stack| config_verdict(stack.problems.iter().chain(&stack.incomplete)).is_none();
     let mut count = 0;
-    for path in rule_fixtures() {
+    for path in rule_fixtures().into_iter().chain(other_stack_files()) {
         let case = Case::fixture(&path).all_rules();
         if !loads(&case.check().analysis.stack) {
             continue;

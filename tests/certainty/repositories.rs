@@ -8,6 +8,8 @@ use tempfile::TempDir;
 
 const DEPLOY: (&str, &str) = ("deploy.sh", "docker stack deploy -c stack.yml shop\n");
 
+const NODES: &str = "nodes:\n  m1: {role: manager, availability: drain}\n  w1: {}\n  w2: {}\n";
+
 struct Repository(TempDir);
 
 impl Repository {
@@ -159,7 +161,24 @@ fn a_missing_file_is_an_error_only_if_it_should_be_here() {
 #[test]
 fn a_guessed_name_is_never_too_long() {
     let path = format!("{}/stack.yml", "a".repeat(62));
-    assert!(Repository::new(&[(&path, &stack(""))]).errors().is_empty());
+    let nodes = ("nodes.yml", NODES);
+    let repository = Repository::new(&[(&path, &stack("")), nodes, ("README.md", "")]);
+    assert!(repository.errors().is_empty());
+    let identity = ["-c", "user.name=test", "-c", "user.email=test@example.org"];
+    repository.git(&[&identity[..], &["commit", "-qm", "first", "README.md"]].concat());
+    for args in ["plan", "diff --git HEAD"] {
+        let report = repository.run(args);
+        assert!(report.contains("web") && !report.contains("63 characters"), "{report}");
+    }
+}
+
+#[test]
+fn a_host_path_is_not_stated_to_be_local() {
+    let text = stack("    volumes: ['/mnt/shop/uploads:/uploads']\n");
+    let repository = Repository::new(&[DEPLOY, ("stack.yml", &text), ("nodes.yml", NODES)]);
+    assert!(repository.errors().is_empty());
+    let report = repository.run("plan --show failures");
+    assert!(report.contains("unless the nodes share it"), "{report}");
 }
 
 #[test]
