@@ -22,8 +22,8 @@ const IN_TABLE: [&str; 9] = [
     "volume-options-frozen",
 ];
 
-/// What identifies a finding across a change. Lines move, and numbers such as that of the replicas
-/// change, without making it another finding.
+/// The fields that identify a finding across a change. Its line and the numbers in its message,
+/// such as the replicas, can change without making it a new finding.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Identity {
     rule: &'static str,
@@ -64,8 +64,10 @@ pub(super) fn remove_known(findings: &mut Vec<Diagnostic>, old: &[Identity]) {
     });
 }
 
-/// Keeps the findings that are about the change itself, a new service, or a changed line. A running
-/// swarm has no stack files whose findings could be subtracted.
+/// Keeps the findings that the change can have caused. A running swarm has no stack files whose
+/// findings could be subtracted, so this keeps findings about the change itself, a new service, or
+/// a changed line. A removed key has no line, and can break any service, so after a removal all
+/// breaking errors are kept.
 pub(super) fn keep_changed(findings: &mut Vec<Diagnostic>, diff: &Diff, sources: &Sources) {
     let line = |span: Span| (span.source, sources.get(span.source).line_of(span.start()));
     let created = diff.changes().filter(|it| it.outcome == Outcome::Create);
@@ -73,8 +75,12 @@ pub(super) fn keep_changed(findings: &mut Vec<Diagnostic>, diff: &Diff, sources:
     let fields = diff.changes().flat_map(|it| &it.fields);
     let changed: Vec<Span> = fields.filter_map(|it| it.span).collect();
     let lines: FxHashSet<_> = changed.iter().copied().map(line).collect();
+    let has_removal = diff.changes().any(|change| {
+        change.outcome == Outcome::Delete || change.fields.iter().any(|it| it.new.is_none())
+    });
     findings.retain(|finding| {
         rule_of(finding).is_some_and(|rule| has_check(rule, |it| matches!(it, Check::Change(_))))
+            || has_removal && breaks(finding)
             || finding.service.as_deref().is_some_and(|it| created.contains(it))
             || lines.contains(&line(finding.span))
             || changed.iter().any(|span| contains(*span, finding.span))
@@ -85,7 +91,7 @@ fn contains(outer: Span, inner: Span) -> bool {
     outer.source == inner.source && outer.start() <= inner.start() && inner.end() <= outer.end()
 }
 
-/// Describes a finding, whose texts are already masked, for the report of a comparison.
+/// Describes a finding, whose secrets are already masked, for the report of a comparison.
 pub(super) fn describe(
     finding: &Diagnostic,
     sources: &Sources,
