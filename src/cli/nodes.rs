@@ -1,5 +1,5 @@
-//! `swarm-plan nodes export` and `swarm-plan nodes check`: the inventory of a running swarm, and what is
-//! wrong with one.
+//! `swarm-plan nodes export` writes the inventory of a running swarm, and `swarm-plan nodes check`
+//! checks an inventory.
 
 use crate::cli::args::{FindingsFormat, Global, Level, Preset};
 use crate::cli::error::Error;
@@ -19,7 +19,7 @@ use crate::rule::Group;
 use crate::rules;
 use crate::source::{SourceId, Sources};
 use clap::{Args, Subcommand};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// The most nodes that `nodes check` lists below its findings.
 const MAX_NAMED: usize = 20;
@@ -87,7 +87,7 @@ fn export(args: &NodesExport, global: &Global, terminal: &mut Terminal) -> Resul
         )));
     }
     let snapshot = live::snapshot(&args.engine, global)?;
-    // Labels of nodes may hold secrets, too.
+    // Node labels can contain secrets too.
     let snapshot = if args.written.show_secrets { snapshot } else { snapshot.without_secrets() };
     let text = export::inventory(&live::cluster(&snapshot)?, &snapshot.source);
     match output {
@@ -104,7 +104,11 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
     let Some(file) =
         args.file.clone().map_or_else(|| projects.nodes(&folder), |it| Ok(Some(it)))?
     else {
-        return Err(Error::usage("no inventory found; run `swarm-plan nodes check FILE`"));
+        return Err(Error::usage(if Path::new("nodes.yml").is_file() {
+            "nodes.yml does not describe your swarm yet: replace its example nodes with yours"
+        } else {
+            "no inventory found; run `swarm-plan nodes check FILE`"
+        }));
     };
     let swarm = live::asked_for(args.live.live, &args.live.engine, global)?;
     let absolute = std::path::absolute(&file)?;
@@ -117,14 +121,14 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
         fail_on.or(found.as_ref().and_then(|it| it.settings.fail_on)).unwrap_or(Severity::Error);
     let mut ready = Deploy { nodes: Some(file), levels, ..Deploy::default() }.read()?;
     let mut sources = std::mem::take(&mut ready.sources);
-    // The only text is that of the inventory.
+    // The inventory is the only source, so it has the first id.
     let source = SourceId::default();
     if let (Some(swarm), Some(cluster)) = (swarm, &ready.cluster) {
         let (live, _) = swarm.cluster(&mut Sources::default());
         ready.inventory.extend(drift(cluster, source, &live));
     }
     let mut found = ready.analyze(&mut sources).diagnostics;
-    // There is no stack to say anything about.
+    // No stack is loaded, so findings about stacks are meaningless.
     found.retain(|it| it.span.source == source && is_about_nodes(it.rule));
     if global.quiet {
         found.retain(|it| it.severity >= fail_on);
@@ -139,7 +143,7 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
         return Ok(Outcome::Clean);
     }
     let about = About { files: vec![name], ..About::default() };
-    // Machines are told of stacks alone.
+    // In the machine-readable formats, `about` lists only stacks.
     let about = if format == CheckFormat::Human { &[&about][..] } else { &[] };
     let stacks = [Checked::new(&sources, &found)];
     let report =
@@ -158,7 +162,7 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
     Ok(if fails { Outcome::Findings } else { Outcome::Clean })
 }
 
-/// Whether a rule speaks of the inventory itself.
+/// Returns whether a rule checks the inventory.
 fn is_about_nodes(rule: &str) -> bool {
     rules::find(rule).is_some_and(|it| it.rule.group == Group::Inventory)
 }

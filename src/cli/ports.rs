@@ -1,4 +1,4 @@
-//! `swarm-plan ports`: who must reach whom on which port, and firewall rules for it.
+//! `swarm-plan ports`: lists the connections that a swarm needs, or writes firewall rules for them.
 
 use std::path::PathBuf;
 
@@ -40,12 +40,12 @@ pub(super) struct Arguments {
     pub clients: Vec<String>,
 }
 
-/// What `--show` takes.
+/// The values of `--show`.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub(super) enum Section {
-    /// What else there is to know about these ports
+    /// Notes on published ports and outgoing connections
     Notes,
-    /// Everything; the same as `notes`
+    /// Every section; `notes` is the only one
     All,
 }
 
@@ -130,7 +130,7 @@ pub(super) fn run(
         let format = output::PortsFormat::from(args.format);
         let view = PortsView {
             inventory,
-            next: Some(next(args, &matrix)),
+            next: next(args, &matrix),
             notes: global.verbose || !args.show.is_empty(),
             width: terminal.room(),
         };
@@ -161,8 +161,10 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
-/// The command that writes firewall rules for the same ports.
-fn next(args: &Arguments, matrix: &Matrix) -> String {
+/// Returns the command that writes firewall rules for the same ports, or `None` if a node has no
+/// address.
+fn next(args: &Arguments, matrix: &Matrix) -> Option<String> {
+    Peers::of(matrix.cluster).ok()?;
     let mut words = vec!["swarm-plan ports".to_owned()];
     words.extend(args.words.iter().map(|it| shell::argument(&it.to_string_lossy())));
     let mut option = |option: &str, value: &str| {
@@ -174,7 +176,5 @@ fn next(args: &Arguments, matrix: &Matrix) -> String {
     if args.live.live {
         words.push("--live".to_owned());
     }
-    // Only some firewalls do without the nodes' addresses.
-    let firewall = if Peers::of(matrix.cluster).is_ok() { "nftables" } else { "docker-user" };
-    format!("{} --as {firewall}", words.join(" "))
+    Some(format!("{} --as nftables", words.join(" ")))
 }
