@@ -1,11 +1,12 @@
-//! The program.
+//! The `swarm-plan` executable.
 
 use std::process::ExitCode;
 use std::thread;
 
 use swarm_plan::{cli, yaml};
 
-/// A stack is many small texts: taking and giving back their memory is a fourth of the work.
+/// A stack consists of many small strings. With the system allocator, they take a quarter of the
+/// run time.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

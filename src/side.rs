@@ -1,4 +1,4 @@
-//! A stack as one side of a comparison: what its deploy sends, now or as it was at a revision.
+//! One side of a comparison: a stack and the specs that its deploy sends.
 
 pub use crate::deploy::side::{Remembered, Side, keep_images, knows_tasks, refusal, running};
 

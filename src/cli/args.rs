@@ -1,4 +1,4 @@
-//! What several commands take.
+//! Arguments that several commands share.
 
 use std::path::PathBuf;
 
@@ -10,7 +10,7 @@ use crate::rule;
 use crate::tools::{Flags, ResolveImage};
 use crate::value::release::Release;
 
-/// What every command takes.
+/// The global options.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Global {
     /// When to use colors; the variable `NO_COLOR` also turns them off
@@ -34,7 +34,7 @@ pub(super) struct Global {
     pub strict: bool,
 }
 
-/// What belongs to the loading of one stack.
+/// The options that select one stack and its inputs.
 #[derive(Clone, Debug, Default, Args)]
 pub(super) struct Stack {
     /// A stack file, or `-` for standard input; several files are merged in this order
@@ -56,7 +56,7 @@ pub(super) struct Stack {
 }
 
 impl Stack {
-    /// The options that another command needs for the same stack, each with its value.
+    /// Returns the options, with their values, that select the same stack in another command.
     pub(super) fn options(&self) -> Vec<(&'static str, String)> {
         let path = |it: &PathBuf| it.display().to_string();
         let name = self.name.iter().map(|it| ("-s", it.clone()));
@@ -67,7 +67,7 @@ impl Stack {
     }
 }
 
-/// Words of `docker stack deploy` that are accepted as there. Docker writes `--detach=false`.
+/// Flags of `docker stack deploy`, in Docker's syntax, such as `--detach=false`.
 #[derive(Clone, Debug, Args)]
 pub(super) struct DeployWords {
     /// As in `docker stack deploy`: send the registry login to the nodes
@@ -86,7 +86,7 @@ pub(super) struct DeployWords {
 }
 
 impl DeployWords {
-    /// The flags that the command line gives, with the command's own `--prune`.
+    /// Returns the deploy flags of the command line. Each command parses `prune` separately.
     pub(super) fn flags(&self, prune: Option<bool>) -> Flags {
         let Self { resolve_image, with_registry_auth, .. } = *self;
         Flags { prune, resolve_image, with_registry_auth }

@@ -1,5 +1,7 @@
-//! `--baseline FILE`: the findings of a saved JSON report are accepted, and only new ones count. They
-//! are known by their rule, file, service and place: what they say is worded otherwise one day.
+//! `--baseline FILE`: accepts the findings of a saved JSON report, so that only new ones count.
+//!
+//! Findings are matched by rule, file, service and location. Messages are not compared, because
+//! their wording changes between releases.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -14,9 +16,9 @@ use crate::output::{self, CheckView, from_folder, place};
 use crate::rules;
 use crate::source::{Files, read_json};
 
-/// The part of a report that matters here.
+/// The fields of a saved report that a baseline needs.
 #[derive(Deserialize)]
-struct Saved {
+struct SavedReport {
     schema: String,
     findings: Vec<Finding>,
 }
@@ -28,7 +30,7 @@ struct Finding {
     service: Option<String>,
     range: Range,
     fingerprint: String,
-    /// Reports of the first release have none.
+    /// The YAML path of the finding; `None` in reports of the first release.
     key: Option<String>,
 }
 
@@ -37,7 +39,7 @@ struct Range {
     start: Position,
 }
 
-/// Counted from one.
+/// A line and a column, both starting at 1.
 #[derive(Clone, Copy, Deserialize)]
 struct Position {
     line: usize,
@@ -47,9 +49,9 @@ struct Position {
 /// The findings of a saved report.
 pub(super) struct Baseline(Vec<Finding>);
 
-/// What has to be the same for two findings to be one.
+/// The fields that must be equal for a saved finding to match a current one.
 #[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
-struct Name<'a> {
+struct MatchKey<'a> {
     rule: &'a str,
     path: &'a str,
     service: &'a str,
@@ -59,30 +61,31 @@ struct Name<'a> {
     fingerprint: &'a str,
 }
 
-/// What is compared, the strictest first.
-type Way = fn(&Finding) -> Name;
+/// A way to match findings, by the fields that it compares.
+type Matcher = fn(&Finding) -> MatchKey;
 
-/// Of several below one key, those that did not move are known first. Only a fingerprint knows a cause
-/// whose first place is another one today.
-const BY_KEY: &[Way] = &[
-    |it| Name {
+/// The matchers to match findings that have a key, strictest first. Findings that did not move are
+/// matched before others with the same key. The fingerprint matches a finding with several
+/// locations whose first location changed.
+const BY_KEY: &[Matcher] = &[
+    |it| MatchKey {
         key: it.key(),
         line: it.range.start.line,
         column: it.range.start.column,
-        ..it.name()
+        ..it.match_key()
     },
-    |it| Name { key: it.key(), ..it.name() },
-    |it| Name { fingerprint: &it.fingerprint, ..Name::default() },
+    |it| MatchKey { key: it.key(), ..it.match_key() },
+    |it| MatchKey { fingerprint: &it.fingerprint, ..MatchKey::default() },
 ];
 
-/// Without keys: what did not move, what moved with its line, what is shown elsewhere in its line.
-const BY_PLACE: &[Way] = &[
-    |it| Name { line: it.range.start.line, column: it.range.start.column, ..it.name() },
-    |it| Name { column: it.range.start.column, ..it.name() },
-    |it| Name { line: it.range.start.line, ..it.name() },
+/// The matchers to match findings without a key: by line and column, by column only, and by line only.
+const BY_LOCATION: &[Matcher] = &[
+    |it| MatchKey { line: it.range.start.line, column: it.range.start.column, ..it.match_key() },
+    |it| MatchKey { column: it.range.start.column, ..it.match_key() },
+    |it| MatchKey { line: it.range.start.line, ..it.match_key() },
 ];
 
-/// Reads a saved report. Its paths start at a folder, the current one.
+/// Reads a saved report. Its paths are resolved against `folder`, the current directory.
 pub(super) fn read(path: &Path, folder: &Path) -> Result<Baseline, Error> {
     let bytes = Disk.read(path).map_err(|source| Error::Read { path: path.to_owned(), source })?;
     let text = decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })?;
@@ -90,7 +93,7 @@ pub(super) fn read(path: &Path, folder: &Path) -> Result<Baseline, Error> {
         let advice = "save one with `swarm-plan check --format json > FILE`";
         Error::usage(format!("the baseline {} is not a report: {why}; {advice}", shown(path)))
     };
-    let saved: Saved = read_json(&text).map_err(|it| no_report(it.to_string()))?;
+    let saved: SavedReport = read_json(&text).map_err(|it| no_report(it.to_string()))?;
     if saved.schema != "swarm-plan/check/1" {
         return Err(no_report(format!("its schema is `{}`", saved.schema)));
     }
@@ -102,20 +105,20 @@ pub(super) fn read(path: &Path, folder: &Path) -> Result<Baseline, Error> {
 }
 
 impl Baseline {
-    /// For each finding of a report, by stack, whether it is accepted. Each saved one accepts one.
+    /// Returns whether each finding of each stack is accepted. A saved finding accepts at most one.
     pub(super) fn accepted(&self, report: CheckView) -> Vec<Vec<bool>> {
         let found = findings(report);
         let mut accepted: Vec<Vec<bool>> = found.iter().map(|it| vec![false; it.len()]).collect();
         let (with_key, without): (Vec<_>, Vec<_>) = self.0.iter().partition(|it| it.key.is_some());
-        for (mut saved, ways) in [(with_key, BY_KEY), (without, BY_PLACE)] {
-            for way in ways {
-                let mut left: BTreeMap<Name, Vec<&Finding>> = BTreeMap::new();
+        for (mut saved, matchers) in [(with_key, BY_KEY), (without, BY_LOCATION)] {
+            for matcher in matchers {
+                let mut left: BTreeMap<MatchKey, Vec<&Finding>> = BTreeMap::new();
                 for it in saved.drain(..) {
-                    left.entry(way(it)).or_default().push(it);
+                    left.entry(matcher(it)).or_default().push(it);
                 }
                 let open = found.iter().flatten().zip(accepted.iter_mut().flatten());
                 for (it, accepted) in open.filter(|(_, accepted)| !**accepted) {
-                    let same = left.get_mut(&way(it));
+                    let same = left.get_mut(&matcher(it));
                     *accepted = same.and_then(Vec::pop).is_some();
                 }
                 saved.extend(left.into_values().flatten());
@@ -125,7 +128,7 @@ impl Baseline {
     }
 }
 
-/// The findings of a report as a saved one has them.
+/// Converts the findings of a report to their saved form.
 fn findings(report: CheckView) -> Vec<Vec<Finding>> {
     let prints = output::fingerprints(report);
     let stacks = report.stacks.iter().zip(prints);
@@ -149,10 +152,16 @@ fn findings(report: CheckView) -> Vec<Vec<Finding>> {
 }
 
 impl Finding {
-    /// What it always is known by. Rules that were merged or renamed have the name of today.
-    fn name(&self) -> Name<'_> {
+    /// Returns the fields that every match compares. Old rule ids are replaced with the current
+    /// ones.
+    fn match_key(&self) -> MatchKey<'_> {
         let service = self.service.as_deref().unwrap_or_default();
-        Name { rule: rules::current(&self.rule), path: &self.path, service, ..Name::default() }
+        MatchKey {
+            rule: rules::current(&self.rule),
+            path: &self.path,
+            service,
+            ..MatchKey::default()
+        }
     }
 
     fn key(&self) -> &str {

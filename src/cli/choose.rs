@@ -16,7 +16,7 @@ use crate::value::shell;
 /// The most stacks that a message names.
 const MAX_NAMED: usize = 8;
 
-/// The one stack that the words and options name.
+/// Like [`all`], but fails unless exactly one stack is selected.
 pub(super) fn one(
     words: &[PathBuf],
     args: &Stack,
@@ -34,7 +34,7 @@ pub(super) fn one(
     deploys.pop().ok_or_else(|| none(args))
 }
 
-/// The stacks that the words and options name, if they can run together: no two have one name.
+/// Like [`all`], but fails if two stacks have the same name and therefore cannot run together.
 pub(super) fn one_swarm(
     words: &[PathBuf],
     args: &Stack,
@@ -51,8 +51,8 @@ pub(super) fn one_swarm(
     }
 }
 
-/// All stacks that the words and options name; without any, those below the current directory. A
-/// file also chooses between the stacks of one name that a directory has.
+/// Returns all stacks that the arguments select; without arguments, those below the current
+/// directory. If a directory has several stacks of one name, a file argument selects one of them.
 pub(super) fn all(
     words: &[PathBuf],
     args: &Stack,
@@ -118,7 +118,7 @@ pub(super) fn is_file(word: &Path) -> bool {
     deploy::is_stdin(word) || !word.is_dir() && (is_yaml || word.exists())
 }
 
-/// The stacks below the current directory that have a name.
+/// Returns the stacks called `name` below the current directory.
 pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<Deploy>, Error> {
     match name.to_str().filter(|it| !it.contains(['/', '\\'])) {
         Some(name) => below_directory(&projects.here.clone(), Some(name), projects),
@@ -142,7 +142,7 @@ fn of_name_or_directory(
     Ok(found)
 }
 
-/// The stacks below an absolute directory, or only those with a name.
+/// Returns the stacks below an absolute directory; if `name` is given, only those with that name.
 fn below_directory(
     directory: &Path,
     name: Option<&str>,
@@ -186,7 +186,8 @@ fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Deploy,
     of_files(&Stack { files: vec![path.to_owned()], ..args.clone() }, projects)
 }
 
-/// The stack of the files after `-c`, with what the repository says of it if it deploys exactly these.
+/// Returns the deploy of the `-c` files. If the repository deploys exactly these files, its name,
+/// env files and flags apply.
 pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<Deploy, Error> {
     let directory = deploy::directory_of(args.files.first().map(PathBuf::as_path))?;
     let project = projects.around(&directory, Reach::Near)?;
@@ -202,7 +203,7 @@ pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<Deploy, 
     Ok(Deploy { files: args.files.clone(), ..projects.deploy(&root, &stack)?.with_known_inputs() })
 }
 
-/// Applies the options other than `-c`, which win over the repository and the settings.
+/// Applies the options other than `-c`. They override the repository and the settings.
 pub(super) fn with_options(deploy: &mut Deploy, args: &Stack) {
     if args.name.is_some() {
         deploy.name.clone_from(&args.name);

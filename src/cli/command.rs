@@ -1,4 +1,4 @@
-//! The commands, and what a user types.
+//! The top-level command line and its subcommands.
 
 use clap::{Parser, Subcommand};
 

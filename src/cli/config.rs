@@ -33,7 +33,7 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
-    // Docker answers with the variables that there are.
+    // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let mut inputs = Deploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
     let stack = if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
     if let Some(verdict) = stack::config_verdict(&stack.problems) {

@@ -1,4 +1,4 @@
-//! Compares the files of a stack with the running swarm: which services and configs differ, and in what.
+//! Finds the services and configs of a running stack that differ from its files.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -13,7 +13,7 @@ use crate::swarm::newer;
 use crate::swarm::spec::Specs;
 use crate::value::image;
 
-/// What the files of a stack say.
+/// A stack as its files declare it.
 pub(super) struct Declared {
     pub name: String,
     stack: Stack,
@@ -23,11 +23,12 @@ pub(super) struct Declared {
     pub specs: Specs,
 }
 
-/// The keys that differ, by service: none of them where there is no such service.
+/// The keys that differ, by service name. The list is empty if the service does not exist in the
+/// swarm.
 pub(super) type Differences = BTreeMap<String, Vec<String>>;
 
 impl Declared {
-    /// None where Docker refuses the files.
+    /// Loads the stack, or returns `None` if Docker refuses its files.
     pub(super) fn read(mut inputs: Inputs, running: &Running) -> Option<Self> {
         let Side { stack, mut specs } = inputs.prepare(Contents::Read);
         if side::refusal(&stack).is_some() {
@@ -44,7 +45,8 @@ impl Declared {
         })
     }
 
-    /// The services that are not what the files say. What only the deploy knows is no difference.
+    /// Returns the services and configs that differ from the files. Fields with unknown values are
+    /// skipped.
     pub(super) fn differences(&self, running: &Running) -> Differences {
         let diff = diff::diff(&diff::Request {
             name: &self.name,
@@ -96,7 +98,7 @@ impl Declared {
         names().is_some_and(|(written, running)| written != running)
     }
 
-    /// The services that run as the files say.
+    /// Returns the names of the services and configs that match the files.
     pub(super) fn same(&self, running: &Running) -> BTreeSet<String> {
         let differences = self.differences(running);
         let names = self.specs.services.values().map(|it| it.name.clone());
@@ -104,7 +106,7 @@ impl Declared {
         names.filter(|it| !differences.contains_key(it)).collect()
     }
 
-    /// Whether only the deploy knows what stands there.
+    /// Returns whether the value at `span` depends on an unknown variable.
     fn is_given(&self, span: Span) -> bool {
         let holds = |it: &&Span| it.source == span.source && it.start() <= span.start();
         self.stack.given.iter().filter(holds).any(|it| span.end() <= it.end())

@@ -1,4 +1,4 @@
-//! `swarm-plan dump STAGE FILE`: what one stage of the work makes of a file.
+//! `swarm-plan dump STAGE FILE`: prints an intermediate result, for debugging.
 
 use crate::cli::args::Global;
 use crate::cli::error::Error;

@@ -1,4 +1,4 @@
-//! Why a command could not do its work. What it finds in a stack is not an error.
+//! The errors that stop a command. Problems in a stack are findings, not errors.
 
 use std::io;
 use std::path::PathBuf;
@@ -11,7 +11,7 @@ pub(super) use crate::disk::shown;
 use crate::engine;
 use crate::source::without_number;
 
-/// Completes `swarm-plan: …`.
+/// An error that stops a command. It is printed after `swarm-plan: `.
 #[derive(Debug, Error)]
 pub enum Error {
     #[error("{0}")]
@@ -20,17 +20,17 @@ pub enum Error {
     Read { path: PathBuf, source: io::Error },
     #[error("cannot read {}: {source}", shown(path))]
     Decode { path: PathBuf, source: Undecodable },
-    /// A file that was to be fixed.
+    /// A fixed file cannot be written.
     #[error("cannot fix {}: {}", shown(path), without_number(source))]
     Fix { path: PathBuf, source: io::Error },
     #[error("cannot write: {}", without_number(.0))]
     Write(#[from] io::Error),
     #[error("cannot write {}: {}", shown(path), without_number(source))]
     Create { path: PathBuf, source: io::Error },
-    /// A swarm that was to be asked.
+    /// The swarm cannot be read.
     #[error(transparent)]
     Engine(#[from] engine::Error),
-    /// What it was stands on the terminal already.
+    /// The error has already been printed.
     #[error("")]
     Told,
 }
@@ -46,7 +46,7 @@ impl From<deploy::Error> for Error {
 }
 
 impl Error {
-    /// A mistake of the user.
+    /// Creates an error about the command line.
     pub(super) fn usage(text: impl Into<String>) -> Self {
         Self::Usage(text.into())
     }

@@ -1,5 +1,5 @@
-//! `swarm-plan explain TEXT`: what a pasted error of Docker means, and what to do. The name of a rule
-//! is answered with the rule's page.
+//! `swarm-plan explain TEXT`: explains an error message from Docker. For the id of a rule, prints
+//! the page of that rule.
 
 use clap::Args;
 use std::io::{self, Read};
@@ -77,7 +77,8 @@ fn standard_input() -> Result<String, Error> {
     Ok(source::decode(bytes).unwrap_or_default())
 }
 
-/// `condition` restricts when the rule of the explanation finds the fault.
+/// Prints one explanation. If `condition` is given, its rule finds the fault only under that
+/// condition.
 fn print(
     explanation: &Explanation,
     condition: Option<&str>,
@@ -103,7 +104,7 @@ fn print(
     )
 }
 
-/// The text in lines of a width, below each other.
+/// Prints a labelled paragraph, wrapped to `width` columns.
 fn paragraph(lead: &str, text: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     writeln!(out, "  {lead:<6}{}", wrap_to(text, 8, 8, width))
 }

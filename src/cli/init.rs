@@ -1,5 +1,5 @@
-//! `swarm-plan init`: a first `swarm-plan.toml` and `nodes.yml`, to be read and changed. What is there
-//! already is left alone.
+//! `swarm-plan init`: creates `swarm-plan.toml` and `nodes.yml` from templates. Existing files are
+//! kept.
 
 use clap::Args;
 use std::collections::BTreeSet;
@@ -37,7 +37,7 @@ const SETTINGS: &str = include_str!("init/swarm-plan.toml");
 
 const NODES: &str = include_str!("init/nodes.yml");
 
-/// The example that stacks of the folder take the place of.
+/// The example in the template that is replaced with the stacks of the directory.
 const EXAMPLE: &str = "\
 # [[stacks]]
 # name = \"shop\"
@@ -45,7 +45,7 @@ const EXAMPLE: &str = "\
 # env-files = [\"prod.env\"]
 ";
 
-/// The line that variables of the repository take the place of.
+/// The line in the template that is replaced with the variables of the repository.
 const GIVEN: &str = "# given = [\"TAG\"]\n";
 
 pub(super) fn run(

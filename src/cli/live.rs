@@ -1,4 +1,4 @@
-//! Reads the running swarm for the commands that are asked to.
+//! Reads the running swarm for `--live`.
 
 use std::sync::Arc;
 
@@ -33,7 +33,7 @@ pub(super) fn asked_for(
     Ok(None)
 }
 
-/// Asks a swarm, and says what it does not show.
+/// Reads a snapshot from the manager, and warns about each list that it forbids.
 pub(super) fn snapshot(args: &Engine, global: &Global) -> Result<Snapshot, Error> {
     let target = args.target()?;
     let found = engine::read(&target)?;
@@ -46,14 +46,14 @@ pub(super) fn snapshot(args: &Engine, global: &Global) -> Result<Snapshot, Error
     Ok(found.snapshot)
 }
 
-/// A snapshot as a cluster. Nothing can be said of one without nodes.
+/// Converts a snapshot to a cluster. Fails if the snapshot lacks the nodes.
 pub(super) fn cluster(snapshot: &Snapshot) -> Result<Cluster, Error> {
     if snapshot.nodes.is_none() {
         return Err(engine::Error::forbids("/nodes", &snapshot.source).into());
     }
     let text = serde_json::to_string(snapshot).map_err(std::io::Error::from)?;
     let (cluster, problems) = inventory::read(SourceId::default(), &text);
-    // That two entries stand for one machine is how Swarm remembers one that joined again.
+    // Duplicate nodes are not an error: Swarm keeps the old entry of a node that joined again.
     let is_broken = |it: &&Problem| matches!(it.kind, Kind::Syntax | Kind::BadSpec);
     match problems.iter().find(is_broken) {
         Some(it) => Err(Error::usage(format!("cannot use {}: {}", snapshot.source, it.message()))),

@@ -1,4 +1,4 @@
-//! `swarm-plan lsp`
+//! `swarm-plan lsp`: runs the language server on standard input and output.
 
 use std::io::{self, BufReader};
 

@@ -1,4 +1,4 @@
-//! Commands: arguments, files, exit codes. Only here does the program read and print.
+//! The command line: parses arguments, runs a command, and sets the exit code.
 
 mod args;
 mod baseline;
@@ -51,15 +51,15 @@ pub use crate::disk::Disk;
 pub use error::Error;
 pub use outcome::Outcome;
 
-/// Exit code for what the program could not do.
+/// The exit code if a command cannot run.
 const FAILED: u8 = 2;
 
 /// Exit code for a bug in the program.
 const BUG: u8 = 101;
 
-/// The whole program.
+/// Runs the program with the arguments of the process, and returns its exit code.
 pub fn main() -> ExitCode {
-    // Whatever a text holds, the answer is a message and not a dump.
+    // Report a panic without its formatted message, which could quote a secret.
     std::panic::set_hook(Box::new(terminal::report_bug));
     let arguments = usage::read();
     let work = std::panic::AssertUnwindSafe(|| run(arguments));

@@ -1,6 +1,6 @@
-//! How a command ended that did its work.
+//! The result of a command that ran to its end.
 
-/// The exit code that it asks for.
+/// Whether a command found a problem, which decides the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// Exit code 0.

@@ -1,5 +1,4 @@
-//! How far the work is, on standard error: only for people at a terminal, and only where the work
-//! takes more than a second.
+//! The progress bar of `plan`. It appears after one second if standard error is a terminal.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -11,41 +10,41 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressState, ProgressStyle};
 use crate::cli::args::Global;
 use crate::plan::{Progress, Stage};
 
-/// So long nobody waits.
-const PATIENCE: Duration = Duration::from_secs(1);
+/// The delay before the bar appears.
+const DELAY: Duration = Duration::from_secs(1);
 
-/// How often the bar moves by itself.
+/// The interval between redraws.
 const TICK: Duration = Duration::from_millis(200);
 
-/// How wide the bar is.
+/// The width of the bar, in columns.
 const WIDTH: u64 = 24;
 
-/// The words for the stages, by their place in the enum.
-const WORDS: [&str; 3] = ["placing tasks", "simulating updates", "simulating failures"];
+/// The label of each stage.
+const LABELS: [&str; 3] = ["placing tasks", "simulating updates", "simulating failures"];
 
-/// A bar that goes away when the work is done.
+/// A progress bar that is erased when the work is done.
 pub(super) struct Bar {
     bar: ProgressBar,
-    /// The place of the stage's words; another thread draws.
+    /// The index of the current label, shared with the thread that draws.
     stage: Arc<AtomicUsize>,
 }
 
 impl Bar {
     pub(super) fn new(global: &Global) -> Self {
-        // Where standard error is no terminal, this target shows nothing.
+        // This target draws nothing if standard error is not a terminal.
         let target =
             if global.quiet { ProgressDrawTarget::hidden() } else { ProgressDrawTarget::stderr() };
         let bar = ProgressBar::with_draw_target(None, target);
         let stage = Arc::new(AtomicUsize::new(0));
-        let words = Arc::clone(&stage);
+        let label = Arc::clone(&stage);
         if let Ok(style) = ProgressStyle::with_template("{late}") {
             bar.set_style(style.with_key(
                 "late",
                 move |state: &ProgressState, out: &mut dyn Write| {
-                    if state.elapsed() >= PATIENCE {
-                        let words = WORDS.get(words.load(Ordering::Relaxed)).copied();
-                        // Nobody is harmed where a bar cannot be drawn.
-                        let _ = out.write_str(&drawn(words.unwrap_or_default(), state));
+                    if state.elapsed() >= DELAY {
+                        let label = LABELS.get(label.load(Ordering::Relaxed)).copied();
+                        // A bar that cannot be drawn is not worth an error.
+                        let _ = out.write_str(&drawn(label.unwrap_or_default(), state));
                     }
                 },
             ));
@@ -70,13 +69,13 @@ impl Bar {
     }
 }
 
-fn drawn(words: &str, state: &ProgressState) -> String {
+fn drawn(label: &str, state: &ProgressState) -> String {
     let (done, of) = (state.pos(), state.len().unwrap_or_default());
     let seconds = state.elapsed().as_secs();
     if of == 0 {
-        return format!("{words} … {seconds} s");
+        return format!("{label} … {seconds} s");
     }
     let filled = (done.min(of) * WIDTH / of) as usize;
     let bar = format!("{}{}", "█".repeat(filled), "░".repeat(WIDTH as usize - filled));
-    format!("{bar} {words}, {done} of {of}, {seconds} s")
+    format!("{bar} {label}, {done} of {of}, {seconds} s")
 }

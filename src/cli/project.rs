@@ -1,5 +1,4 @@
-//! The repositories that a command looks at, each opened once; what is wrong with their settings is
-//! told.
+//! Opens each repository that a command needs once, and reports mistakes in its settings.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -23,17 +22,18 @@ use crate::project::{
 use crate::settings::Mistake;
 use crate::source::{Sources, Spanned};
 
-/// How many named files one thread reads at a time. It lists a folder that they share only once.
-const TOGETHER: usize = 128;
+/// The number of named files in one batch of a thread. A batch lists each directory only once.
+const BATCH_SIZE: usize = 128;
 
-/// How far a repository is looked through.
+/// How much of a directory tree is searched for stacks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reach {
-    /// All of it, or all below the folder where there is none.
+    /// The whole repository; outside a repository, everything below the directory.
     Whole,
-    /// All of it; outside of a repository the folder's own files: below may lie a whole disk.
+    /// The whole repository, but only for the stacks of one directory. Outside a repository,
+    /// subdirectories are skipped, because they could span a whole disk.
     Near,
-    /// The same for somebody who goes on to ask for other folders.
+    /// Like `Near`, but finds all stacks of the repository, because more directories will follow.
     Several,
 }
 
@@ -41,19 +41,20 @@ pub(super) enum Reach {
 #[derive(Debug)]
 pub(super) struct Projects<'a> {
     global: &'a Global,
-    /// The current folder: absolute. Paths are shown from here.
+    /// The absolute path of the current directory. Reports show paths relative to it.
     pub here: PathBuf,
     /// The settings file that the user names, which replaces the nearest one. Its path is absolute.
     pub named_settings: Option<PathBuf>,
     by_root: FxHashMap<OsString, Box<Project>>,
     disk: Remembered,
-    /// Where the search for stacks reads.
+    /// The named files that were already read, for the search for stacks.
     texts: Arc<ReadAhead>,
-    /// Apart from the repositories: outside of them each folder would be looked through for its own.
+    /// The settings by directory. They are cached separately, so that directories outside a
+    /// repository share one search.
     settings: SettingsCache,
     configurations: FxHashMap<PathBuf, Configuration>,
     inventories: Inventories,
-    /// What could not be looked at, in words.
+    /// A message for each file or directory that could not be read.
     pub unreadable: Vec<String>,
 }
 
@@ -76,9 +77,9 @@ impl<'a> Projects<'a> {
         })
     }
 
-    /// Reads the files that the user names, and lists their folders.
+    /// Reads the named files in parallel, and caches the listings of their directories.
     pub(super) fn read_ahead(&mut self, paths: &[PathBuf]) -> Arc<ReadAhead> {
-        let parts = in_parallel(paths.chunks(TOGETHER).collect(), |paths| {
+        let parts = in_parallel(paths.chunks(BATCH_SIZE).collect(), |paths| {
             let (mut texts, mut disk) = (ReadAhead::default(), Remembered::default());
             for path in paths {
                 if let Some(folder) = texts.add(path).as_deref().and_then(Path::parent) {
@@ -96,12 +97,13 @@ impl<'a> Projects<'a> {
         self.texts.clone()
     }
 
-    /// The repository around a folder, given as an absolute path.
+    /// Returns the repository that contains an absolute directory.
     pub(super) fn around(&mut self, folder: &Path, reach: Reach) -> Result<&mut Project, Error> {
         let root = project::root_of(folder, &self.disk);
         let known = self.by_root.get(root.as_os_str());
         if known.is_none_or(|it| !it.covers(folder) || reach == Reach::Whole && !it.is_whole()) {
-            // One folder is asked for alone; who asks for a second one may go on to ask for all.
+            // Limit the first search to its directory. A second directory suggests that more
+            // follow.
             let is_one = reach == Reach::Near && known.is_none();
             let asked = folder.strip_prefix(&root).ok().filter(|_| is_one);
             let asked = asked.map(|it| it.display().to_string().replace('\\', "/"));
@@ -120,21 +122,21 @@ impl<'a> Projects<'a> {
             let project = project.map_err(unreadable_settings)?;
             self.by_root.insert(root.clone().into(), Box::new(project));
         }
-        // It was put in above.
+        // The entry exists; `or_default` only avoids an `unwrap`.
         Ok(self.by_root.entry(root.into()).or_default())
     }
 
-    /// The settings that apply to a folder; their mistakes are told.
+    /// Returns the settings of a directory. If they have mistakes, prints them and fails.
     pub(super) fn settings(&mut self, folder: &Path) -> Result<Option<Arc<SettingsFile>>, Error> {
         let found = self.settings.of(folder, &self.disk).map_err(unreadable_settings)?;
         if let Some(file) = found.as_ref().filter(|it| !it.mistakes.is_empty()) {
-            tell(&file.sources, &file.mistakes, self.global)?;
+            report_mistakes(&file.sources, &file.mistakes, self.global)?;
             return Err(Error::Told);
         }
         Ok(found)
     }
 
-    /// The inventory for the stacks of a folder, whose path is absolute: what the settings name, else the
+    /// Returns the inventory for an absolute directory: the one in the settings, or else the
     /// nearest.
     pub(super) fn nodes(&mut self, folder: &Path) -> Result<Option<PathBuf>, Error> {
         let settings = self.settings(folder)?;
@@ -151,7 +153,7 @@ impl<'a> Projects<'a> {
             (&configuration, &stack.from)
             && file.path == root.join(path)
         {
-            self.look_for_files(file, stack)?;
+            self.check_listed_files(file, stack)?;
         }
         let project = self.by_root.entry(root.into()).or_default();
         let deploy = Deploy::found(project, stack, configuration.as_ref());
@@ -187,8 +189,8 @@ impl<'a> Projects<'a> {
         }))
     }
 
-    /// Says in the settings which files of a stack are not there.
-    fn look_for_files(&self, settings: &SettingsFile, stack: &Deployment) -> Result<(), Error> {
+    /// Fails with a message if the settings list a file of the stack that does not exist.
+    fn check_listed_files(&self, settings: &SettingsFile, stack: &Deployment) -> Result<(), Error> {
         let stacks = settings.settings.stacks.iter();
         let named = stacks.filter(|it| Some(&it.name.value) == stack.name.as_ref());
         let named = named.flat_map(|it| it.files.iter().chain(&it.env_files));
@@ -202,7 +204,7 @@ impl<'a> Projects<'a> {
         if mistakes.is_empty() {
             return Ok(());
         }
-        tell(&settings.sources, &mistakes, self.global)?;
+        report_mistakes(&settings.sources, &mistakes, self.global)?;
         Err(Error::Told)
     }
 }
@@ -211,7 +213,7 @@ fn unreadable_settings(failure: Failure) -> Error {
     deploy::Error::from(failure).into()
 }
 
-fn tell(sources: &Sources, mistakes: &[Mistake], global: &Global) -> Result<(), Error> {
+fn report_mistakes(sources: &Sources, mistakes: &[Mistake], global: &Global) -> Result<(), Error> {
     let diagnostics: Vec<_> = mistakes.iter().map(|it| diagnostic(it, sources)).collect();
     let stacks = &[Checked::new(sources, &diagnostics)];
     let mut out = terminal::errors(global.color);

@@ -19,7 +19,7 @@ pub(super) fn report(inputs: &Inputs, stack: Stack, verdict: Verdict, args: &arg
     report_refused(inputs, Refused { sources: inputs.sources.clone(), stack, verdict }, args);
 }
 
-/// The same for a stack that has its own copy of the sources.
+/// Like [`report`], for a stack that has its own copy of the sources.
 pub(super) fn report_refused(inputs: &Inputs, refused: Refused, args: &args::Stack) {
     terminal::complain(&describe(inputs, refused, args.show_secrets));
     let files = inputs.files.iter().map(|id| PathBuf::from(&inputs.sources.get(*id).name));

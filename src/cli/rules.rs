@@ -77,7 +77,7 @@ fn search(query: &str) -> Vec<&'static Entry> {
     if by_title.is_empty() { matching(&Entry::documentation) } else { by_title }
 }
 
-/// The mistake of naming a rule that does not exist.
+/// Returns the error for an unknown rule id.
 pub(super) fn unknown(id: &str) -> Error {
     let help = match rules::nearest(id) {
         Some(near) => format!("did you mean `{near}`?"),

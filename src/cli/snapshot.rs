@@ -1,4 +1,4 @@
-//! `swarm-plan snapshot`: what a running swarm holds, in one document for later.
+//! `swarm-plan snapshot`: saves the state of a running swarm as one JSON document.
 
 use crate::cli::args::Global;
 use crate::cli::error::Error;

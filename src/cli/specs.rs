@@ -29,7 +29,8 @@ pub(super) struct Arguments {
     pub stack: Stack,
 }
 
-/// `swarm-plan/specs/1`: objects by their real names, services by those of the file.
+/// The document `swarm-plan/specs/1`. Services are keyed by their names in the stack file, and
+/// other objects by their names in the swarm.
 #[derive(Serialize)]
 struct Printed<'a> {
     schema: &'static str,
@@ -46,7 +47,7 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
-    // Docker answers with the variables that there are.
+    // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let mut inputs = Deploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
     // The inventory only gives the version of the client: specs do not depend on what exists.
     inputs.existing = Existing::default();

@@ -1,4 +1,4 @@
-//! What `check -v` counts: findings by rule, texts, time.
+//! The statistics of `check --statistics`: findings by rule, the size of the input, and the time.
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use crate::output::CheckView;
 
-/// Writes the counts, those of the rules that found most first.
+/// Writes the statistics, starting with the rule that has the most findings.
 pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> io::Result<()> {
     let mut rules: BTreeMap<&str, usize> = BTreeMap::new();
     for it in report.stacks.iter().flat_map(|it| it.diagnostics) {

@@ -78,7 +78,7 @@ pub(super) fn prepare(
 ) -> Result<(Together, bool), Error> {
     neighbors::sort_by_deploy_order(&mut deploys);
     for deploy in &mut deploys {
-        // All are on the same nodes, whichever inventory each would have by itself.
+        // Give all deploys the same inventory path, so that they count as neighbors.
         deploy.nodes = Some(PathBuf::new());
     }
     neighbors::introduce(&mut deploys, true, &Workspace::disk());

@@ -11,10 +11,10 @@ use crate::cli::error::Error;
 use crate::output::redact::{self, Redacted};
 use crate::output::{self, Signs, escaped, wrap_to};
 
-/// Standard output, coloured or not.
+/// Standard output, with or without colors.
 pub(super) struct Terminal {
     out: Signs<Box<dyn WriteColor>>,
-    /// Whether it shows only ASCII.
+    /// Whether the terminal supports only ASCII.
     is_plain: bool,
     on_close: Option<fn()>,
 }
@@ -52,43 +52,44 @@ impl Terminal {
         Self { out: Signs::new(out), is_plain, on_close: None }
     }
 
-    /// How many columns there are; the usual number where nobody looks.
+    /// Returns the width of the terminal in columns, or a default for a pipe or a file.
     pub(super) fn width(&self) -> usize {
         self.columns().unwrap_or(output::WIDTH)
     }
 
-    /// How many columns there are; none in a pipe or a file, where lines may be as long as they are.
+    /// Returns the width of the terminal in columns, or `None` for a pipe or a file.
     #[expect(clippy::unused_self, reason = "it is the terminal that has a width")]
     pub(super) fn columns(&self) -> Option<usize> {
         let size = terminal_size::terminal_size_of(io::stdout())?;
         Some(usize::from(size.0.0)).filter(|it| *it > 0)
     }
 
-    /// The same for lines that may be as long as they are; in a pipe, `COLUMNS` can say otherwise.
+    /// Returns the maximum length of a line: the width of the terminal, or else `COLUMNS`, or else
+    /// no limit.
     pub(super) fn room(&self) -> usize {
-        let told = || std::env::var("COLUMNS").ok()?.parse().ok().filter(|it| *it > 0);
-        self.columns().or_else(told).unwrap_or(usize::MAX)
+        let from_variable = || std::env::var("COLUMNS").ok()?.parse().ok().filter(|it| *it > 0);
+        self.columns().or_else(from_variable).unwrap_or(usize::MAX)
     }
 
-    /// For what a program may read: every character as it is.
+    /// Returns the writer for machine-readable output, which keeps every character.
     pub(super) fn out(&mut self) -> &mut dyn WriteColor {
         self.out.plain = false;
         &mut self.out
     }
 
-    /// For what people read: with plain signs where the terminal shows no others.
+    /// Returns the writer for human-readable output, which replaces symbols in an ASCII terminal.
     pub(super) fn text(&mut self) -> &mut dyn WriteColor {
         self.out.plain = self.is_plain;
         &mut self.out
     }
 
-    /// Writes what is still held back.
+    /// Flushes the output.
     pub(super) fn finish(&mut self) -> Result<(), Error> {
         self.out.flush().map_err(Error::from)
     }
 }
 
-/// Standard error, coloured or not.
+/// Returns a writer for standard error, with or without colors.
 pub(super) fn errors(color: Color) -> Box<dyn WriteColor> {
     let out = Redacted::new(IgnoreClosedPipe(io::stderr()));
     if wants_color(color, io::stderr().is_terminal()) {
@@ -112,7 +113,8 @@ fn wants_color(color: Color, is_terminal: bool) -> bool {
     }
 }
 
-/// Whether a terminal shows more than ASCII, by its variables. Without any of them it most likely does.
+/// Returns whether the locale and `TERM` allow more than ASCII. If neither is set, assumes that
+/// they do.
 fn shows_unicode(variable: impl Fn(&str) -> Option<String>) -> bool {
     let set = |name: &&str| variable(name).filter(|it| !it.is_empty());
     let locale = ["LC_ALL", "LC_CTYPE", "LANG"].iter().find_map(set);
@@ -123,13 +125,13 @@ fn shows_unicode(variable: impl Fn(&str) -> Option<String>) -> bool {
     is_utf8 && variable("TERM").is_none_or(|it| it != "dumb")
 }
 
-/// Says on standard error why something could not be done.
+/// Prints an error or a warning to standard error, after the name of the program.
 pub(super) fn complain(text: &str) {
-    // Nobody is left to tell when this fails.
+    // If standard error fails, there is nowhere to report it.
     let _ = writeln!(io::stderr(), "{}", fitted(&format!("swarm-plan: {text}")));
 }
 
-/// Says on standard error what was done.
+/// Prints a status message to standard error.
 pub(super) fn tell(text: &str) {
     let _ = writeln!(io::stderr(), "{}", fitted(text));
 }
@@ -142,8 +144,8 @@ fn fitted(text: &str) -> String {
     redact::for_log(&lines.collect::<Vec<_>>().join("\n"))
 }
 
-/// Says that the program itself is wrong, and where. Words that were put together at run time stay
-/// away: they may repeat the text that was read.
+/// Reports a panic with its location. A formatted panic message is omitted, because it could quote
+/// a secret.
 pub(super) fn report_bug(panic: &PanicHookInfo) {
     let version = env!("CARGO_PKG_VERSION");
     let place = panic.location().map(ToString::to_string).unwrap_or_default();
@@ -157,7 +159,7 @@ pub(super) fn report_bug(panic: &PanicHookInfo) {
     );
 }
 
-/// Colours, and links where the terminal knows them.
+/// A writer with colors, and with hyperlinks if the terminal supports them.
 struct Colored<W> {
     out: Ansi<W>,
     links: bool,
@@ -197,7 +199,7 @@ impl<W: Write> WriteColor for Colored<W> {
     }
 }
 
-/// A writer whose reader may leave.
+/// A writer that discards its output after the reader has closed the pipe.
 struct IgnoreClosedPipe<W>(W);
 
 impl<W: Write> Write for IgnoreClosedPipe<W> {
@@ -216,7 +218,7 @@ impl<W: Write> Write for IgnoreClosedPipe<W> {
     }
 }
 
-/// Writes a text in bold, where there are colours.
+/// Writes a string in bold if colors are on.
 pub(super) fn bold(out: &mut dyn WriteColor, text: &str) -> io::Result<()> {
     out.set_color(ColorSpec::new().set_bold(true))?;
     write!(out, "{text}")?;

@@ -1,4 +1,5 @@
-//! Finds what a comparison of specs misses: services that are down, and services outside of any stack.
+//! Finds two problems that comparing specs cannot show: services that are down, and services
+//! outside any stack.
 
 use crate::cluster::running::Running;
 use crate::output::{masked_task_error, missing_tasks};

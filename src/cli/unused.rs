@@ -1,4 +1,5 @@
-//! `swarm-plan unused`: what piles up in a swarm, and the commands that remove it.
+//! `swarm-plan unused`: lists the objects of a swarm that nothing uses, and the commands that
+//! remove them.
 
 use clap::Args;
 use serde_json::Value;
@@ -40,11 +41,12 @@ pub(super) fn run(
              if you use the key of an administrator",
         );
     }
-    // First what can be removed: what is created from now on is not looked for.
+    // Read the objects before their users, so that one that is created in between is never listed
+    // as unused.
     let configs = session.ask(List::Configs)?;
     let secrets = session.ask(List::Secrets)?;
     let networks = session.ask(List::Networks)?;
-    // Without one of these, nothing is known to be unused.
+    // Without the services or the tasks, any object could be in use.
     let (services, tasks) = (session.need(List::Services)?, session.need(List::Tasks)?);
     let nodes = session.ask(List::Nodes)?.unwrap_or_default();
     let swarm = Swarm { services, tasks, configs, secrets, networks };
@@ -80,7 +82,7 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
-/// What the files of the repository declare, and how many stacks there are.
+/// Returns the objects that the stack files of the repository declare, and the number of stacks.
 fn declared(global: &Global) -> Result<(Declared, usize), Error> {
     let mut projects = Projects::new(global)?;
     let here = projects.here.clone();

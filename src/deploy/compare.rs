@@ -247,7 +247,7 @@ fn introduced(
     findings.iter().map(|it| review::describe(it, &sources, comparison)).collect()
 }
 
-/// What could not be checked of the services that change.
+/// Returns the checks that could not be made for the services that change.
 fn not_checked(
     inputs: &Inputs,
     old: &OldState,

@@ -4,8 +4,8 @@
 //! project ─ found ─▶ Deploy ─ read ─▶ Inputs ─ prepare, analyze ─▶ specs, findings
 //! ```
 //!
-//! A [`Deploy`] says where everything comes from, and reads nothing. No command has defaults of its
-//! own, so no two commands can disagree.
+//! A [`Deploy`] names all inputs, but does not read them. Commands have no defaults of their own,
+//! so they cannot disagree.
 
 pub(crate) mod compare;
 pub(crate) mod earlier;
@@ -90,7 +90,7 @@ pub(crate) struct Deploy {
     pub created_earlier: Arc<Created>,
 }
 
-/// A settings file with the keys that the public [`SettingsFile`] has no fields for.
+/// A settings file, and its keys that the public [`SettingsFile`] cannot gain as fields.
 #[derive(Clone, Debug)]
 pub(crate) struct Configuration {
     pub file: Arc<SettingsFile>,
@@ -151,8 +151,8 @@ impl Deploy {
         self.requested_flags.or(self.method.flags())
     }
 
-    /// The same deploy if the user names its files. The environment of this process is then that
-    /// of the deploy, and a file that is absent is missing.
+    /// Treats all inputs as known, as for files that the user names: a variable that this process
+    /// lacks is unset, and an absent file is missing.
     pub(crate) fn with_known_inputs(self) -> Self {
         Self { unknown: Unknown::default(), ..self }
     }
@@ -165,13 +165,14 @@ impl Deploy {
         self
     }
 
-    /// The same deploy for a reader that cannot see the environment it ran in.
+    /// Treats all variables as unknown, for comparing with a deploy that ran elsewhere.
     pub(crate) fn with_unknown_variables(mut self) -> Self {
         self.given.others = true;
         self
     }
 
-    /// The same deploy without an inventory or a swarm, for readers that only need the stack.
+    /// Returns a copy without an inventory, a swarm or image lookups, for callers that only need
+    /// the stack.
     pub(crate) fn without_nodes(&self) -> Self {
         Self { nodes: None, live: None, lookups: Lookups::default(), ..self.clone() }
     }

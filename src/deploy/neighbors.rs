@@ -1,4 +1,4 @@
-//! Tells the stacks of one swarm about each other, and finds the order of their deploys.
+//! Finds the stacks that share a swarm, and the order of their deploys.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -65,7 +65,7 @@ impl Created {
 /// Gives each deploy its neighbors: the stacks with the same nodes, those that the same script
 /// deploys, and, if `are_named`, all that the user names in one command.
 ///
-/// Unreadable stacks are left out here and reported when they are checked.
+/// Unreadable stacks are skipped here, and reported when they are checked.
 pub(crate) fn introduce(deploys: &mut [Deploy], are_named: bool, workspace: &Workspace) {
     if deploys.len() < 2 {
         return;
@@ -148,7 +148,7 @@ fn home(deploy: &Deploy, is_named: bool, uses_script: bool) -> Home {
     Home { name: deploy.name.clone().unwrap_or_default(), by, files, nodes, is_named }
 }
 
-/// Reads what other stacks need to know of a stack. Skips pipes, which can be read only once.
+/// Loads the facts that other stacks need about a stack. Skips pipes, which can be read only once.
 fn load(deploy: &Deploy, workspace: &Workspace) -> (NeighborStack, Created) {
     let Some(first) = deploy.files.first() else { return Default::default() };
     if deploy.files.iter().any(|it| is_stdin(it) || is_handed_over(it)) {

@@ -11,8 +11,8 @@ use crate::stack::{Service, Stack};
 const PREDEFINED_NETWORKS: [&str; 3] = ["host", "bridge", "none"];
 
 impl Inputs {
-    /// What cannot be checked of a stack that was loaded from `sources`. `knows_nodes` says whether
-    /// the caller has nodes to place tasks on.
+    /// Returns the checks that cannot be made for a stack that was loaded from `sources`.
+    /// `knows_nodes` is whether the caller has nodes to place tasks on.
     pub(crate) fn not_checked(
         &self,
         stack: &Stack,

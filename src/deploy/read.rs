@@ -40,12 +40,12 @@ impl Workspace {
         Self { files, inventories, variables: variables::of_process(), editor: None }
     }
 
-    /// The same workspace with the stack's files from another source, such as a revision.
+    /// Returns a workspace that reads the stack's files from another source, such as a revision.
     pub(crate) fn with_files(&self, files: Texts) -> Self {
         Self { files, ..self.clone() }
     }
 
-    /// Reads a text. In an editor, an unreadable file gives `None` instead of an error.
+    /// Reads a text file. In an editor, an unreadable file gives `None` instead of an error.
     pub(super) fn text(&self, path: &Path, files: &dyn Files) -> Result<Option<String>, Error> {
         match self.editor {
             Some(_) => Ok(files.read(path).ok().and_then(|bytes| decode(bytes).ok())),

@@ -1,4 +1,4 @@
-//! A stack as one side of a comparison: what its deploy sends, now or as it was at a revision.
+//! One side of a comparison: a stack and the specs that its deploy sends.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -12,22 +12,21 @@ use crate::stack::{self, Stack, Step, Verdict};
 use crate::swarm::convert::{self, Existing, IMAGE_LABEL};
 use crate::swarm::spec::{Data, Specs};
 
-/// A stack that Docker begins to deploy.
+/// A stack that passes Docker's loader, with its specs.
 #[derive(Debug)]
 pub struct Side {
     pub stack: Stack,
-    /// With the contents of secrets and configs.
+    /// The specs, including the content of secrets and configs.
     pub specs: Specs,
 }
 
 impl Side {
-    /// What the deploy of a stack sends. The contents of secrets and configs may come from elsewhere than
-    /// the stack.
+    /// Converts a stack to specs. The files of secrets and configs are read from `contents`.
     pub fn of(stack: Stack, name: &str, existing: &Existing, contents: &dyn Files) -> Self {
         Self::convert(stack, name, existing, contents, true)
     }
 
-    /// The same. Without `read_data`, only the sizes of secrets and configs are checked.
+    /// Like [`Side::of`]. Without `read_data`, only the sizes of secrets and configs are checked.
     pub(super) fn convert(
         mut stack: Stack,
         name: &str,
@@ -48,28 +47,29 @@ impl Side {
     }
 }
 
-/// Why Docker refuses a stack before it begins to deploy.
+/// Returns Docker's error if it refuses the stack before it changes anything in the swarm.
 pub fn refusal(stack: &Stack) -> Option<Verdict> {
     stack::verdict(&stack.problems).filter(|it| it.step < Step::Networks)
 }
 
-/// What runs after the deploy of an old side, which is called by a name.
+/// Returns the state of an empty swarm after a deploy of `specs`. Reports call that state `name`.
 pub fn running(name: &str, specs: &Specs) -> Running {
     Running::of_specs(name, specs, &is_known)
 }
 
-/// Stands for a content that cannot be found any more.
+/// A marker for the content of a file that cannot be read any more.
 const LOST: &[u8] = b"\0swarm-plan: a content that nobody has any more\0";
 
-/// Whether a content of an old side is the true one.
+/// Returns whether the data is real content, and not [`LOST`].
 fn is_known(data: &Data) -> bool {
     *data != Data::new(LOST)
 }
 
-/// Files as they were; those that are gone have a content that is nobody's.
+/// The files of an earlier deploy. A file whose earlier content is unknown reads as a marker that
+/// matches no real content.
 pub struct Remembered<'a> {
     pub disk: &'a dyn Files,
-    /// What the new side reads in their place: absolute.
+    /// The absolute paths that the new deploy reads too, so that the disk has their new content.
     pub shared: &'a BTreeSet<PathBuf>,
 }
 
@@ -86,8 +86,8 @@ impl Files for Remembered<'_> {
     }
 }
 
-/// Without asking the registry for each image, Docker sends the one that runs where the file names the
-/// same as before, whatever was set by hand since.
+/// Keeps the running image of each service whose image in the file is unchanged. Docker does this
+/// unless `--resolve-image` is `always`, even if the image was changed by hand.
 pub fn keep_images(specs: &mut Specs, running: &Running) {
     for service in specs.services.values_mut() {
         let Some(old) = running.services.get(&service.name) else { continue };
@@ -98,8 +98,8 @@ pub fn keep_images(specs: &mut Specs, running: &Running) {
     }
 }
 
-/// Whether the nodes of a cluster are known with what runs on them. Where nobody was allowed to see it,
-/// nothing can be said of them.
+/// Returns whether the nodes and their tasks are known. Placement cannot be predicted if the
+/// manager forbids either list.
 pub fn knows_tasks(cluster: &Cluster, running: &Running) -> bool {
     !cluster.nodes.is_empty()
         && (cluster.tasks.is_some() || running.services.is_empty() || !running.is_whole)

@@ -1,4 +1,4 @@
-//! A running swarm in place of an inventory. It is read once and shared by all stacks.
+//! A running swarm that replaces the inventory. It is read once and shared by all stacks.
 
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;

@@ -77,7 +77,7 @@ impl Together {
         self.members.iter().map(|it| it.inputs.name.as_str()).collect()
     }
 
-    /// What could not be checked of the members.
+    /// Returns the checks that could not be made for any of the stacks.
     pub(crate) fn not_checked(&self) -> NotChecked {
         let mut all = NotChecked::default();
         for Member { inputs, stack, .. } in &self.members {

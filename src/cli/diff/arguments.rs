@@ -1,4 +1,4 @@
-//! What a user types after `swarm-plan diff`.
+//! The arguments of `swarm-plan diff`.
 
 use std::path::PathBuf;
 
@@ -61,7 +61,7 @@ pub(in crate::cli) enum Section {
 }
 
 impl Arguments {
-    /// How much of a comparison to show.
+    /// Returns the sections and the width of the report.
     pub(super) fn view(&self, global: &Global, width: Option<usize>) -> View {
         let shows =
             |it| global.verbose || self.show.iter().any(|at| [it, Section::All].contains(at));
@@ -77,7 +77,7 @@ impl Arguments {
         self.live.live && !is_about_one
     }
 
-    /// Whether people read the output.
+    /// Returns whether the format is the one for terminals.
     pub(super) fn is_for_people(&self) -> bool {
         matches!(self.format, args::PlanFormat::Human)
     }

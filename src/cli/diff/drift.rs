@@ -1,4 +1,5 @@
-//! The whole swarm held against the repository: what differs, and whether a revision of the files has it.
+//! Compares a whole swarm with the repository, and finds the revision that each differing service
+//! was deployed from.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -15,11 +16,11 @@ use crate::output::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 use crate::project;
 use crate::swarm::convert::NAMESPACE_LABEL;
 
-/// The most revisions of a stack that are looked at.
+/// The maximum number of revisions to search for each stack.
 const REVISIONS: usize = 30;
 
-/// What differs, the stacks of the files first, then those that only run. None where the services of the
-/// swarm cannot be seen.
+/// Compares each stack with the swarm. Stacks that have files come first, then those that only run.
+/// Returns `None` if the services of the swarm cannot be read.
 pub(super) fn drift(pairs: &[Pair]) -> Result<Option<Drift>, Error> {
     let Some(running) = running(pairs) else { return Ok(None) };
     let mut stacks = stacks(&running);
@@ -42,7 +43,7 @@ pub(super) fn drift(pairs: &[Pair]) -> Result<Option<Drift>, Error> {
     Ok(Some(Drift { stacks: found, with_networks: !running.unseen.networks }))
 }
 
-/// The stacks that run and that no file has, each with its services.
+/// Returns the running stacks that have no files, with their services.
 pub(super) fn undeclared(pairs: &[Pair]) -> Vec<(String, Vec<String>)> {
     let Some(running) = running(pairs) else { return Vec::new() };
     let mut stacks = stacks(&running);
@@ -52,7 +53,7 @@ pub(super) fn undeclared(pairs: &[Pair]) -> Vec<(String, Vec<String>)> {
     stacks.into_iter().map(|(name, services)| (name.to_owned(), services)).collect()
 }
 
-/// The running swarm; none where its services cannot be seen.
+/// Returns the running swarm, or `None` if its services cannot be read.
 pub(super) fn running(pairs: &[Pair]) -> Option<Running> {
     let snapshot = pairs.iter().find_map(|it| match &it.old {
         Old::Live(snapshot) => Some(snapshot),
@@ -62,7 +63,7 @@ pub(super) fn running(pairs: &[Pair]) -> Option<Running> {
     Some(Running::of_snapshot(snapshot))
 }
 
-/// The services of each stack that runs.
+/// Returns the names of the services of each running stack.
 fn stacks(running: &Running) -> BTreeMap<&str, Vec<String>> {
     let mut stacks: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (name, it) in &running.services {
@@ -73,7 +74,7 @@ fn stacks(running: &Running) -> BTreeMap<&str, Vec<String>> {
     stacks
 }
 
-/// Whether several files deploy the stack.
+/// Returns whether another deploy has already been compared with the running stack `name`.
 fn is_seen(found: &[StackDrift], name: &str) -> bool {
     found.iter().any(|it| it.name == name && !matches!(it.state, Drifted::NotDeployed(_)))
 }
@@ -94,7 +95,7 @@ fn compared(deploy: &Deploy, running: &Running) -> Result<Drifted, Error> {
     Ok(Drifted::Services(now.into_iter().map(service).collect()))
 }
 
-/// What the files say; none where Docker refuses them.
+/// Loads the files of a deploy, or returns `None` if Docker refuses them.
 fn declared(
     deploy: &Deploy,
     workspace: &Workspace,
@@ -104,7 +105,7 @@ fn declared(
     Ok(Declared::read(inputs, running))
 }
 
-/// The last revision at which the files had what runs, for each service that differs.
+/// Returns, for each differing service, the newest revision whose files match the running service.
 fn origins(deploy: &Deploy, now: &Differences, running: &Running) -> BTreeMap<String, Origin> {
     let mut found = BTreeMap::new();
     let files = deploy.files.iter().chain(deploy.all_env_files());
@@ -117,7 +118,7 @@ fn origins(deploy: &Deploy, now: &Differences, running: &Running) -> BTreeMap<St
             break;
         }
         let Ok(Some(revision)) = Revision::open(&root, id) else { continue };
-        // Where the files were not there or not right, nothing came from them.
+        // A revision with missing or refused files cannot have been deployed.
         let then = declared(deploy, &Workspace::disk().with_files(Arc::new(revision)), running);
         let Ok(Some(then)) = then else { continue };
         let same = then.same(running);

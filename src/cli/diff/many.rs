@@ -1,5 +1,5 @@
-//! All stacks of a repository compared: a line for each, and the details of those that change. With
-//! `--live`, in few lines, how the whole swarm differs from them.
+//! `diff` for several stacks: prints one line for each stack, and the details of those that change.
+//! With `--live`, prints a summary of how the swarm differs from the repository.
 
 use termcolor::Buffer;
 
@@ -71,7 +71,7 @@ pub(super) fn run(
     Ok(if clean { Outcome::Clean } else { Outcome::Findings })
 }
 
-/// Shows how the swarm differs from the files. What Docker refuses fails in any case.
+/// Prints how the swarm differs from the files. A refused stack fails even without `--exit-code`.
 fn show_drift(
     drift: &Drift,
     troubles: &[(String, String)],
@@ -99,7 +99,7 @@ fn old_deploy(pair: &Pair) -> Option<&Deploy> {
     }
 }
 
-/// The services of a stack that is gone, by their names in the swarm.
+/// Returns the full names of the services of a stack whose files were removed.
 fn services(deploy: &Deploy, files: &Texts) -> Result<Vec<String>, Error> {
     let workspace = Workspace::disk().with_files(files.clone());
     let mut inputs = deploy.without_nodes().with_unknown_variables().read_from(&workspace)?;

@@ -1,4 +1,4 @@
-//! `swarm-plan diff`: what a deploy would really change, step by step.
+//! `swarm-plan diff`: shows what a deploy would change, in the order of Docker's steps.
 
 mod arguments;
 mod compare;
@@ -36,9 +36,9 @@ pub(super) fn run(
         if is_swarm { drift::undeclared(std::slice::from_ref(&pair)) } else { Vec::new() };
     let mut show = |comparison: &Reviewed| {
         if let Some(path) = &args.check {
-            let moved = saved::moved(path, comparison)?;
-            if !moved.is_empty() {
-                for it in moved {
+            let differences = saved::differences(path, comparison)?;
+            if !differences.is_empty() {
+                for it in differences {
                     terminal::complain(&it);
                 }
                 return Ok(Outcome::Findings);

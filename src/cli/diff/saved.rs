@@ -1,4 +1,5 @@
-//! Saved changes: written to a file, and compared with what a deploy would change now.
+//! `diff --output` and `diff --check`: saves the changes, and later verifies that a deploy would
+//! still make them.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -13,13 +14,13 @@ use crate::deploy;
 use crate::output::{PlanFormat, Reviewed, View, redact};
 use crate::source::read_json;
 
-/// Writes the document, whole at every moment.
+/// Writes the comparison as JSON, atomically.
 pub(super) fn save(path: &Path, comparison: &Reviewed) -> Result<(), Error> {
     write::private(path, &document(comparison)?)
 }
 
-/// What is no more as it was saved, in words; empty where everything is.
-pub(super) fn moved(path: &Path, comparison: &Reviewed) -> Result<Vec<String>, Error> {
+/// Returns a message for each difference between the saved changes and the current ones.
+pub(super) fn differences(path: &Path, comparison: &Reviewed) -> Result<Vec<String>, Error> {
     let text = deploy::read_text(path)?;
     let no_changes = |why: &str| {
         let text = format!("{} was not written by `diff --output`{why}", shown(path));
@@ -30,7 +31,7 @@ pub(super) fn moved(path: &Path, comparison: &Reviewed) -> Result<Vec<String>, E
     if saved["schema"] != now["schema"] {
         return Err(no_changes(""));
     }
-    let mut moved = Vec::new();
+    let mut messages = Vec::new();
     let names = |it: &Value| -> BTreeSet<String> {
         it["versions"].as_object().into_iter().flatten().map(|it| it.0.clone()).collect()
     };
@@ -44,24 +45,24 @@ pub(super) fn moved(path: &Path, comparison: &Reviewed) -> Result<Vec<String>, E
             (None, _) => format!("service {name} was created after the changes were saved"),
             (_, None) => format!("service {name} was removed after the changes were saved"),
         };
-        moved.push(text);
+        messages.push(text);
     }
-    if moved.is_empty() && facts_of(&saved["steps"]) != facts_of(&now["steps"]) {
-        moved.push("the deploy no longer makes the saved changes".to_owned());
+    if messages.is_empty() && without_messages(&saved["steps"]) != without_messages(&now["steps"]) {
+        messages.push("the deploy no longer makes the saved changes".to_owned());
     }
-    Ok(moved)
+    Ok(messages)
 }
 
-/// Steps without their words, which another version of the program may choose differently.
-fn facts_of(steps: &Value) -> Value {
-    const WORDS: [&str; 4] = ["halt", "message", "note", "notes"];
+/// Removes the messages from the steps, because their wording can change between releases.
+fn without_messages(steps: &Value) -> Value {
+    const MESSAGE_KEYS: [&str; 4] = ["halt", "message", "note", "notes"];
     match steps {
-        Value::Array(items) => items.iter().map(facts_of).collect(),
+        Value::Array(items) => items.iter().map(without_messages).collect(),
         Value::Object(map) => {
-            let facts = map.iter().filter(|it| !WORDS.contains(&it.0.as_str()));
-            // Values are facts, whatever their keys are called.
+            let facts = map.iter().filter(|it| !MESSAGE_KEYS.contains(&it.0.as_str()));
+            // The values of a field are user data, and can have keys such as `message`.
             let inner = |key: &str, it: &Value| {
-                if matches!(key, "old" | "new") { it.clone() } else { facts_of(it) }
+                if matches!(key, "old" | "new") { it.clone() } else { without_messages(it) }
             };
             facts.map(|(key, it)| (key.clone(), inner(key, it))).collect()
         }
