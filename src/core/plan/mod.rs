@@ -181,7 +181,7 @@ pub fn in_order<'a>(
     let explained = if is_abridged { &[][..] } else { &placed.services };
     let whys = explained.iter().enumerate().map(|(at, it)| why::of(at, it, &schedule));
     let whys: Vec<Option<Why>> = whys.collect();
-    let (updates, jobs) = if is_abridged {
+    let (mut updates, jobs) = if is_abridged {
         (Vec::new(), Vec::new())
     } else {
         let deploy = Deploy {
@@ -203,6 +203,8 @@ pub fn in_order<'a>(
         service.why = why;
         service.rejected = rejected::of(service, cluster);
     }
+    // The simulation assumes that new tasks start, so its timeline is wrong if they are rejected.
+    updates.retain(|it| !(it.is_deploy && services[it.service].is_rejected()));
     let (candidates, failures_left_out) = failure::candidates(cluster, size, policy);
     let mut simulator = FailureSimulator::new(&settled, &services, &options, &quorum, assumptions);
     let of = candidates.len();

@@ -66,7 +66,7 @@ impl Plan<'_> {
         for (at, it) in self.services.iter().enumerate() {
             if it.is_refused() {
                 add(Cause::Refused, at);
-            } else if it.rejected.is_some() {
+            } else if it.is_rejected() {
                 add(Cause::Rejected, at);
             } else if self.missing(at) > 0 {
                 add(if it.key.is_some() { Cause::Pending } else { Cause::OthersPending }, at);

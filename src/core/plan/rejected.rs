@@ -3,6 +3,7 @@
 use crate::cluster::Cluster;
 use crate::plan::service::{Service, is_running};
 use crate::scheduler::Fate;
+use crate::swarm::images;
 use crate::swarm::node::{Rejection, has_too_few_cpus, rejection};
 
 /// One CPU, in the Engine API's unit of billionths.
@@ -10,8 +11,7 @@ const CPU: i64 = 1_000_000_000;
 
 /// Returns the reason if every eligible node would reject the new tasks of a service of the stack.
 pub(super) fn of(service: &Service, cluster: &Cluster) -> Option<Rejection> {
-    let is_new = |it: &crate::scheduler::Task| it.fate == Fate::Placed;
-    if service.key.is_none() || service.is_refused() || !service.tasks.iter().any(is_new) {
+    if !starts_tasks(service) {
         return None;
     }
     rejection(service.spec).or_else(|| cpus(service, cluster))
@@ -27,4 +27,24 @@ fn cpus(service: &Service, cluster: &Cluster) -> Option<Rejection> {
     let cpus: Option<Vec<i64>> = nodes.iter().map(cpus).collect();
     let most = cpus?.into_iter().max()?;
     has_too_few_cpus(most, service.spec).then_some(Rejection::Cpus(most / CPU))
+}
+
+/// Returns whether the deploy gives new tasks of the service to nodes.
+fn starts_tasks(service: &Service) -> bool {
+    let has_new_task = service.tasks.iter().any(|it| it.fate == Fate::Placed);
+    service.key.is_some() && !service.is_refused() && has_new_task
+}
+
+impl Service<'_> {
+    /// Returns whether the new tasks need an image that the registry does not have.
+    #[doc(hidden)]
+    pub fn lacks_image(&self) -> bool {
+        images::is_missing(self.spec) && starts_tasks(self)
+    }
+
+    /// Returns whether the nodes reject every new task, because of its spec or its image.
+    #[doc(hidden)]
+    pub fn is_rejected(&self) -> bool {
+        self.rejected.is_some() || self.lacks_image()
+    }
 }
