@@ -8,9 +8,9 @@ use gen_lsp_types::Range as LspRange;
 use serde_json::{Value, json};
 
 use crate::lsp::convert::{Encoding, Lines};
-use crate::lsp::outlook::Outlook;
-use crate::lsp::outlooks::Ask;
 use crate::lsp::placement::Placement;
+use crate::lsp::preview::DeployPreview;
+use crate::lsp::preview_requests::PreviewKind;
 use crate::lsp::server::Server;
 use crate::lsp::typing::{Changed, services};
 
@@ -18,83 +18,91 @@ use crate::lsp::typing::{Changed, services};
 const PLAN: &str = "swarm-plan.plan";
 
 /// What is known now, at the places that the services have now.
-pub(super) fn answer(server: &mut Server, path: &Path, ask: Ask, range: Option<LspRange>) -> Value {
-    let Some((services, outlook)) = placed(server, path) else { return json!([]) };
+pub(super) fn answer(
+    server: &mut Server,
+    path: &Path,
+    kind: PreviewKind,
+    range: Option<LspRange>,
+) -> Value {
+    let Some((services, preview)) = visible_services(server, path) else { return json!([]) };
     let Some(document) = server.documents.get(path) else { return json!([]) };
     let (lines, text) = (&document.lines, &document.text);
-    let lens = |(name, place): (String, Range<usize>)| {
+    let lens = |(name, span): (String, Range<usize>)| {
         // One that is being typed has its line already, so that the text jumps only once.
-        let title = outlook.lines.get(&name).map_or("new service", String::as_str);
+        let title = preview.summaries.get(&name).map_or("new service", String::as_str);
         let command = if server.client.has_command(PLAN) {
             json!({ "title": title, "command": PLAN, "arguments": [server.client.uri(path)] })
         } else {
             json!({ "title": title, "command": "" })
         };
-        json!({ "range": lines.range(text, place), "command": command })
+        json!({ "range": lines.range(text, span), "command": command })
     };
-    let hint = |(name, place): (String, Range<usize>)| {
-        let it = outlook.placements.iter().find(|it| it.service == name)?;
-        let position = lines.position(text, lines.line(text, lines.line_of(place.start)).end);
-        let is_asked =
+    let hint = |(name, span): (String, Range<usize>)| {
+        let placement = preview.placements.iter().find(|it| it.service == name)?;
+        let position = lines.position(text, lines.line(text, lines.line_of(span.start)).end);
+        let is_in_range =
             range.is_none_or(|it| (it.start.line..=it.end.line).contains(&position.line));
-        is_asked.then(|| {
+        is_in_range.then(|| {
             json!({
                 "position": position,
-                "label": it.short(),
+                "label": placement.short(),
                 "paddingLeft": true,
-                "tooltip": it.long(),
+                "tooltip": placement.long(),
             })
         })
     };
-    match ask {
-        Ask::Lenses if outlook.lines.is_empty() => json!([]),
-        Ask::Lenses => services.into_iter().map(lens).collect(),
-        Ask::Hints => services.into_iter().filter_map(hint).collect(),
+    match kind {
+        PreviewKind::Lenses if preview.summaries.is_empty() => json!([]),
+        PreviewKind::Lenses => services.into_iter().map(lens).collect(),
+        PreviewKind::Hints => services.into_iter().filter_map(hint).collect(),
     }
 }
 
 /// A service and the place of its name.
-type Placed = (String, Range<usize>);
+type ServiceName = (String, Range<usize>);
 
 /// The services of an open text, those among them that a broken line hides.
-fn placed(server: &mut Server, path: &Path) -> Option<(Vec<Placed>, Arc<Outlook>)> {
+fn visible_services(
+    server: &mut Server,
+    path: &Path,
+) -> Option<(Vec<ServiceName>, Arc<DeployPreview>)> {
     let tree = server.tree(path)?;
-    let known = server.outlook(path)?;
+    let cached = server.cached_preview(path)?;
     let mut found = services(&tree.document.root);
-    if (known.is_held() || !tree.document.errors.is_empty())
-        && let Some(id) = known.sound.source(path)
-        && let Some(old) = known.sound.analysis.stack.files.iter().find(|it| it.source == id)
+    if (cached.is_held() || !tree.document.errors.is_empty())
+        && let Some(id) = cached.previewed.source(path)
+        && let Some(old) = cached.previewed.analysis.stack.files.iter().find(|it| it.source == id)
     {
-        let text = &known.sound.sources.get(id).text;
+        let text = &cached.previewed.sources.get(id).text;
         let (before, now) =
             (Lines::of(text, Encoding::Utf8), Lines::of(&tree.text, Encoding::Utf8));
         let changed = Changed::between(text, &tree.text);
         let old = services(&old.document.root);
         // What a broken line makes of the keys below is none.
-        found.retain(|(name, place)| {
-            changed.is_new(now.line_of(place.start)) || old.iter().any(|it| it.0 == *name)
+        found.retain(|(name, span)| {
+            changed.is_new(now.line_of(span.start)) || old.iter().any(|it| it.0 == *name)
         });
-        for (name, place) in old {
-            let line = before.line_of(place.start);
+        for (name, span) in old {
+            let line = before.line_of(span.start);
             if let Some(moved) = changed.line(line).filter(|_| found.iter().all(|it| it.0 != name))
             {
                 let start = now.line(&tree.text, moved).start;
-                let start = start + place.start - before.line(text, line).start;
-                found.push((name, start..start + place.len()));
+                let start = start + span.start - before.line(text, line).start;
+                found.push((name, start..start + span.len()));
             }
         }
         found.sort_by_key(|it| it.1.start);
     }
-    Some((found, Arc::clone(&known.outlook)))
+    Some((found, Arc::clone(&cached.preview)))
 }
 
 impl Server {
     /// Where the tasks of a file's stack go: the last known answer. Without one, a small stack is placed
     /// now.
     pub(super) fn placements(&mut self, path: &Path) -> Option<Vec<Placement>> {
-        let known = self.outlook(path).map(|it| it.outlook.placements.clone());
-        if let Some(known) = known.filter(|it| !it.is_empty()) {
-            return Some(known);
+        let cached = self.cached_preview(path).map(|it| it.preview.placements.clone());
+        if let Some(cached) = cached.filter(|it| !it.is_empty()) {
+            return Some(cached);
         }
         let snapshot = self.snapshot(path).filter(|it| !it.is_large())?;
         Some(snapshot.placements().to_vec())

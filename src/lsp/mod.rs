@@ -4,7 +4,7 @@
 //! line.
 
 mod actions;
-mod before;
+mod baseline;
 mod capabilities;
 mod check;
 mod client;
@@ -19,10 +19,10 @@ mod hints;
 mod hover;
 mod navigate;
 mod outline;
-mod outlook;
-mod outlooks;
 mod place;
 mod placement;
+mod preview;
+mod preview_requests;
 mod project;
 mod publish;
 mod pull;
@@ -52,7 +52,7 @@ use lsp_server::Message;
 
 use crate::lsp::server::Server;
 use crate::lsp::transport::Incoming;
-use crate::lsp::worker::{Checked, Looked};
+use crate::lsp::worker::{Checked, PreviewResult};
 use crate::stack::environment::Environment;
 use crate::yaml;
 
@@ -81,9 +81,9 @@ enum Event {
     Incoming(Incoming),
     Checked(Box<Checked>),
     /// It is known what a deploy of a stack would do.
-    Looked(Box<Looked>),
+    PreviewReady(Box<PreviewResult>),
     /// The running swarm is another one than before.
-    Renewed,
+    SwarmChanged,
     /// The client is gone.
     Gone,
 }
@@ -144,8 +144,8 @@ fn run(
                     }
                 }
                 Event::Checked(it) => server.checked(*it)?,
-                Event::Looked(it) => server.looked(*it)?,
-                Event::Renewed => server.refresh_hints()?,
+                Event::PreviewReady(it) => server.handle_preview_result(*it)?,
+                Event::SwarmChanged => server.refresh_hints()?,
                 Event::Gone => return Ok(Ending::Abrupt),
             }
         }

@@ -17,7 +17,7 @@ use crate::lsp::project::{Job, Key, Role};
 use crate::lsp::server::Server;
 use crate::lsp::trees::Tree;
 use crate::lsp::typing::{Changed, hides, is_half_typed};
-use crate::lsp::worker::{Checked, Work};
+use crate::lsp::worker::{CheckRequest, Checked};
 use crate::project::SettingsFile;
 
 /// What was found, and what the client knows of it.
@@ -91,7 +91,13 @@ impl Server {
             self.diagnostic_store.waiting = jobs.iter().map(|it| it.key.clone()).collect();
             let environment = self.environment.clone();
             let projects = self.projects.clone();
-            self.worker.check(Work { round: self.round, jobs, files, projects, environment });
+            self.worker.check(CheckRequest {
+                round: self.round,
+                jobs,
+                files,
+                projects,
+                environment,
+            });
         }
         if shows {
             self.publish()?;
@@ -164,7 +170,7 @@ impl Server {
         }
         let key = snapshot.job.key.clone();
         let mut found = diagnostics::of(&snapshot, &self.client);
-        let is_saved = self.outlooks.is_saved(&snapshot);
+        let is_saved = self.previews.is_saved(&snapshot);
         let sound = self.diagnostic_store.sound.get(&key);
         match sound
             .filter(|it| snapshot.analysis.stack.is_broken() || !is_saved && hides(it, &snapshot))

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use crate::lsp::check::Shared;
 use crate::lsp::client::Client;
 use crate::lsp::files::Document;
-use crate::lsp::outlooks::{Ask, Outlooks};
+use crate::lsp::preview_requests::{PreviewKind, PreviewState};
 use crate::lsp::project::{Key, Projects};
 use crate::lsp::publish::DiagnosticStore;
 use crate::lsp::tokens::Sent;
@@ -55,7 +55,7 @@ pub(super) struct Server {
     /// Snapshots of texts that have changed since.
     pub stale: BTreeSet<Key>,
     pub diagnostic_store: DiagnosticStore,
-    pub outlooks: Outlooks,
+    pub previews: PreviewState,
     pub tree_cache: TreeCache,
     /// The tokens that the client has, by file.
     pub coloured: BTreeMap<PathBuf, Sent>,
@@ -99,7 +99,7 @@ impl Server {
             snapshots: BTreeMap::new(),
             stale: BTreeSet::new(),
             diagnostic_store: DiagnosticStore::default(),
-            outlooks: Outlooks::default(),
+            previews: PreviewState::default(),
             tree_cache: TreeCache::default(),
             coloured: BTreeMap::new(),
             workspace_requests: Vec::new(),
@@ -112,7 +112,7 @@ impl Server {
     /// When there is something to do though nobody says anything.
     pub(super) fn deadline(&self) -> Option<Instant> {
         let own = if self.has_workspace_request() { Some(Instant::now()) } else { self.deadline };
-        own.into_iter().chain(self.outlook_deadline()).min()
+        own.into_iter().chain(self.preview_deadline()).min()
     }
 
     /// Takes what the client sent. Some ending says that it was the last.
@@ -139,9 +139,9 @@ impl Server {
             return self.workspace_request(id, params);
         }
         if self.stage == Stage::Running
-            && let Some(ask) = Ask::of(&method)
+            && let Some(kind) = PreviewKind::from_method(&method)
         {
-            return self.outlook_request(id, ask, params);
+            return self.handle_preview_request(id, kind, params);
         }
         let answer = match (self.stage, method.as_str()) {
             (Stage::New, "initialize") => {
@@ -163,7 +163,7 @@ impl Server {
                 self.deadline = None;
                 self.worker.abandon(u64::MAX);
                 self.give_up(None)?;
-                self.give_up_outlooks(None)?;
+                self.cancel_preview_requests(None)?;
                 Ok(Value::Null)
             }
             (Stage::Running, _) => self.safely(|it| requests::answer(it, &method, params)),
@@ -223,7 +223,7 @@ impl Server {
         let Ok(id) = serde_json::from_value::<RequestId>(id) else { return Ok(()) };
         let is_it = |it: &Event| matches!(it, Event::Incoming(Incoming::Message(Message::Request(it))) if it.id == id);
         let Some(at) = queue.iter().position(is_it) else {
-            self.give_up_outlooks(Some(&id))?;
+            self.cancel_preview_requests(Some(&id))?;
             return self.give_up(Some(&id));
         };
         queue.remove(at);

@@ -122,14 +122,14 @@ impl Server {
         let path = path_of(&it.text_document_identifier.uri);
         let encoding = self.client.encoding;
         let Some(document) = self.documents.get_mut(&path) else { return };
-        self.outlooks.saved.remove(&path);
+        self.previews.saved.remove(&path);
         document.version = it.version;
         document.change(&params.content_changes, encoding);
         self.changed(&path);
     }
 
     fn saved(&mut self, params: &DidSaveTextDocumentParams) {
-        self.outlooks.saved.insert(path_of(&params.text_document.uri));
+        self.previews.saved.insert(path_of(&params.text_document.uri));
         self.all_changed();
     }
 

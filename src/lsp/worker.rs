@@ -7,16 +7,16 @@ use std::sync::mpsc::{self, Sender};
 use std::thread;
 
 use crate::lsp::Event;
-use crate::lsp::before::{Around, Before, Befores};
+use crate::lsp::baseline::{Baseline, BaselineCache, BaselineContext};
 use crate::lsp::check::{self, Shared};
 use crate::lsp::files::Overlay;
-use crate::lsp::outlook::{self, Outlook};
+use crate::lsp::preview::DeployPreview;
 use crate::lsp::project::{Job, Key, Projects};
 use crate::stack::environment::Environment;
 
 /// What is to be checked, with the texts of one moment.
 #[derive(Debug)]
-pub(super) struct Work {
+pub(super) struct CheckRequest {
     pub round: u64,
     pub jobs: Vec<Job>,
     pub files: Overlay,
@@ -32,88 +32,91 @@ pub(super) struct Checked {
 }
 
 /// A stack whose outlook is wanted.
-pub(super) struct Look {
+pub(super) struct PreviewRequest {
     pub snapshot: Shared,
-    pub befores: Arc<Befores>,
-    pub around: Around,
+    pub baselines: Arc<BaselineCache>,
+    pub context: BaselineContext,
 }
 
 /// What was found out; none where that failed.
-pub(super) struct Looked {
+pub(super) struct PreviewResult {
     pub snapshot: Shared,
-    pub outlook: Option<Outlook>,
+    pub preview: Option<DeployPreview>,
     /// What it was compared with, but for what the inventory has.
-    pub before: Option<Arc<Before>>,
+    pub baseline: Option<Arc<Baseline>>,
 }
 
 /// The way to the worker.
 #[derive(Debug)]
 pub(super) struct Worker {
-    work: Sender<Work>,
+    work: Sender<CheckRequest>,
     /// The round that is wanted; the others are abandoned.
     latest: Arc<AtomicU64>,
-    report: Sender<Event>,
+    events: Sender<Event>,
 }
 
 /// What the main thread usually has, in bytes.
-const STACK: usize = 8 << 20;
+const THREAD_STACK_BYTES: usize = 8 << 20;
 
-pub(super) fn start(report: Sender<Event>) -> Worker {
-    let (send, receive) = mpsc::channel::<Work>();
+pub(super) fn start(events: Sender<Event>) -> Worker {
+    let (send, receive) = mpsc::channel::<CheckRequest>();
     let latest = Arc::new(AtomicU64::new(0));
     let wanted = Arc::clone(&latest);
-    let back = report.clone();
-    let labour = move || {
+    let preview_events = events.clone();
+    let run = move || {
         for work in receive {
-            let Work { round, jobs, files, projects, environment } = work;
+            let CheckRequest { round, jobs, files, projects, environment } = work;
             for job in jobs {
                 if wanted.load(Ordering::Relaxed) != round {
                     break;
                 }
                 let key = job.key.clone();
-                let each = || check::check(job, &projects, &environment, &files);
+                let check_job = || check::check(job, &projects, &environment, &files);
                 // The hook has told what it was; the others are checked all the same.
-                let snapshot = catch_unwind(AssertUnwindSafe(each)).ok().map(Arc::new);
+                let snapshot = catch_unwind(AssertUnwindSafe(check_job)).ok().map(Arc::new);
                 let checked = Box::new(Checked { round, key, snapshot });
-                if report.send(Event::Checked(checked)).is_err() {
+                if events.send(Event::Checked(checked)).is_err() {
                     return;
                 }
             }
         }
     };
     // Without a thread nothing is checked, and the rest goes on.
-    let _ = thread::Builder::new().stack_size(STACK).spawn(labour);
-    Worker { work: send, latest, report: back }
+    let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
+    Worker { work: send, latest, events: preview_events }
 }
 
 impl Worker {
     /// Checks stacks; what was wanted before is abandoned.
-    pub(super) fn check(&self, work: Work) {
+    pub(super) fn check(&self, work: CheckRequest) {
         self.latest.store(work.round, Ordering::Relaxed);
         // The worker lives as long as the loop.
         let _ = self.work.send(work);
     }
 
     /// Finds out what a deploy of a stack would do, beside all else.
-    pub(super) fn look(&self, work: Look) {
-        let report = self.report.clone();
-        let labour = move || {
-            let Look { snapshot, befores, around } = work;
-            let look = || {
-                let before = befores.of(&snapshot, &around);
-                (outlook::of(&snapshot, before.as_deref()), before)
+    pub(super) fn compute_preview(&self, request: PreviewRequest) {
+        let events = self.events.clone();
+        let run = move || {
+            let PreviewRequest { snapshot, baselines, context } = request;
+            let compute = || {
+                let baseline = baselines.get_or_load(&snapshot, &context);
+                (DeployPreview::compute(&snapshot, baseline.as_deref()), baseline)
             };
             // The hook has told what a failure was.
-            let found = catch_unwind(AssertUnwindSafe(look)).ok();
-            let (outlook, before) = found.map_or((None, None), |it| (Some(it.0), it.1));
-            let looked = Box::new(Looked { snapshot, outlook, before });
+            let computed = catch_unwind(AssertUnwindSafe(compute)).ok();
+            let (preview, baseline) =
+                computed.map_or((None, None), |(preview, baseline)| (Some(preview), baseline));
+            let result = Box::new(PreviewResult { snapshot, preview, baseline });
             // The loop may have ended.
-            if report.send(Event::Looked(looked)).is_ok() && befores.renew(around.is_live) {
-                let _ = report.send(Event::Renewed);
+            if events.send(Event::PreviewReady(result)).is_ok()
+                && baselines.refresh_swarm(context.is_live)
+            {
+                let _ = events.send(Event::SwarmChanged);
             }
         };
         // Without a thread nothing is found out, and the rest goes on.
-        let _ = thread::Builder::new().stack_size(STACK).spawn(labour);
+        let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
     }
 
     /// Abandons what is being checked.

@@ -64,8 +64,8 @@ impl Server {
 
     /// Nothing else is to be done: checks what has changed, or one more stack of the workspace.
     pub(super) fn idle(&mut self) -> io::Result<()> {
-        if self.outlook_deadline().is_some_and(|it| it <= Instant::now()) {
-            return self.answer_outlooks();
+        if self.preview_deadline().is_some_and(|it| it <= Instant::now()) {
+            return self.answer_preview_requests();
         }
         if self.deadline.is_some_and(|it| it <= Instant::now()) {
             return self.check();

@@ -163,7 +163,7 @@ fn spelled(nanoseconds: i64) -> String {
 
 /// Describes how a deploy would change a service and where its tasks would run.
 pub(super) fn placement(server: &mut Server, path: &Path, service: &str) -> Option<String> {
-    let change = server.outlook(path).and_then(|it| it.outlook.told(service));
+    let change = server.cached_preview(path).and_then(|it| it.preview.hover_text(service));
     let found = server.placements(path).unwrap_or_default();
     let place = found.iter().find(|it| it.service == service).map(Placement::long);
     let parts: Vec<String> = change.into_iter().chain(place).collect();

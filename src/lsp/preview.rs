@@ -1,0 +1,116 @@
+//! Computes the effect of a deploy on each service of an open stack.
+//!
+//! The comparison is [`compare`], which the `diff` command also uses, so that the editor and the
+//! command line agree.
+
+use std::collections::BTreeMap;
+
+use crate::deploy::Inputs;
+use crate::deploy::compare::{OldState, Options, compare};
+use crate::deploy::side;
+use crate::lsp::baseline::Baseline;
+use crate::lsp::check::Snapshot;
+use crate::lsp::placement::{self, Placement};
+use crate::output::{Checked, masked};
+use crate::plan::diff::{Reach, Stage};
+use crate::plan::{Assumptions, Policy};
+use crate::stack::{Problem, Verdict};
+
+/// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
+#[derive(Debug, Default)]
+pub(super) struct DeployPreview {
+    /// A one-line summary for each service, keyed by its name in the stack file.
+    pub summaries: BTreeMap<String, String>,
+    pub placements: Vec<Placement>,
+    /// Whether the deploy fails before it creates or updates any service.
+    pub is_refused: bool,
+    /// A description of the baseline, such as "the last commit". Empty if nothing was compared.
+    baseline_name: &'static str,
+}
+
+impl DeployPreview {
+    /// Computes the preview of a stack.
+    ///
+    /// If `baseline` is `None`, the stack is compared with the saved swarm in the inventory. If the
+    /// inventory only lists nodes, the summaries count the tasks that can run. Without an
+    /// inventory, there are no summaries.
+    pub(super) fn compute(snapshot: &Snapshot, baseline: Option<&Baseline>) -> Self {
+        if let Some(refusal) = side::refusal(&snapshot.analysis.stack) {
+            // Show the error only in stacks that would otherwise have lenses.
+            let has_lenses = baseline.is_some() || snapshot.cluster.is_some();
+            let summaries =
+                if has_lenses { refusal_summaries(snapshot, &refusal) } else { BTreeMap::new() };
+            return Self { summaries, is_refused: true, ..Self::default() };
+        }
+        compare_with_baseline(snapshot, baseline).unwrap_or_else(|| {
+            let placements = snapshot.placements().to_vec();
+            let summaries = placements.iter().map(|it| (it.service.clone(), it.counts())).collect();
+            Self { summaries, placements, ..Self::default() }
+        })
+    }
+
+    /// Returns a Markdown line with the summary of `service` and the name of the baseline, or
+    /// `None` if the service has no summary or nothing was compared.
+    pub(super) fn hover_text(&self, service: &str) -> Option<String> {
+        let summary = self.summaries.get(service).filter(|_| !self.baseline_name.is_empty())?;
+        Some(format!("**deploy** (compared with {}): {summary}", self.baseline_name))
+    }
+}
+
+/// Compares the stack with `baseline`, or else with the saved swarm in the inventory. Returns
+/// `None` if neither exists or the comparison fails.
+fn compare_with_baseline(
+    snapshot: &Snapshot,
+    baseline: Option<&Baseline>,
+) -> Option<DeployPreview> {
+    let (live, saved);
+    let (inputs, old, baseline_name): (&Inputs, _, _) = match baseline {
+        Some(Baseline::Swarm(cluster, old)) => {
+            live = snapshot.with_cluster((**cluster).clone());
+            (&live, old, "the running swarm")
+        }
+        Some(Baseline::Commit(old)) => (snapshot, old, "the last commit"),
+        None => {
+            saved = OldState::swarm(snapshot.cluster.as_ref()?.running.as_deref()?.clone());
+            (snapshot, &saved, "the saved swarm")
+        }
+    };
+    let options = Options {
+        policy: &Policy::default(),
+        assumptions: Assumptions::default(),
+        show_secrets: false,
+    };
+    let preview = compare(inputs, old, options, |comparison| DeployPreview {
+        summaries: comparison.service_lines(),
+        placements: comparison.plan.map(placement::of_plan).unwrap_or_default(),
+        is_refused: comparison.diff.reach(Stage::Services) == Reach::Not,
+        baseline_name,
+    });
+    preview.ok()
+}
+
+/// Returns the summaries for a stack that Docker refuses, in which case nothing is deployed.
+///
+/// Services that cause the refusal show the first line of Docker's error, with secrets masked. The
+/// other services point to the line of the error.
+fn refusal_summaries(snapshot: &Snapshot, refusal: &Verdict) -> BTreeMap<String, String> {
+    let sources = &snapshot.sources;
+    let checked = Checked { hidden: &snapshot.hidden, ..Checked::new(sources, &[]) };
+    let line = refusal.at.map(|it| sources.get(it.source).line_of(it.start()) + 1);
+    let fallback = line.map_or("Docker refuses the file".to_owned(), |line| {
+        format!("Docker refuses the file because of line {line}")
+    });
+    // Docker stops at the first step that fails, so it never reports problems of later steps.
+    let is_in_failed_step =
+        |problem: &&Problem| problem.refusal.as_ref().is_some_and(|it| it.step == refusal.step);
+    let stack = &snapshot.analysis.stack;
+    let summary = |name: &str| {
+        let mut problems = stack.problems.iter().filter(is_in_failed_step);
+        let problem = problems.find(|it| it.service.as_deref() == Some(name));
+        let error = problem.and_then(Problem::answer).map(|it| masked(&checked, &it));
+        let first_line = error.and_then(|it| Some(it.trim().lines().next()?.to_owned()));
+        first_line.map_or_else(|| fallback.clone(), |it| format!("Docker refuses: {it}"))
+    };
+    let names = stack.services.iter().map(|it| it.name.value.clone());
+    names.map(|it| (it.clone(), summary(&it))).collect()
+}
