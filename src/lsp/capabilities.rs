@@ -1,11 +1,11 @@
-//! What the server can do, as it tells the client.
+//! The capabilities that the server announces to the client.
 
 use serde_json::{Value, json};
 
 use crate::lsp::client::Client;
 use crate::lsp::tokens;
 
-/// The answer to `initialize`.
+/// Builds the response to `initialize`.
 pub(super) fn of(client: &Client) -> Value {
     let mut capabilities = json!({
         "positionEncoding": client.encoding.name(),

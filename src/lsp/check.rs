@@ -1,4 +1,4 @@
-//! One stack, checked as the command line checks it.
+//! Checks one stack with the same analysis as the command line.
 
 use std::collections::BTreeSet;
 use std::ops::Deref;
@@ -28,22 +28,24 @@ pub(super) struct Snapshot {
     pub sources: Sources,
     pub analysis: Analysis,
     pub hidden: Hidden,
-    /// What an editor may show, in the order of the texts.
+    /// The findings in source order, with secrets removed so that the editor can show them.
     pub findings: Vec<Diagnostic>,
-    /// Every file that had a part in it, whether it is there or not.
+    /// Every path that the check tried to read, including missing files. A change to any of them
+    /// makes the snapshot stale.
     pub depends: BTreeSet<PathBuf>,
     placements: OnceLock<Vec<Placement>>,
 }
 
-/// So many services times nodes are placed while somebody waits for an answer.
-const SMALL: usize = 60;
+/// The largest product of services and nodes for which tasks are placed while a request waits.
+const MAX_SYNCHRONOUS_PLACEMENTS: usize = 60;
 
-/// In larger repositories, stacks are not compared with each other while someone types.
+/// The maximum number of stacks in a repository for checks across stacks. With more, they would be
+/// too slow while the user types.
 const MAX_NEIGHBORS: usize = 50;
 
 /// Checks a stack. Files that cannot be read are skipped.
 pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Overlay) -> Snapshot {
-    disk.asked();
+    disk.take_accessed();
     let workspace = projects.workspace(disk, base);
     let deploy = with_neighbors(&job, projects, &workspace, disk);
     // An editor's workspace skips what it cannot read, so this does not fail.
@@ -57,18 +59,18 @@ pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Ov
         // An inventory is checked without a stack.
         findings.retain(|it| is_about_nodes(it.rule));
     }
-    let mut depends = disk.asked();
+    let mut depends = disk.take_accessed();
     depends.extend(job.settings.clone());
     let placements = OnceLock::new();
     Snapshot { job, inputs, sources, analysis, hidden, findings, depends, placements }
 }
 
-/// The deploy of a job, which knows the other stacks that have the same inventory.
+/// Returns the job's deploy, extended with the other stacks that use the same inventory.
 fn with_neighbors(job: &Job, projects: &Projects, workspace: &Workspace, disk: &Overlay) -> Deploy {
     let mut deploys = vec![job.deploy.clone()];
     if let (Some(nodes), Some(first)) = (&job.key.nodes, job.key.files.first())
         && (2..=MAX_NEIGHBORS)
-            .contains(&projects.around(&projects.folder_of(first), disk).stacks.len())
+            .contains(&projects.project_at(&projects.folder_of(first), disk).stacks.len())
     {
         let others = projects.all(first, disk).into_iter();
         let others = others.filter(|it| it.key.nodes.as_ref() == Some(nodes) && it.key != job.key);
@@ -87,18 +89,18 @@ impl Deref for Snapshot {
 }
 
 impl Snapshot {
-    /// Where the tasks of each service go.
+    /// Returns the placement of each service's tasks, computed on first use.
     pub(super) fn placements(&self) -> &[Placement] {
         self.placements.get_or_init(|| placement::of(self))
     }
 
-    /// Whether placing the tasks takes longer than an answer may.
+    /// Returns whether placing the tasks would take too long to do while a request waits.
     pub(super) fn is_large(&self) -> bool {
         let nodes = self.cluster.as_ref().map_or(0, |it| it.nodes.len());
-        nodes * self.analysis.specs.services.len() > SMALL
+        nodes * self.analysis.specs.services.len() > MAX_SYNCHRONOUS_PLACEMENTS
     }
 
-    /// The rules that found something in a line, or in the one below.
+    /// Returns the rules that have a finding on the zero-based `line` or on the next line.
     pub(super) fn rules_at(&self, path: &Path, line: usize) -> Vec<&'static str> {
         let Some(source) = self.source(path) else { return Vec::new() };
         let text = self.sources.get(source);
@@ -107,12 +109,12 @@ impl Snapshot {
         here.map(|it| it.rule).collect()
     }
 
-    /// The text of a file that had a part in it.
+    /// Returns the source that was read from `path`, if the check used that file.
     pub(super) fn source(&self, path: &Path) -> Option<SourceId> {
         self.sources.all().map(|it| it.0).find(|it| self.path(*it) == path)
     }
 
-    /// The file that a text came from.
+    /// Returns the absolute path of a source.
     pub(super) fn path(&self, source: SourceId) -> PathBuf {
         let name = &self.sources.get(source).name;
         clean(&self.working_dir.join(name))
@@ -127,5 +129,6 @@ fn is_about_nodes(rule: &str) -> bool {
     })
 }
 
-/// What the worker hands over.
-pub(super) type Shared = Arc<Snapshot>;
+/// A snapshot shared by the worker and the main loop. Each check creates a new one, so equal
+/// pointers mean equal inputs.
+pub(super) type SharedSnapshot = Arc<Snapshot>;

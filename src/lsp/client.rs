@@ -1,4 +1,4 @@
-//! What the client can do and wants.
+//! The client's capabilities and settings.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -10,37 +10,37 @@ use crate::lsp::convert::{Encoding, path_of, uri_of};
 use crate::lsp::diagnostics;
 use crate::rules;
 
-/// What the client said about itself.
+/// The capabilities, workspace folders and settings of the connected editor.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Client {
     pub encoding: Encoding,
-    /// It shows places that explain a finding.
+    /// Whether the client shows the related locations of a diagnostic.
     pub related: bool,
-    /// It asks for findings itself.
+    /// Whether the client pulls diagnostics. If not, the server pushes them.
     pub pulls: bool,
     pub snippets: bool,
     pub markdown: bool,
-    /// Edits may name versions of documents.
+    /// Whether workspace edits can specify document versions.
     pub document_changes: bool,
-    /// Edits may create files.
+    /// Whether workspace edits can create files.
     pub creates_files: bool,
     pub hierarchical_symbols: bool,
     pub registers_watchers: bool,
     pub sends_configuration: bool,
-    /// It shows how far long work is.
+    /// Whether the client shows progress for long operations.
     pub shows_progress: bool,
     pub refreshes: Refreshes,
-    /// It asks for the text of `swarm-plan:` documents.
+    /// Whether the client can request the contents of `swarm-plan:` documents.
     pub reads_pages: bool,
     pub folders: Vec<PathBuf>,
     pub settings: ClientSettings,
-    /// The editor's own commands that the server may name.
+    /// The editor commands that the server may refer to in a code lens.
     commands: Vec<String>,
-    /// How the client writes the URIs of what is open.
+    /// The URIs of opened documents, exactly as the client spelled them.
     uris: BTreeMap<PathBuf, Uri>,
 }
 
-/// What the client asks for again when it is told to.
+/// The features for which the client supports refresh requests.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Refreshes {
     pub hints: bool,
@@ -48,21 +48,22 @@ pub(super) struct Refreshes {
     pub diagnostics: bool,
 }
 
-/// What the user wants, as the client's configuration says: `{"completion": false}` and so on.
+/// The user's settings from the editor's configuration, such as `{"completion": false}`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ClientSettings {
-    /// Features that are switched off.
+    /// The names of the disabled features.
     off: Vec<String>,
-    /// The address of the rules' pages, with `{rule}` for the rule's id.
+    /// A URL template for rule pages, in which `{rule}` is replaced by the rule id.
     page: Option<String>,
-    /// Whether lenses compare with the running swarm: `live`.
+    /// The `live` setting: whether code lenses compare with the running swarm.
     pub is_live: bool,
-    /// The inventory of the editor's configuration, as written. It replaces the one of the settings file.
+    /// The inventory path as written in the editor's configuration. It overrides the one in the
+    /// settings file.
     pub nodes: Option<String>,
 }
 
 impl Client {
-    /// Reads what `initialize` says. What is odd counts as absent.
+    /// Reads the parameters of `initialize`. Malformed values are treated as absent.
     pub(super) fn of(params: &Value) -> Self {
         let can = |path: &str| params.pointer(&format!("/capabilities/{path}"));
         let yes = |path: &str| can(path).and_then(Value::as_bool).unwrap_or_default();
@@ -108,41 +109,43 @@ impl Client {
         client
     }
 
-    /// The URI of a file, as the client writes it.
+    /// Returns the URI of a file, in the client's own spelling if it has opened the file.
     pub(super) fn uri(&self, path: &Path) -> Uri {
         self.uris.get(path).cloned().unwrap_or_else(|| uri_of(path))
     }
 
-    /// Remembers how the client writes a URI.
-    pub(super) fn learn(&mut self, path: &Path, uri: &Uri) {
+    /// Records how the client spells the URI of `path`.
+    pub(super) fn remember_uri(&mut self, path: &Path, uri: &Uri) {
         self.uris.insert(path.to_owned(), uri.clone());
     }
 
-    /// Where a rule's page can be read: as the user says, in the editor where it can, or on the web.
+    /// Returns the URI of a rule's page. Prefers the user's URL template, then a document that the
+    /// server provides, then the page on the web.
     pub(super) fn page_of(&self, rule: &str) -> Option<Uri> {
         let own = self.reads_pages.then(|| diagnostics::page(rule));
-        let told = self.settings.page.as_ref().map(|it| Uri(it.replace("{rule}", rule)));
-        told.or(own).or_else(|| rules::find(rule).map(|it| Uri(it.address())))
+        let custom = self.settings.page.as_ref().map(|it| Uri(it.replace("{rule}", rule)));
+        custom.or(own).or_else(|| rules::find(rule).map(|it| Uri(it.address())))
     }
 
-    /// Whether the editor has a command: it says so in `initializationOptions`, as `commands`.
+    /// Returns whether the editor listed the command in `initializationOptions.commands`.
     pub(super) fn has_command(&self, name: &str) -> bool {
         self.commands.iter().any(|it| it == name)
     }
 
-    /// Whether the user wants a feature.
+    /// Returns whether a feature is enabled. All features are enabled by default.
     pub(super) fn wants(&self, feature: &str) -> bool {
         !self.settings.off.iter().any(|it| it == feature)
     }
 }
 
-fn commands(told: Option<&Value>) -> Vec<String> {
-    let told = told.and_then(Value::as_array).into_iter().flatten();
-    told.filter_map(Value::as_str).map(str::to_owned).collect()
+fn commands(list: Option<&Value>) -> Vec<String> {
+    let list = list.and_then(Value::as_array).into_iter().flatten();
+    list.filter_map(Value::as_str).map(str::to_owned).collect()
 }
 
 impl ClientSettings {
-    /// Reads a configuration, in a section of our name or by itself.
+    /// Reads the settings from the `swarm-plan` or `swarmPlan` section of `value`, or from `value`
+    /// itself if it has neither.
     pub(super) fn of(value: &Value) -> Self {
         let section = value.get("swarm-plan").or_else(|| value.get("swarmPlan"));
         let Some(map) = section.unwrap_or(value).as_object() else { return Self::default() };

@@ -1,5 +1,6 @@
-//! Between the protocol's terms and ours: places in texts and names of files. The only place that
-//! counts UTF-16.
+//! Converts between LSP positions and byte offsets, and between URIs and paths.
+//!
+//! This is the only module that counts UTF-16 code units.
 
 use std::fmt::Write;
 use std::ops::Range;
@@ -9,18 +10,19 @@ use gen_lsp_types::{Position, Range as LspRange, Uri};
 
 pub(super) use crate::disk::clean;
 
-/// How a client counts the characters of a line.
+/// The unit in which a client counts columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Encoding {
     Utf8,
-    /// What every client speaks.
+    /// The encoding that every client must support.
     #[default]
     Utf16,
     Utf32,
 }
 
 impl Encoding {
-    /// The one to use of those that a client offers: the cheapest.
+    /// Picks an encoding from those that the client offers. Prefers UTF-8, which needs no
+    /// conversion.
     pub(super) fn of<'a>(mut offered: impl Iterator<Item = &'a str> + Clone) -> Self {
         if offered.clone().any(|it| it == "utf-8") {
             Self::Utf8
@@ -39,7 +41,7 @@ impl Encoding {
         }
     }
 
-    /// The characters of a text as the client counts them.
+    /// Returns the length of `text` in code units of this encoding.
     pub(super) fn length(self, text: &str) -> usize {
         if text.is_ascii() { text.len() } else { text.chars().map(|it| self.width(it)).sum() }
     }
@@ -53,7 +55,7 @@ impl Encoding {
     }
 }
 
-/// Where the lines of a text begin. A line ends with `\n`, `\r\n` or `\r`, as the protocol says.
+/// An index of line starts. As in the protocol, a line ends with `\n`, `\r\n` or `\r`.
 #[derive(Clone, Debug)]
 pub(super) struct Lines {
     starts: Vec<usize>,
@@ -72,7 +74,7 @@ impl Lines {
         Self { starts: std::iter::once(0).chain(starts).collect(), encoding }
     }
 
-    /// The bytes of a line, its line break left out.
+    /// Returns the byte range of a line, without its line break.
     pub(super) fn line(&self, text: &str, line: usize) -> Range<usize> {
         let Some(&start) = self.starts.get(line) else { return text.len()..text.len() };
         let end = self.starts.get(line + 1).copied().unwrap_or(text.len());
@@ -80,13 +82,13 @@ impl Lines {
         start..start + content.trim_end_matches(['\n', '\r']).len()
     }
 
-    /// The line with a byte.
+    /// Returns the zero-based line that contains `offset`.
     pub(super) fn line_of(&self, offset: usize) -> usize {
         self.starts.partition_point(|&start| start <= offset).saturating_sub(1)
     }
 
-    /// The byte at a position; the line's end where the line is shorter, the character's start
-    /// where it points into one.
+    /// Converts a position to a byte offset. A position past the end of its line maps to the end of
+    /// the line, and a position inside a character maps to the start of that character.
     pub(super) fn offset(&self, text: &str, position: Position) -> usize {
         let line = position.line as usize;
         if line >= self.starts.len() {
@@ -119,14 +121,15 @@ impl Lines {
         LspRange::new(self.position(text, range.start), self.position(text, range.end))
     }
 
-    /// The bytes of a range, whichever end comes first.
+    /// Converts an LSP range to a byte range, swapping the ends if they are reversed.
     pub(super) fn bytes(&self, text: &str, range: LspRange) -> Range<usize> {
         let (one, other) = (self.offset(text, range.start), self.offset(text, range.end));
         one.min(other)..one.max(other)
     }
 }
 
-/// The path of a file, and the name itself of anything else, such as `untitled:Untitled-1`.
+/// Converts a `file:` URI to a path. Any other URI, such as `untitled:Untitled-1`, is used as the
+/// path unchanged.
 pub(super) fn path_of(uri: &Uri) -> PathBuf {
     let Some(rest) = uri.0.strip_prefix("file:") else { return PathBuf::from(&uri.0) };
     let rest = match rest.strip_prefix("//") {
@@ -136,7 +139,7 @@ pub(super) fn path_of(uri: &Uri) -> PathBuf {
         {
             rest
         }
-        // A host's name, as in `file://localhost/…`, says nothing here.
+        // Ignore the host, as in `file://localhost/…`.
         Some(rest) => rest.find('/').map_or("/", |at| &rest[at..]),
         None => rest,
     };
@@ -146,7 +149,7 @@ pub(super) fn path_of(uri: &Uri) -> PathBuf {
     clean(Path::new(if drive { &path[1..] } else { &path }))
 }
 
-/// The URI of a path.
+/// Converts an absolute path to a `file:` URI. Any other path is already a URI; see [`path_of`].
 pub(super) fn uri_of(path: &Path) -> Uri {
     let path = path.to_string_lossy();
     if !Path::new(&*path).is_absolute() {
@@ -197,7 +200,7 @@ mod tests {
     const TEXT: &str = "a: ä😀b\r\nc\rd\n";
 
     #[test]
-    fn places_are_counted_as_the_client_counts() {
+    fn counts_columns_in_the_negotiated_encoding() {
         for (encoding, column) in [(Encoding::Utf8, 9), (Encoding::Utf16, 6), (Encoding::Utf32, 5)]
         {
             let lines = Lines::of(TEXT, encoding);
@@ -211,17 +214,17 @@ mod tests {
     }
 
     #[test]
-    fn positions_beyond_the_text_are_its_ends() {
+    fn clamps_positions_that_are_out_of_range() {
         let lines = Lines::of(TEXT, Encoding::Utf16);
         assert_eq!(lines.line(TEXT, 3), 16..16);
         assert_eq!(lines.offset(TEXT, Position::new(0, 99)), 10);
         assert_eq!(lines.offset(TEXT, Position::new(9, 0)), TEXT.len());
-        // Between the halves of a surrogate pair.
+        // This position is between the halves of a surrogate pair.
         assert_eq!(lines.offset(TEXT, Position::new(0, 5)), 5);
     }
 
     #[test]
-    fn utf_8_is_used_where_it_is_offered() {
+    fn prefers_utf_8() {
         let of = |offered: &[&str]| Encoding::of(offered.iter().copied()).name();
         assert_eq!(of(&[]), "utf-16");
         assert_eq!(of(&["utf-16", "utf-8"]), "utf-8");
@@ -230,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn uris_are_paths_in_other_letters() {
+    fn converts_between_uris_and_paths() {
         let path = |uri: &str| path_of(&Uri(uri.to_owned()));
         assert_eq!(path("file:///a%20b/%C3%A4.yml"), Path::new("/a b/ä.yml"));
         assert_eq!(path("file://localhost/a/./b/../c"), Path::new("/a/c"));

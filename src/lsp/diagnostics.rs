@@ -1,4 +1,4 @@
-//! Findings as the editor shows them.
+//! Converts findings to LSP diagnostics.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -14,39 +14,39 @@ use crate::lsp::client::Client;
 use crate::lsp::convert::Lines;
 use crate::lsp::files::Overlay;
 use crate::lsp::project::missing;
-use crate::lsp::variables::Names;
+use crate::lsp::variables::VariableNames;
 use crate::project::SettingsFile;
 use crate::rule::Mark;
 use crate::rules;
 use crate::settings::Mistake;
 use crate::source::{SourceId, Span};
 
-/// The findings of one stack, by file.
+/// Diagnostics grouped by file.
 pub(super) type ByFile = BTreeMap<PathBuf, Vec<LspDiagnostic>>;
 
-/// Who speaks.
+/// The name that editors show as the source of a diagnostic.
 pub(super) const SOURCE: &str = "swarm-plan";
 
-/// The findings of a stack. Files without findings are there, too.
+/// Returns the diagnostics of a stack. Stack files without findings get an empty list.
 pub(super) fn of(snapshot: &Snapshot, client: &Client) -> ByFile {
-    let mut work = Work { snapshot, client, lines: BTreeMap::new() };
+    let mut converter = Converter { snapshot, client, lines: BTreeMap::new() };
     let mut found: ByFile =
         snapshot.files.iter().map(|it| (snapshot.path(*it), Vec::new())).collect();
-    for it in &Names::of(&snapshot.analysis.stack).together(&snapshot.findings) {
+    for it in &VariableNames::of(&snapshot.analysis.stack).merge_unset(&snapshot.findings) {
         let path = snapshot.path(it.span.source);
-        let diagnostic = work.diagnostic(it);
+        let diagnostic = converter.diagnostic(it);
         found.entry(path).or_default().push(diagnostic);
     }
     found
 }
 
-struct Work<'a> {
+struct Converter<'a> {
     snapshot: &'a Snapshot,
     client: &'a Client,
     lines: BTreeMap<SourceId, Lines>,
 }
 
-impl Work<'_> {
+impl Converter<'_> {
     fn diagnostic(&mut self, it: &Diagnostic) -> LspDiagnostic {
         let related = it.related.iter().map(|label| DiagnosticRelatedInformation {
             location: self.location(label.span),
@@ -80,7 +80,7 @@ impl Work<'_> {
     }
 }
 
-/// What is wrong with a settings file.
+/// Returns the diagnostics of a settings file: invalid settings and references to missing files.
 pub(super) fn of_settings(
     found: &SettingsFile,
     files: &Overlay,
@@ -128,12 +128,12 @@ fn tags(rule: &str) -> Option<Vec<DiagnosticTag>> {
     }
 }
 
-/// The URI of a rule's page where the client asks for its text.
+/// Returns the `swarm-plan:` URI under which the client can request a rule's page.
 pub(super) fn page(rule: &str) -> Uri {
     Uri(format!("swarm-plan:/rules/{rule}.md"))
 }
 
-/// The rule whose page a URI names.
+/// Returns the rule id in a URI that [`page`] created.
 pub(super) fn rule_of(uri: &Uri) -> Option<&str> {
     Path::new(&uri.0).file_stem()?.to_str().filter(|_| uri.0.starts_with("swarm-plan:/rules/"))
 }

@@ -1,4 +1,4 @@
-//! Edits as the protocol carries them.
+//! Builds LSP workspace edits.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -8,8 +8,8 @@ use serde_json::{Value, json};
 
 use crate::lsp::server::Server;
 
-/// Edits of several files. Where the client understands it, they count only for the versions that
-/// they were made for.
+/// Builds a `WorkspaceEdit` for several files. If the client supports it, the edit includes
+/// document versions, so that it is not applied to a document that has changed since.
 pub(super) fn workspace(server: &Server, edits: BTreeMap<PathBuf, Vec<TextEdit>>) -> Value {
     if server.client.document_changes {
         let changes = edits.into_iter().map(|(path, edits)| {

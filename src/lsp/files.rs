@@ -1,4 +1,4 @@
-//! What is open in the editor, laid over the disk.
+//! A view of the file system in which open documents override the files on disk.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -12,7 +12,7 @@ use crate::disk::decode::decode;
 use crate::lsp::convert::{Encoding, Lines, clean};
 use crate::source::Files;
 
-/// A text that is open in the editor.
+/// A document that is open in the editor.
 #[derive(Clone, Debug)]
 pub(super) struct Document {
     pub path: PathBuf,
@@ -23,7 +23,8 @@ pub(super) struct Document {
 }
 
 impl Document {
-    /// Applies what the user typed, in the order in which it was typed.
+    /// Applies the client's changes in order. Each range refers to the result of the previous
+    /// change.
     pub(super) fn change(&mut self, changes: &[TextDocumentContentChangeEvent], by: Encoding) {
         for change in changes {
             match change {
@@ -40,30 +41,31 @@ impl Document {
     }
 }
 
-/// The texts of one moment, and the disk below them. Remembers what was asked for.
+/// A copy of the open documents that falls back to the disk for other files. It records every path
+/// that is accessed, to find the dependencies of a check.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Overlay {
     texts: BTreeMap<PathBuf, Arc<String>>,
-    asked: Arc<Mutex<BTreeSet<PathBuf>>>,
+    accessed: Arc<Mutex<BTreeSet<PathBuf>>>,
 }
 
 impl Overlay {
     pub(super) fn of<'a>(documents: impl Iterator<Item = &'a Document>) -> Self {
         let texts = documents.map(|it| (it.path.clone(), it.text.clone())).collect();
-        Self { texts, asked: Arc::default() }
+        Self { texts, accessed: Arc::default() }
     }
 
-    /// The paths that were asked for since this was called last, whether they exist or not.
-    pub(super) fn asked(&self) -> BTreeSet<PathBuf> {
-        std::mem::take(&mut *self.asked.lock().unwrap_or_else(PoisonError::into_inner))
+    /// Returns the paths accessed since the last call, including those that do not exist.
+    pub(super) fn take_accessed(&self) -> BTreeSet<PathBuf> {
+        std::mem::take(&mut *self.accessed.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// The text of a file; none where it cannot be read.
+    /// Returns the contents of a file, or `None` if it cannot be read.
     pub(super) fn text(&self, path: &Path) -> Option<Arc<String>> {
         self.open(path).or_else(|| decode(Disk.read(path).ok()?).ok().map(Arc::new))
     }
 
-    /// What is open below a folder: paths from there, with `/` between their parts.
+    /// Returns the open documents under `folder`, as relative paths separated by `/`.
     pub(super) fn open_below(&self, folder: &Path) -> impl Iterator<Item = String> {
         let below = self.texts.keys().filter_map(move |it| it.strip_prefix(folder).ok()?.to_str());
         below.map(|it| if cfg!(windows) { it.replace('\\', "/") } else { it.to_owned() })
@@ -72,7 +74,7 @@ impl Overlay {
     fn open(&self, path: &Path) -> Option<Arc<String>> {
         let path = clean(path);
         let text = self.texts.get(&path).cloned();
-        self.asked.lock().unwrap_or_else(PoisonError::into_inner).insert(path);
+        self.accessed.lock().unwrap_or_else(PoisonError::into_inner).insert(path);
         text
     }
 }
@@ -95,7 +97,7 @@ impl Files for Overlay {
     }
 }
 
-/// Whether a folder stands at a path.
+/// Returns whether `path` is a directory on disk.
 pub(super) fn is_folder(path: &Path) -> bool {
     Disk.size(path).is_err_and(|it| it.kind() == io::ErrorKind::IsADirectory)
 }

@@ -1,24 +1,25 @@
-//! What a cursor stands at between brackets.
+//! Finds the cursor's context inside a YAML flow collection (`[…]` or `{…}`).
 
-use crate::lsp::place::{Place, Segment, Slot, extend, parents, segments, word_end};
+use crate::lsp::cursor::{Place, Segment, Slot, extend, parents, segments, word_end};
 
-/// So many lines above are looked at for the bracket that opens.
-const MOST_LINES: usize = 60;
+/// The maximum number of lines to search backwards for the opening bracket.
+const MAX_LINES: usize = 60;
 
-/// A bracket that is open.
+/// An unclosed flow collection. A list has the index of its current item.
 enum Level {
     List(usize),
-    /// With the key whose value is being written.
+    /// A mapping, with the current key if the cursor is in its value.
     Map(Option<String>),
 }
 
-/// What the cursor stands at if there are brackets around it.
+/// Returns the cursor's context, or `None` if the cursor is not in a flow collection.
 pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
     let mut end = offset;
-    for count in 0..MOST_LINES {
+    for count in 0..MAX_LINES {
         let start = text.get(..end)?.rfind('\n').map_or(0, |it| it + 1);
         let line = text.get(start..end)?;
-        // The lines above end in the middle of something.
+        // An earlier line can belong to the same collection only if it ends with a comma or an
+        // opening bracket.
         let content = line.split(" #").next().unwrap_or_default().trim_end();
         if count > 0 && !content.is_empty() && !content.ends_with([',', '[', '{']) {
             return None;
@@ -35,7 +36,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
     None
 }
 
-/// Where the value begins, behind anchors and tags.
+/// Returns the offset at which the value starts, after any anchors and tags.
 fn value_start(line: &str, from: usize) -> usize {
     let mut at = from;
     while line.get(at..).is_some_and(|it| it.starts_with(['&', '!'])) {
@@ -77,8 +78,8 @@ fn inside(
     Some(Place { path, slot, typed: token..offset, end, column: 0, flow: true, quoted })
 }
 
-/// The brackets that are open at the end of a text, where its last word begins, and whether a
-/// quote stands before that.
+/// Scans `text` from the bracket at `open`. Returns the collections that are still open at the end,
+/// the start of the last word, and whether that word is inside an unclosed quote.
 fn levels(text: &str, open: usize) -> (Vec<Level>, usize, bool) {
     let mut levels = Vec::new();
     let mut token = open;
@@ -145,7 +146,8 @@ fn levels(text: &str, open: usize) -> (Vec<Level>, usize, bool) {
     (levels, token, quote.is_some())
 }
 
-/// Whether a colon ends a key.
+/// Returns whether the colon before offset `next` ends a key. `last` is the character before the
+/// colon.
 fn is_colon(text: &str, next: usize, last: char) -> bool {
     let rest = text.get(next..).unwrap_or_default();
     rest.is_empty() || rest.starts_with([' ', '\n', '\r', '\t']) || ['"', '\''].contains(&last)

@@ -1,4 +1,4 @@
-//! An even layout for a whole file or some of its lines: see [`crate::yaml::format`].
+//! Formats a document or a range of it with [`crate::yaml::format`].
 
 use std::path::Path;
 
@@ -10,20 +10,24 @@ use crate::lsp::project::Role;
 use crate::lsp::server::Server;
 use crate::yaml::format::format;
 
-/// The answer to `textDocument/formatting`.
+/// Handles `textDocument/formatting`.
 pub(super) fn whole(server: &mut Server, params: &DocumentFormattingParams) -> Vec<TextEdit> {
-    let Some(it) = ours(server, &path_of(&params.text_document.uri)) else { return Vec::new() };
+    let Some(it) = formattable(server, &path_of(&params.text_document.uri)) else {
+        return Vec::new();
+    };
     edits(it, 0..it.text.len())
 }
 
-/// The answer to `textDocument/rangeFormatting`.
+/// Handles `textDocument/rangeFormatting`.
 pub(super) fn range(server: &mut Server, params: &DocumentRangeFormattingParams) -> Vec<TextEdit> {
-    let Some(it) = ours(server, &path_of(&params.text_document.uri)) else { return Vec::new() };
+    let Some(it) = formattable(server, &path_of(&params.text_document.uri)) else {
+        return Vec::new();
+    };
     edits(it, it.lines.bytes(&it.text, params.range))
 }
 
-/// A file that is written in YAML and that somebody wants laid out by us.
-fn ours<'a>(server: &'a Server, path: &Path) -> Option<&'a Document> {
+/// Returns the document if it is a stack file or an inventory and formatting is enabled.
+fn formattable<'a>(server: &'a Server, path: &Path) -> Option<&'a Document> {
     let is_ours = matches!(server.role(path), Role::Stack | Role::Draft | Role::Inventory);
     server.documents.get(path).filter(|_| is_ours && server.client.wants("formatting"))
 }

@@ -1,4 +1,4 @@
-//! What stands above the names of services and behind them: what a deploy does, and where tasks go.
+//! Renders a deploy preview as code lenses above services and inlay hints after their names.
 
 use std::ops::Range;
 use std::path::Path;
@@ -12,12 +12,13 @@ use crate::lsp::placement::Placement;
 use crate::lsp::preview::DeployPreview;
 use crate::lsp::preview_requests::PreviewKind;
 use crate::lsp::server::Server;
-use crate::lsp::typing::{Changed, services};
+use crate::lsp::typing::{ChangedLines, services};
 
-/// The command of the editor that shows the plan of a file.
+/// The editor command that shows the plan of a file.
 const PLAN: &str = "swarm-plan.plan";
 
-/// What is known now, at the places that the services have now.
+/// Builds the response from the cached preview, which may be outdated, using the current positions
+/// of the services.
 pub(super) fn answer(
     server: &mut Server,
     path: &Path,
@@ -28,7 +29,8 @@ pub(super) fn answer(
     let Some(document) = server.documents.get(path) else { return json!([]) };
     let (lines, text) = (&document.lines, &document.text);
     let lens = |(name, span): (String, Range<usize>)| {
-        // One that is being typed has its line already, so that the text jumps only once.
+        // Give a service that is still being typed a lens too, so that the text below it moves only
+        // once.
         let title = preview.summaries.get(&name).map_or("new service", String::as_str);
         let command = if server.client.has_command(PLAN) {
             json!({ "title": title, "command": PLAN, "arguments": [server.client.uri(path)] })
@@ -58,10 +60,11 @@ pub(super) fn answer(
     }
 }
 
-/// A service and the place of its name.
+/// The name of a service and the byte range of that name.
 type ServiceName = (String, Range<usize>);
 
-/// The services of an open text, those among them that a broken line hides.
+/// Returns the services of an open document and the preview of its stack. Includes services that a
+/// half-typed line hides from the parser.
 fn visible_services(
     server: &mut Server,
     path: &Path,
@@ -76,9 +79,10 @@ fn visible_services(
         let text = &cached.previewed.sources.get(id).text;
         let (before, now) =
             (Lines::of(text, Encoding::Utf8), Lines::of(&tree.text, Encoding::Utf8));
-        let changed = Changed::between(text, &tree.text);
+        let changed = ChangedLines::between(text, &tree.text);
         let old = services(&old.document.root);
-        // What a broken line makes of the keys below is none.
+        // A broken line can make the keys below it parse as services. Keep only names that were
+        // services before or are on a changed line.
         found.retain(|(name, span)| {
             changed.is_new(now.line_of(span.start)) || old.iter().any(|it| it.0 == *name)
         });
@@ -97,8 +101,8 @@ fn visible_services(
 }
 
 impl Server {
-    /// Where the tasks of a file's stack go: the last known answer. Without one, a small stack is placed
-    /// now.
+    /// Returns the task placements from the cached preview. If it has none, computes them now for a
+    /// small stack and returns `None` for a large one.
     pub(super) fn placements(&mut self, path: &Path) -> Option<Vec<Placement>> {
         let cached = self.cached_preview(path).map(|it| it.preview.placements.clone());
         if let Some(cached) = cached.filter(|it| !it.is_empty()) {
@@ -108,14 +112,14 @@ impl Server {
         Some(snapshot.placements().to_vec())
     }
 
-    /// Has the client ask again for hints and lenses.
+    /// Asks the client to request inlay hints and code lenses again.
     pub(super) fn refresh_hints(&mut self) -> std::io::Result<()> {
         let can = self.client.refreshes;
         for (can, method) in
             [(can.hints, "workspace/inlayHint/refresh"), (can.lenses, "workspace/codeLens/refresh")]
         {
             if can {
-                self.ask("refresh", method, Value::Null)?;
+                self.send_request("refresh", method, Value::Null)?;
             }
         }
         Ok(())

@@ -1,7 +1,8 @@
-//! The language server. One loop applies what the client says in the order in which it was said;
-//! a worker checks stacks meanwhile. The texts of open editors count, not those of the disk, and
-//! everything that is found comes from the same [`crate::analysis::analyze`] as on the command
-//! line.
+//! The language server.
+//!
+//! A main loop handles the client's messages in order, while a worker thread checks stacks in the
+//! background. Open documents take precedence over the files on disk. All findings come from
+//! [`crate::analysis::analyze`], as on the command line.
 
 mod actions;
 mod baseline;
@@ -10,6 +11,7 @@ mod check;
 mod client;
 mod complete;
 mod convert;
+mod cursor;
 mod diagnostics;
 mod edits;
 mod files;
@@ -19,7 +21,6 @@ mod hints;
 mod hover;
 mod navigate;
 mod outline;
-mod place;
 mod placement;
 mod preview;
 mod preview_requests;
@@ -56,39 +57,39 @@ use crate::lsp::worker::{Checked, PreviewResult};
 use crate::stack::environment::Environment;
 use crate::yaml;
 
-/// What the server is started with.
+/// The startup options of the server.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// The settings, in place of the nearest `swarm-plan.toml`: absolute.
+    /// The absolute path of a settings file to use instead of the nearest `swarm-plan.toml`.
     pub settings: Option<PathBuf>,
-    /// The variables that Docker would see.
+    /// The environment variables that Docker would see.
     pub environment: Environment,
-    /// The folder of texts that are in no file.
+    /// The working directory for documents that have no path, such as unsaved ones.
     pub folder: PathBuf,
 }
 
-/// How the client took its leave.
+/// How the session with the client ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
-    /// With `shutdown` and `exit`.
+    /// The client sent `shutdown` and then `exit`.
     Orderly,
-    /// Without.
+    /// The client disconnected, or sent `exit` without `shutdown`.
     Abrupt,
 }
 
-/// What happens to the server.
+/// An input to the main loop, from the client or from a background thread.
 enum Event {
     Incoming(Incoming),
     Checked(Box<Checked>),
-    /// It is known what a deploy of a stack would do.
+    /// A deploy preview has been computed.
     PreviewReady(Box<PreviewResult>),
-    /// The running swarm is another one than before.
+    /// The running swarm has changed since it was last queried.
     SwarmChanged,
-    /// The client is gone.
-    Gone,
+    /// The client has disconnected.
+    Disconnected,
 }
 
-/// Serves a client until it leaves.
+/// Runs the server until the client exits or disconnects.
 pub fn serve(
     mut input: impl BufRead + Send + 'static,
     output: impl Write + 'static,
@@ -102,10 +103,10 @@ pub fn serve(
                 return;
             }
         }
-        // Nobody listens any more if this fails.
-        let _ = reader.send(Event::Gone);
+        // Sending fails only if the main loop has already ended.
+        let _ = reader.send(Event::Disconnected);
     });
-    // A client that is gone is noticed when it is told something.
+    // A write error means that the client has disconnected.
     yaml::usually(|| run(output, options, &send, &receive)).unwrap_or(Ending::Abrupt)
 }
 
@@ -125,7 +126,7 @@ fn run(
         };
         queue.push_back(event);
         loop {
-            // What is cancelled is known before it is begun.
+            // Drain the channel first, so that a cancellation is seen before its request starts.
             for event in receive.try_iter() {
                 match &event {
                     Event::Incoming(Incoming::Message(Message::Notification(it)))
@@ -146,18 +147,20 @@ fn run(
                 Event::Checked(it) => server.checked(*it)?,
                 Event::PreviewReady(it) => server.handle_preview_result(*it)?,
                 Event::SwarmChanged => server.refresh_hints()?,
-                Event::Gone => return Ok(Ending::Abrupt),
+                Event::Disconnected => return Ok(Ending::Abrupt),
             }
         }
     }
 }
 
-/// The next event; none where the time has come to check.
+/// Waits for the next event. Returns `None` if the deadline passes first.
 fn next(receive: &Receiver<Event>, deadline: Option<Instant>) -> Option<Event> {
-    let Some(deadline) = deadline else { return Some(receive.recv().unwrap_or(Event::Gone)) };
+    let Some(deadline) = deadline else {
+        return Some(receive.recv().unwrap_or(Event::Disconnected));
+    };
     match receive.recv_timeout(deadline.saturating_duration_since(Instant::now())) {
         Ok(event) => Some(event),
         Err(RecvTimeoutError::Timeout) => None,
-        Err(RecvTimeoutError::Disconnected) => Some(Event::Gone),
+        Err(RecvTimeoutError::Disconnected) => Some(Event::Disconnected),
     }
 }

@@ -1,4 +1,4 @@
-//! From a name to its declaration and its uses, and another name for it everywhere.
+//! Go to definition, find references, highlight and rename.
 
 use std::collections::BTreeMap;
 
@@ -11,12 +11,12 @@ use serde_json::{Value, json};
 
 use crate::lsp::convert::{Lines, path_of};
 use crate::lsp::edits;
-use crate::lsp::server::{Failure, Server};
+use crate::lsp::server::{RequestError, Server};
 use crate::lsp::symbols::{self, Kind, Symbol};
 use crate::lsp::trees::Tree;
 use crate::stack::keys::Names;
 
-/// The name at a position, with the trees of its stack.
+/// Returns the parsed files of the stack and the symbol at a position.
 fn find(server: &mut Server, at: &TextDocumentPositionParams) -> Option<(Vec<Tree>, Symbol)> {
     let path = path_of(&at.text_document.uri);
     if !server.is_stack(&path) {
@@ -36,7 +36,7 @@ fn location(server: &Server, trees: &[Tree], it: &Symbol) -> Option<Location> {
     Some(Location { uri: server.client.uri(&it.path), range })
 }
 
-/// The answer to `textDocument/definition`.
+/// Handles `textDocument/definition`.
 pub(super) fn definition(server: &mut Server, params: &DefinitionParams) -> Vec<Location> {
     let Some((trees, symbol)) = find(server, &params.text_document_position_params) else {
         return Vec::new();
@@ -46,7 +46,7 @@ pub(super) fn definition(server: &mut Server, params: &DefinitionParams) -> Vec<
     declared.filter_map(|it| location(server, &trees, it)).collect()
 }
 
-/// The answer to `textDocument/references`.
+/// Handles `textDocument/references`.
 pub(super) fn references(server: &mut Server, params: &ReferenceParams) -> Vec<Location> {
     let Some((trees, symbol)) = find(server, &params.text_document_position_params) else {
         return Vec::new();
@@ -56,7 +56,7 @@ pub(super) fn references(server: &mut Server, params: &ReferenceParams) -> Vec<L
     all.iter().filter(wanted).filter_map(|it| location(server, &trees, it)).collect()
 }
 
-/// The answer to `textDocument/documentHighlight`.
+/// Handles `textDocument/documentHighlight`.
 pub(super) fn highlight(
     server: &mut Server,
     params: &DocumentHighlightParams,
@@ -78,7 +78,7 @@ pub(super) fn highlight(
     own.filter_map(highlight).collect()
 }
 
-/// The answer to `textDocument/prepareRename`: the name, if it can be another.
+/// Handles `textDocument/prepareRename`. Returns null if there is no symbol at the position.
 pub(super) fn prepare(server: &mut Server, params: &PrepareRenameParams) -> Value {
     let found = find(server, &params.text_document_position_params);
     let range = found.and_then(|(trees, symbol)| {
@@ -88,9 +88,10 @@ pub(super) fn prepare(server: &mut Server, params: &PrepareRenameParams) -> Valu
     range.unwrap_or_default()
 }
 
-/// The answer to `textDocument/rename`.
-pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value, Failure> {
-    let fail = |text: String| Failure::new(ErrorCode::RequestFailed, text);
+/// Handles `textDocument/rename`. Fails if the symbol is not declared, or if the new name is
+/// invalid or already in use.
+pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value, RequestError> {
+    let fail = |text: String| RequestError::new(ErrorCode::RequestFailed, text);
     let found = find(server, &params.text_document_position_params);
     let (trees, symbol) =
         found.ok_or_else(|| fail("there is no name to rename here".to_owned()))?;

@@ -1,4 +1,4 @@
-//! The shape of a file: symbols, folds, ever larger selections, links.
+//! Features based on a file's structure: symbols, folding ranges, selection ranges and links.
 
 use std::path::Path;
 
@@ -19,13 +19,13 @@ use crate::lsp::trees::Tree;
 use crate::source::Span;
 use crate::yaml::{Entry, Node, Value as Yaml};
 
-/// Symbols go as deep as the keys of a service.
-const DEEPEST: usize = 3;
+/// The nesting depth of document symbols, which reaches the keys of a service.
+const MAX_SYMBOL_DEPTH: usize = 3;
 
-/// The most symbols of a workspace.
-const MOST: usize = 1_000;
+/// The maximum number of results for `workspace/symbol`.
+const MAX_WORKSPACE_SYMBOLS: usize = 1_000;
 
-/// The answer to `textDocument/documentSymbol`.
+/// Handles `textDocument/documentSymbol`.
 pub(super) fn symbols(server: &mut Server, params: &DocumentSymbolParams) -> Option<Value> {
     let path = path_of(&params.text_document.uri);
     let (document, tree) = open(server, &path)?;
@@ -47,7 +47,7 @@ fn open(server: &mut Server, path: &Path) -> Option<(Document, Tree)> {
 }
 
 fn entries(document: &Document, node: &Node, path: &mut Vec<String>) -> Vec<Value> {
-    let map = node.as_map().filter(|_| path.len() < DEEPEST && node.place.via.is_none());
+    let map = node.as_map().filter(|_| path.len() < MAX_SYMBOL_DEPTH && node.place.via.is_none());
     let own = map.into_iter().flat_map(|it| &it.entries).filter(|it| it.key.via.is_none());
     let mut found = Vec::new();
     for it in own {
@@ -102,7 +102,7 @@ fn flatten(all: &[Value], container: &str, uri: &Uri, found: &mut Vec<Value>) {
     }
 }
 
-/// The answer to `workspace/symbol`: what all stacks of the workspace declare.
+/// Handles `workspace/symbol` by searching the declarations of all stacks in the workspace.
 pub(super) fn workspace(server: &mut Server, params: &WorkspaceSymbolParams) -> Vec<Value> {
     let query = params.query.to_lowercase();
     let mut paths: Vec<_> = server.documents.keys().cloned().collect();
@@ -126,12 +126,12 @@ pub(super) fn workspace(server: &mut Server, params: &WorkspaceSymbolParams) -> 
                 "name": it.name, "kind": kind, "location": location, "containerName": section,
             }));
         }
-        if found.len() >= MOST {
+        if found.len() >= MAX_WORKSPACE_SYMBOLS {
             break;
         }
     }
     server.drop_closed_trees();
-    found.truncate(MOST);
+    found.truncate(MAX_WORKSPACE_SYMBOLS);
     found
 }
 
@@ -140,7 +140,7 @@ fn is_subsequence(query: &str, name: &str) -> bool {
     query.chars().all(|it| rest.any(|own| own == it))
 }
 
-/// The answer to `textDocument/foldingRange`.
+/// Handles `textDocument/foldingRange`.
 pub(super) fn folds(server: &mut Server, params: &FoldingRangeParams) -> Vec<FoldingRange> {
     let path = path_of(&params.text_document.uri);
     let Some((document, tree)) = open(server, &path) else { return Vec::new() };
@@ -192,7 +192,7 @@ pub(super) fn folds(server: &mut Server, params: &FoldingRangeParams) -> Vec<Fol
     found
 }
 
-/// The answer to `textDocument/selectionRange`.
+/// Handles `textDocument/selectionRange`.
 pub(super) fn selections(
     server: &mut Server,
     params: &SelectionRangeParams,
@@ -226,7 +226,8 @@ pub(super) fn selections(
     params.positions.iter().map(selection).collect()
 }
 
-/// What lies around a byte one level down: the spans, from the outer to the inner.
+/// Finds the child of `node` that contains `offset`. Returns its spans from outermost to innermost,
+/// and the node to descend into next, if any.
 fn inside(node: &Node, offset: usize) -> Option<(Vec<Span>, Option<&Node>)> {
     if node.place.via.is_some() {
         return None;
@@ -257,11 +258,11 @@ fn inside(node: &Node, offset: usize) -> Option<(Vec<Span>, Option<&Node>)> {
     }
 }
 
-/// Where a file on this machine is named.
+/// The keys whose values are paths of local files.
 const FILES: &[&str] =
     &["services.*.env_file", "services.*.env_file.*", "secrets.*.file", "configs.*.file"];
 
-/// The answer to `textDocument/documentLink`: files, and images on Docker Hub.
+/// Handles `textDocument/documentLink`, with links to local files and to images on Docker Hub.
 pub(super) fn links(server: &mut Server, params: &DocumentLinkParams) -> Vec<DocumentLink> {
     let path = path_of(&params.text_document.uri);
     let Some((document, tree)) = open(server, &path) else { return Vec::new() };
@@ -306,7 +307,7 @@ pub(super) fn links(server: &mut Server, params: &DocumentLinkParams) -> Vec<Doc
     found
 }
 
-/// The page of an image of Docker Hub.
+/// Returns the URL of an image's page on Docker Hub, or `None` if the image is hosted elsewhere.
 fn hub(image: &str) -> Option<Uri> {
     let name = crate::image::repository(image);
     let plain = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
@@ -315,7 +316,7 @@ fn hub(image: &str) -> Option<Uri> {
     }
     let page = match name.split_once('/') {
         None => format!("_/{name}"),
-        // What has a dot or a port before the slash is another registry.
+        // A first component with a dot, or `localhost`, names another registry.
         Some((host, _)) if host.contains('.') || host == "localhost" => return None,
         Some((_, rest)) if rest.contains('/') => return None,
         Some(_) => format!("r/{name}"),

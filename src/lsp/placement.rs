@@ -1,4 +1,4 @@
-//! Where the tasks of each service go on the nodes of the inventory, in a few words.
+//! Short summaries of the nodes that each service's tasks are placed on.
 
 use std::fmt::Write;
 
@@ -9,25 +9,25 @@ use crate::plan::{self, Assumptions, Plan, Policy, Request, Update, WhatIf};
 use crate::scheduler::Fate;
 use crate::swarm::spec::Specs;
 
-/// Where the tasks of one service go.
+/// The placement of one service's tasks.
 #[derive(Clone, Debug)]
 pub(super) struct Placement {
     /// The service's name in the stack file.
     pub service: String,
     pub placed: usize,
     pub wanted: u64,
-    /// The nodes with the number of tasks that each gets, in the order of the inventory.
+    /// The nodes that get tasks, each with its task count, in inventory order.
     pub nodes: Vec<(String, usize)>,
-    /// Swarm's words for tasks that wait.
+    /// Swarm's status message for pending tasks.
     pub message: Option<String>,
     pub update: Option<String>,
 }
 
-/// So many nodes are named.
-const MOST: usize = 4;
+/// The maximum number of nodes named in a summary.
+const MAX_NAMED_NODES: usize = 4;
 
-/// Where every service goes; nothing where there is no inventory, or where Docker refuses the
-/// stack.
+/// Places the tasks of every service. Returns an empty list if there are no nodes, Docker refuses
+/// the stack, a variable is missing, or the plan would be too large.
 pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
     let Some(cluster) = snapshot.cluster.as_ref().filter(|it| !it.nodes.is_empty()) else {
         return Vec::new();
@@ -50,12 +50,12 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
     of_plan(&plan::plan(&request))
 }
 
-/// Whether nobody can wait for a plan while typing.
+/// Returns whether planning would be too slow for an editor.
 fn is_large(cluster: &Cluster, specs: &Specs) -> bool {
     cluster.nodes.len().saturating_mul(specs.services.len()) > MAX_PLACED_IN_EDITOR
 }
 
-/// Where every service of a plan's stack goes.
+/// Extracts the placement of each of the stack's services from a plan.
 pub(super) fn of_plan(plan: &Plan) -> Vec<Placement> {
     let cluster = plan.cluster;
     let mut found = Vec::new();
@@ -71,7 +71,7 @@ pub(super) fn of_plan(plan: &Plan) -> Vec<Placement> {
             }
         }
         let named = nodes.iter().enumerate().filter(|it| *it.1 > 0);
-        let update = plan.updates.iter().find(|it| it.service == at).map(update_words);
+        let update = plan.updates.iter().find(|it| it.service == at).map(describe_update);
         found.push(Placement {
             service: key.to_owned(),
             placed: service.running(),
@@ -84,8 +84,8 @@ pub(super) fn of_plan(plan: &Plan) -> Vec<Placement> {
     found
 }
 
-/// How long an update takes, and how few tasks run meanwhile.
-fn update_words(it: &Update) -> String {
+/// Describes the duration of an update and the minimum number of tasks running during it.
+fn describe_update(it: &Update) -> String {
     let Some(done) = it.course.done_at.filter(|_| !it.never_ends()) else {
         return "update cannot finish".to_owned();
     };
@@ -99,7 +99,7 @@ fn update_words(it: &Update) -> String {
 }
 
 impl Placement {
-    /// The nodes: `→ w1 ×2, w2`.
+    /// Formats the nodes, as in `→ w1 ×2, w2`.
     pub(super) fn short(&self) -> String {
         if self.nodes.is_empty() {
             return "→ no node".to_owned();
@@ -108,15 +108,15 @@ impl Placement {
             1 => name.clone(),
             _ => format!("{name} ×{count}"),
         };
-        let shown: Vec<String> = self.nodes.iter().take(MOST).map(name).collect();
-        let more = self.nodes.len().saturating_sub(MOST);
+        let shown: Vec<String> = self.nodes.iter().take(MAX_NAMED_NODES).map(name).collect();
+        let more = self.nodes.len().saturating_sub(MAX_NAMED_NODES);
         let more = if more == 0 { String::new() } else { format!(" and {more} more") };
         let waits = self.wanted.saturating_sub(self.placed as u64);
         let waits = if waits == 0 { String::new() } else { format!(", {waits} pending") };
         format!("→ {}{more}{waits}", shown.join(", "))
     }
 
-    /// Counts: `3 of 3 tasks can run`, and how an update goes.
+    /// Formats the task counts, as in `3 of 3 tasks can run`, followed by the update summary.
     pub(super) fn counts(&self) -> String {
         let mut text = format!("{} of {} tasks can run", self.placed, self.wanted);
         if let Some(update) = self.update.as_ref().filter(|it| !it.is_empty()) {
@@ -126,11 +126,11 @@ impl Placement {
         text
     }
 
-    /// Everything, in a sentence or two.
+    /// Formats the counts, the nodes and Swarm's message for pending tasks.
     pub(super) fn long(&self) -> String {
         let mut text = format!("{} {}", self.counts(), self.short());
         if let Some(message) = &self.message {
-            // Writing to a text cannot fail.
+            // Writing to a `String` cannot fail.
             let _ = write!(text, "\n\nDocker's message: `{message}`");
         }
         text

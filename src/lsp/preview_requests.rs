@@ -37,12 +37,12 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::lsp::baseline::{Baseline, BaselineCache, BaselineContext};
-use crate::lsp::check::{Shared, Snapshot};
+use crate::lsp::check::{SharedSnapshot, Snapshot};
 use crate::lsp::convert::path_of;
 use crate::lsp::hints;
 use crate::lsp::preview::DeployPreview;
 use crate::lsp::project::Key;
-use crate::lsp::server::{Failure, Server};
+use crate::lsp::server::{RequestError, Server};
 use crate::lsp::typing::is_half_typed;
 use crate::lsp::worker::{PreviewRequest, PreviewResult};
 
@@ -104,9 +104,9 @@ struct PendingRequest {
 #[derive(Debug)]
 pub(super) struct CachedPreview {
     /// The snapshot of the most recent computation, even if its preview was discarded.
-    latest: Shared,
+    latest: SharedSnapshot,
     /// The snapshot that `preview` describes. It differs from `latest` while the entry is held.
-    pub previewed: Shared,
+    pub previewed: SharedSnapshot,
     pub preview: Arc<DeployPreview>,
     /// The baseline that `latest` was compared with.
     baseline: Option<Arc<Baseline>>,
@@ -146,7 +146,7 @@ impl Server {
         let params: Params = match serde_json::from_value(params) {
             Ok(params) => params,
             Err(error) => {
-                let failure = Failure::new(ErrorCode::InvalidParams, error.to_string());
+                let failure = RequestError::new(ErrorCode::InvalidParams, error.to_string());
                 return self.respond(id, Err(failure));
             }
         };
@@ -173,14 +173,15 @@ impl Server {
     pub(super) fn answer_preview_requests(&mut self) -> io::Result<()> {
         let now = Instant::now();
         for request in std::mem::take(&mut self.previews.pending) {
-            let is_current = self.safely(|server| Ok(json!(server.poll_preview(&request.path))));
+            let is_current =
+                self.catch_panic(|server| Ok(json!(server.poll_preview(&request.path))));
             let is_current = is_current.is_ok_and(|it| it == true);
             if !is_current && request.deadline > now {
                 self.previews.pending.push(request);
                 continue;
             }
             self.previews.needs_refresh |= !is_current;
-            let answer = self.safely(|server| {
+            let answer = self.catch_panic(|server| {
                 Ok(hints::answer(server, &request.path, request.kind, request.range))
             });
             self.respond(request.id, answer)?;
@@ -220,7 +221,7 @@ impl Server {
         self.previews.store(result);
         if let Some(failure) = self.previews.baselines.take_failure() {
             let message = format!("{failure}. Lenses do not compare with the running swarm.");
-            self.tell("window/logMessage", json!({ "type": 2, "message": message }))?;
+            self.notify("window/logMessage", json!({ "type": 2, "message": message }))?;
         }
         self.answer_preview_requests()?;
         // If that started another computation, `needs_refresh` stays set until its result arrives.
@@ -240,7 +241,10 @@ impl Server {
     pub(super) fn cancel_preview_requests(&mut self, id: Option<&RequestId>) -> io::Result<()> {
         let is_cancelled = |it: &mut PendingRequest| id.is_none_or(|id| it.id == *id);
         for request in self.previews.pending.extract_if(.., is_cancelled).collect::<Vec<_>>() {
-            self.respond(request.id, Err(Failure::new(ErrorCode::RequestCanceled, "cancelled")))?;
+            self.respond(
+                request.id,
+                Err(RequestError::new(ErrorCode::RequestCanceled, "cancelled")),
+            )?;
         }
         Ok(())
     }

@@ -1,5 +1,4 @@
-//! Which files belong together: the stacks of the repositories around what is open, as `check` sees
-//! them.
+//! Finds the stacks that open documents belong to, with the same discovery as `check`.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -19,73 +18,75 @@ use crate::stack::environment::Environment;
 
 pub(super) use crate::project::NAME as SETTINGS;
 
-/// A stack to check, or an inventory by itself.
+/// A stack to check, or an inventory to check without a stack.
 #[derive(Clone, Debug)]
 pub(super) struct Job {
     pub key: Key,
     pub deploy: Deploy,
-    /// The settings that brought it here.
+    /// The path of the settings file that applies to the job.
     pub settings: Option<PathBuf>,
 }
 
-/// What tells one job from another.
+/// The identity of a job, used as the key of cached results.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Key {
-    /// The files of a stack; none where only the inventory is looked at.
+    /// The stack files. Empty if only the inventory is checked.
     pub files: Vec<PathBuf>,
-    /// The same files may be several stacks.
+    /// The stack name, which is needed because the same files can be deployed as several stacks.
     pub name: Option<String>,
     pub nodes: Option<PathBuf>,
 }
 
-/// What an open file is to us.
+/// The role of an open document, which determines the features it gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Role {
     Stack,
-    /// It may become a stack: its name or its text says so, and nothing deploys it yet.
+    /// A file that looks like a stack by its name, language or contents, but is not yet part of
+    /// one.
     Draft,
     Inventory,
     Settings,
     Nothing,
 }
 
-/// Languages that only stack files are written in.
+/// The language ids that editors use only for Compose files.
 const LANGUAGES: &[&str] = &["dockercompose", "docker-compose", "yaml.docker-compose"];
 
-/// The repositories around what is open.
+/// A cache of the projects that contain the open documents.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Projects {
-    /// The settings, in place of the nearest.
+    /// The settings file to use instead of the nearest one.
     pub settings: Option<PathBuf>,
-    /// The folder of files that are in none.
+    /// The working directory for documents that have no path.
     pub folder: PathBuf,
-    /// What the editor has opened: searched to the bottom, be it a repository or not.
+    /// The editor's workspace folders. They are searched recursively even if they are not
+    /// repositories.
     pub folders: Vec<PathBuf>,
-    /// The inventory that the user names in the editor, in place of every other.
+    /// The inventory set in the editor's configuration, which overrides all others.
     pub nodes: Option<String>,
-    /// By their roots, as they were when somebody last asked.
-    known: Arc<Mutex<BTreeMap<PathBuf, Known>>>,
+    /// The projects discovered so far, by root directory.
+    cache: Arc<Mutex<BTreeMap<PathBuf, CachedProject>>>,
     inventories: Arc<Mutex<Inventories>>,
 }
 
-/// A repository, and how long it took to look through it.
+/// A project and the time that its discovery took.
 #[derive(Clone, Debug)]
-struct Known {
+struct CachedProject {
     project: Arc<Project>,
-    took: Duration,
+    discovery_time: Duration,
 }
 
-/// What takes longer is not looked through after each pause in typing.
-const SHORT: Duration = Duration::from_millis(20);
+/// Projects that take longer than this to discover are not rediscovered after each edit.
+const MAX_REDISCOVERY_TIME: Duration = Duration::from_millis(20);
 
 impl Projects {
     pub(super) fn new(settings: Option<PathBuf>, folder: PathBuf) -> Self {
         Self { settings, folder, ..Self::default() }
     }
 
-    /// What is in the repositories may have changed.
+    /// Clears the cache, because files may have been added, changed or removed.
     pub(super) fn forget(&self) {
-        self.known.lock().unwrap_or_else(PoisonError::into_inner).clear();
+        self.cache.lock().unwrap_or_else(PoisonError::into_inner).clear();
         self.forget_inventories();
     }
 
@@ -93,19 +94,25 @@ impl Projects {
         *self.inventories.lock().unwrap_or_else(PoisonError::into_inner) = Inventories::default();
     }
 
-    /// A text has changed, and with it, perhaps, what is a stack. In a large repository one stays one while
-    /// somebody types in it.
-    pub(super) fn typed(&self, path: &Path) {
-        let mut known = self.known.lock().unwrap_or_else(PoisonError::into_inner);
-        known.retain(|_, it| it.took > SHORT && it.project.stacks_with(path).next().is_some());
-        drop(known);
+    /// Invalidates the cache after an edit to `path`, which can change the set of stacks.
+    ///
+    /// A project that is slow to discover is kept if `path` is one of its stack files. The file is
+    /// then assumed to remain a stack while the user types.
+    pub(super) fn invalidate_after_edit(&self, path: &Path) {
+        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
+        cache.retain(|_, it| {
+            it.discovery_time > MAX_REDISCOVERY_TIME
+                && it.project.stacks_with(path).next().is_some()
+        });
+        drop(cache);
         if is_named_inventory(path) {
             self.forget_inventories();
         }
     }
 
-    /// The top of the repository around a folder, else of what the editor has opened around it, else the
-    /// folder; and whether it is a repository's.
+    /// Returns the project root for `folder` and whether that root is a git repository. The root is
+    /// the enclosing repository, or else the outermost workspace folder that contains `folder`, or
+    /// else `folder` itself.
     fn root(&self, folder: &Path, files: &Overlay) -> (PathBuf, bool) {
         let top = root_of(folder, files);
         let is_repository = is_folder(&top.join(".git"));
@@ -114,39 +121,40 @@ impl Projects {
         (opened.cloned().unwrap_or(top), is_repository)
     }
 
-    /// The repository around a folder; of one whose settings cannot be read, nothing is known.
-    pub(super) fn around(&self, folder: &Path, files: &Overlay) -> Arc<Project> {
+    /// Returns the project that contains `folder`, discovering it if it is not cached. The project
+    /// is empty if its settings cannot be read.
+    pub(super) fn project_at(&self, folder: &Path, files: &Overlay) -> Arc<Project> {
         let (root, is_repository) = self.root(folder, files);
-        let mut known = self.known.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(it) = known.get(&root) {
+        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(it) = cache.get(&root) {
             return Arc::clone(&it.project);
         }
-        let began = Instant::now();
-        // Outside of all that a whole disk may lie below.
-        let is_whole = is_repository || self.folders.contains(&root);
-        let found = if is_whole { disk::walk::files(&root) } else { disk::walk::beside(&root) };
+        let started = Instant::now();
+        // Recurse only in a repository or a workspace folder. Any other root could contain the
+        // whole disk.
+        let is_recursive = is_repository || self.folders.contains(&root);
+        let found = if is_recursive { disk::walk::files(&root) } else { disk::walk::beside(&root) };
         let mut paths = found.0;
-        // A new file counts before it is saved.
-        let opened = files.open_below(&root).filter(|it| is_whole || !it.contains('/'));
+        // Include new files that have not been saved yet.
+        let opened = files.open_below(&root).filter(|it| is_recursive || !it.contains('/'));
         paths.extend(opened);
         paths.sort_unstable();
         paths.dedup();
         let tree = Tree::new(root.clone(), paths, files);
         let project = Arc::new(Project::open(&tree, self.settings.clone()).unwrap_or_default());
-        let it = Known { project: Arc::clone(&project), took: began.elapsed() };
-        known.insert(root, it);
+        let it = CachedProject { project: Arc::clone(&project), discovery_time: started.elapsed() };
+        cache.insert(root, it);
         project
     }
 
-    /// The settings that apply to a file.
+    /// Returns the settings that apply to a file.
     pub(super) fn settings(&self, path: &Path, files: &Overlay) -> Option<Arc<SettingsFile>> {
         let mut project = Project::of_settings(self.settings.clone());
         project.settings(&self.folder_of(path), files).ok().flatten()
     }
 
-    /// Where the settings of a file belong that has none: at the top of its repository, else of what the
-    /// editor has opened around it.
-    pub(super) fn place_of_settings(&self, path: &Path, files: &Overlay) -> PathBuf {
+    /// Returns the path at which to create a settings file for `path`, in the project root.
+    pub(super) fn default_settings_path(&self, path: &Path, files: &Overlay) -> PathBuf {
         self.root(&self.folder_of(path), files).0.join(SETTINGS)
     }
 
@@ -155,7 +163,8 @@ impl Projects {
         folder.unwrap_or(&self.folder).to_owned()
     }
 
-    /// The inventory for a stack file, as `check` takes it; the user can name another in the editor.
+    /// Returns the inventory for a stack file: the one set in the editor, or else the one that
+    /// `check` would use.
     fn nodes(
         &self,
         file: &Path,
@@ -163,31 +172,31 @@ impl Projects {
         files: &Overlay,
     ) -> Option<PathBuf> {
         self.named_nodes(file).or_else(|| {
-            let mut known = self.inventories.lock().unwrap_or_else(PoisonError::into_inner);
-            known.of(&self.folder_of(file), settings, files)
+            let mut cache = self.inventories.lock().unwrap_or_else(PoisonError::into_inner);
+            cache.of(&self.folder_of(file), settings, files)
         })
     }
 
-    /// The inventory that the user names in the editor: a relative path begins at the folder that the
-    /// editor has opened around the file.
+    /// Resolves the inventory set in the editor. A relative path starts at the innermost workspace
+    /// folder that contains `file`.
     fn named_nodes(&self, file: &Path) -> Option<PathBuf> {
         let named = self.nodes.as_ref()?;
         if let Some(rest) = named.strip_prefix('~').filter(|it| it.starts_with(['/', '\\'])) {
             return Some(clean(&std::env::home_dir()?.join(&rest[1..])));
         }
-        let around = self.folders.iter().filter(|it| file.starts_with(it));
-        let around = around.max_by_key(|it| it.as_os_str().len()).or(self.folders.first());
-        Some(clean(&around.unwrap_or(&self.folder).join(named)))
+        let enclosing = self.folders.iter().filter(|it| file.starts_with(it));
+        let enclosing = enclosing.max_by_key(|it| it.as_os_str().len()).or(self.folders.first());
+        Some(clean(&enclosing.unwrap_or(&self.folder).join(named)))
     }
 
-    /// What an open file is.
+    /// Classifies an open document.
     pub(super) fn role(&self, document: &Document, files: &Overlay) -> Role {
         let path = &document.path;
         let Some(name) = path.file_name() else { return Role::Nothing };
         if name == SETTINGS || Some(path) == self.settings.as_ref() {
             return Role::Settings;
         }
-        let project = self.around(&self.folder_of(path), files);
+        let project = self.project_at(&self.folder_of(path), files);
         if project.stacks_with(path).next().is_some() {
             return Role::Stack;
         }
@@ -196,17 +205,17 @@ impl Projects {
         {
             return Role::Inventory;
         }
-        let is_said = LANGUAGES.contains(&document.language.as_str());
+        let has_compose_language = LANGUAGES.contains(&document.language.as_str());
         let kind = discover::kind_of(name);
         let holds = |kind| discover::reason_to_pass(&document.text, kind).is_none();
         match kind {
             Some(_) => Role::Draft,
-            None if is_said || holds(Kind::Stack) => Role::Draft,
+            None if has_compose_language || holds(Kind::Stack) => Role::Draft,
             None => Role::Nothing,
         }
     }
 
-    /// What is to be checked because this file is open.
+    /// Returns the jobs to check while `document` is open.
     pub(super) fn jobs(&self, document: &Document, files: &Overlay) -> Vec<Job> {
         let path = &document.path;
         match self.role(document, files) {
@@ -227,23 +236,24 @@ impl Projects {
         }
     }
 
-    /// All stacks of the repository around a file.
+    /// Returns a job for every stack in the project that contains `path`.
     pub(super) fn all(&self, path: &Path, files: &Overlay) -> Vec<Job> {
-        let project = self.around(&self.folder_of(path), files);
+        let project = self.project_at(&self.folder_of(path), files);
         project.stacks.iter().map(|it| self.job(&project, it, files)).collect()
     }
 
-    /// The stacks that a file belongs to, or itself, on top of its base if it has one.
+    /// Returns the stacks that include `path`. If there are none, treats the file as its own stack,
+    /// on top of its base file if it has one.
     pub(super) fn stacks_of(&self, path: &Path, files: &Overlay) -> Vec<Job> {
-        let project = self.around(&self.folder_of(path), files);
+        let project = self.project_at(&self.folder_of(path), files);
         let found: Vec<_> =
             project.stacks_with(path).map(|it| self.job(&project, it, files)).collect();
         if found.is_empty() { vec![self.alone(path, files)] } else { found }
     }
 
-    /// A file that is a stack by itself.
+    /// Returns a job that treats `path` as its own stack.
     fn alone(&self, path: &Path, files: &Overlay) -> Job {
-        let project = self.around(&self.folder_of(path), files);
+        let project = self.project_at(&self.folder_of(path), files);
         self.job(&project, &project.alone(path), files)
     }
 
@@ -258,7 +268,7 @@ impl Projects {
         Job::of(deploy)
     }
 
-    /// The open documents over the disk, with the variables of the server.
+    /// Returns a workspace that reads from `files` and uses the server's environment variables.
     pub(super) fn workspace(&self, files: &Overlay, variables: &Environment) -> Workspace {
         let files: Texts = Arc::new(files.clone());
         Workspace {
@@ -278,13 +288,13 @@ impl Job {
     }
 }
 
-/// Files that the settings name and that are not there, each with its place.
+/// Returns the span and the name of each missing file that the settings refer to.
 pub(super) fn missing(settings: &SettingsFile, files: &Overlay) -> Vec<(Span, String)> {
     let stacks = &settings.settings.stacks;
     let named = stacks.iter().flat_map(|it| it.files.iter().chain(&it.env_files));
-    let gone = settings.absent(named.chain(&settings.settings.nodes), files as &dyn Files);
-    let mut gone: Vec<_> = gone.into_iter().map(|it| (it.span(), it.value.clone())).collect();
-    gone.sort();
-    gone.dedup();
-    gone
+    let missing = settings.absent(named.chain(&settings.settings.nodes), files as &dyn Files);
+    let mut missing: Vec<_> = missing.into_iter().map(|it| (it.span(), it.value.clone())).collect();
+    missing.sort();
+    missing.dedup();
+    missing
 }

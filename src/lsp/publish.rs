@@ -1,4 +1,4 @@
-//! Which findings are shown where: what was found in each stack, put together by file.
+//! Schedules checks, stores their diagnostics and publishes them by file.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -9,32 +9,32 @@ use std::time::Instant;
 use gen_lsp_types::{Diagnostic, PublishDiagnosticsParams};
 use serde_json::Value;
 
-use crate::lsp::check::{self, Shared};
+use crate::lsp::check::{self, SharedSnapshot};
 use crate::lsp::client::Client;
 use crate::lsp::diagnostics::{self, ByFile};
 use crate::lsp::files::{Document, Overlay};
 use crate::lsp::project::{Job, Key, Role};
 use crate::lsp::server::Server;
 use crate::lsp::trees::Tree;
-use crate::lsp::typing::{Changed, hides, is_half_typed};
+use crate::lsp::typing::{ChangedLines, hides_services, is_half_typed};
 use crate::lsp::worker::{CheckRequest, Checked};
 use crate::project::SettingsFile;
 
-/// What was found, and what the client knows of it.
+/// The current diagnostics, and those that the client has already received.
 #[derive(Debug, Default)]
 pub(super) struct DiagnosticStore {
     stacks: BTreeMap<Key, ByFile>,
     settings: ByFile,
-    /// The stacks as they were before something hid a part of them.
-    sound: BTreeMap<Key, Shared>,
-    /// The stacks that are being checked.
-    waiting: BTreeSet<Key>,
-    /// What the client was sent last.
+    /// The last snapshot of each stack in which no half-typed line hid a part of the stack.
+    last_intact: BTreeMap<Key, SharedSnapshot>,
+    /// The stacks that the worker is checking.
+    checking: BTreeSet<Key>,
+    /// The document version and the diagnostics that were last published for each file.
     sent: BTreeMap<PathBuf, (Option<i32>, Vec<Diagnostic>)>,
 }
 
 impl DiagnosticStore {
-    /// All findings of a file, each once.
+    /// Returns the diagnostics of a file from all its stacks, sorted and without duplicates.
     pub(super) fn of(&self, path: &Path) -> Vec<Diagnostic> {
         let stacks = self.stacks.values().filter_map(|it| it.get(path));
         let mut found: Vec<Diagnostic> = Vec::new();
@@ -47,19 +47,19 @@ impl DiagnosticStore {
         found
     }
 
-    /// Whatever the client was told of a file, it is to be told again.
+    /// Forgets what was published for `path`, so that its diagnostics are sent again.
     pub(super) fn forget(&mut self, path: &Path) {
         self.sent.remove(path);
     }
 
-    /// Whether more is about to be known of a file.
-    fn waits(&self, path: &Path) -> bool {
-        self.waiting
+    /// Returns whether a running check includes `path`.
+    fn is_checking(&self, path: &Path) -> bool {
+        self.checking
             .iter()
             .any(|it| it.files.iter().any(|it| it == path) || it.nodes.as_deref() == Some(path))
     }
 
-    /// Every file that something is known about.
+    /// Returns every file that has an entry, even an empty one.
     pub(super) fn files(&self) -> BTreeSet<PathBuf> {
         let stacks = self.stacks.values().flat_map(BTreeMap::keys);
         stacks.chain(self.settings.keys()).cloned().collect()
@@ -67,28 +67,29 @@ impl DiagnosticStore {
 }
 
 impl Server {
-    /// The texts of this moment.
+    /// Returns a view of the file system with the current contents of the open documents.
     pub(super) fn files(&self) -> Overlay {
         Overlay::of(self.documents.values())
     }
 
-    /// The time has come: checks what has changed.
+    /// Starts checking the stacks that are new or stale. Called when the pause after an edit is
+    /// over.
     pub(super) fn check(&mut self) -> io::Result<()> {
         self.deadline = None;
-        self.began = Instant::now();
+        self.check_started = Instant::now();
         let files = self.files();
         let jobs = self.jobs(&files);
-        self.look_at_settings(&files);
+        self.check_settings(&files);
         if !self.client.pulls {
-            self.keep(|it| jobs.contains_key(it));
+            self.retain_stacks(|it| jobs.contains_key(it));
         }
         let known = &self.snapshots;
         let is_due = |it: &Key| self.stale.contains(it) || !known.contains_key(it);
         let jobs: Vec<Job> = jobs.into_iter().filter(|it| is_due(&it.0)).map(|it| it.1).collect();
         let shows = !self.client.pulls && self.client.wants("diagnostics");
-        self.diagnostic_store.waiting.clear();
+        self.diagnostic_store.checking.clear();
         if shows && !jobs.is_empty() {
-            self.diagnostic_store.waiting = jobs.iter().map(|it| it.key.clone()).collect();
+            self.diagnostic_store.checking = jobs.iter().map(|it| it.key.clone()).collect();
             let environment = self.environment.clone();
             let projects = self.projects.clone();
             self.worker.check(CheckRequest {
@@ -105,33 +106,34 @@ impl Server {
         self.refresh()
     }
 
-    /// Forgets all stacks but these.
-    pub(super) fn keep(&mut self, is_kept: impl Fn(&Key) -> bool) {
+    /// Drops the cached results of all stacks for which `is_kept` returns false.
+    pub(super) fn retain_stacks(&mut self, is_kept: impl Fn(&Key) -> bool) {
         self.snapshots.retain(|it, _| is_kept(it));
         self.diagnostic_store.stacks.retain(|it, _| is_kept(it));
-        self.diagnostic_store.sound.retain(|it, _| is_kept(it));
+        self.diagnostic_store.last_intact.retain(|it, _| is_kept(it));
         self.stale.retain(is_kept);
     }
 
-    /// Has the client ask again for what depends on more than the text that it is about.
+    /// Asks the client to refresh hints, lenses and pulled diagnostics if a dependency has changed.
+    /// The client refreshes by itself only when the document itself changes.
     fn refresh(&mut self) -> io::Result<()> {
-        if !std::mem::take(&mut self.others_changed) {
+        if !std::mem::take(&mut self.dependencies_changed) {
             return Ok(());
         }
         self.refresh_hints()?;
         if self.client.refreshes.diagnostics && self.client.pulls {
-            self.ask("refresh", "workspace/diagnostic/refresh", Value::Null)?;
+            self.send_request("refresh", "workspace/diagnostic/refresh", Value::Null)?;
         }
         Ok(())
     }
 
-    /// What is to be checked because of what is open.
+    /// Returns the jobs for all open documents.
     pub(super) fn jobs(&self, files: &Overlay) -> BTreeMap<Key, Job> {
         let jobs = self.documents.values().flat_map(|it| self.projects.jobs(it, files));
         jobs.map(|it| (it.key.clone(), it)).collect()
     }
 
-    fn look_at_settings(&mut self, files: &Overlay) {
+    fn check_settings(&mut self, files: &Overlay) {
         let found = self.documents.keys().filter_map(|it| self.projects.settings(it, files));
         let all: BTreeMap<PathBuf, Arc<SettingsFile>> =
             found.map(|it| (it.path.clone(), it)).collect();
@@ -140,27 +142,27 @@ impl Server {
             all.into_iter().map(|(path, it)| (path, findings(&it))).collect();
     }
 
-    /// A stack was checked by the worker.
+    /// Stores and publishes a result from the worker, unless its round is outdated.
     pub(super) fn checked(&mut self, it: Checked) -> io::Result<()> {
         if it.round != self.round {
             return Ok(());
         }
-        self.diagnostic_store.waiting.remove(&it.key);
-        // To take the old one apart takes a while, and nobody is to wait for that.
+        self.diagnostic_store.checking.remove(&it.key);
+        // Dropping the old snapshot is slow, so keep it until the diagnostics have been sent.
         let _replaced = if let Some(snapshot) = it.snapshot {
-            self.take(snapshot)
+            self.store_snapshot(snapshot)
         } else {
             self.stale.remove(&it.key);
             None
         };
         self.publish()?;
-        self.took = self.began.elapsed();
+        self.check_duration = self.check_started.elapsed();
         Ok(())
     }
 
-    /// Puts a stack that was checked in the place of what was known of it, which comes back.
-    fn take(&mut self, snapshot: Shared) -> Option<Shared> {
-        // What was read for the findings serves all else.
+    /// Stores a snapshot and its diagnostics. Returns the snapshot that it replaces.
+    fn store_snapshot(&mut self, snapshot: SharedSnapshot) -> Option<SharedSnapshot> {
+        // Reuse the parsed files for other requests.
         for it in &snapshot.analysis.stack.files {
             let path = snapshot.path(it.source);
             if let Some(document) = self.documents.get(&path) {
@@ -171,16 +173,16 @@ impl Server {
         let key = snapshot.job.key.clone();
         let mut found = diagnostics::of(&snapshot, &self.client);
         let is_saved = self.previews.is_saved(&snapshot);
-        let sound = self.diagnostic_store.sound.get(&key);
-        match sound
-            .filter(|it| snapshot.analysis.stack.is_broken() || !is_saved && hides(it, &snapshot))
-        {
-            Some(sound) if is_half_typed(sound, &snapshot) => {
-                add_hidden(&mut found, sound, &snapshot, &self.client);
+        let last_intact = self.diagnostic_store.last_intact.get(&key);
+        match last_intact.filter(|it| {
+            snapshot.analysis.stack.is_broken() || !is_saved && hides_services(it, &snapshot)
+        }) {
+            Some(last_intact) if is_half_typed(last_intact, &snapshot) => {
+                add_hidden(&mut found, last_intact, &snapshot, &self.client);
             }
             Some(_) => {}
             None => {
-                self.diagnostic_store.sound.insert(key.clone(), Arc::clone(&snapshot));
+                self.diagnostic_store.last_intact.insert(key.clone(), Arc::clone(&snapshot));
             }
         }
         self.diagnostic_store.stacks.insert(key.clone(), found);
@@ -188,47 +190,48 @@ impl Server {
         self.snapshots.insert(key, snapshot)
     }
 
-    /// What is known of the stack that a file belongs to: of the first, where there are several.
-    pub(super) fn snapshot(&mut self, path: &Path) -> Option<Shared> {
+    /// Returns a current snapshot of the first stack that includes the open document at `path`.
+    /// Checks the stack now if necessary.
+    pub(super) fn snapshot(&mut self, path: &Path) -> Option<SharedSnapshot> {
         let document = self.documents.get(path)?;
         let files = self.files();
         let jobs = self.projects.jobs(document, &files);
         let job = jobs.into_iter().find(|it| !it.key.files.is_empty())?;
-        Some(self.fresh(job, &files))
+        Some(self.current_snapshot(job, &files))
     }
 
-    /// The same, where it was known before, be it of a text that has changed since.
-    pub(super) fn last_snapshot(&mut self, path: &Path) -> Option<Shared> {
+    /// Like [`Self::snapshot`], but accepts a stale snapshot if one is cached.
+    pub(super) fn last_snapshot(&mut self, path: &Path) -> Option<SharedSnapshot> {
         let files = self.files();
         let job = self.projects.stacks_of(path, &files).into_iter().next()?;
         match self.snapshots.get(&job.key) {
             Some(known) => Some(Arc::clone(known)),
-            None => Some(self.fresh(job, &files)),
+            None => Some(self.current_snapshot(job, &files)),
         }
     }
 
-    /// What a file is to us; nothing where it is not open.
+    /// Returns the role of a file, or [`Role::Nothing`] if it is not open.
     pub(super) fn role(&self, path: &Path) -> Role {
         let Some(document) = self.documents.get(path) else { return Role::Nothing };
         self.projects.role(document, &self.files())
     }
 
-    /// Whether a file is open and a stack, or may become one.
+    /// Returns whether `path` is an open stack file or a draft of one.
     pub(super) fn is_stack(&self, path: &Path) -> bool {
         matches!(self.role(path), Role::Stack | Role::Draft)
     }
 
-    /// Everything that is known of what an open file belongs to.
-    pub(super) fn all_fresh(&mut self, path: &Path) {
+    /// Updates the diagnostics of all jobs of an open document, and those of the settings files.
+    pub(super) fn refresh_diagnostics(&mut self, path: &Path) {
         let files = self.files();
         let jobs = self.documents.get(path).map(|it| self.projects.jobs(it, &files));
         for job in jobs.into_iter().flatten() {
-            self.fresh(job, &files);
+            self.current_snapshot(job, &files);
         }
-        self.look_at_settings(&files);
+        self.check_settings(&files);
     }
 
-    pub(super) fn fresh(&mut self, job: Job, files: &Overlay) -> Shared {
+    pub(super) fn current_snapshot(&mut self, job: Job, files: &Overlay) -> SharedSnapshot {
         if !self.stale.contains(&job.key)
             && let Some(known) = self.snapshots.get(&job.key)
         {
@@ -236,11 +239,11 @@ impl Server {
         }
         let snapshot = check::check(job, &self.projects, &self.environment, files);
         let snapshot = Arc::new(snapshot);
-        self.take(Arc::clone(&snapshot));
+        self.store_snapshot(Arc::clone(&snapshot));
         snapshot
     }
 
-    /// Sends what the client does not know yet, but for files that are being checked.
+    /// Publishes the diagnostics that have changed, except for files that are still being checked.
     fn publish(&mut self) -> io::Result<()> {
         let mut files = self.diagnostic_store.files();
         files.extend(self.diagnostic_store.sent.keys().cloned());
@@ -249,20 +252,20 @@ impl Server {
         let open = self.documents.values().filter(|it| is_ours(it));
         files.extend(open.map(|it| it.path.clone()));
         for path in files {
-            if self.diagnostic_store.waits(&path) {
+            if self.diagnostic_store.is_checking(&path) {
                 continue;
             }
             let version = self.documents.get(&path).map(|it| it.version);
             let now = (version, self.diagnostic_store.of(&path));
-            let news = match self.diagnostic_store.sent.get(&path) {
+            let has_changed = match self.diagnostic_store.sent.get(&path) {
                 Some(known) => *known != now,
                 None => version.is_some() || !now.1.is_empty(),
             };
-            if news {
+            if has_changed {
                 let uri = self.client.uri(&path);
                 let (version, diagnostics) = now.clone();
                 let params = PublishDiagnosticsParams { uri, version, diagnostics };
-                self.tell("textDocument/publishDiagnostics", params)?;
+                self.notify("textDocument/publishDiagnostics", params)?;
             }
             if version.is_none() && now.1.is_empty() {
                 self.diagnostic_store.sent.remove(&path);
@@ -274,12 +277,20 @@ impl Server {
     }
 }
 
-/// Adds what was found before a line was broken and stands elsewhere: the line may hide it.
-fn add_hidden(found: &mut ByFile, sound: &Shared, now: &Shared, client: &Client) {
-    for (path, before) in diagnostics::of(sound, client) {
-        let (Some(old), Some(new)) = (sound.source(&path), now.source(&path)) else { continue };
-        let (old, new) = (&sound.sources.get(old).text, &now.sources.get(new).text);
-        let changed = Changed::between(old, new);
+/// Restores earlier diagnostics on unchanged lines, which a half-typed line may hide from the
+/// analysis.
+fn add_hidden(
+    found: &mut ByFile,
+    last_intact: &SharedSnapshot,
+    now: &SharedSnapshot,
+    client: &Client,
+) {
+    for (path, before) in diagnostics::of(last_intact, client) {
+        let (Some(old), Some(new)) = (last_intact.source(&path), now.source(&path)) else {
+            continue;
+        };
+        let (old, new) = (&last_intact.sources.get(old).text, &now.sources.get(new).text);
+        let changed = ChangedLines::between(old, new);
         let own = found.entry(path).or_default();
         for mut it in before {
             let lines = [it.range.start.line, it.range.end.line];

@@ -1,4 +1,4 @@
-//! Findings that the client asks for, and the pages that explain them.
+//! Handles pull diagnostics and requests for the contents of documents.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
@@ -12,17 +12,19 @@ use crate::lsp::diagnostics;
 use crate::lsp::server::Server;
 use crate::rules;
 
-/// The findings of one file.
+/// Handles `textDocument/diagnostic`.
 pub(super) fn document(server: &mut Server, params: &DocumentDiagnosticParams) -> Value {
     let path = path_of(&params.text_document.uri);
-    server.all_fresh(&path);
-    // What is known now may be more than hints could tell.
+    server.refresh_diagnostics(&path);
+    // Schedule a check, which makes the client refresh its hints if a dependency has changed.
     server.deadline.get_or_insert_with(Instant::now);
     report(server, &path, params.previous_result_id.as_deref())
 }
 
-/// What was found in a file, unless the client knows it already. After an edit it has to be told again: an
-/// editor moves its marks with the text, and loses those in what was replaced.
+/// Returns the diagnostic report for a file, or `unchanged` if the client already has it.
+///
+/// The result id also covers the document's contents. An editor drops the diagnostics in replaced
+/// text, so they must be sent again after an edit even if they are the same.
 pub(super) fn report(server: &Server, path: &Path, known: Option<&str>) -> Value {
     let found = server.diagnostic_store.of(path);
     let mut hasher = DefaultHasher::new();
@@ -36,13 +38,14 @@ pub(super) fn report(server: &Server, path: &Path, known: Option<&str>) -> Value
     }
 }
 
-/// The text of an open file as the server has it: for those who look for a difference.
+/// Handles `swarm-plan/text`, which returns the server's copy of a document for debugging
+/// synchronization.
 pub(super) fn text(server: &mut Server, params: &DocumentDiagnosticParams) -> Value {
     let document = server.documents.get(&path_of(&params.text_document.uri));
     json!(document.map(|it| it.text.as_str()))
 }
 
-/// The text of a rule's page.
+/// Handles `workspace/textDocumentContent`, which returns a rule's page.
 pub(super) fn page(_: &mut Server, params: &TextDocumentContentParams) -> Value {
     let entry = diagnostics::rule_of(&params.uri).and_then(rules::find);
     json!({ "text": entry.map(rules::Entry::documentation).unwrap_or_default() })

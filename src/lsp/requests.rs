@@ -1,15 +1,19 @@
-//! Which request is answered where.
+//! Dispatches requests to their handlers.
 
 use lsp_server::ErrorCode;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::lsp::server::{Failure, Server};
+use crate::lsp::server::{RequestError, Server};
 use crate::lsp::{actions, complete, format, hover, navigate, outline, pull, tokens};
 
-/// The answer to a request.
-pub(super) fn answer(server: &mut Server, method: &str, params: Value) -> Result<Value, Failure> {
+/// Runs the handler for `method` and returns its response.
+pub(super) fn answer(
+    server: &mut Server,
+    method: &str,
+    params: Value,
+) -> Result<Value, RequestError> {
     match method {
         "textDocument/completion" => with(server, params, complete::complete),
         "completionItem/resolve" => with(server, params, complete::resolve),
@@ -33,17 +37,17 @@ pub(super) fn answer(server: &mut Server, method: &str, params: Value) -> Result
         "workspace/symbol" => with(server, params, outline::workspace),
         "textDocument/diagnostic" => with(server, params, pull::document),
         "workspace/textDocumentContent" => with(server, params, pull::page),
-        _ => Err(Failure::new(ErrorCode::MethodNotFound, format!("no method `{method}`"))),
+        _ => Err(RequestError::new(ErrorCode::MethodNotFound, format!("no method `{method}`"))),
     }
 }
 
 fn fallible<P: DeserializeOwned>(
     server: &mut Server,
     params: Value,
-    work: impl FnOnce(&mut Server, &P) -> Result<Value, Failure>,
-) -> Result<Value, Failure> {
+    work: impl FnOnce(&mut Server, &P) -> Result<Value, RequestError>,
+) -> Result<Value, RequestError> {
     let params = serde_json::from_value(params)
-        .map_err(|it| Failure::new(ErrorCode::InvalidParams, it.to_string()))?;
+        .map_err(|it| RequestError::new(ErrorCode::InvalidParams, it.to_string()))?;
     work(server, &params)
 }
 
@@ -51,9 +55,10 @@ fn with<P: DeserializeOwned, R: Serialize>(
     server: &mut Server,
     params: Value,
     work: impl FnOnce(&mut Server, &P) -> R,
-) -> Result<Value, Failure> {
+) -> Result<Value, RequestError> {
     let params = serde_json::from_value(params)
-        .map_err(|it| Failure::new(ErrorCode::InvalidParams, it.to_string()))?;
+        .map_err(|it| RequestError::new(ErrorCode::InvalidParams, it.to_string()))?;
     let found = work(server, &params);
-    serde_json::to_value(found).map_err(|it| Failure::new(ErrorCode::InternalError, it.to_string()))
+    serde_json::to_value(found)
+        .map_err(|it| RequestError::new(ErrorCode::InternalError, it.to_string()))
 }

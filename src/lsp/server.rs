@@ -1,4 +1,4 @@
-//! The server's state, and what it does with each message.
+//! The server's state and the handling of incoming messages.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::io::{self, Write};
@@ -10,13 +10,13 @@ use lsp_server::{ErrorCode, Message, Notification, Request, RequestId, Response}
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::lsp::check::Shared;
+use crate::lsp::check::SharedSnapshot;
 use crate::lsp::client::Client;
 use crate::lsp::files::Document;
 use crate::lsp::preview_requests::{PreviewKind, PreviewState};
 use crate::lsp::project::{Key, Projects};
 use crate::lsp::publish::DiagnosticStore;
-use crate::lsp::tokens::Sent;
+use crate::lsp::tokens::SentTokens;
 use crate::lsp::transport::{self, Incoming};
 use crate::lsp::trees::TreeCache;
 use crate::lsp::worker::Worker;
@@ -24,58 +24,61 @@ use crate::lsp::workspace_diagnostics::WorkspaceRequest;
 use crate::lsp::{Ending, Event, Options, capabilities, requests};
 use crate::stack::environment::Environment;
 
-/// How far the conversation is.
+/// The stage of the protocol's lifecycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Stage {
+enum Lifecycle {
     /// Before `initialize`.
     New,
     Running,
     /// After `shutdown`.
-    Down,
+    ShutDown,
 }
 
 pub(super) struct Server {
     out: Box<dyn Write>,
-    stage: Stage,
+    stage: Lifecycle,
     pub client: Client,
     pub projects: Projects,
     pub environment: Environment,
-    /// What is open, by path.
+    /// The open documents, by path.
     pub documents: BTreeMap<PathBuf, Document>,
     pub worker: Worker,
-    /// Counts what makes a check in progress worthless.
+    /// A counter that increases with every change. Results of checks from an earlier round are
+    /// discarded.
     pub round: u64,
-    /// When to check next.
+    /// The time at which to start the next check, if one is scheduled.
     pub deadline: Option<Instant>,
-    /// When the last check began.
-    pub began: Instant,
-    /// How long it took until its findings were sent.
-    pub took: Duration,
-    pub snapshots: BTreeMap<Key, Shared>,
-    /// Snapshots of texts that have changed since.
+    /// The time at which the last check started.
+    pub check_started: Instant,
+    /// The time from the start of the last check until its diagnostics were sent.
+    pub check_duration: Duration,
+    pub snapshots: BTreeMap<Key, SharedSnapshot>,
+    /// The stacks whose inputs have changed since their snapshot was taken.
     pub stale: BTreeSet<Key>,
     pub diagnostic_store: DiagnosticStore,
     pub previews: PreviewState,
     pub tree_cache: TreeCache,
-    /// The tokens that the client has, by file.
-    pub coloured: BTreeMap<PathBuf, Sent>,
-    /// Requests for the findings of the whole workspace, and the round of the last.
+    /// The semantic tokens that were last sent for each file.
+    pub sent_tokens: BTreeMap<PathBuf, SentTokens>,
+    /// The pending `workspace/diagnostic` requests, oldest first.
     pub workspace_requests: Vec<WorkspaceRequest>,
+    /// The round in which the last `workspace/diagnostic` request started.
     pub reported_round: Option<u64>,
-    /// Something has changed that is in no stack file.
-    pub others_changed: bool,
-    /// Numbers the server's own requests.
-    asked: i32,
+    /// Whether a dependency other than the stack files has changed, such as an env file, the
+    /// settings or the last commit.
+    pub dependencies_changed: bool,
+    /// The number of requests sent to the client, used to generate their ids.
+    requests_sent: i32,
 }
 
-/// Why a request is not answered.
+/// The error response to a request.
 #[derive(Debug)]
-pub(super) struct Failure {
+pub(super) struct RequestError {
     pub code: ErrorCode,
     pub message: String,
 }
 
-impl Failure {
+impl RequestError {
     pub(super) fn new(code: ErrorCode, message: impl Into<String>) -> Self {
         Self { code, message: message.into() }
     }
@@ -86,7 +89,7 @@ impl Server {
         let Options { settings, environment, folder } = options;
         Self {
             out: Box::new(out),
-            stage: Stage::New,
+            stage: Lifecycle::New,
             client: Client::default(),
             projects: Projects::new(settings, folder),
             environment,
@@ -94,38 +97,38 @@ impl Server {
             worker,
             round: 0,
             deadline: None,
-            began: Instant::now(),
-            took: Duration::ZERO,
+            check_started: Instant::now(),
+            check_duration: Duration::ZERO,
             snapshots: BTreeMap::new(),
             stale: BTreeSet::new(),
             diagnostic_store: DiagnosticStore::default(),
             previews: PreviewState::default(),
             tree_cache: TreeCache::default(),
-            coloured: BTreeMap::new(),
+            sent_tokens: BTreeMap::new(),
             workspace_requests: Vec::new(),
             reported_round: None,
-            others_changed: false,
-            asked: 0,
+            dependencies_changed: false,
+            requests_sent: 0,
         }
     }
 
-    /// When there is something to do though nobody says anything.
+    /// Returns the time at which the main loop must wake up even if no event arrives.
     pub(super) fn deadline(&self) -> Option<Instant> {
         let own = if self.has_workspace_request() { Some(Instant::now()) } else { self.deadline };
         own.into_iter().chain(self.preview_deadline()).min()
     }
 
-    /// Takes what the client sent. Some ending says that it was the last.
+    /// Handles a message from the client. Returns `Some` if the server should exit.
     pub(super) fn incoming(&mut self, it: Incoming) -> io::Result<Option<Ending>> {
         match it {
             Incoming::Message(Message::Request(it)) => self.request(it)?,
             Incoming::Message(Message::Notification(it)) if it.method == "exit" => {
-                let orderly = self.stage == Stage::Down;
+                let orderly = self.stage == Lifecycle::ShutDown;
                 return Ok(Some(if orderly { Ending::Orderly } else { Ending::Abrupt }));
             }
             Incoming::Message(Message::Notification(it)) => self.notification(it)?,
             Incoming::Message(Message::Response(it)) => self.response(&it),
-            Incoming::Garbage => {
+            Incoming::Invalid => {
                 let error = json!({ "code": -32700, "message": "this is not a valid message" });
                 self.write(&json!({ "id": null, "error": error }))?;
             }
@@ -135,52 +138,53 @@ impl Server {
 
     fn request(&mut self, request: Request) -> io::Result<()> {
         let Request { id, method, params } = request;
-        if self.stage == Stage::Running && method == "workspace/diagnostic" {
+        if self.stage == Lifecycle::Running && method == "workspace/diagnostic" {
             return self.workspace_request(id, params);
         }
-        if self.stage == Stage::Running
+        if self.stage == Lifecycle::Running
             && let Some(kind) = PreviewKind::from_method(&method)
         {
             return self.handle_preview_request(id, kind, params);
         }
         let answer = match (self.stage, method.as_str()) {
-            (Stage::New, "initialize") => {
+            (Lifecycle::New, "initialize") => {
                 self.client = Client::of(&params);
                 self.projects.folders.clone_from(&self.client.folders);
                 self.projects.nodes.clone_from(&self.client.settings.nodes);
-                self.stage = Stage::Running;
+                self.stage = Lifecycle::Running;
                 Ok(capabilities::of(&self.client))
             }
-            (Stage::New, _) => {
+            (Lifecycle::New, _) => {
                 let text = "send `initialize` first";
-                Err(Failure::new(ErrorCode::ServerNotInitialized, text))
+                Err(RequestError::new(ErrorCode::ServerNotInitialized, text))
             }
-            (Stage::Running, "initialize") => {
-                Err(Failure::new(ErrorCode::InvalidRequest, "send `initialize` only once"))
+            (Lifecycle::Running, "initialize") => {
+                Err(RequestError::new(ErrorCode::InvalidRequest, "send `initialize` only once"))
             }
-            (Stage::Running, "shutdown") => {
-                self.stage = Stage::Down;
+            (Lifecycle::Running, "shutdown") => {
+                self.stage = Lifecycle::ShutDown;
                 self.deadline = None;
                 self.worker.abandon(u64::MAX);
-                self.give_up(None)?;
+                self.cancel_workspace_requests(None)?;
                 self.cancel_preview_requests(None)?;
                 Ok(Value::Null)
             }
-            (Stage::Running, _) => self.safely(|it| requests::answer(it, &method, params)),
-            (Stage::Down, _) => {
-                Err(Failure::new(ErrorCode::InvalidRequest, "the server was shut down"))
+            (Lifecycle::Running, _) => self.catch_panic(|it| requests::answer(it, &method, params)),
+            (Lifecycle::ShutDown, _) => {
+                Err(RequestError::new(ErrorCode::InvalidRequest, "the server was shut down"))
             }
         };
         self.respond(id, answer)
     }
 
-    /// A bug in one answer is not the end of all.
-    pub(super) fn safely(
+    /// Runs a handler and turns a panic into an error response, so that one bug does not stop the
+    /// server.
+    pub(super) fn catch_panic(
         &mut self,
-        work: impl FnOnce(&mut Self) -> Result<Value, Failure>,
-    ) -> Result<Value, Failure> {
+        work: impl FnOnce(&mut Self) -> Result<Value, RequestError>,
+    ) -> Result<Value, RequestError> {
         catch_unwind(AssertUnwindSafe(|| work(self))).unwrap_or_else(|_| {
-            Err(Failure::new(
+            Err(RequestError::new(
                 ErrorCode::InternalError,
                 "internal error, a bug in swarm-plan; see the output of the server",
             ))
@@ -190,7 +194,7 @@ impl Server {
     pub(super) fn respond(
         &mut self,
         id: RequestId,
-        answer: Result<Value, Failure>,
+        answer: Result<Value, RequestError>,
     ) -> io::Result<()> {
         let response = match answer {
             Ok(value) => Response::new_ok(id, value),
@@ -200,7 +204,7 @@ impl Server {
     }
 
     fn notification(&mut self, it: Notification) -> io::Result<()> {
-        if self.stage != Stage::Running {
+        if self.stage != Lifecycle::Running {
             return Ok(());
         }
         match it.method.as_str() {
@@ -213,7 +217,7 @@ impl Server {
         }
     }
 
-    /// Forgets a request that has not been begun.
+    /// Handles `$/cancelRequest` for a request that is still queued or pending.
     pub(super) fn cancel(
         &mut self,
         it: &Notification,
@@ -221,24 +225,29 @@ impl Server {
     ) -> io::Result<()> {
         let id = it.params.get("id").cloned().unwrap_or_default();
         let Ok(id) = serde_json::from_value::<RequestId>(id) else { return Ok(()) };
-        let is_it = |it: &Event| matches!(it, Event::Incoming(Incoming::Message(Message::Request(it))) if it.id == id);
-        let Some(at) = queue.iter().position(is_it) else {
+        let is_cancelled = |it: &Event| matches!(it, Event::Incoming(Incoming::Message(Message::Request(it))) if it.id == id);
+        let Some(at) = queue.iter().position(is_cancelled) else {
             self.cancel_preview_requests(Some(&id))?;
-            return self.give_up(Some(&id));
+            return self.cancel_workspace_requests(Some(&id));
         };
         queue.remove(at);
-        self.respond(id, Err(Failure::new(ErrorCode::RequestCanceled, "cancelled")))
+        self.respond(id, Err(RequestError::new(ErrorCode::RequestCanceled, "cancelled")))
     }
 
-    /// Asks the client for something; what it answers is of no interest unless it is its
-    /// configuration.
-    pub(super) fn ask(&mut self, kind: &str, method: &str, params: Value) -> io::Result<()> {
-        self.asked = self.asked.wrapping_add(1);
-        let id = RequestId::from(format!("{kind}-{}", self.asked));
+    /// Sends a request to the client, with an id that starts with `kind`. Only responses to
+    /// configuration requests are used.
+    pub(super) fn send_request(
+        &mut self,
+        kind: &str,
+        method: &str,
+        params: Value,
+    ) -> io::Result<()> {
+        self.requests_sent = self.requests_sent.wrapping_add(1);
+        let id = RequestId::from(format!("{kind}-{}", self.requests_sent));
         self.write(&Request { id, method: method.to_owned(), params })
     }
 
-    pub(super) fn tell(&mut self, method: &str, params: impl Serialize) -> io::Result<()> {
+    pub(super) fn notify(&mut self, method: &str, params: impl Serialize) -> io::Result<()> {
         let params = serde_json::to_value(params)?;
         self.write(&Notification { method: method.to_owned(), params })
     }

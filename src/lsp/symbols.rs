@@ -1,4 +1,4 @@
-//! Names of a stack: where each is declared and where it is used, over all files.
+//! Finds the declarations and uses of names in the files of a stack.
 
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -9,7 +9,7 @@ use crate::source::{Place, Span, Written};
 use crate::value::mount;
 use crate::yaml::{Entry, Key, Node};
 
-/// What a name stands for.
+/// The kind of object that a name refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
     Service,
@@ -17,7 +17,7 @@ pub(super) enum Kind {
     Volume,
     Secret,
     Config,
-    /// Of one file.
+    /// A YAML anchor, which is visible only in its own file.
     Anchor,
 }
 
@@ -26,7 +26,7 @@ impl Kind {
     pub(super) const DECLARED: [Self; 5] =
         [Self::Service, Self::Network, Self::Volume, Self::Secret, Self::Config];
 
-    /// The key that declares it.
+    /// Returns the top-level key under which objects of this kind are declared.
     pub(super) fn section(self) -> Option<&'static str> {
         Some(match self {
             Self::Service => "services",
@@ -50,33 +50,33 @@ impl Kind {
     }
 }
 
-/// A name at one place.
+/// One occurrence of a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Symbol {
     pub kind: Kind,
     pub name: String,
     pub path: PathBuf,
-    /// The characters of the name, quotes left out.
+    /// The byte range of the name, without quotes.
     pub range: Range<usize>,
     pub is_declaration: bool,
 }
 
-/// The name at a byte of a file.
+/// Returns the symbol at a byte offset of a file.
 pub(super) fn at(trees: &[Tree], path: &Path, offset: usize) -> Option<Symbol> {
     let own = trees.iter().find(|it| it.path == path)?;
     let found = of(own).into_iter().filter(|it| it.range.start <= offset && offset <= it.range.end);
-    // Of names in each other, as a secret's in a path, the shorter one is meant.
+    // If symbols overlap, as with a secret's name inside a path, pick the shortest.
     found.min_by_key(|it| it.range.len())
 }
 
-/// All places of a name, declarations first.
+/// Returns all occurrences of a symbol, declarations first.
 pub(super) fn all(trees: &[Tree], symbol: &Symbol) -> Vec<Symbol> {
-    let is_it = |it: &Symbol| {
+    let is_same = |it: &Symbol| {
         it.kind == symbol.kind
             && it.name == symbol.name
             && (it.kind != Kind::Anchor || it.path == symbol.path)
     };
-    let mut found: Vec<Symbol> = trees.iter().flat_map(of).filter(is_it).collect();
+    let mut found: Vec<Symbol> = trees.iter().flat_map(of).filter(is_same).collect();
     found.sort_by(|a, b| {
         let key = |it: &Symbol| (!it.is_declaration, it.path.clone(), it.range.start);
         key(a).cmp(&key(b))
@@ -84,48 +84,48 @@ pub(super) fn all(trees: &[Tree], symbol: &Symbol) -> Vec<Symbol> {
     found
 }
 
-/// All names of a file, in the order of the text.
+/// Returns all symbols of a file, in source order.
 pub(super) fn of(tree: &Tree) -> Vec<Symbol> {
-    let mut work = Work { tree, found: Vec::new() };
+    let mut collector = SymbolCollector { tree, found: Vec::new() };
     let root = &tree.document.root;
     for kind in Kind::DECLARED {
         for it in kind.section().into_iter().flat_map(|it| own(root.get(it))) {
-            work.key(kind, &it.key, true);
+            collector.key(kind, &it.key, true);
         }
     }
     for service in own(root.get("services")) {
-        work.service(&service.node);
+        collector.service(&service.node);
     }
     for anchor in &tree.document.anchors {
-        work.add(Kind::Anchor, &anchor.name, anchor.span.start() + 1..anchor.span.end(), true);
+        collector.add(Kind::Anchor, &anchor.name, anchor.span.start() + 1..anchor.span.end(), true);
         for it in &anchor.uses {
-            work.add(Kind::Anchor, &anchor.name, it.start() + 1..it.end(), false);
+            collector.add(Kind::Anchor, &anchor.name, it.start() + 1..it.end(), false);
         }
     }
-    let mut found = work.found;
+    let mut found = collector.found;
     found.sort_by_key(|it| (it.range.start, it.range.end));
     found.dedup();
     found
 }
 
-/// The entries that are written in a mapping, not pulled in.
+/// Returns the entries of a mapping, except those that come from an alias or a merge key.
 fn own(node: Option<&Node>) -> impl Iterator<Item = &Entry> {
     let map = node.filter(|it| it.place.via.is_none()).and_then(Node::as_map);
     map.into_iter().flat_map(|it| &it.entries).filter(|it| it.key.via.is_none())
 }
 
-/// The items that are written in a list.
+/// Returns the items of a list, except those that come from an alias.
 fn items(node: Option<&Node>) -> impl Iterator<Item = &Node> {
     let list = node.filter(|it| it.place.via.is_none()).and_then(Node::as_list);
     list.into_iter().flatten().filter(|it| it.place.via.is_none())
 }
 
-struct Work<'a> {
+struct SymbolCollector<'a> {
     tree: &'a Tree,
     found: Vec<Symbol>,
 }
 
-impl Work<'_> {
+impl SymbolCollector<'_> {
     fn service(&mut self, service: &Node) {
         for (key, kind) in [("networks", Kind::Network), ("depends_on", Kind::Service)] {
             for it in items(service.get(key)) {
@@ -159,7 +159,7 @@ impl Work<'_> {
         }
     }
 
-    /// A mount of a volume that has a name.
+    /// Records the named volume that a mount uses, if any.
     fn mount(&mut self, it: &Node) {
         if let Some(source) = it.get("source") {
             let kind = it.get("type").and_then(Node::as_text);
@@ -179,7 +179,7 @@ impl Work<'_> {
         }
     }
 
-    /// The path of a secret's file, where the file is named after the secret.
+    /// Records the secret's name in a `/run/secrets/NAME` path, if it is one of `secrets`.
     fn path(&mut self, it: &Node, secrets: &[&str]) {
         const FOLDER: &str = "/run/secrets/";
         let Some(text) = it.as_text().filter(|_| it.place.via.is_none()) else { return };
@@ -211,7 +211,8 @@ impl Work<'_> {
     }
 
     fn add(&mut self, kind: Kind, name: &str, range: Range<usize>, is_declaration: bool) {
-        // What is written otherwise than it reads cannot be put in another's place.
+        // Skip names whose source text differs from their value, for example because of escapes.
+        // They cannot be renamed by replacing the range.
         if self.tree.text.get(range.clone()) == Some(name) {
             let (name, path) = (name.to_owned(), self.tree.path.clone());
             self.found.push(Symbol { kind, name, path, range, is_declaration });
@@ -219,7 +220,7 @@ impl Work<'_> {
     }
 }
 
-/// The characters of a text without its quotes.
+/// Returns the byte range of a scalar without its quotes.
 fn inner(place: Place, span: Span) -> Range<usize> {
     match place.written {
         Written::Verbatim(start) if start as usize > span.start() => {

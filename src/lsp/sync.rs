@@ -1,4 +1,4 @@
-//! What the client says has changed: texts, files, folders, its configuration.
+//! Handles notifications about changed documents, files, workspace folders and configuration.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -19,10 +19,11 @@ use crate::lsp::files::Document;
 use crate::lsp::project::SETTINGS;
 use crate::lsp::server::Server;
 
-/// How long to wait for the next keystroke before findings are sent.
+/// The time to wait for another keystroke before diagnostics are sent.
 const PAUSE: Duration = Duration::from_millis(50);
 
-/// Files whose change may change what is found. What else a stack reads is learnt by reading it.
+/// The files that the client is asked to watch. The actual dependencies of a stack are recorded
+/// while it is checked.
 const WATCHED: &[&str] = &[
     "**/swarm-plan.toml",
     "**/*.{yml,yaml}",
@@ -32,11 +33,11 @@ const WATCHED: &[&str] = &[
     COMMITS,
 ];
 
-/// Git writes to it with each commit, and lenses compare with the last.
+/// The reflog, which git updates on every commit. Code lenses compare with the last commit.
 const COMMITS: &str = "**/.git/logs/HEAD";
 
 impl Server {
-    /// The client is ready to be asked.
+    /// Handles `initialized` by registering file watchers and requesting the configuration.
     pub(super) fn initialized(&mut self) -> io::Result<()> {
         if self.client.registers_watchers {
             let watchers: Vec<_> = WATCHED.iter().map(|it| json!({ "globPattern": it })).collect();
@@ -45,29 +46,30 @@ impl Server {
             let registration =
                 json!({ "id": "files", "method": method, "registerOptions": options });
             let params = json!({ "registrations": [registration] });
-            self.ask("watch", "client/registerCapability", params)?;
+            self.send_request("watch", "client/registerCapability", params)?;
         }
-        self.ask_configuration()
+        self.request_configuration()
     }
 
-    fn ask_configuration(&mut self) -> io::Result<()> {
+    fn request_configuration(&mut self) -> io::Result<()> {
         if !self.client.sends_configuration {
             return Ok(());
         }
         let params = json!({ "items": [{ "section": "swarm-plan" }] });
-        self.ask("configuration", "workspace/configuration", params)
+        self.send_request("configuration", "workspace/configuration", params)
     }
 
-    /// The client's configuration has changed: it says so, or is to be asked.
+    /// Handles `workspace/didChangeConfiguration`. Requests the new settings if the client supports
+    /// that, and otherwise reads them from the notification.
     pub(super) fn configured(&mut self, params: &Value) -> io::Result<()> {
         let settings = params.get("settings").filter(|it| it.is_object());
         if let Some(settings) = settings.filter(|_| !self.client.sends_configuration) {
             self.change_settings(ClientSettings::of(settings));
         }
-        self.ask_configuration()
+        self.request_configuration()
     }
 
-    /// The client answers.
+    /// Handles a response from the client. Only configuration responses are used.
     pub(super) fn response(&mut self, it: &Response) {
         if let Ok(Value::Array(items)) = &it.response_result
             && it.id.to_string().contains("configuration-")
@@ -83,7 +85,8 @@ impl Server {
         self.all_changed();
     }
 
-    /// Takes over what is open and what has changed. What makes no sense is passed over.
+    /// Applies a notification about documents, files or folders. Unknown methods and invalid
+    /// parameters are ignored.
     pub(super) fn synchronize(&mut self, method: &str, params: Value) {
         match method {
             "textDocument/didOpen" => with(params, |it| self.open(it)),
@@ -99,7 +102,7 @@ impl Server {
     fn open(&mut self, params: DidOpenTextDocumentParams) {
         let it = params.text_document;
         let path = path_of(&it.uri);
-        self.client.learn(&path, &it.uri);
+        self.client.remember_uri(&path, &it.uri);
         let document = Document {
             path: path.clone(),
             language: serde_json::to_value(&it.language_id)
@@ -113,7 +116,7 @@ impl Server {
         self.documents.insert(path.clone(), document);
         self.diagnostic_store.forget(&path);
         self.changed(&path);
-        // Nobody is typing yet.
+        // The user is not typing yet, so check immediately.
         self.deadline = Some(Instant::now());
     }
 
@@ -135,20 +138,20 @@ impl Server {
 
     fn close(&mut self, params: &DidCloseTextDocumentParams) {
         let path = path_of(&params.text_document.uri);
-        self.coloured.remove(&path);
+        self.sent_tokens.remove(&path);
         if self.documents.remove(&path).is_some() {
-            // From now on the disk counts.
+            // The file on disk applies again, and may differ from the closed document.
             self.changed(&path);
             self.deadline = Some(Instant::now());
         }
     }
 
     fn watched(&mut self, params: &DidChangeWatchedFilesParams) {
-        // What is saved may have become a stack, or have ceased to be one.
+        // A change on disk can add or remove stacks.
         self.projects.forget();
         for it in &params.changes {
             let path = path_of(&it.uri);
-            self.others_changed |= path.ends_with(".git/logs/HEAD");
+            self.dependencies_changed |= path.ends_with(".git/logs/HEAD");
             self.changed(&path);
         }
     }
@@ -162,34 +165,36 @@ impl Server {
         self.all_changed();
     }
 
-    /// A file has another content than before.
+    /// Marks the stacks that depend on `path` as stale and schedules a check.
     fn changed(&mut self, path: &Path) {
-        self.projects.typed(path);
+        self.projects.invalidate_after_edit(path);
         let everywhere = path.file_name().is_some_and(|it| it == SETTINGS)
             || Some(path) == self.projects.settings.as_deref();
         for (key, it) in &self.snapshots {
             if everywhere || it.depends.contains(path) {
-                self.others_changed |= !key.files.iter().any(|it| it == path);
+                self.dependencies_changed |= !key.files.iter().any(|it| it == path);
                 self.stale.insert(key.clone());
             }
         }
-        self.hurry_no_more();
+        self.reschedule_check();
     }
 
-    /// Anything may have another content than before.
+    /// Marks all stacks as stale and schedules a check.
     fn all_changed(&mut self) {
         self.projects.forget();
         self.stale.extend(self.snapshots.keys().cloned());
-        self.others_changed = true;
-        self.hurry_no_more();
+        self.dependencies_changed = true;
+        self.reschedule_check();
     }
 
-    /// What is being checked is out of date.
-    fn hurry_no_more(&mut self) {
+    /// Abandons the running check, whose inputs are outdated, and schedules a new one.
+    fn reschedule_check(&mut self) {
         self.round += 1;
         self.worker.abandon(self.round);
-        // The check begins so early that it is done when the pause is over.
-        self.deadline = Some(Instant::now() + PAUSE.saturating_sub(self.took).max(PAUSE / 2));
+        // Start early enough for the check to finish when the pause ends, but wait at least half of
+        // the pause.
+        self.deadline =
+            Some(Instant::now() + PAUSE.saturating_sub(self.check_duration).max(PAUSE / 2));
     }
 }
 

@@ -1,24 +1,24 @@
-//! What stands at a place of a tree.
+//! Finds the key or value at a byte offset of a parsed YAML document.
 
 use crate::source::Span;
 use crate::yaml::{Key, Node, Value};
 
-/// The innermost key or value around a byte.
+/// The innermost key or value that contains an offset.
 #[derive(Clone, Debug)]
 pub(super) struct Target<'a> {
-    /// The keys and places in lists that lead here, the key itself included.
+    /// The keys and list indexes from the root to the target, including its own key.
     pub path: Vec<String>,
-    /// The key of the entry.
+    /// The key of the entry, or `None` for a list item.
     pub key: Option<&'a Key>,
     pub node: &'a Node,
-    /// Whether the byte is in the key, not in the value.
+    /// Whether the offset is in the key rather than the value.
     pub on_key: bool,
-    /// The alias that stands there.
+    /// The span of the alias, if the value is written as one.
     pub alias: Option<Span>,
 }
 
 impl Target<'_> {
-    /// The characters that it is about.
+    /// Returns the span of the key, alias or value that contains the offset.
     pub(super) fn span(&self) -> Span {
         match self.key {
             Some(key) if self.on_key => key.span,
@@ -27,7 +27,7 @@ impl Target<'_> {
     }
 }
 
-/// What stands at a byte; none between things.
+/// Returns the key, alias or scalar at `offset`, or `None` if the offset is between them.
 pub(super) fn target(root: &Node, offset: usize) -> Option<Target<'_>> {
     let mut found = Target { path: Vec::new(), key: None, node: root, on_key: false, alias: None };
     loop {
@@ -60,7 +60,7 @@ pub(super) fn target(root: &Node, offset: usize) -> Option<Target<'_>> {
     }
 }
 
-/// A value's characters, or those of the alias that stands for it.
+/// Returns the span of a value, or of the alias if the value is written as one.
 pub(super) fn written(node: &Node) -> Span {
     node.place.via.unwrap_or(node.span())
 }

@@ -1,5 +1,5 @@
-//! What stands inside of values and means something by itself: variables, placeholders,
-//! constraints, durations. Editors colour it.
+//! Semantic tokens for syntax inside values: variables, template placeholders, constraints and
+//! durations.
 
 use std::ops::Range;
 
@@ -16,11 +16,11 @@ use crate::stack::keys::{self, NEWEST, Shape};
 use crate::value::{constraint, duration, interpolation, template};
 use crate::yaml::{Node, Value as Yaml};
 
-/// The kinds of tokens, by the names that editors know.
+/// The token legend, which uses the protocol's standard token types.
 pub(super) const KINDS: &[&str] =
     &["variable", "operator", "property", "number", "macro", "string"];
 
-/// A kind's place in [`KINDS`].
+/// A token type. The discriminant is its index in [`KINDS`].
 #[derive(Clone, Copy)]
 enum Kind {
     Variable,
@@ -31,26 +31,26 @@ enum Kind {
     Text,
 }
 
-/// Some bytes of a line, and what they are.
+/// A byte range within one line, and its token type.
 type Token = (Range<usize>, Kind);
 
-/// The tokens that a client was sent last of a file.
+/// The tokens that were last sent for a file, kept to compute deltas.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Sent {
+pub(super) struct SentTokens {
     id: u64,
     data: Vec<u32>,
 }
 
-/// The answer to `textDocument/semanticTokens/full`.
+/// Handles `textDocument/semanticTokens/full`.
 pub(super) fn full(server: &mut Server, params: &SemanticTokensParams) -> Option<Value> {
     let path = path_of(&params.text_document.uri);
     let data = data(server, &path, None)?;
-    let sent = server.coloured.entry(path).or_default();
-    *sent = Sent { id: sent.id + 1, data };
+    let sent = server.sent_tokens.entry(path).or_default();
+    *sent = SentTokens { id: sent.id + 1, data };
     Some(json!({ "resultId": sent.id.to_string(), "data": sent.data }))
 }
 
-/// The answer to `textDocument/semanticTokens/range`.
+/// Handles `textDocument/semanticTokens/range`.
 pub(super) fn range(server: &mut Server, params: &SemanticTokensRangeParams) -> Option<Value> {
     let path = path_of(&params.text_document.uri);
     let document = server.documents.get(&path)?;
@@ -58,12 +58,13 @@ pub(super) fn range(server: &mut Server, params: &SemanticTokensRangeParams) -> 
     Some(json!({ "data": data(server, &path, Some(bytes))? }))
 }
 
-/// The answer to `textDocument/semanticTokens/full/delta`: the numbers that differ from the last.
+/// Handles `textDocument/semanticTokens/full/delta`. Returns a single edit, or all tokens if the
+/// client's previous result is not the last one sent.
 pub(super) fn delta(server: &mut Server, params: &SemanticTokensDeltaParams) -> Option<Value> {
     let path = path_of(&params.text_document.uri);
     let new = data(server, &path, None)?;
-    let sent = server.coloured.entry(path).or_default();
-    let old = std::mem::replace(sent, Sent { id: sent.id + 1, data: new });
+    let sent = server.sent_tokens.entry(path).or_default();
+    let old = std::mem::replace(sent, SentTokens { id: sent.id + 1, data: new });
     let (id, new) = (sent.id.to_string(), &sent.data);
     if old.id.to_string() != params.previous_result_id {
         return Some(json!({ "resultId": id, "data": new }));
@@ -77,7 +78,8 @@ pub(super) fn delta(server: &mut Server, params: &SemanticTokensDeltaParams) -> 
     Some(json!({ "resultId": id, "edits": if is_same { vec![] } else { vec![edit] } }))
 }
 
-/// The tokens of a file as the protocol counts: five numbers each, from the one before.
+/// Returns the tokens of a file in the protocol's encoding: five integers each, with positions
+/// relative to the previous token.
 fn data(
     server: &mut Server,
     path: &std::path::Path,
@@ -111,11 +113,11 @@ fn encode(document: &Document, tokens: &[Token], encoding: Encoding) -> Vec<u32>
     data
 }
 
-/// All tokens of a file, in the order of the text, none over another.
+/// Returns the tokens of a file in source order, without empty, overlapping or multi-line tokens.
 fn tokens(tree: &Tree) -> Vec<Token> {
-    let mut work = Work { text: &tree.text, found: Vec::new() };
-    work.node(&tree.document.root, &mut Vec::new());
-    let mut found = work.found;
+    let mut collector = TokenCollector { text: &tree.text, found: Vec::new() };
+    collector.node(&tree.document.root, &mut Vec::new());
+    let mut found = collector.found;
     found.sort_by_key(|it| (it.0.start, it.0.end));
     let mut end = 0;
     found.retain(|(it, _)| {
@@ -127,12 +129,12 @@ fn tokens(tree: &Tree) -> Vec<Token> {
     found
 }
 
-struct Work<'a> {
+struct TokenCollector<'a> {
     text: &'a str,
     found: Vec<Token>,
 }
 
-impl<'a> Work<'a> {
+impl<'a> TokenCollector<'a> {
     fn node(&mut self, node: &'a Node, path: &mut Vec<&'a str>) {
         if node.place.via.is_some() {
             return;
@@ -209,7 +211,7 @@ fn is_constraint(path: &[&str]) -> bool {
 }
 
 fn is_duration(text: &str, path: &[&str]) -> bool {
-    // Few texts look like one, and looking keys up takes longer.
+    // Test the text first: few values look like durations, and looking up the key is slower.
     text.starts_with(|c: char| c.is_ascii_digit())
         && text.ends_with(['s', 'm', 'h'])
         && duration::read(text).is_ok()

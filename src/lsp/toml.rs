@@ -1,31 +1,33 @@
-//! What a cursor stands at in a settings file, read from the text above it: while it is typed it is
-//! seldom TOML.
+//! Finds the cursor's context in a settings file.
+//!
+//! This scans the text before the cursor instead of parsing it, because the file is rarely valid
+//! TOML while the user types.
 
-use crate::lsp::place::{Place, Slot, word_end};
+use crate::lsp::cursor::{Place, Slot, word_end};
 
-/// A bracket that is open in a value.
+/// An unclosed array or inline table. An array has the index of its current item.
 enum Level {
     List(usize),
-    /// With the key whose value is being written.
+    /// An inline table, with the current key if the cursor is in its value.
     Table(Option<String>),
 }
 
-/// How far the reading is.
+/// The state of the scan.
 #[derive(Default)]
 struct Reader {
     /// The keys of the last `[header]`.
     section: Vec<String>,
-    /// Where a header begins that is not closed.
+    /// The offset of an unclosed header, if the scan is inside one.
     header: Option<usize>,
     key: Option<String>,
     open: Vec<Level>,
-    /// Where the word begins that is being read.
+    /// The offset at which the current word starts.
     word: usize,
     quote: Option<char>,
     comment: bool,
 }
 
-/// What the cursor stands at; none in a comment and behind a value.
+/// Returns the cursor's context, or `None` if the cursor is in a comment.
 pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
     let mut reader = Reader::default();
     let before = text.get(..offset)?;
@@ -60,14 +62,14 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
         slot,
         typed: word..offset,
         end: word_end(text, offset, quote.is_none()),
-        // A header is told by where it begins: in the first column.
+        // Column 0 marks a header; any other context gets column 1.
         column: usize::from(header.is_none()),
         flow,
         quoted: quote.is_some(),
     })
 }
 
-/// The keys that the section around a byte has.
+/// Returns the keys in the section that contains `offset`, except on the cursor's own line.
 pub(super) fn present(text: &str, offset: usize) -> Vec<String> {
     let is_header = |it: &&str| it.starts_with('[');
     let (before, after) = text.split_at(offset.min(text.len()));
@@ -77,7 +79,7 @@ pub(super) fn present(text: &str, offset: usize) -> Vec<String> {
     above.chain(below).filter_map(key).collect()
 }
 
-/// The keys of `a."b c".d`; dots in quotes are seldom.
+/// Splits a dotted key such as `a."b c".d`. Dots inside quotes are rare and are not handled.
 fn steps(key: &str) -> Vec<String> {
     let bare = |it: &str| it.trim().trim_matches(['"', '\'']).to_owned();
     key.split('.').map(bare).collect()
@@ -159,9 +161,9 @@ impl Reader {
 #[cfg(test)]
 mod tests {
     use super::place;
-    use crate::lsp::place::Slot;
+    use crate::lsp::cursor::Slot;
 
-    /// The path, the slot and what is typed at the `‸` of a text.
+    /// Returns the path, the slot and the typed prefix at the `‸` in `text`.
     fn at(text: &str) -> Option<(String, Slot, String)> {
         let offset = text.find('‸')?;
         let text = text.replace('‸', "");
@@ -170,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cursor_knows_its_section() {
+    fn finds_the_section_and_key_at_the_cursor() {
         for (text, path, slot, typed) in [
             ("‸", "", Slot::Key, ""),
             ("pre‸", "", Slot::Key, "pre"),

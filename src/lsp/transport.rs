@@ -1,33 +1,33 @@
-//! Messages as they travel: a header that tells the length, then JSON.
+//! Reads and writes LSP messages: a `Content-Length` header followed by a JSON body.
 
 use std::io::{self, BufRead, Read, Write};
 
 use lsp_server::Message;
 use serde::Serialize;
 
-/// What came in.
+/// A frame received from the client.
 #[derive(Debug)]
 pub(super) enum Incoming {
     Message(Message),
-    /// Something of a proper length that is no message.
-    Garbage,
+    /// A complete frame whose body is too long or is not a valid message.
+    Invalid,
 }
 
-/// The longest line of a header, in bytes. What is longer is passed over.
-const LONGEST_LINE: u64 = 8 << 10;
+/// The maximum number of bytes read as one header line. Longer lines are read in pieces.
+const MAX_HEADER_LINE_BYTES: u64 = 8 << 10;
 
-/// The longest message that is read, in bytes. What is longer is passed over.
-const LONGEST: u64 = 256 << 20;
+/// The maximum size of a message in bytes. Larger messages are skipped.
+const MAX_MESSAGE_BYTES: u64 = 256 << 20;
 
-/// Reads the next message; none where the client is gone. What is no header is passed over until
-/// something looks like one.
+/// Reads the next message, skipping any input before a valid header. Returns `None` at the end of
+/// the input.
 pub(super) fn read(input: &mut impl BufRead) -> io::Result<Option<Incoming>> {
     let Some(length) = header(input)? else { return Ok(None) };
-    if length > LONGEST {
-        let passed = io::copy(&mut input.take(length), &mut io::sink())?;
-        return Ok((passed == length).then_some(Incoming::Garbage));
+    if length > MAX_MESSAGE_BYTES {
+        let skipped = io::copy(&mut input.take(length), &mut io::sink())?;
+        return Ok((skipped == length).then_some(Incoming::Invalid));
     }
-    // Grows with what comes: a length is only a promise.
+    // Do not preallocate: the header can claim more bytes than the client sends.
     let mut body = Vec::new();
     input.take(length).read_to_end(&mut body)?;
     if (body.len() as u64) < length {
@@ -35,17 +35,17 @@ pub(super) fn read(input: &mut impl BufRead) -> io::Result<Option<Incoming>> {
     }
     Ok(Some(match serde_json::from_slice(&body) {
         Ok(message) => Incoming::Message(message),
-        Err(_) => Incoming::Garbage,
+        Err(_) => Incoming::Invalid,
     }))
 }
 
-/// The length that the next header tells.
+/// Reads the next header and returns its content length, or `None` at the end of the input.
 fn header(input: &mut impl BufRead) -> io::Result<Option<u64>> {
     let mut length = None;
     let mut line = Vec::new();
     loop {
         line.clear();
-        if input.take(LONGEST_LINE).read_until(b'\n', &mut line)? == 0 {
+        if input.take(MAX_HEADER_LINE_BYTES).read_until(b'\n', &mut line)? == 0 {
             return Ok(None);
         }
         let text = String::from_utf8_lossy(&line);
@@ -54,14 +54,14 @@ fn header(input: &mut impl BufRead) -> io::Result<Option<u64>> {
             return Ok(Some(length));
         }
         let (name, value) = text.split_once(':').unwrap_or_default();
-        // What stands before it in the line is the rest of something else.
+        // Match only the end of the name, since leftover bytes can precede it on the line.
         if name.to_ascii_lowercase().ends_with("content-length") {
             length = value.trim().parse().ok();
         }
     }
 }
 
-/// Writes a message.
+/// Writes a message with its header and flushes the output.
 pub(super) fn write(output: &mut impl Write, message: &impl Serialize) -> io::Result<()> {
     #[derive(Serialize)]
     struct Framed<'a, T> {
@@ -86,14 +86,14 @@ mod tests {
             found.push(match it {
                 Incoming::Message(Message::Notification(it)) => it.method,
                 Incoming::Message(it) => format!("{it:?}"),
-                Incoming::Garbage => "garbage".to_owned(),
+                Incoming::Invalid => "garbage".to_owned(),
             });
         }
         found
     }
 
     #[test]
-    fn messages_are_found_among_anything() {
+    fn skips_noise_between_messages() {
         let message = r#"{"jsonrpc":"2.0","method":"a"}"#;
         let framed = format!("Content-Length: {}\r\n\r\n{message}", message.len());
         assert_eq!(all(framed.as_bytes()), ["a"]);
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn a_promise_is_no_message() {
+    fn truncated_body_ends_the_input() {
         for length in ["100000000", "18446744073709551615", "99999999999999999999999"] {
             let text = format!("Content-Length: {length}\r\n\r\n{{}}");
             assert_eq!(all(text.as_bytes()), [""; 0]);

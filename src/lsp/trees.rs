@@ -1,4 +1,4 @@
-//! The trees of open files and of those that belong to them, each read once per version.
+//! Caches the parsed YAML of open documents and of the other files in their stacks.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -9,7 +9,7 @@ use crate::lsp::server::Server;
 use crate::source::SourceId;
 use crate::yaml::{self, Document, Node};
 
-/// A file of a stack.
+/// A parsed file of a stack.
 #[derive(Clone, Debug)]
 pub(super) struct Tree {
     pub path: PathBuf,
@@ -17,20 +17,20 @@ pub(super) struct Tree {
     pub document: Arc<Document>,
 }
 
-/// Trees of texts that have not changed since.
+/// The most recent parse of each file. An entry is reused while the file's contents are the same.
 #[derive(Debug, Default)]
 pub(super) struct TreeCache(BTreeMap<PathBuf, Tree>);
 
-/// From so many bytes on a text is long.
-const LONG: usize = 32 << 10;
+/// The size in bytes above which completion does not parse the whole file again.
+const LONG_FILE_BYTES: usize = 32 << 10;
 
 impl TreeCache {
     fn get(&mut self, path: &Path, files: &Overlay) -> Option<Tree> {
         let text = files.text(path)?;
-        if let Some(known) = self.0.get(path)
-            && (Arc::ptr_eq(&known.text, &text) || known.text == text)
+        if let Some(cached) = self.0.get(path)
+            && (Arc::ptr_eq(&cached.text, &text) || cached.text == text)
         {
-            return Some(known.clone());
+            return Some(cached.clone());
         }
         let document = Arc::new(yaml::parse(SourceId::default(), &text));
         let tree = Tree { path: path.to_owned(), text, document };
@@ -38,55 +38,57 @@ impl TreeCache {
         Some(tree)
     }
 
-    /// The tree of a file as it was read last, be it of a text that has changed since.
+    /// Returns the most recent parse of a file, even if the file has changed since.
     fn last(&self, path: &Path) -> Option<&Tree> {
         self.0.get(path)
     }
 
-    /// Takes a tree that somebody else has read.
+    /// Stores a tree that was parsed elsewhere.
     pub(super) fn put(&mut self, tree: Tree) {
         self.0.insert(tree.path.clone(), tree);
     }
 
-    /// Forgets the files that nobody needs any more.
-    fn keep(&mut self, is_needed: impl Fn(&Path) -> bool) {
+    /// Drops the trees of files for which `is_needed` returns false.
+    fn retain(&mut self, is_needed: impl Fn(&Path) -> bool) {
         self.0.retain(|path, _| is_needed(path));
     }
 }
 
 impl Server {
-    /// The tree of a file.
+    /// Returns the parsed current contents of a file, or `None` if it cannot be read.
     pub(super) fn tree(&mut self, path: &Path) -> Option<Tree> {
         let files = self.files();
         self.tree_cache.get(path, &files)
     }
 
-    /// Forgets the trees of what is not open.
+    /// Drops the trees of files that are not open.
     pub(super) fn drop_closed_trees(&mut self) {
         let open = &self.documents;
-        self.tree_cache.keep(|it| open.contains_key(it));
+        self.tree_cache.retain(|it| open.contains_key(it));
     }
 
-    /// What completion looks at: the tree around a byte of a file, and the trees of its stack. While
-    /// somebody types in a long file, only what is around the cursor is read for each keystroke; of
-    /// the rest the last tree will do.
-    pub(super) fn around(
+    /// Returns the input for completion: a document that covers `offset`, and the trees of the
+    /// stack.
+    ///
+    /// In a long file, only the entry around the cursor is parsed after each keystroke. The
+    /// previous tree is good enough for the rest of the file.
+    pub(super) fn completion_trees(
         &mut self,
         path: &Path,
         offset: usize,
     ) -> Option<(Arc<Document>, Vec<Tree>)> {
         let text = self.documents.get(path)?.text.clone();
         let old = self.tree_cache.last(path).filter(|it| it.text != text).cloned();
-        let Some(old) = old.filter(|_| text.len() > LONG) else {
+        let Some(old) = old.filter(|_| text.len() > LONG_FILE_BYTES) else {
             let trees = self.trees(path);
             let own = trees.iter().find(|it| it.path == path)?.document.clone();
             return Some((own, trees));
         };
-        let root = match block(&text, offset) {
+        let root = match isolate_entry(&text, offset) {
             Some(part) => Arc::new(yaml::parse(SourceId::default(), &part)),
             None => old.document.clone(),
         };
-        // The others are known as they are.
+        // Use the old tree for this file and current trees for the others.
         let files = self.files();
         let paths = self.stack_files(path, &files);
         let tree = |it: &PathBuf| {
@@ -96,7 +98,7 @@ impl Server {
         Some((root, trees))
     }
 
-    /// The files of the stack that a file belongs to, that file among them.
+    /// Returns the files of the stacks that include `path`, including `path` itself.
     fn stack_files(&self, path: &Path, files: &Overlay) -> Vec<PathBuf> {
         let jobs = self.projects.stacks_of(path, files);
         let mut paths: Vec<PathBuf> = jobs.into_iter().flat_map(|it| it.key.files).collect();
@@ -107,7 +109,7 @@ impl Server {
         paths
     }
 
-    /// The trees of all files of the stack that a file belongs to, that file's own among them.
+    /// Returns the trees of all files in the stacks that include `path`.
     pub(super) fn trees(&mut self, path: &Path) -> Vec<Tree> {
         let files = self.files();
         let paths = self.stack_files(path, &files);
@@ -115,18 +117,17 @@ impl Server {
     }
 }
 
-/// A text of the same length that holds only the entry around a byte, such as a service, and the key
-/// above; none where the byte is in no entry.
-fn block(text: &str, offset: usize) -> Option<String> {
+/// Blanks out everything except the entry around `offset`, such as a service, and its top-level
+/// key. Byte offsets stay the same. Returns `None` if the offset is not in an entry.
+fn isolate_entry(text: &str, offset: usize) -> Option<String> {
     let offset = offset.min(text.len());
     let start = text.get(..offset)?.rfind('\n').map_or(0, |it| it + 1);
     let indent = |line: &str| line.len() - line.trim_start_matches(' ').len();
-    let says = |line: &str| !matches!(line.trim_start().bytes().next(), None | Some(b'#'));
-    // From the cursor upwards: the key of the section, and the last line below it that is nearest
-    // to the margin.
+    let has_content = |line: &str| !matches!(line.trim_start().bytes().next(), None | Some(b'#'));
+    // Scan upwards to the top-level key. The least indented line on the way starts the entry.
     let (mut at, mut entry, mut nearest) = (start, start, usize::MAX);
     let own = text.get(start..)?.lines().next().unwrap_or_default();
-    if says(own) {
+    if has_content(own) {
         nearest = indent(own);
     }
     if nearest == 0 || offset == start {
@@ -136,7 +137,7 @@ fn block(text: &str, offset: usize) -> Option<String> {
         let end = at.checked_sub(1)?;
         at = text.get(..end)?.rfind('\n').map_or(0, |it| it + 1);
         let line = text.get(at..end)?;
-        if !says(line) {
+        if !has_content(line) {
             continue;
         }
         let indent = indent(line);
@@ -148,14 +149,14 @@ fn block(text: &str, offset: usize) -> Option<String> {
         }
     };
     let below = text.get(start..)?.split_inclusive('\n').skip(1);
-    let below = below.take_while(|it| !says(it) || indent(it) > nearest);
+    let below = below.take_while(|it| !has_content(it) || indent(it) > nearest);
     let end = start + own.len() + 1 + below.map(str::len).sum::<usize>();
     let kept = |at: usize| section.contains(&at) || (entry..end).contains(&at);
     let byte = |(at, it): (usize, u8)| if it == b'\n' || kept(at) { it } else { b' ' };
     String::from_utf8(text.bytes().enumerate().map(byte).collect()).ok()
 }
 
-/// The value at a path of keys and places in lists.
+/// Returns the node at a path of keys and list indexes.
 pub(super) fn at<'a>(root: &'a Node, path: &[impl AsRef<str>]) -> Option<&'a Node> {
     path.iter().try_fold(root, |node, step| {
         let step = step.as_ref();
@@ -166,7 +167,7 @@ pub(super) fn at<'a>(root: &'a Node, path: &[impl AsRef<str>]) -> Option<&'a Nod
     })
 }
 
-/// The names that a section of the top level declares, each once, in the order of the files.
+/// Returns the names declared in a top-level section, in file order and without duplicates.
 pub(super) fn declared(trees: &[Tree], section: &str) -> Vec<String> {
     let mut found: Vec<String> = Vec::new();
     for tree in trees {
@@ -182,19 +183,20 @@ pub(super) fn declared(trees: &[Tree], section: &str) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::block;
+    use super::isolate_entry;
 
     #[test]
-    fn only_the_entry_around_the_cursor_stays() {
+    fn isolates_the_entry_around_the_cursor() {
         let text =
             "a: 1\nservices:\n  x:\n    b: ä\n\n  y:\n    c: 1\n    d\n    e: 2\n  z: {}\nf: 1\n";
-        let found = block(text, text.find("d\n").unwrap_or_default() + 1).unwrap_or_default();
-        let said: Vec<&str> =
+        let found =
+            isolate_entry(text, text.find("d\n").unwrap_or_default() + 1).unwrap_or_default();
+        let kept: Vec<&str> =
             found.lines().map(str::trim_end).filter(|it| !it.is_empty()).collect();
-        assert_eq!(said, ["services:", "  y:", "    c: 1", "    d", "    e: 2"]);
+        assert_eq!(kept, ["services:", "  y:", "    c: 1", "    d", "    e: 2"]);
         assert_eq!(found.len(), text.len());
         for at in [2, text.find("services").unwrap_or_default() + 3, text.len()] {
-            assert_eq!(block(text, at), None, "at the top");
+            assert_eq!(isolate_entry(text, at), None, "at the top");
         }
     }
 }

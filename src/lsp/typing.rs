@@ -1,18 +1,18 @@
-//! What of a text is half typed, and where the rest of it is now.
+//! Detects edits that the user has probably not finished, and maps lines across an edit.
 
 use std::ops::Range;
 
 use crate::lsp::check::Snapshot;
 use crate::yaml::Node;
 
-/// Whether all that is new in a stack is in one entry, such as a line or a service: that is what somebody
-/// is about to type.
-pub(super) fn is_half_typed(sound: &Snapshot, now: &Snapshot) -> bool {
+/// Returns whether exactly one file has changed, and only within one entry such as a line or a
+/// service. The user is probably still typing such a change.
+pub(super) fn is_half_typed(previous: &Snapshot, now: &Snapshot) -> bool {
     let mut changed = 0;
     for &id in &now.files {
         let text = now.sources.get(id).text.as_str();
-        let Some(old) = sound.source(&now.path(id)) else { return false };
-        let old = sound.sources.get(old).text.as_str();
+        let Some(old) = previous.source(&now.path(id)) else { return false };
+        let old = previous.sources.get(old).text.as_str();
         if old != text {
             changed += 1;
             if !is_one_entry(old, text) {
@@ -23,15 +23,16 @@ pub(super) fn is_half_typed(sound: &Snapshot, now: &Snapshot) -> bool {
     changed == 1
 }
 
-/// Whether what is new hides services that stand elsewhere, as a key in the middle of them does.
-pub(super) fn hides(sound: &Snapshot, now: &Snapshot) -> bool {
+/// Returns whether an edit made services on unchanged lines disappear, as a top-level key typed
+/// between two services does.
+pub(super) fn hides_services(previous: &Snapshot, now: &Snapshot) -> bool {
     let files = &now.analysis.stack.files;
     files.iter().any(|file| {
-        let old = sound.source(&now.path(file.source));
-        let old = sound.analysis.stack.files.iter().find(|it| Some(it.source) == old);
+        let old = previous.source(&now.path(file.source));
+        let old = previous.analysis.stack.files.iter().find(|it| Some(it.source) == old);
         old.is_some_and(|old| {
-            let (before, text) = (sound.sources.get(old.source), now.sources.get(file.source));
-            let changed = Changed::between(&before.text, &text.text);
+            let (before, text) = (previous.sources.get(old.source), now.sources.get(file.source));
+            let changed = ChangedLines::between(&before.text, &text.text);
             let names = services(&file.document.root);
             let is_there = |name: &str| names.iter().any(|it| it.0 == name);
             let mut old = services(&old.document.root).into_iter();
@@ -42,7 +43,7 @@ pub(super) fn hides(sound: &Snapshot, now: &Snapshot) -> bool {
     })
 }
 
-/// The services of a tree with the places of their names.
+/// Returns the name of each service and the byte range of that name.
 pub(super) fn services(root: &Node) -> Vec<(String, Range<usize>)> {
     let Some(services) = root.get("services").and_then(Node::as_map) else { return Vec::new() };
     let own = services.entries.iter().filter(|it| it.key.via.is_none());
@@ -50,25 +51,26 @@ pub(super) fn services(root: &Node) -> Vec<(String, Range<usize>)> {
 }
 
 fn is_one_entry(old: &str, new: &str) -> bool {
-    let changed = Changed::between(old, new);
+    let changed = ChangedLines::between(old, new);
     let lines = new.lines().skip(changed.new.start).take(changed.new.len());
     let mut indents = lines.filter_map(|line| {
-        let says = line.trim_start();
-        (!says.is_empty() && !says.starts_with('#')).then(|| line.len() - says.len())
+        let content = line.trim_start();
+        (!content.is_empty() && !content.starts_with('#')).then(|| line.len() - content.len())
     });
-    // All below the first line belongs to it.
+    // The new lines form one entry if all are indented further than the first.
     let first = indents.next();
     indents.all(|it| Some(it) > first)
 }
 
-/// The lines of two texts that differ.
+/// The line ranges in which two versions of a file differ, after removing the common prefix and
+/// suffix.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Changed {
+pub(super) struct ChangedLines {
     old: Range<usize>,
     new: Range<usize>,
 }
 
-impl Changed {
+impl ChangedLines {
     pub(super) fn between(old: &str, new: &str) -> Self {
         let (old, new): (Vec<&str>, Vec<&str>) = (old.lines().collect(), new.lines().collect());
         let same = old.iter().zip(&new).take_while(|it| it.0 == it.1).count();
@@ -77,12 +79,13 @@ impl Changed {
         Self { old: same..old.len() - after, new: same..new.len() - after }
     }
 
-    /// Whether a line of the new text was not in the old one.
+    /// Returns whether a line of the new version is in the changed range.
     pub(super) fn is_new(&self, line: usize) -> bool {
         self.new.contains(&line)
     }
 
-    /// Where a line of the old text is in the new one; none where it was changed itself.
+    /// Maps a line of the old version to the new version. Returns `None` if it is in the changed
+    /// range.
     pub(super) fn line(&self, line: usize) -> Option<usize> {
         if line < self.old.start {
             return Some(line);
@@ -93,10 +96,10 @@ impl Changed {
 
 #[cfg(test)]
 mod tests {
-    use super::{Changed, is_one_entry};
+    use super::{ChangedLines, is_one_entry};
 
     #[test]
-    fn one_entry_is_half_typed_and_two_are_not() {
+    fn detects_edits_confined_to_one_entry() {
         let text = "services:\n  a:\n    image: x\n  b:\n    image: x\n";
         let with = |line: &str, new: &str| text.replacen(line, new, 1);
         for (new, expected) in [
@@ -109,8 +112,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_below_a_change_moves_with_the_text() {
-        let changed = Changed::between("a\nb\nc\n", "a\nx\ny\nc\n");
+    fn lines_below_an_edit_are_shifted() {
+        let changed = ChangedLines::between("a\nb\nc\n", "a\nx\ny\nc\n");
         assert_eq!([0, 1, 2].map(|it| changed.line(it)), [Some(0), None, Some(3)]);
     }
 }

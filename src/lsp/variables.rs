@@ -1,4 +1,7 @@
-//! Variables that the editor's shell does not have: often the deploy sets them, so a file says it once.
+//! Merges the findings about unset variables into one for each file and rule.
+//!
+//! The deploy often sets variables that the editor's environment lacks, so separate findings would
+//! be noise.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
@@ -7,18 +10,19 @@ use crate::diagnostic::Diagnostic;
 use crate::source::{SourceId, Span};
 use crate::stack::Stack;
 
-/// Rules about variables without a value.
+/// The rules that report unset variables.
 const RULES: [&str; 2] = ["unset-variable", "required-variable-missing"];
 
-/// The names of a stack's variables by the places of their uses.
-pub(super) struct Names<'s> {
+/// The names of a stack's variables, indexed by the spans of their uses.
+pub(super) struct VariableNames<'s> {
     by_place: BTreeMap<Span, &'s str>,
 }
 
-impl<'s> Names<'s> {
+impl<'s> VariableNames<'s> {
     pub(super) fn of(stack: &'s Stack) -> Self {
         let mut by_place = BTreeMap::new();
-        // Where no single use can be found in what was written, the first that has no value counts.
+        // Several uses can share a span if their exact positions are unknown. The first unset one
+        // wins.
         for it in stack.variables.iter().rev() {
             if !it.is_set || !by_place.contains_key(&it.span) {
                 by_place.insert(it.span, it.name.as_str());
@@ -27,13 +31,14 @@ impl<'s> Names<'s> {
         Self { by_place }
     }
 
-    /// The variable that a finding is about; none where it is only misspelled.
+    /// Returns the unset variable that a finding reports. Returns `None` for other findings, and
+    /// for a misspelled name, which has its own fix.
     pub(super) fn name(&self, it: &Diagnostic) -> Option<&'s str> {
         let is_about = RULES.contains(&it.rule) && it.fix.is_none();
         is_about.then(|| self.by_place.get(&it.span).copied()).flatten()
     }
 
-    /// The variables without a value that findings are about, each once, in the order of the text.
+    /// Returns the unset variables that `findings` report, in order and without duplicates.
     pub(super) fn all<'a>(
         &self,
         findings: impl IntoIterator<Item = &'a Diagnostic>,
@@ -44,8 +49,9 @@ impl<'s> Names<'s> {
         names.map(str::to_owned).collect()
     }
 
-    /// The findings with those about variables of one file told as one, at the place of the worst.
-    pub(super) fn together(&self, findings: &[Diagnostic]) -> Vec<Diagnostic> {
+    /// Returns `findings` with those about unset variables merged by file and rule. Each merged
+    /// finding is located at the most severe one of its group.
+    pub(super) fn merge_unset(&self, findings: &[Diagnostic]) -> Vec<Diagnostic> {
         let mut groups: FxHashMap<(SourceId, &str), Vec<&Diagnostic>> = FxHashMap::default();
         for it in findings.iter().filter(|it| self.name(it).is_some()) {
             groups.entry((it.span.source, it.rule)).or_default().push(it);
@@ -55,14 +61,14 @@ impl<'s> Names<'s> {
             if self.name(it).is_none() || group.len() < 2 {
                 return Some(it.to_owned());
             }
-            // Of equals the first.
+            // `max_by_key` returns the last maximum, so reverse to get the first.
             let worst = group.iter().rev().max_by_key(|it| it.severity)?;
             std::ptr::eq(*worst, it).then(|| self.joined(it, group))
         });
         all.collect()
     }
 
-    /// One finding for several of a rule.
+    /// Builds one finding that summarizes `group`, at the location of `worst`.
     fn joined(&self, worst: &Diagnostic, group: &[&Diagnostic]) -> Diagnostic {
         let others: Vec<_> = group.iter().filter(|it| !std::ptr::eq(**it, worst)).collect();
         let name = |it: &Diagnostic| format!("`{}`", self.name(it).unwrap_or_default());

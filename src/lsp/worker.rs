@@ -1,4 +1,5 @@
-//! Checks stacks beside the loop, so that no request waits for it.
+//! Checks stacks and computes deploy previews on background threads, so that the main loop stays
+//! responsive.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
@@ -8,13 +9,13 @@ use std::thread;
 
 use crate::lsp::Event;
 use crate::lsp::baseline::{Baseline, BaselineCache, BaselineContext};
-use crate::lsp::check::{self, Shared};
+use crate::lsp::check::{self, SharedSnapshot};
 use crate::lsp::files::Overlay;
 use crate::lsp::preview::DeployPreview;
 use crate::lsp::project::{Job, Key, Projects};
 use crate::stack::environment::Environment;
 
-/// What is to be checked, with the texts of one moment.
+/// The stacks to check, with a copy of the open documents.
 #[derive(Debug)]
 pub(super) struct CheckRequest {
     pub round: u64,
@@ -24,38 +25,39 @@ pub(super) struct CheckRequest {
     pub environment: Environment,
 }
 
-/// A stack that was checked; none where the check failed.
+/// The result of checking one stack. `snapshot` is `None` if the check panicked.
 pub(super) struct Checked {
     pub round: u64,
     pub key: Key,
-    pub snapshot: Option<Shared>,
+    pub snapshot: Option<SharedSnapshot>,
 }
 
-/// A stack whose outlook is wanted.
+/// A request to compute the deploy preview of a stack.
 pub(super) struct PreviewRequest {
-    pub snapshot: Shared,
+    pub snapshot: SharedSnapshot,
     pub baselines: Arc<BaselineCache>,
     pub context: BaselineContext,
 }
 
-/// What was found out; none where that failed.
+/// The result of a [`PreviewRequest`]. `preview` is `None` if the computation panicked.
 pub(super) struct PreviewResult {
-    pub snapshot: Shared,
+    pub snapshot: SharedSnapshot,
     pub preview: Option<DeployPreview>,
-    /// What it was compared with, but for what the inventory has.
+    /// The baseline that was used. `None` if there was none or it was the saved swarm in the
+    /// inventory.
     pub baseline: Option<Arc<Baseline>>,
 }
 
-/// The way to the worker.
+/// The main loop's handle to the background threads.
 #[derive(Debug)]
 pub(super) struct Worker {
     work: Sender<CheckRequest>,
-    /// The round that is wanted; the others are abandoned.
+    /// The current round. The worker abandons jobs from any other round.
     latest: Arc<AtomicU64>,
     events: Sender<Event>,
 }
 
-/// What the main thread usually has, in bytes.
+/// The stack size of background threads, equal to the usual size for the main thread.
 const THREAD_STACK_BYTES: usize = 8 << 20;
 
 pub(super) fn start(events: Sender<Event>) -> Worker {
@@ -72,7 +74,7 @@ pub(super) fn start(events: Sender<Event>) -> Worker {
                 }
                 let key = job.key.clone();
                 let check_job = || check::check(job, &projects, &environment, &files);
-                // The hook has told what it was; the others are checked all the same.
+                // The panic hook has already printed the error. Continue with the other stacks.
                 let snapshot = catch_unwind(AssertUnwindSafe(check_job)).ok().map(Arc::new);
                 let checked = Box::new(Checked { round, key, snapshot });
                 if events.send(Event::Checked(checked)).is_err() {
@@ -81,20 +83,21 @@ pub(super) fn start(events: Sender<Event>) -> Worker {
             }
         }
     };
-    // Without a thread nothing is checked, and the rest goes on.
+    // If the thread cannot start, background checks are lost but requests still work.
     let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
     Worker { work: send, latest, events: preview_events }
 }
 
 impl Worker {
-    /// Checks stacks; what was wanted before is abandoned.
+    /// Queues stacks for checking and abandons the jobs of earlier rounds.
     pub(super) fn check(&self, work: CheckRequest) {
         self.latest.store(work.round, Ordering::Relaxed);
         // The worker lives as long as the loop.
         let _ = self.work.send(work);
     }
 
-    /// Finds out what a deploy of a stack would do, beside all else.
+    /// Computes a deploy preview on a new thread, so that it does not delay checks. After sending
+    /// the result, the thread queries the swarm again if that is due.
     pub(super) fn compute_preview(&self, request: PreviewRequest) {
         let events = self.events.clone();
         let run = move || {
@@ -103,23 +106,24 @@ impl Worker {
                 let baseline = baselines.get_or_load(&snapshot, &context);
                 (DeployPreview::compute(&snapshot, baseline.as_deref()), baseline)
             };
-            // The hook has told what a failure was.
+            // The panic hook has already printed the error.
             let computed = catch_unwind(AssertUnwindSafe(compute)).ok();
             let (preview, baseline) =
                 computed.map_or((None, None), |(preview, baseline)| (Some(preview), baseline));
             let result = Box::new(PreviewResult { snapshot, preview, baseline });
-            // The loop may have ended.
+            // Sending fails if the main loop has ended. The swarm is not needed then.
             if events.send(Event::PreviewReady(result)).is_ok()
                 && baselines.refresh_swarm(context.is_live)
             {
                 let _ = events.send(Event::SwarmChanged);
             }
         };
-        // Without a thread nothing is found out, and the rest goes on.
+        // If the thread cannot start, no preview arrives and requests are answered at their
+        // deadlines.
         let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
     }
 
-    /// Abandons what is being checked.
+    /// Makes `round` the current round, so that the worker skips its remaining jobs.
     pub(super) fn abandon(&self, round: u64) {
         self.latest.store(round, Ordering::Relaxed);
     }

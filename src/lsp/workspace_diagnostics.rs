@@ -1,5 +1,6 @@
-//! The findings of a whole workspace: one stack after the other while nothing else is to be done,
-//! so that nobody who types waits for it. Says how far it is.
+//! Handles `workspace/diagnostic`, with progress reports.
+//!
+//! Stacks are checked one at a time while the main loop is idle, so that typing stays responsive.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -13,39 +14,40 @@ use serde_json::{Value, json};
 use crate::lsp::convert::path_of;
 use crate::lsp::project::{Job, Key, SETTINGS};
 use crate::lsp::pull::report;
-use crate::lsp::server::{Failure, Server};
+use crate::lsp::server::{RequestError, Server};
 
-/// A client without a token of its own is told of so many stacks or more.
-const MANY: usize = 10;
+/// The minimum number of stacks to check for which the server creates its own progress token.
+const MIN_STACKS_FOR_PROGRESS: usize = 10;
 
-/// A request for all findings that is not answered yet.
+/// A pending `workspace/diagnostic` request.
 #[derive(Debug)]
 pub(super) struct WorkspaceRequest {
     id: RequestId,
-    /// What the client knows, by file.
-    known: BTreeMap<PathBuf, String>,
-    /// What is still to be checked; none before it begins.
+    /// The result id that the client has for each file.
+    result_ids: BTreeMap<PathBuf, String>,
+    /// The jobs that remain, or `None` if the request has not started.
     jobs: Option<Vec<Job>>,
     count: usize,
-    /// Where the client wants to hear how far it is, and of findings before all are found.
+    /// The token for progress reports.
     progress: Option<Value>,
+    /// The token for partial results, if the client accepts them.
     partial: Option<Value>,
 }
 
 impl Server {
-    /// Takes a request for all findings.
+    /// Queues a `workspace/diagnostic` request, which [`Self::idle`] processes.
     pub(super) fn workspace_request(&mut self, id: RequestId, params: Value) -> io::Result<()> {
         let params: WorkspaceDiagnosticParams = match serde_json::from_value(params) {
             Ok(params) => params,
             Err(error) => {
-                let failure = Failure::new(ErrorCode::InvalidParams, error.to_string());
+                let failure = RequestError::new(ErrorCode::InvalidParams, error.to_string());
                 return self.respond(id, Err(failure));
             }
         };
-        let known = params.previous_result_ids.iter();
+        let result_ids = params.previous_result_ids.iter();
         self.workspace_requests.push(WorkspaceRequest {
             id,
-            known: known.map(|it| (path_of(&it.uri), it.value.clone())).collect(),
+            result_ids: result_ids.map(|it| (path_of(&it.uri), it.value.clone())).collect(),
             jobs: None,
             count: 0,
             progress: params.work_done_progress_params.work_done_token.map(|it| json!(it)),
@@ -54,15 +56,21 @@ impl Server {
         Ok(())
     }
 
-    /// Whether there is something to do for a request that waits, and nobody types. A client that
-    /// knows everything is answered when something changes, where it would tell us of files.
+    /// Returns whether the oldest request can make progress and no check is scheduled.
+    ///
+    /// If the client watches files and already has current results, its request stays pending until
+    /// something changes.
     pub(super) fn has_workspace_request(&self) -> bool {
-        let news = !self.client.registers_watchers || self.reported_round != Some(self.round);
-        let is_due = |it: &WorkspaceRequest| news || it.jobs.is_some() || it.known.is_empty();
+        let may_have_changed =
+            !self.client.registers_watchers || self.reported_round != Some(self.round);
+        let is_due = |it: &WorkspaceRequest| {
+            may_have_changed || it.jobs.is_some() || it.result_ids.is_empty()
+        };
         self.deadline.is_none() && self.workspace_requests.first().is_some_and(is_due)
     }
 
-    /// Nothing else is to be done: checks what has changed, or one more stack of the workspace.
+    /// Does one step of background work: answers overdue preview requests, starts a scheduled
+    /// check, or checks the next stack of the workspace.
     pub(super) fn idle(&mut self) -> io::Result<()> {
         if self.preview_deadline().is_some_and(|it| it <= Instant::now()) {
             return self.answer_preview_requests();
@@ -82,9 +90,9 @@ impl Server {
         let Some(job) = jobs.pop() else { return self.end(request) };
         let (left, key) = (jobs.len(), job.key.clone());
         let files = self.files();
-        // The hook has told what a failure was; the others are checked all the same.
-        let _ = self.safely(|server| {
-            server.fresh(job, &files);
+        // The panic hook has already printed any error. Continue with the other stacks.
+        let _ = self.catch_panic(|server| {
+            server.current_snapshot(job, &files);
             Ok(Value::Null)
         });
         let done = request.count - left;
@@ -107,7 +115,7 @@ impl Server {
         Ok(())
     }
 
-    /// Looks for all stacks below the workspace's folders.
+    /// Starts a request by collecting the stacks of the open documents and the workspace folders.
     fn begin(&mut self, request: &mut WorkspaceRequest) -> io::Result<()> {
         self.reported_round = Some(self.round);
         let files = self.files();
@@ -120,16 +128,19 @@ impl Server {
                 }
             }
         }
-        self.keep(|it| jobs.contains_key(it));
+        self.retain_stacks(|it| jobs.contains_key(it));
         let is_due = |it: &Key| self.stale.contains(it) || !self.snapshots.contains_key(it);
         let due = jobs.keys().filter(|it| is_due(it)).count();
         request.count = jobs.len();
-        // The last is taken first.
+        // Reverse the jobs, because they are popped from the end.
         request.jobs = Some(jobs.into_values().rev().collect());
-        if request.progress.is_none() && self.client.shows_progress && due >= MANY {
+        if request.progress.is_none()
+            && self.client.shows_progress
+            && due >= MIN_STACKS_FOR_PROGRESS
+        {
             let token = json!(format!("stacks-{}", self.round));
             let params = json!({ "token": token });
-            self.ask("progress", "window/workDoneProgress/create", params)?;
+            self.send_request("progress", "window/workDoneProgress/create", params)?;
             request.progress = Some(token);
         }
         let value = json!({ "kind": "begin", "title": "Checking stacks", "percentage": 0 });
@@ -141,24 +152,25 @@ impl Server {
         let files = self.diagnostic_store.files();
         let mut items = self.items(&mut request, files);
         if request.partial.is_some() {
-            // An answer that comes in parts is empty at last.
+            // With partial results, the protocol requires the final response to be empty.
             let rest = std::mem::take(&mut items);
             self.progress(request.partial.as_ref(), &json!({ "items": rest }))?;
         }
         self.respond(request.id, Ok(json!({ "items": items })))
     }
 
-    /// The reports of files, those left out that the client has had.
+    /// Returns the reports for `files`. With partial results, omits those that the client already
+    /// has.
     fn items(
         &self,
         request: &mut WorkspaceRequest,
         files: impl IntoIterator<Item = PathBuf>,
     ) -> Vec<Value> {
         let item = |path: PathBuf| {
-            let mut item = report(self, &path, request.known.get(&path).map(String::as_str));
+            let mut item = report(self, &path, request.result_ids.get(&path).map(String::as_str));
             if request.partial.is_some() {
                 let id = item["resultId"].as_str().unwrap_or_default().to_owned();
-                if request.known.insert(path.clone(), id.clone()) == Some(id) {
+                if request.result_ids.insert(path.clone(), id.clone()) == Some(id) {
                     return None;
                 }
             }
@@ -171,19 +183,19 @@ impl Server {
 
     fn progress(&mut self, token: Option<&Value>, value: &Value) -> io::Result<()> {
         match token {
-            Some(token) => self.tell("$/progress", json!({ "token": token, "value": value })),
+            Some(token) => self.notify("$/progress", json!({ "token": token, "value": value })),
             None => Ok(()),
         }
     }
 
-    /// Answers requests that wait with an error: one of them, or all.
-    pub(super) fn give_up(&mut self, id: Option<&RequestId>) -> io::Result<()> {
-        let is_it = |it: &mut WorkspaceRequest| id.is_none_or(|id| it.id == *id);
-        for it in self.workspace_requests.extract_if(.., is_it).collect::<Vec<_>>() {
+    /// Cancels the pending request with this `id`, or all pending requests if `id` is `None`.
+    pub(super) fn cancel_workspace_requests(&mut self, id: Option<&RequestId>) -> io::Result<()> {
+        let is_cancelled = |it: &mut WorkspaceRequest| id.is_none_or(|id| it.id == *id);
+        for it in self.workspace_requests.extract_if(.., is_cancelled).collect::<Vec<_>>() {
             if it.jobs.is_some() {
                 self.progress(it.progress.as_ref(), &json!({ "kind": "end" }))?;
             }
-            self.respond(it.id, Err(Failure::new(ErrorCode::RequestCanceled, "cancelled")))?;
+            self.respond(it.id, Err(RequestError::new(ErrorCode::RequestCanceled, "cancelled")))?;
         }
         Ok(())
     }

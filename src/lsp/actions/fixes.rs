@@ -1,4 +1,4 @@
-//! The fixes of rules, one by one and all at once.
+//! Code actions that apply the fixes of rules, individually or all together.
 
 use similar::DiffTag;
 
@@ -8,13 +8,13 @@ use crate::fix;
 use crate::lsp::actions::{Action, ActionContext};
 use crate::source::{Sources, Span};
 
-/// The kind of the action that fixes what can be fixed without asking.
+/// The kind of the code action that applies all safe fixes.
 pub(super) const ALL: &str = "source.fixAll.swarm-plan";
 
-/// So many findings are looked at.
-const MOST: usize = 20;
+/// The maximum number of findings to try, since each fix needs another analysis.
+const MAX_FINDINGS: usize = 20;
 
-/// The fixes of the findings at the place.
+/// Returns a quick fix for each fixable finding in the requested range.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
     let shown = &context.snapshot.findings;
     let here = context.snapshot.analysis.diagnostics.iter().enumerate().filter(|(_, it)| {
@@ -23,8 +23,8 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             && context.range.start <= it.span.end()
     });
     let mut found: Vec<Action> = Vec::new();
-    for (at, it) in here.take(MOST) {
-        // A fix that shows a secret is shown to nobody.
+    for (at, it) in here.take(MAX_FINDINGS) {
+        // `findings` omits fixes that would reveal a secret, so do not offer those.
         let is_shown = shown.get(at).is_some_and(|own| own.rule == it.rule && own.fix.is_some());
         let Some(fix) = it.fix.as_ref().filter(|_| is_shown) else { continue };
         if found.iter().any(|own| own.edits == fix.edits) {
@@ -38,16 +38,17 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             title: title(fix.title()),
             kind: "quickfix",
             resolves: Some((it.rule, it.span.range())),
-            is_preferred: fix.safety == Safety::Safe || is_writing(&fix.edits),
+            is_preferred: fix.safety == Safety::Safe || has_no_deletions(&fix.edits),
             edits: fix.edits.clone(),
-            elsewhere: None,
+            external: None,
         });
     }
     found
 }
 
-/// Whether a fix removes nothing without putting something in its place: then one key may apply it.
-fn is_writing(edits: &[Edit]) -> bool {
+/// Returns whether no edit is a plain deletion. Such a fix can be marked as preferred, which lets
+/// the editor apply it with a single key.
+fn has_no_deletions(edits: &[Edit]) -> bool {
     edits.iter().all(|it| !it.replacement.is_empty())
 }
 
@@ -56,10 +57,10 @@ fn title(text: &str) -> String {
     chars.next().map_or_else(String::new, |it| it.to_uppercase().chain(chars).collect())
 }
 
-/// Everything that can be fixed without asking.
+/// Returns one action that applies all safe fixes, or `None` if there are none.
 pub(super) fn all(context: &ActionContext) -> Option<Action> {
     let snapshot = context.snapshot;
-    // Texts of env files are added by every analysis anew.
+    // Copy only the stack files and the inventory. Each analysis adds the env files again.
     let mut texts = Sources::default();
     let known = snapshot.files.len() + usize::from(snapshot.cluster.is_some());
     for (_, it) in snapshot.sources.all().take(known) {
@@ -78,16 +79,16 @@ pub(super) fn all(context: &ActionContext) -> Option<Action> {
         resolves: None,
         is_preferred: false,
         edits,
-        elsewhere: None,
+        external: None,
     })
 }
 
-/// What makes one text of another, line by line.
+/// Returns the line-based edits that turn `old` into `new`.
 pub(in crate::lsp) fn between(whole: Span, old: &str, new: &str) -> Vec<Edit> {
     let (before, after) = (lines(old), lines(new));
     let length = |lines: &[&str]| lines.iter().map(|it| it.len()).sum::<usize>();
     let mut edits = Vec::new();
-    // How far the old text is gone through.
+    // The current byte offset in `old`.
     let mut at = 0;
     for step in steps(&before, &after) {
         let end = at + length(&before[step.old_range()]);

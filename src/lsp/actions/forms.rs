@@ -1,19 +1,20 @@
-//! The same entry in its other form: short or long; a value as a secret.
+//! Refactorings that switch an entry between its short and long syntax, or move a value to a
+//! secret.
 
 use crate::diagnostic::Edit;
 use crate::edit::{New, Patch, Site, quoted};
 use crate::image;
-use crate::lsp::actions::{Action, ActionContext, is_as_sound};
+use crate::lsp::actions::{Action, ActionContext, adds_no_errors};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
 use crate::source::Span;
 use crate::value::{mount, port};
 use crate::yaml::{Node, Value};
 
-/// The kind of these actions.
+/// The code action kind of these refactorings.
 pub(super) const KIND: &str = "refactor.rewrite";
 
-/// What may be written otherwise at the place.
+/// Returns the refactorings that apply at the start of the requested range.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
     let offset = context.range.start;
     let files = &context.snapshot.analysis.stack.files;
@@ -30,7 +31,8 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
     found
 }
 
-/// The item of a list of a service around a byte.
+/// Returns the path and the node at `offset`, four levels deep, as in `services.web.ports.0`.
+/// Returns `None` if it comes from an alias.
 fn item(root: &Node, offset: usize) -> Option<(Vec<String>, &Node)> {
     let mut node = root;
     let mut path = Vec::new();
@@ -71,7 +73,7 @@ fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<A
     let text = context.text();
     let span = node.span();
     let old = text.get(span.range())?;
-    // A comment would be lost.
+    // Rewriting the entry would drop its comment.
     if old.contains('#') {
         return None;
     }
@@ -92,21 +94,21 @@ fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<A
             format!("{{{}}}", entries.join(", "))
         }
     };
-    // A mapping in a block ends where its line ends; what follows stays.
+    // The span of a block mapping includes trailing whitespace, which must be kept.
     let end = span.start() + old.trim_end().len();
     let edit = Edit { span: Span::new(span.source, span.start(), end), replacement };
     let edits = vec![edit];
-    context.sends_the_same(&edits).then(|| Action {
+    context.preserves_specs(&edits).then(|| Action {
         title: title.to_owned(),
         kind: KIND,
         resolves: None,
         is_preferred: false,
         edits,
-        elsewhere: None,
+        external: None,
     })
 }
 
-/// An entry in its other form.
+/// The replacement for an entry, in short or long syntax.
 enum Form {
     Short(String),
     Long(Vec<(&'static str, String)>),
@@ -123,7 +125,7 @@ fn text_of(node: &Node) -> Option<String> {
     }
 }
 
-/// Whether a mapping has no other keys than these.
+/// Returns whether `node` is a mapping whose keys are all in `keys`.
 fn has_only(node: &Node, keys: &[&str]) -> bool {
     let map = node.as_map();
     map.is_some_and(|it| it.entries.iter().all(|it| keys.contains(&it.key.text.as_str())))
@@ -190,7 +192,8 @@ fn reference_form(node: &Node) -> Option<(&'static str, Form)> {
     has_only(node, &["source", "target"]).then(|| (SHORT, Form::Short(quoted(source))))
 }
 
-/// A variable's value as a secret, where the image reads it from a file.
+/// Returns an action that replaces an environment variable with a secret, if the image can read the
+/// value from a file.
 fn to_secret(context: &ActionContext, root: &Node, offset: usize) -> Option<Action> {
     let services = root.get("services")?.as_map()?;
     let service = services.entries.iter().find(|it| holds(it.node.span(), offset))?;
@@ -217,7 +220,7 @@ fn to_secret(context: &ActionContext, root: &Node, offset: usize) -> Option<Acti
     } else {
         top.insert(&["secrets", &name], external)
     };
-    let added = together(used, declared?)?;
+    let added = combine(used, declared?)?;
     let patch = variable.rename(&file)?.and(variable.replace(&place)?)?.and(added)?;
     let before = &context.snapshot.analysis;
     let after = context.after(&patch.edits);
@@ -228,19 +231,19 @@ fn to_secret(context: &ActionContext, root: &Node, offset: usize) -> Option<Acti
     };
     let is_clean = others(before) == others(&after)
         && before.specs.secrets == after.specs.secrets
-        && is_as_sound(before, &after);
+        && adds_no_errors(before, &after);
     is_clean.then(|| Action {
         title: format!("Use the secret `{name}` (create it with `docker secret create`)"),
         kind: KIND,
         resolves: None,
         is_preferred: false,
         edits: patch.edits,
-        elsewhere: None,
+        external: None,
     })
 }
 
-/// Two patches as one, the first before the second where both put lines in at the same place.
-fn together(one: Patch, other: Patch) -> Option<Patch> {
+/// Combines two patches. If both insert at the same position, the text of `one` comes first.
+fn combine(one: Patch, other: Patch) -> Option<Patch> {
     match (one.edits.as_slice(), other.edits.as_slice()) {
         ([first], [second]) if first.span == second.span => {
             let replacement = format!("{}{}", first.replacement, second.replacement);

@@ -1,13 +1,14 @@
-//! Comments that silence findings.
+//! Code actions that suppress a finding with an ignore comment.
 
 use crate::diagnostic::Edit;
-use crate::lsp::actions::{Action, ActionContext, is_as_sound};
+use crate::lsp::actions::{Action, ActionContext, adds_no_errors};
 use crate::source::Span;
 
-/// So many findings are looked at.
-const MOST: usize = 20;
+/// The maximum number of findings to try, since each comment needs another analysis.
+const MAX_FINDINGS: usize = 20;
 
-/// A comment for each finding at the place.
+/// Returns an action for each rule with a finding in the requested range. A comment is offered only
+/// if it suppresses the finding and leaves the deploy unchanged.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
     let here = context.snapshot.findings.iter().filter(|finding| {
         finding.span.source == context.source
@@ -15,7 +16,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             && context.range.start <= finding.span.end()
     });
     let mut found: Vec<Action> = Vec::new();
-    for it in here.take(MOST) {
+    for it in here.take(MAX_FINDINGS) {
         let title = format!("Ignore `{}` here", it.rule);
         if found.iter().any(|own| own.title == title) {
             continue;
@@ -24,16 +25,17 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             let edit = std::slice::from_ref(edit);
             let after = context.after(edit);
             let before = &context.snapshot.analysis;
-            let of = |them: &[crate::diagnostic::Diagnostic]| {
-                them.iter()
+            let of = |findings: &[crate::diagnostic::Diagnostic]| {
+                findings
+                    .iter()
                     .filter(|own| own.rule == it.rule && own.message() == it.message())
                     .count()
             };
-            let unused = |them: &[crate::diagnostic::Diagnostic]| {
-                them.iter().filter(|own| own.rule == "unused-ignore").count()
+            let unused = |findings: &[crate::diagnostic::Diagnostic]| {
+                findings.iter().filter(|own| own.rule == "unused-ignore").count()
             };
             after.specs == before.specs
-                && is_as_sound(before, &after)
+                && adds_no_errors(before, &after)
                 && of(&after.diagnostics) < of(&before.diagnostics)
                 && unused(&after.diagnostics) <= unused(&before.diagnostics)
         });
@@ -43,13 +45,14 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             resolves: Some((it.rule, it.span.range())),
             is_preferred: false,
             edits: vec![edit],
-            elsewhere: None,
+            external: None,
         }));
     }
     found
 }
 
-/// The ways to write it: in the comment that is there, behind the line, above the line.
+/// Returns the candidate edits in order of preference: extend an existing ignore comment, add one
+/// at the end of the line, or add one above the line.
 fn edits(context: &ActionContext, rule: &str, span: Span) -> Vec<Edit> {
     let text = context.text();
     let start = text[..span.start().min(text.len())].rfind('\n').map_or(0, |it| it + 1);

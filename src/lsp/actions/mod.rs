@@ -1,9 +1,10 @@
-//! What the editor offers to do: fixes of findings, comments that silence them, another form of an
-//! entry. Each is tried first, and offered only if nothing else changes by it.
+//! Code actions: quick fixes, ignore comments and refactorings.
+//!
+//! Edits to a stack are analyzed before they are offered, and dropped if they have side effects.
 
 mod fixes;
 mod forms;
-mod given;
+mod given_variables;
 mod ignore;
 
 use std::collections::BTreeMap;
@@ -15,8 +16,8 @@ use serde_json::{Value, json};
 
 use crate::analysis::Analysis;
 use crate::diagnostic::Edit;
-use crate::lsp::actions::given::Elsewhere;
-use crate::lsp::check::Shared;
+use crate::lsp::actions::given_variables::ExternalEdit;
+use crate::lsp::check::SharedSnapshot;
 use crate::lsp::convert::{Lines, path_of};
 use crate::lsp::edits;
 use crate::lsp::files::Overlay;
@@ -24,27 +25,27 @@ use crate::lsp::server::Server;
 use crate::source::{SourceId, Sources};
 use crate::stack::verdict;
 
-/// What an action does.
+/// A code action before its conversion to the protocol's format.
 pub(super) struct Action {
     pub title: String,
     pub kind: &'static str,
-    /// The rule and the place of the finding that it resolves.
+    /// The rule and the byte range of the finding that the action resolves.
     pub resolves: Option<(&'static str, Range<usize>)>,
     pub is_preferred: bool,
     pub edits: Vec<Edit>,
-    /// Edits of another file in their place.
-    pub elsewhere: Option<Elsewhere>,
+    /// Edits to a file outside the stack. If present, they are used instead of `edits`.
+    pub external: Option<ExternalEdit>,
 }
 
-/// A stack at the moment, and the place that is asked about.
+/// A checked stack and the byte range for which the client requests actions.
 pub(super) struct ActionContext<'a> {
-    pub snapshot: &'a Shared,
+    pub snapshot: &'a SharedSnapshot,
     pub source: SourceId,
     pub range: Range<usize>,
     pub files: &'a Overlay,
 }
 
-/// The answer to `textDocument/codeAction`.
+/// Handles `textDocument/codeAction`.
 pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Value> {
     let path = path_of(&params.text_document.uri);
     find(server, &path, params).unwrap_or_default()
@@ -66,13 +67,13 @@ fn find(server: &mut Server, path: &Path, params: &CodeActionParams) -> Option<V
         Some(only) => {
             only.iter().any(|it| it.is_empty() || kind == it || kind.starts_with(&format!("{it}.")))
         }
-        // Fixing everything takes long, and is asked for by name.
+        // Fixing everything is slow, so do it only if the client requests that kind.
         None => kind != fixes::ALL,
     };
     let mut found = Vec::new();
     if wants("quickfix") {
         found.extend(fixes::of(&context));
-        found.extend(given::of(&context, &server.projects));
+        found.extend(given_variables::of(&context, &server.projects));
         found.extend(ignore::of(&context));
     }
     if wants(forms::KIND) {
@@ -84,8 +85,8 @@ fn find(server: &mut Server, path: &Path, params: &CodeActionParams) -> Option<V
     let sent = serde_json::to_value(&params.context.diagnostics).unwrap_or_default();
     let sent = sent.as_array().cloned().unwrap_or_default();
     let action = |it: Action| {
-        let edit = match &it.elsewhere {
-            Some(it) => elsewhere(server, it),
+        let edit = match &it.external {
+            Some(it) => external(server, it),
             None => edits::workspace(server, by_file(server, &snapshot, &it.edits)),
         };
         let mut action = json!({ "title": it.title, "kind": it.kind, "edit": edit });
@@ -94,8 +95,8 @@ fn find(server: &mut Server, path: &Path, params: &CodeActionParams) -> Option<V
         }
         if let Some((rule, bytes)) = it.resolves {
             let range = json!(document.lines.range(&document.text, bytes));
-            let is_it = |own: &&Value| own["code"] == rule && own["range"] == range;
-            let known: Vec<&Value> = sent.iter().filter(is_it).collect();
+            let is_resolved = |own: &&Value| own["code"] == rule && own["range"] == range;
+            let known: Vec<&Value> = sent.iter().filter(is_resolved).collect();
             if !known.is_empty() {
                 action["diagnostics"] = json!(known);
             }
@@ -105,8 +106,9 @@ fn find(server: &mut Server, path: &Path, params: &CodeActionParams) -> Option<V
     Some(found.into_iter().map(action).collect())
 }
 
-/// Edits of a file beside the stack, which is created where it does not exist.
-fn elsewhere(server: &Server, it: &Elsewhere) -> Value {
+/// Builds the workspace edit for a file outside the stack. A missing file is created first if the
+/// client supports that.
+fn external(server: &Server, it: &ExternalEdit) -> Value {
     let text = it.text.as_ref().map_or("", |it| it.as_str());
     let lines = Lines::of(text, server.client.encoding);
     let edit =
@@ -124,7 +126,11 @@ fn elsewhere(server: &Server, it: &Elsewhere) -> Value {
     change
 }
 
-fn by_file(server: &Server, snapshot: &Shared, edits: &[Edit]) -> BTreeMap<PathBuf, Vec<TextEdit>> {
+fn by_file(
+    server: &Server,
+    snapshot: &SharedSnapshot,
+    edits: &[Edit],
+) -> BTreeMap<PathBuf, Vec<TextEdit>> {
     let mut found: BTreeMap<PathBuf, Vec<TextEdit>> = BTreeMap::new();
     for it in edits {
         let text = &snapshot.sources.get(it.span.source).text;
@@ -140,7 +146,7 @@ impl ActionContext<'_> {
         &self.snapshot.sources.get(self.source).text
     }
 
-    /// What is known after edits.
+    /// Analyzes a copy of the stack with `edits` applied.
     pub(super) fn after(&self, edits: &[Edit]) -> Analysis {
         let mut sources = Sources::default();
         for &file in &self.snapshot.files {
@@ -155,7 +161,7 @@ impl ActionContext<'_> {
             }
             sources.add(old.name.clone(), text);
         }
-        // The inventory keeps its number.
+        // Add the inventory next, so that it keeps its `SourceId`.
         if let Some(nodes) = &self.snapshot.job.key.nodes
             && let Some(source) = self.snapshot.source(nodes)
         {
@@ -165,16 +171,17 @@ impl ActionContext<'_> {
         self.snapshot.analyze(&mut sources)
     }
 
-    /// Whether edits leave what a deploy sends as it is, and every file as readable as it was.
-    pub(super) fn sends_the_same(&self, edits: &[Edit]) -> bool {
+    /// Returns whether `edits` leave the specs sent to Docker unchanged and introduce no errors.
+    pub(super) fn preserves_specs(&self, edits: &[Edit]) -> bool {
         let after = self.after(edits);
         let before = &self.snapshot.analysis;
-        after.specs == before.specs && is_as_sound(before, &after)
+        after.specs == before.specs && adds_no_errors(before, &after)
     }
 }
 
-/// Whether everything can still be read, and Docker takes what it took.
-pub(super) fn is_as_sound(before: &Analysis, after: &Analysis) -> bool {
+/// Returns whether `after` has no more YAML errors than `before`, and Docker still accepts the
+/// stack if it did before.
+pub(super) fn adds_no_errors(before: &Analysis, after: &Analysis) -> bool {
     let faults = |it: &Analysis| -> usize {
         let files = it.stack.files.iter().map(|it| &it.document);
         files.map(|it| it.errors.len() + it.duplicates.len()).sum()

@@ -10,7 +10,7 @@ use crate::image;
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
 use crate::lsp::complete::names::elsewhere;
-use crate::lsp::place::Slot;
+use crate::lsp::cursor::Slot;
 use crate::lsp::trees;
 use crate::yaml::{Node, Value};
 

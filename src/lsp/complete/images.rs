@@ -45,7 +45,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
 impl Server {
     /// Returns the images used by the stacks in the same project, most frequent first.
     pub(super) fn images(&self, path: &Path, files: &Overlay) -> Vec<String> {
-        let project = self.projects.around(&self.projects.folder_of(path), files);
+        let project = self.projects.project_at(&self.projects.folder_of(path), files);
         let paths: BTreeSet<&String> = project.stacks.iter().flat_map(|it| &it.files).collect();
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         for file in paths.into_iter().take(MAX_STACK_FILES) {

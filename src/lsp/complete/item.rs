@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 
 use crate::diagnostic::Edit;
 use crate::lsp::client::Client;
+use crate::lsp::cursor::{Place, Slot};
 use crate::lsp::files::Document;
 use crate::lsp::hover;
-use crate::lsp::place::{Place, Slot};
 use crate::lsp::server::Server;
 use crate::rules;
 use crate::stack::keys;
@@ -188,7 +188,7 @@ mod tests {
     use super::plain;
 
     #[test]
-    fn a_client_without_snippets_gets_text() {
+    fn clients_without_snippet_support_get_plain_text() {
         assert_eq!(plain("image: $0"), "image: ");
         assert_eq!(plain("mode: ${1|a,b|}"), "mode: a");
         assert_eq!(plain("${1:name}:\n  $0"), "name:\n  ");

@@ -4,7 +4,7 @@ use gen_lsp_types::CompletionItemKind;
 
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
-use crate::lsp::place::Slot;
+use crate::lsp::cursor::Slot;
 use crate::lsp::trees;
 use crate::stack::keys::{self, KeyDoc, NEWEST, Shape, Type, Usage};
 use crate::yaml::Node;
@@ -60,7 +60,7 @@ fn present(context: &Context) -> Vec<String> {
 fn items(context: &Context) -> Vec<Item> {
     let mut path = context.place.path.clone();
     path.push("0".to_owned());
-    let place = crate::lsp::place::Place { path, slot: Slot::Item, ..context.place.clone() };
+    let place = crate::lsp::cursor::Place { path, slot: Slot::Item, ..context.place.clone() };
     let (folder, found_here) = (context.folder.clone(), Vec::new());
     let inner = Context { place: &place, folder, found_here, ..*context };
     let mut found = super::values(&inner);

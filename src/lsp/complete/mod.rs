@@ -19,8 +19,8 @@ use serde_json::{Value, json};
 use crate::cluster::Cluster;
 use crate::lsp::complete::item::Item;
 use crate::lsp::convert::path_of;
+use crate::lsp::cursor::{self, Place, Slot};
 use crate::lsp::files::Document;
-use crate::lsp::place::{self, Place, Slot};
 use crate::lsp::project::Role;
 use crate::lsp::server::Server;
 use crate::lsp::toml;
@@ -131,7 +131,7 @@ fn items(
     match role {
         Role::Stack | Role::Draft => {}
         Role::Inventory => {
-            let place = place::place(&document.text, offset)?;
+            let place = cursor::place(&document.text, offset)?;
             let found = schema::inventory(&server.tree(path)?.document.root, &place);
             return Some(write(server, &place, found));
         }
@@ -142,8 +142,8 @@ fn items(
         }
         Role::Nothing => return None,
     }
-    let place = place::place(&document.text, offset)?;
-    let (own, trees) = server.around(path, offset)?;
+    let place = cursor::place(&document.text, offset)?;
+    let (own, trees) = server.completion_trees(path, offset)?;
     // The last snapshot is recent enough, because nodes rarely change.
     let snapshot = server.last_snapshot(path);
     let cluster = snapshot.as_ref().and_then(|it| it.cluster.as_ref());

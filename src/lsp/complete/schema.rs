@@ -7,8 +7,8 @@ use serde_json::Value;
 
 use crate::lsp::complete::item::Item;
 use crate::lsp::complete::{matches, words};
+use crate::lsp::cursor::{Place, Slot};
 use crate::lsp::files::Document;
-use crate::lsp::place::{Place, Slot};
 use crate::lsp::{schema, toml, trees};
 use crate::plan::Survive;
 use crate::rules;
@@ -32,12 +32,12 @@ pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
     }
     for subschema in schema::at(schema::nodes(), &place.path) {
         if place.slot == Slot::Value {
-            found.extend(schema::words(subschema).into_iter().map(word));
-            if schema::takes(subschema, "boolean") {
+            found.extend(schema::enum_values(subschema).into_iter().map(word));
+            if schema::accepts(subschema, "boolean") {
                 found.extend(["true", "false"].map(word));
             }
         } else {
-            found.extend(schema::words(subschema).into_iter().map(word));
+            found.extend(schema::enum_values(subschema).into_iter().map(word));
             found.extend(keys(schema::nodes(), subschema, &present, |name, value| {
                 let value = yaml(value, place.flow);
                 format!("{name}:{value}")
@@ -49,14 +49,14 @@ pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
 
 /// Returns the snippet that follows a key in an inventory.
 fn yaml(value: &Value, flow: bool) -> String {
-    let words = schema::words(value);
+    let words = schema::enum_values(value);
     if !words.is_empty() {
         format!(" ${{1|{}|}}", words.join(","))
-    } else if schema::takes(value, "boolean") {
+    } else if schema::accepts(value, "boolean") {
         " ${1|true,false|}".to_owned()
-    } else if schema::takes(value, "object") {
+    } else if schema::accepts(value, "object") {
         if flow { " { $0 }".to_owned() } else { "\n  $0".to_owned() }
-    } else if schema::takes(value, "array") {
+    } else if schema::accepts(value, "array") {
         if flow || value["items"]["type"] == "string" { " [$0]" } else { "\n  - $0" }.to_owned()
     } else {
         " $0".to_owned()
@@ -80,7 +80,7 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
     let root = schema::settings();
     let found = schema::at(root, &place.path).into_iter();
     if place.slot != Slot::Key {
-        return found.flat_map(schema::words).map(word).map(quoted).collect();
+        return found.flat_map(schema::enum_values).map(word).map(quoted).collect();
     }
     if place.column == 0 {
         return headers(root, text, place);
@@ -88,7 +88,7 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
     let present = if place.flow { Vec::new() } else { toml::present(text, place.typed.start) };
     let is_top = place.path.is_empty() && !place.flow;
     let key = |name: &str, value: &Value| match value.get("items") {
-        Some(items) if is_top && schema::takes(items, "object") => {
+        Some(items) if is_top && schema::accepts(items, "object") => {
             let required = items["required"].as_array().into_iter().flatten();
             let lines = required.filter_map(Value::as_str).enumerate().map(|(at, key)| {
                 let (open, close) = if key == "files" { ("[\"", "\"]") } else { ("\"", "\"") };
@@ -96,7 +96,7 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
             });
             format!("[[{name}]]{}", lines.collect::<String>())
         }
-        None if is_top && schema::takes(value, "object") => format!("[{name}]\n$0"),
+        None if is_top && schema::accepts(value, "object") => format!("[{name}]\n$0"),
         _ => format!("{name} = {}", in_line(value)),
     };
     found.flat_map(|it| keys(root, it, &present, key)).collect()
@@ -104,14 +104,14 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
 
 /// Returns the snippet for the value of a setting.
 fn in_line(value: &Value) -> String {
-    let words = schema::words(value);
+    let words = schema::enum_values(value);
     if !words.is_empty() {
         format!("\"${{1|{}|}}\"", words.join(","))
-    } else if schema::takes(value, "array") {
+    } else if schema::accepts(value, "array") {
         "[\"$0\"]".to_owned()
-    } else if schema::takes(value, "object") {
+    } else if schema::accepts(value, "object") {
         "{ $0 }".to_owned()
-    } else if schema::takes(value, "integer") {
+    } else if schema::accepts(value, "integer") {
         "$0".to_owned()
     } else {
         "\"$0\"".to_owned()
@@ -126,10 +126,10 @@ fn headers(root: &Value, text: &str, place: &Place) -> Vec<Item> {
     let closed = after.len() - after.trim_start_matches(']').len();
     let properties = root["properties"].as_object().into_iter().flatten();
     let header = |(name, value): (&String, &Value)| {
-        let value = schema::apart(root, value).into_iter().next()?;
+        let value = schema::alternatives(root, value).into_iter().next()?;
         let depth = match value.get("items") {
-            Some(items) if schema::takes(items, "object") => 2,
-            None if schema::takes(value, "object") => 1,
+            Some(items) if schema::accepts(items, "object") => 2,
+            None if schema::accepts(value, "object") => 1,
             _ => return None,
         };
         let brackets = |sign: &str, there: usize| sign.repeat(depth - depth.min(there));
@@ -149,7 +149,7 @@ fn keys(
     snippet: impl Fn(&str, &Value) -> String,
 ) -> Vec<Item> {
     let key = |name: &str, value: &Value| {
-        let value = schema::apart(root, value).into_iter().next().unwrap_or(&Value::Null);
+        let value = schema::alternatives(root, value).into_iter().next().unwrap_or(&Value::Null);
         Item::word(name).of_kind(CompletionItemKind::Property).snippet(snippet(name, value))
     };
     if schema.get("propertyNames").is_some() {

@@ -5,7 +5,7 @@ use gen_lsp_types::CompletionItemKind;
 use crate::image;
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
-use crate::lsp::place::Slot;
+use crate::lsp::cursor::Slot;
 
 /// Labels that nearly every service behind Traefik has, with their usual values.
 const USUAL: &[(&str, &str)] = &[
@@ -34,7 +34,7 @@ pub(super) fn keys(context: &Context) -> Vec<Item> {
     if is_label { labels(context, ": ") } else { Vec::new() }
 }
 
-/// All labels once somebody writes one of them, else the usual ones.
+/// Returns the common Traefik labels, and all others too once the user has started typing.
 fn labels(context: &Context, sign: &str) -> Vec<Item> {
     let typed = context.typed();
     if typed.contains('=') {
@@ -99,7 +99,7 @@ mod tests {
     use super::named;
 
     #[test]
-    fn a_name_that_is_typed_stays() {
+    fn keeps_a_name_that_is_already_typed() {
         let pattern = "traefik.http.routers.*.rule";
         assert_eq!(named(pattern, "traefik.", "web"), "traefik.http.routers.web.rule");
         assert_eq!(

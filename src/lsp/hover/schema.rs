@@ -1,6 +1,6 @@
 //! Hover information for inventories and settings files.
 
-use crate::lsp::place::Slot;
+use crate::lsp::cursor::Slot;
 use crate::lsp::target::target;
 use crate::lsp::{schema, toml};
 use crate::rules;

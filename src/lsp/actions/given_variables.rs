@@ -1,4 +1,4 @@
-//! Declares variables as given by the deploy: one click for all that a stack lacks.
+//! Code actions that declare unset variables as `given` in the settings file.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -7,22 +7,23 @@ use crate::diagnostic::{Diagnostic, Edit};
 use crate::lsp::actions::fixes::between;
 use crate::lsp::actions::{Action, ActionContext};
 use crate::lsp::project::Projects;
-use crate::lsp::variables::Names;
+use crate::lsp::variables::VariableNames;
 use crate::settings::declare_given;
 use crate::source::{SourceId, Span};
 
-/// Edits of a file that is not a part of the stack.
-pub(in crate::lsp) struct Elsewhere {
+/// Edits to a file outside the stack, such as the settings file.
+pub(in crate::lsp) struct ExternalEdit {
     pub path: PathBuf,
-    /// Its present text; none where there is no such file.
+    /// The current contents, or `None` if the file does not exist.
     pub text: Option<Arc<String>>,
     pub edits: Vec<Edit>,
 }
 
-/// For a variable at the place: all that lack a value, then this one alone.
+/// Returns the actions for an unset variable in the requested range: one that declares all unset
+/// variables, if there are several, and one that declares only this variable.
 pub(super) fn of(context: &ActionContext, projects: &Projects) -> Vec<Action> {
     let findings = &context.snapshot.findings;
-    let names = Names::of(&context.snapshot.analysis.stack);
+    let names = VariableNames::of(&context.snapshot.analysis.stack);
     let is_here = |span: Span| {
         span.source == context.source
             && span.start() <= context.range.end
@@ -53,7 +54,7 @@ fn declare(
 ) -> Option<Action> {
     let file = context.snapshot.path(context.source);
     let settings = context.snapshot.job.settings.clone();
-    let path = settings.unwrap_or_else(|| projects.place_of_settings(&file, context.files));
+    let path = settings.unwrap_or_else(|| projects.default_settings_path(&file, context.files));
     let text = context.files.text(&path);
     let old = text.as_ref().map_or("", |it| it.as_str());
     let new = declare_given(old, names)?;
@@ -64,6 +65,6 @@ fn declare(
         resolves: Some((finding.rule, finding.span.range())),
         is_preferred: false,
         edits: Vec::new(),
-        elsewhere: Some(Elsewhere { path, text, edits }),
+        external: Some(ExternalEdit { path, text, edits }),
     })
 }

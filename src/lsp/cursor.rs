@@ -1,42 +1,44 @@
-//! What a cursor stands at, read from the lines around it: a text that is being typed is seldom a
-//! tree.
+//! Finds the cursor's context in a YAML document.
+//!
+//! This uses the indentation of the surrounding lines instead of the parser, because a document is
+//! rarely valid YAML while the user types.
 
 use std::ops::Range;
 
 use crate::lsp::flow;
 
-/// Where a cursor stands in the structure of a text.
+/// The position of the cursor in the structure of a document.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Place {
-    /// The keys and places in lists that lead here.
+    /// The keys and list indexes from the root to the cursor.
     pub path: Vec<String>,
     pub slot: Slot,
-    /// The bytes of what is being typed, up to the cursor.
+    /// The byte range of the word being typed, up to the cursor.
     pub typed: Range<usize>,
-    /// Where the word ends that the cursor stands in.
+    /// The byte offset of the end of the word under the cursor.
     pub end: usize,
-    /// The column, in bytes, where what is being typed begins.
+    /// The column, in bytes, at which the word being typed starts.
     pub column: usize,
-    /// Whether brackets stand around it.
+    /// Whether the cursor is inside brackets or braces.
     pub flow: bool,
-    /// Whether a quote stands before it.
+    /// Whether the word starts with a quote.
     pub quoted: bool,
 }
 
-/// What belongs where the cursor stands.
+/// The kind of element that is expected at the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Slot {
-    /// A key of the mapping at the path, or an item with its dash.
+    /// A key of the mapping at the path, or a new list item including its dash.
     Key,
     /// The value of the last key of the path.
     Value,
-    /// The item that the path ends with.
+    /// The list item whose index ends the path.
     Item,
-    /// The name of a rule, in a comment that silences some.
+    /// A rule id in an ignore comment.
     Rule,
 }
 
-/// A part of a line that opens a level.
+/// A dash or a key that opens a nesting level, with its column.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Segment {
     Dash(usize),
@@ -51,7 +53,7 @@ impl Segment {
     }
 }
 
-/// What the cursor stands at; none where nothing can be completed, as in a block of text.
+/// Returns the cursor's context, or `None` if nothing can be completed there, as in a block scalar.
 pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
     let start = text.get(..offset)?.rfind('\n').map_or(0, |it| it + 1);
     let before = &text[start..offset];
@@ -85,7 +87,8 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
     })
 }
 
-/// Adds what a line opens; the place of its first dash is in the path already.
+/// Appends the segments of a line to `path`. A leading dash is skipped, because [`parents`] has
+/// already added its index.
 pub(super) fn extend(path: &mut Vec<String>, segments: &[Segment]) {
     for (at, it) in segments.iter().enumerate() {
         match it {
@@ -96,7 +99,7 @@ pub(super) fn extend(path: &mut Vec<String>, segments: &[Segment]) {
     }
 }
 
-/// Where a comment begins in a line, as far as quotes let tell.
+/// Returns the offset of the `#` that starts a comment, ignoring any inside quotes.
 fn comment(line: &str) -> Option<usize> {
     let mut quote = None;
     let mut last = ' ';
@@ -111,7 +114,7 @@ fn comment(line: &str) -> Option<usize> {
     None
 }
 
-/// A comment that is about to silence rules.
+/// Returns the context if the cursor is in the unclosed rule list of a `swarm-plan:` comment.
 fn directive(text: &str, start: usize, offset: usize) -> Option<Place> {
     let comment = text.get(start..offset)?;
     let names = comment.find("swarm-plan:")?;
@@ -128,38 +131,38 @@ fn directive(text: &str, start: usize, offset: usize) -> Option<Place> {
     })
 }
 
-/// Where the word around the cursor ends.
+/// Returns the end of the word at `offset`. If `narrow` is set, a dot also ends the word.
 pub(super) fn word_end(text: &str, offset: usize, narrow: bool) -> usize {
     let rest = text.get(offset..).unwrap_or_default();
     let is_part = |c: char| c.is_alphanumeric() || c == '_' || c == '-' || (!narrow && c == '.');
     offset + rest.find(|c| !is_part(c)).unwrap_or(rest.len())
 }
 
-/// The levels that a line opens, and where the rest of it begins.
+/// Returns the dashes and the key that start a line, and the offset of the rest of the line.
 pub(super) fn segments(line: &str) -> (Vec<Segment>, usize) {
     let mut found = Vec::new();
-    let mut at = blanks(line, 0);
+    let mut at = skip_whitespace(line, 0);
     while let Some(rest) = line.get(at..) {
         if rest == "-" || rest.starts_with("- ") {
             found.push(Segment::Dash(at));
-            at = blanks(line, at + 1);
+            at = skip_whitespace(line, at + 1);
             continue;
         }
         if let Some((name, end)) = key(rest) {
             found.push(Segment::Key(at, name));
-            at = blanks(line, at + end);
+            at = skip_whitespace(line, at + end);
         }
         break;
     }
     (found, at)
 }
 
-fn blanks(line: &str, from: usize) -> usize {
+fn skip_whitespace(line: &str, from: usize) -> usize {
     let rest = line.get(from..).unwrap_or_default();
     from + rest.len() - rest.trim_start_matches([' ', '\t']).len()
 }
 
-/// The key that a text begins with, and where its colon ends.
+/// Returns the key at the start of `text` and the offset after its colon.
 fn key(text: &str) -> Option<(String, usize)> {
     if let Some(quote) = text.chars().next().filter(|it| ['"', '\''].contains(it)) {
         let end = text[1..].find(quote)? + 1;
@@ -184,8 +187,9 @@ fn key(text: &str) -> Option<(String, usize)> {
     None
 }
 
-/// The keys and places in lists above a line whose content begins in a column. None inside a block
-/// of text, and below a value that stands in its key's line.
+/// Returns the keys and list indexes that enclose the line at offset `start`, whose content begins
+/// at `column`. Returns `None` inside a block scalar, or if the parent key already has a value on
+/// its own line.
 pub(super) fn parents(
     text: &str,
     start: usize,
@@ -194,7 +198,7 @@ pub(super) fn parents(
 ) -> Option<Vec<String>> {
     let mut path = Vec::new();
     let mut column = column;
-    // How many items stand before, where an item of a list is looked for.
+    // While searching for the parent of a list item, this counts the items before it.
     let mut item = is_item.then_some(0_usize);
     for line in text.get(..start)?.lines().rev() {
         if column == 0 && item.is_none() {
@@ -240,7 +244,8 @@ pub(super) fn parents(
     Some(path)
 }
 
-/// Whether what stands behind a key or a dash leaves room for a value below.
+/// Returns whether the text after a key or dash has no value yet, so that one can follow on the
+/// next lines.
 fn opens(rest: &str) -> bool {
     let mut rest = rest.trim();
     while rest.starts_with(['&', '!']) {
@@ -253,7 +258,7 @@ fn opens(rest: &str) -> bool {
 mod tests {
     use super::{Place, Slot, place};
 
-    /// The place at the `‸` of a text: path, slot, what is typed.
+    /// Returns the path, the slot and the typed prefix at the `‸` in `text`.
     fn at(text: &str) -> Option<(String, Slot, String)> {
         let offset = text.find('‸')?;
         let text = text.replace('‸', "");
@@ -262,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cursor_knows_the_keys_above() {
+    fn finds_the_path_slot_and_prefix_at_the_cursor() {
         for (text, path, slot, typed) in [
             ("‸", "", Slot::Key, ""),
             ("ser‸", "", Slot::Key, "ser"),
@@ -288,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn where_nothing_can_be_completed_there_is_no_place() {
+    fn has_no_context_in_scalars_and_comments() {
         for text in ["a: | \n  b‸", "a: b\n  c‸", "a: b # c‸", "a: >\n  x\n\n  y: ‸", "a: [b]\n  ‸"]
         {
             assert_eq!(at(text), None, "{text}");
