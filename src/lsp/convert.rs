@@ -2,11 +2,11 @@
 //!
 //! This is the only module that counts UTF-16 code units.
 
-use std::fmt::Write;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use gen_lsp_types::{Position, Range as LspRange, Uri};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 pub(super) use crate::disk::clean;
 
@@ -144,10 +144,14 @@ pub(super) fn path_of(uri: &Uri) -> PathBuf {
         None => rest,
     };
     let rest = rest.split(['?', '#']).next().unwrap_or_default();
-    let path = decoded(rest);
+    let path = percent_decode_str(rest).decode_utf8_lossy();
     let drive = cfg!(windows) && path.as_bytes().get(2) == Some(&b':');
-    clean(Path::new(if drive { &path[1..] } else { &path }))
+    clean(Path::new(if drive { &path[1..] } else { &*path }))
 }
+
+/// The bytes to escape in the path of a URI: all except `/` and RFC 3986's unreserved characters.
+const ESCAPED_IN_PATH: &AsciiSet =
+    &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'/');
 
 /// Converts an absolute path to a `file:` URI. Any other path is already a URI; see [`path_of`].
 pub(super) fn uri_of(path: &Path) -> Uri {
@@ -155,38 +159,9 @@ pub(super) fn uri_of(path: &Path) -> Uri {
     if !Path::new(&*path).is_absolute() {
         return Uri(path.into_owned());
     }
-    let mut text = String::from("file://");
     let path = if cfg!(windows) { format!("/{}", path.replace('\\', "/")) } else { path.into() };
     let path = path.strip_prefix("///").filter(|_| cfg!(windows)).unwrap_or(&path);
-    for byte in path.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-._~/".contains(&byte) {
-            text.push(char::from(byte));
-        } else {
-            // Writing to a text cannot fail.
-            let _ = write!(text, "%{byte:02X}");
-        }
-    }
-    Uri(text)
-}
-
-fn decoded(text: &str) -> String {
-    let bytes = text.as_bytes();
-    let mut found = Vec::with_capacity(bytes.len());
-    let mut at = 0;
-    while at < bytes.len() {
-        let code = text.get(at + 1..at + 3).and_then(|it| u8::from_str_radix(it, 16).ok());
-        match (bytes[at], code) {
-            (b'%', Some(code)) => {
-                found.push(code);
-                at += 3;
-            }
-            (byte, _) => {
-                found.push(byte);
-                at += 1;
-            }
-        }
-    }
-    String::from_utf8_lossy(&found).into_owned()
+    Uri(format!("file://{}", utf8_percent_encode(path, ESCAPED_IN_PATH)))
 }
 
 #[cfg(test)]
@@ -239,6 +214,8 @@ mod tests {
         assert_eq!(path("file://localhost/a/./b/../c"), Path::new("/a/c"));
         assert_eq!(path("untitled:Untitled-1"), Path::new("untitled:Untitled-1"));
         assert_eq!(path("file:///a%zz%"), Path::new("/a%zz%"));
+        assert_eq!(path("file:///a%+1+b"), Path::new("/a%+1+b"));
+        assert_eq!(uri_of(Path::new("/a-b_c~/d:e+#%.yml")).0, "file:///a-b_c~/d%3Ae%2B%23%25.yml");
         assert_eq!(uri_of(Path::new("/a b/ä.yml")).0, "file:///a%20b/%C3%A4.yml");
     }
 }
