@@ -1,29 +1,29 @@
-//! Moves an entry elsewhere, and turns a mapping into a list.
+//! Edits that restructure YAML: moving an entry, and collapsing or converting a collection.
 
 use crate::diagnostic::Edit;
 use crate::edit::site::{own_entries, written};
 use crate::edit::{New, Patch, Site, layout};
 
 impl Site<'_> {
-    /// Moves the entry's single value below a path of keys in the mapping that holds the entry:
-    /// `mem_limit` to `deploy.resources.limits.memory`.
+    /// Moves a single-line value to `path`, relative to the mapping that contains the entry. For
+    /// example, moves `mem_limit` to `deploy.resources.limits.memory`.
     pub fn move_to(&self, path: &[&str]) -> Option<Patch> {
         let text = self.bytes(self.written());
         self.move_as(path, New::Inline(text.to_owned())).filter(|_| self.is_single())
     }
 
-    /// Like [`Site::move_to`], with another value.
+    /// Like [`Site::move_to`], but writes `value` at the new location.
     pub fn move_as(&self, path: &[&str], value: New) -> Option<Patch> {
         self.remove()?.and(self.up()?.insert(path, value)?)
     }
 
-    /// Whether the value stands in one line.
+    /// Returns whether the value is written on a single line.
     pub fn is_single(&self) -> bool {
         let text = self.bytes(self.written());
         !text.is_empty() && !text.contains('\n') && !text.starts_with(['|', '>'])
     }
 
-    /// Puts one line of YAML in place of a mapping or list.
+    /// Replaces a mapping or list with one line of YAML.
     pub fn collapse(&self, yaml: &str) -> Option<Patch> {
         let node = self.node();
         let is_nested = node.as_map().is_some() || node.as_list().is_some();
@@ -39,7 +39,7 @@ impl Site<'_> {
         let column = layout::before(self.text, key.start()).len();
         let below = layout::next_line(self.text, colon);
         let apart = rest.trim_start_matches(' ').starts_with(':')
-            && layout::is_line_done(self.text, colon)
+            && layout::is_rest_of_line_blank(self.text, colon)
             && below <= node.span().start();
         let lines = layout::lines_below(self.text, below, node.span().end(), column);
         let value = Patch::edit(self.span(colon, colon), format!(" {yaml}"));
@@ -47,7 +47,7 @@ impl Site<'_> {
         apart.then(|| patch.changing(node.span()))
     }
 
-    /// Turns a mapping into the list of its keys.
+    /// Converts a mapping to the list of its keys.
     pub fn keys_to_list(&self) -> Option<Patch> {
         let node = self.node();
         let entries = own_entries(node);
@@ -74,7 +74,7 @@ impl Site<'_> {
             let end = written(&entry.node).end().max(colon + 1);
             if end <= layout::line_end(self.text, key.end()) {
                 edits.push((key.end(), end, ""));
-            } else if layout::is_line_done(self.text, colon + 1) {
+            } else if layout::is_rest_of_line_blank(self.text, colon + 1) {
                 let below = layout::next_line(self.text, key.end());
                 let lines = layout::lines_below(self.text, below, end, column.len());
                 edits.push((key.end(), colon + 1, ""));

@@ -1,4 +1,4 @@
-//! Puts a key into a mapping or an item into a list, in the layout that the file has.
+//! Inserts entries into mappings and items into lists, matching the file's existing style.
 
 use std::fmt::Write;
 
@@ -7,22 +7,22 @@ use crate::edit::site::{own_entries, written};
 use crate::edit::{Patch, Site, layout};
 use crate::yaml::{Node, Value};
 
-/// What is put in.
+/// A value to insert.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum New {
-    /// One line of YAML as it stands, such as `"true"`, `50M` or `{}`.
+    /// One line of YAML that is inserted verbatim, such as `"true"`, `50M` or `{}`.
     Inline(String),
     List(Vec<New>),
     Map(Vec<(String, New)>),
 }
 
 impl New {
-    /// A text, in quotes where it needs them.
+    /// Creates a string value, quoted if necessary.
     pub fn text(text: &str) -> Self {
         Self::Inline(quoted(text))
     }
 
-    /// In one line.
+    /// Renders the value on one line, in flow style.
     fn flow(&self) -> String {
         match self {
             Self::Inline(it) => it.clone(),
@@ -38,7 +38,8 @@ impl New {
         }
     }
 
-    /// In lines, each indented; the first one begins behind the blanks that stand there.
+    /// Appends the value to `lines` in block style, starting at column `indent` and indenting each
+    /// nested level by `step`.
     fn block(&self, indent: usize, step: usize, lines: &mut Vec<String>) {
         let pad = " ".repeat(indent);
         match self {
@@ -73,15 +74,15 @@ fn pair(key: &str, value: &str) -> String {
     if value.is_empty() {
         text.push(':');
     } else {
-        // Writing to a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = write!(text, ": {value}");
     }
     text
 }
 
 impl Site<'_> {
-    /// Gives this mapping a value below a path of keys, of which some may be there already. None
-    /// where all of them are.
+    /// Inserts `value` at `path` below this mapping, creating any missing parent keys. Returns
+    /// `None` if the whole path already exists or cannot be edited safely.
     pub fn insert(&self, path: &[&str], value: New) -> Option<Patch> {
         let mut site = self.clone();
         for (at, key) in path.iter().enumerate() {
@@ -89,18 +90,18 @@ impl Site<'_> {
                 site = child;
                 continue;
             }
-            // A merge key brings it: whoever writes it here takes the merged one away.
+            // The key comes from a merge key. Writing it here would override the merged value.
             if site.node().get(key).is_some() {
                 return None;
             }
             let rest = path.get(at + 1..)?.iter().rev();
             let value = rest.fold(value, |value, key| New::Map(vec![((*key).to_owned(), value)]));
-            return site.put(key, value);
+            return site.insert_entry(key, value);
         }
         None
     }
 
-    /// Gives this list another item.
+    /// Appends an item to this list.
     pub fn append(&self, value: New) -> Option<Patch> {
         let node = self.node();
         let items = node.as_list()?;
@@ -109,16 +110,16 @@ impl Site<'_> {
         }
         if self.is_flow(node) {
             let last = items.last().map(|it| written(it).end());
-            return Some(self.put_in_flow(node, last, &value.flow()).changing(node.span()));
+            return Some(self.insert_in_flow(node, last, &value.flow()).changing(node.span()));
         }
         let dash = self.text.get(node.span().start()..)?.starts_with('-');
         let column = layout::before(self.text, node.span().start()).len();
         let lines = self.lines(&New::List(vec![value]), column);
-        dash.then(|| self.put_below(node.span().end(), &lines).changing(node.span()))
+        dash.then(|| self.insert_below(node.span().end(), &lines).changing(node.span()))
     }
 
-    /// Gives this mapping an entry.
-    fn put(&self, key: &str, value: New) -> Option<Patch> {
+    /// Adds an entry to this mapping.
+    fn insert_entry(&self, key: &str, value: New) -> Option<Patch> {
         let node = self.node();
         if node.place.via.is_some() {
             return None;
@@ -130,7 +131,7 @@ impl Site<'_> {
                 let last = last.map(|it| written(&it.node).end().max(it.key.span.end()));
                 let text = entry.flow();
                 let text = text.strip_prefix('{')?.strip_suffix('}')?;
-                Some(self.put_in_flow(node, last, text).adding(node.span(), key))
+                Some(self.insert_in_flow(node, last, text).adding(node.span(), key))
             }
             Value::Map(_) => {
                 let column = layout::before(self.text, node.span().start());
@@ -139,21 +140,21 @@ impl Site<'_> {
                 if self.depth() == 0 && self.has_gaps() {
                     lines.insert(0, String::new());
                 }
-                blank.then(|| self.put_below(node.span().end(), &lines).adding(node.span(), key))
+                blank.then(|| self.insert_below(node.span().end(), &lines).adding(node.span(), key))
             }
             Value::Null if node.span().start() == node.span().end() && !self.is_in_flow() => {
                 let key = self.key()?.span;
                 let column = layout::before(self.text, key.start());
                 let blank = column.chars().all(|c| c == ' ' || c == '-');
-                let fits = blank && layout::is_line_done(self.text, node.span().end());
+                let fits = blank && layout::is_rest_of_line_blank(self.text, node.span().end());
                 let lines = self.lines(&entry, column.len() + self.step());
-                fits.then(|| self.put_below(node.span().end(), &lines).changing(node.span()))
+                fits.then(|| self.insert_below(node.span().end(), &lines).changing(node.span()))
             }
             _ => None,
         }
     }
 
-    fn put_in_flow(&self, node: &Node, last: Option<usize>, new: &str) -> Patch {
+    fn insert_in_flow(&self, node: &Node, last: Option<usize>, new: &str) -> Patch {
         let open = node.span().start() + 1;
         let is_empty = self.bytes(node.span()).trim_matches(['{', '}', '[', ']', ' ']).is_empty();
         match last {
@@ -163,8 +164,8 @@ impl Site<'_> {
         }
     }
 
-    /// Lines below the one with a byte.
-    fn put_below(&self, at: usize, lines: &[String]) -> Patch {
+    /// Inserts `lines` after the line that contains offset `at`.
+    fn insert_below(&self, at: usize, lines: &[String]) -> Patch {
         let line_break = layout::line_break(self.text);
         let next = layout::next_line(self.text, at);
         let mut text = lines.join(line_break);
@@ -176,7 +177,7 @@ impl Site<'_> {
         Patch::edit(self.span(next, next), text)
     }
 
-    /// Whether an empty line stands above the last key of the file.
+    /// Returns whether a blank line precedes the last key of this mapping.
     fn has_gaps(&self) -> bool {
         let last = own_entries(self.node()).last().map_or(0, |it| it.key.span.start());
         let above = self.text.get(..layout::line_start(self.text, last)).unwrap_or_default();
@@ -189,7 +190,7 @@ impl Site<'_> {
         lines
     }
 
-    /// By how many blanks the file indents, as its first nested mapping does.
+    /// Returns the file's indentation width, taken from its first nested mapping. Defaults to 2.
     fn step(&self) -> usize {
         let column = |at: usize| layout::before(self.text, at).len();
         let own = own_entries(self.root());
@@ -203,7 +204,7 @@ impl Site<'_> {
     }
 }
 
-/// Where the first key of a nested mapping begins.
+/// Returns the offset of the first key of a nested mapping.
 fn nested_start(node: &Node) -> Option<usize> {
     own_entries(node).first().filter(|_| node.place.via.is_none()).map(|it| it.key.span.start())
 }

@@ -1,26 +1,27 @@
-//! Edits that keep every other byte: how a rule says what a fix does.
+//! Format-preserving YAML edits, which rules use to build fixes.
 //!
-//! A rule asks for the [`Site`] of a key or value that it reports, makes a [`Patch`] with it, and
-//! puts that into a fix. Every step gives nothing where the text is written in a way that cannot be
-//! edited with certainty, and then there is no fix:
+//! A rule gets the [`Site`] of the key or value that it reports, creates a [`Patch`] from it, and
+//! wraps the patch in a fix. Each step returns `None` if the YAML is written in a way that cannot
+//! be edited safely. The finding then has no fix:
 //!
 //! ```text
 //! let patch = found.site(span).and_then(|it| it.remove());        // the entry, its comments, its lines
 //! found.report(place, "…").help("…").fix(Patch::safe(patch, "remove `replicas`"));
 //! ```
 //!
-//! - A site: `found.site(span)` for the characters of a key or of a whole value, as problems and
-//!   places name them; `found.top(source)` for the top of a file. From there `child("key")`, `up()`.
-//! - A patch: `remove()`, `replace("text")` (quoted as before, where that does), `write("8080")`
-//!   (as it stands), `rename("key")`, `insert(&["deploy", "resources"], New::text("x"))`,
-//!   `append(New::…)`, `move_to(&["deploy", "replicas"])`, `keys_to_list()`; for a part of a text
-//!   `Patch::part(place, range, "text")`. `a.and(b)` joins two.
-//! - A fix: `Patch::safe(patch, title)` or `Patch::risky(patch, title)`;
-//!   `.map(Fix::without_effect)` where a deploy sends the same afterwards.
+//! - Get a site with `found.site(span)`, where `span` covers a key or a whole value, or with
+//!   `found.top(source)` for the root of a file. Navigate with `child("key")` and `up()`.
+//! - Create a patch with `remove()`, `replace("text")` (keeps the quoting if possible),
+//!   `write("8080")` (verbatim), `rename("key")`, `insert(&["deploy", "resources"],
+//!   New::text("x"))`, `append(New::…)`, `move_to(&["deploy",
+//!   "replicas"])` or `keys_to_list()`. To replace part of a string, use `Patch::part(place, range,
+//!   "text")`. `a.and(b)` combines two patches.
+//! - Create a fix with `Patch::safe(patch, title)` or `Patch::risky(patch, title)`. Add
+//!   `.map(Fix::without_effect)` if the fix does not change what a deploy sends.
 //!
-//! Nothing else is to be said: a patch knows what it changes, and `--fix` refuses it where
-//! anything else would be read differently afterwards, such as another service that shares an
-//! anchor and does not have the finding. So never edit where a value is put in by a variable.
+//! A patch records what it intends to change. `--fix` rejects it if anything else would change too,
+//! such as another service that shares an anchor but does not have the finding. Never edit a value
+//! that comes from a variable.
 
 mod convert;
 mod insert;

@@ -1,4 +1,4 @@
-//! Edits, and what they are meant to change.
+//! Text edits, together with the changes that they are meant to make.
 
 use std::ops::Range;
 
@@ -6,7 +6,7 @@ use crate::diagnostic::{Change, Edit, Effect, Fix, Safety};
 use crate::edit::layout;
 use crate::source::{Place, Span, Written};
 
-/// Edits that belong together, none over another.
+/// A set of non-overlapping edits that are applied together.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Patch {
     pub edits: Vec<Edit>,
@@ -14,19 +14,19 @@ pub struct Patch {
 }
 
 impl Patch {
-    /// Puts a text in place of the bytes of a span: what is read there may change.
+    /// Replaces the bytes of `span` and records that the value there may change.
     pub fn raw(span: Span, replacement: impl Into<String>) -> Self {
         Self::edit(span, replacement).changing(span)
     }
 
-    /// Puts a text in place of a part of a value's text; none where escapes, folding or variables
-    /// stand between the two.
+    /// Replaces a byte range of a string value. Returns `None` if the value differs from its source
+    /// text because of escapes, line folding or variables.
     pub fn part(place: Place, range: &Range<usize>, replacement: &str) -> Option<Self> {
         let verbatim = matches!(place.written, Written::Verbatim(_));
         verbatim.then(|| Self::raw(place.part(range.start, range.end), replacement))
     }
 
-    /// Removes a comment, with its line where it has one of its own.
+    /// Removes a comment, and its line if the line contains nothing else.
     pub fn comment(text: &str, span: Span) -> Self {
         let before = layout::before(text, span.start());
         let range = if before.trim().is_empty() {
@@ -37,13 +37,13 @@ impl Patch {
         Self::edit(Span::new(span.source, range.start, range.end), "")
     }
 
-    /// A fix that may be applied without asking: the file means the same, or provably what was
-    /// intended.
+    /// Creates a fix that can be applied without review, because it keeps the file's meaning or
+    /// provably restores the intended one.
     pub fn safe(patch: Option<Self>, title: impl Into<String>) -> Option<Fix> {
         patch.map(|it| it.fix(title.into(), Safety::Safe))
     }
 
-    /// A fix that a person should look at.
+    /// Creates a fix that the user should review.
     pub fn risky(patch: Option<Self>, title: impl Into<String>) -> Option<Fix> {
         patch.map(|it| it.fix(title.into(), Safety::Unsafe))
     }
@@ -55,11 +55,11 @@ impl Patch {
         Fix { title, safety, edits, changes, effect, services }
     }
 
-    /// Both patches; none where they touch the same bytes. What one inserts into what the other
-    /// removes comes behind that.
+    /// Combines two patches, or returns `None` if they overlap. An insertion inside a range that
+    /// the other patch removes is moved to the end of that range.
     pub fn and(mut self, mut other: Self) -> Option<Self> {
-        make_room(&self.edits, &mut other.edits);
-        make_room(&other.edits, &mut self.edits);
+        move_out_of_removals(&self.edits, &mut other.edits);
+        move_out_of_removals(&other.edits, &mut self.edits);
         join(&mut self.edits, &mut other.edits);
         self.edits.append(&mut other.edits);
         self.edits.sort();
@@ -77,21 +77,21 @@ impl Patch {
         Self { edits: vec![edit], changes: Vec::new() }
     }
 
-    /// Notes a key that goes or is renamed, or a value that becomes another.
+    /// Records that the key at `span` is removed or renamed, or that the value at `span` changes.
     pub(super) fn changing(mut self, span: Span) -> Self {
         self.changes.push(Change { span, adds: None });
         self
     }
 
-    /// Notes a key that a mapping gets.
+    /// Records that `key` is added to `mapping`.
     pub(super) fn adding(mut self, mapping: Span, key: &str) -> Self {
         self.changes.push(Change { span: mapping, adds: Some(key.to_owned()) });
         self
     }
 }
 
-/// Makes one insertion of two that come to the same place, such as the end of the file, where both
-/// are whole lines: what is deeper belongs to what stands before.
+/// Merges insertions of whole lines at the same offset, such as the end of the file. The more
+/// deeply indented one comes first, because it belongs to the preceding entry.
 fn join(edits: &mut [Edit], others: &mut Vec<Edit>) {
     let depth = |it: &Edit| it.replacement.len() - it.replacement.trim_start_matches(' ').len();
     let is_lines = |it: &Edit| it.span.start() == it.span.end() && it.replacement.ends_with('\n');
@@ -106,8 +106,8 @@ fn join(edits: &mut [Edit], others: &mut Vec<Edit>) {
     });
 }
 
-/// Moves insertions behind the removals that they fall into.
-fn make_room(removals: &[Edit], insertions: &mut [Edit]) {
+/// Moves each insertion that is inside a removed range to the end of that range.
+fn move_out_of_removals(removals: &[Edit], insertions: &mut [Edit]) {
     for it in insertions.iter_mut().filter(|it| it.span.start() == it.span.end()) {
         let around = removals.iter().find(|removal| {
             removal.span.source == it.span.source

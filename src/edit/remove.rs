@@ -1,4 +1,4 @@
-//! Takes an entry or an item out, with its comments and its lines.
+//! Removes an entry or a list item, with its comments and lines.
 
 use std::ops::Range;
 
@@ -7,12 +7,13 @@ use crate::edit::{Patch, Site, layout};
 use crate::source::Span;
 use crate::yaml::Value;
 
-/// How deep a key of a service or of another object lies: `services.web.deploy`. What is above has
-/// a meaning even when it is empty.
-const OWN_KEY: usize = 3;
+/// The depth of a service's or resource's own keys, as in `services.web.deploy`. Entries above this
+/// depth have a meaning even if they are empty.
+const OWN_KEY_DEPTH: usize = 3;
 
 impl Site<'_> {
-    /// Removes the entry or item. What would be left empty goes too, up to a service's own keys.
+    /// Removes the entry or item. Parents that would become empty are removed too, up to and
+    /// including the service's own keys.
     pub fn remove(&self) -> Option<Patch> {
         let container = self.container()?;
         let (count, merged) = match &container.value {
@@ -24,7 +25,7 @@ impl Site<'_> {
         };
         let patch = if count == 1 && merged == 0 {
             let holder = self.up()?;
-            if holder.depth() >= OWN_KEY && holder.key().is_some() {
+            if holder.depth() >= OWN_KEY_DEPTH && holder.key().is_some() {
                 return holder.remove();
             }
             self.empty(&holder)?
@@ -41,18 +42,18 @@ impl Site<'_> {
         self.container().map(crate::yaml::Node::span).unwrap_or_default()
     }
 
-    /// Where the entry's key or the item begins.
+    /// Returns the offset at which the entry's key or the item starts.
     fn start(&self) -> usize {
         self.key().map_or(self.written().start(), |it| it.span.start())
     }
 
-    /// Where the entry or item ends.
+    /// Returns the offset at which the entry or item ends.
     fn end(&self) -> usize {
         let key = self.key().map_or(0, |it| it.span.end());
         written(self.node()).end().max(key)
     }
 
-    /// Leaves `{}` or `[]` in place of the only entry or item.
+    /// Removes the only entry or item of a collection, leaving `{}` or `[]`.
     fn empty(&self, holder: &Site) -> Option<Patch> {
         let container = self.container()?;
         let brackets = if self.key().is_some() { "{}" } else { "[]" };
@@ -71,20 +72,20 @@ impl Site<'_> {
             .and(Patch::edit(self.span(lines.start, lines.end), ""))
     }
 
-    /// The bytes of an entry or item between brackets, with one comma.
+    /// Returns the span to remove from a flow collection, including one adjacent comma.
     fn flow_part(&self) -> Option<Span> {
         let (start, end) = (self.start(), self.end());
         let before = self.text.get(..start)?;
         let after = self.text.get(end..)?;
         let lead = before.trim_end();
-        // An anchor, a tag or a comment stands in between.
+        // Give up if an anchor, a tag or a comment precedes the element.
         if !lead.ends_with(['{', '[', ',']) {
             return None;
         }
-        let blanks = after.len() - after.trim_start().len();
-        let next = after[blanks..].chars().next()?;
+        let spaces = after.len() - after.trim_start().len();
+        let next = after[spaces..].chars().next()?;
         if next == ',' {
-            let behind = end + blanks + 1;
+            let behind = end + spaces + 1;
             let rest = self.text.get(behind..)?;
             let own_line = before[lead.len()..].contains('\n');
             let line = layout::line_end(self.text, behind);
@@ -100,13 +101,13 @@ impl Site<'_> {
         closes.then(|| self.span(comma.unwrap_or(start), end))
     }
 
-    /// The bytes of an entry or item of a block.
+    /// Returns the span to remove from a block collection.
     fn block_part(&self) -> Option<Span> {
         if let Some(lines) = self.block_lines() {
             let lines = layout::with_gap(self.text, lines);
             return Some(self.span(lines.start, lines.end));
         }
-        // The first key of an item: `- target: 80`. The next one takes its place.
+        // For the first key of a list item, as in `- target: 80`, move the next key up to the dash.
         let container = self.container()?;
         let [first, next, ..] = own_entries(container) else { return None };
         let (start, next) = (self.key()?.span.start(), next.key.span.start());
@@ -115,11 +116,11 @@ impl Site<'_> {
             && dashes.contains('-')
             && dashes.chars().all(|c| c == ' ' || c == '-')
             && layout::before(self.text, next).chars().all(|c| c == ' ')
-            && layout::is_line_done(self.text, self.end());
+            && layout::is_rest_of_line_blank(self.text, self.end());
         in_item.then(|| self.span(start, next))
     }
 
-    /// The lines of an entry or item that stands on lines of its own.
+    /// Returns the lines of the entry or item, or `None` if it shares a line with something else.
     fn block_lines(&self) -> Option<Range<usize>> {
         let (start, end) = (self.start(), self.end());
         let before = layout::before(self.text, start);
@@ -128,10 +129,10 @@ impl Site<'_> {
             None => before.strip_suffix(' ')?.trim_end_matches(' ').strip_suffix('-')?.len(),
         };
         let blank = before.get(..column)?.chars().all(|c| c == ' ');
-        if !blank || !layout::is_line_done(self.text, end) {
+        if !blank || !layout::is_rest_of_line_blank(self.text, end) {
             return None;
         }
-        // What stands above the first key of a file may be about the file.
+        // Keep comments above the first key of a file, since they may describe the whole file.
         if self.depth() == 1 && own_entries(self.container()?).first()?.key.span.start() == start {
             let first = layout::line_start(self.text, start);
             return Some(layout::lines_below(self.text, first, end, column));

@@ -1,18 +1,19 @@
-//! Texts as YAML writes them: as they were quoted before, or as they have to be.
+//! Replaces scalars and keys, keeping their quoting style if possible.
 
 use crate::edit::{Patch, Site};
 use crate::source::SourceId;
 use crate::yaml::{self, Value};
 
 impl Site<'_> {
-    /// Puts another text in place of this one, quoted as before where that does.
+    /// Replaces this scalar with a string, keeping its quoting style if possible.
     pub fn replace(&self, value: &str) -> Option<Patch> {
         let written = self.bytes(self.node().span());
         let quote = written.chars().next().filter(|it| ['"', '\''].contains(it));
         self.write(&scalar(value, quote, self.is_in_flow())?)
     }
 
-    /// Puts a number, `true`, or what else YAML is to read, in place of a value of one line.
+    /// Replaces a scalar with verbatim YAML, such as a number or `true`. Returns `None` for
+    /// aliases, block scalars and empty values.
     pub fn write(&self, yaml: &str) -> Option<Patch> {
         let node = self.node();
         let written = self.bytes(node.span());
@@ -23,7 +24,7 @@ impl Site<'_> {
         (single && !yaml.contains('\n')).then(|| Patch::raw(node.span(), yaml))
     }
 
-    /// Gives the entry another key.
+    /// Renames the entry's key. Returns `None` if the mapping already has `key`.
     pub fn rename(&self, key: &str) -> Option<Patch> {
         let span = self.key()?.span;
         let quote = self.bytes(span).chars().next().filter(|it| ['"', '\''].contains(it));
@@ -33,12 +34,13 @@ impl Site<'_> {
     }
 }
 
-/// A text as YAML has to write it where brackets may stand around it.
+/// Formats a string as a YAML scalar that is also valid inside a flow collection.
 pub fn quoted(value: &str) -> String {
     scalar(value, None, true).unwrap_or_else(|| yaml_double(value))
 }
 
-/// A text as YAML writes it: plain, or in quotes.
+/// Formats a string as a single-line YAML scalar, preferring the style of `quote`. Each candidate
+/// is parsed to verify that it reads back as `value`.
 pub(super) fn scalar(value: &str, quote: Option<char>, flow: bool) -> Option<String> {
     let candidates = match quote {
         Some('\'') => [format!("'{}'", value.replace('\'', "''")), yaml_double(value)],

@@ -1,26 +1,26 @@
-//! Where something is written in a tree.
+//! Locates an entry or item in a parsed YAML file, as the starting point of an edit.
 
 use crate::source::{SourceId, Span};
 use crate::yaml::{Key, Node, Value};
 
-/// An entry of a mapping or an item of a list, where it is written; or the top of a file.
+/// A mapping entry, a list item or the root of a file, at the location where it is written.
 #[derive(Clone, Debug)]
 pub struct Site<'a> {
     pub(super) source: SourceId,
     pub(super) text: &'a str,
     top: &'a Node,
-    /// From the top down: each mapping or list, and which of its entries or items leads on.
+    /// The path from the root: each enclosing collection, with the index of the next child.
     steps: Vec<(&'a Node, usize)>,
 }
 
 impl<'a> Site<'a> {
-    /// The top of a file that could be read as a whole.
+    /// Creates the site of a file's root. The file must have parsed without errors.
     pub fn top(source: SourceId, text: &'a str, root: &'a Node) -> Self {
         Self { source, text, top: root, steps: Vec::new() }
     }
 
-    /// The entry or item below that has these characters for its key or its value. What an alias
-    /// or a merge key brings is found where it is written.
+    /// Finds the descendant whose key or value has exactly this span. A value that comes from an
+    /// alias or a merge key is found at its anchor.
     pub fn find(&self, span: Span) -> Option<Self> {
         if span.source != self.source {
             return None;
@@ -41,7 +41,7 @@ impl<'a> Site<'a> {
         }
     }
 
-    /// The value.
+    /// Returns the value at this site.
     pub fn node(&self) -> &'a Node {
         let Some((parent, at)) = self.steps.last() else { return self.top };
         match &parent.value {
@@ -51,24 +51,24 @@ impl<'a> Site<'a> {
         }
     }
 
-    /// The key of an entry.
+    /// Returns the key, or `None` for a list item or the root.
     pub fn key(&self) -> Option<&'a Key> {
         let (parent, at) = self.steps.last()?;
         parent.as_map()?.entries.get(*at).map(|it| &it.key)
     }
 
-    /// The mapping or list that it belongs to.
+    /// Returns the mapping or list that contains this site, or `None` for the root.
     pub fn container(&self) -> Option<&'a Node> {
         self.steps.last().map(|it| it.0)
     }
 
-    /// The entry or item that holds this one; the top in the end.
+    /// Returns the parent site, or `None` for the root.
     pub fn up(&self) -> Option<Self> {
         let mut site = self.clone();
         site.steps.pop().map(|_| site)
     }
 
-    /// An entry of this mapping that is written here.
+    /// Returns the entry with this key, unless it comes from an alias or a merge key.
     pub fn child(&self, key: &str) -> Option<Self> {
         let node = self.node();
         if node.place.via.is_some() {
@@ -81,32 +81,32 @@ impl<'a> Site<'a> {
         Some(site)
     }
 
-    /// The top of the file.
+    /// Returns the root node of the file.
     pub(super) fn root(&self) -> &'a Node {
         self.top
     }
 
-    /// How many keys and places in lists lead here.
+    /// Returns the number of keys and list indexes between the root and this site.
     pub fn depth(&self) -> usize {
         self.steps.len()
     }
 
-    /// The characters of the value as they are written: an alias, not what it stands for.
+    /// Returns the span of the value, or of the alias if the value is written as one.
     pub fn written(&self) -> Span {
         written(self.node())
     }
 
-    /// The text of the value as it is written, quotes included.
+    /// Returns the source text of the value, including any quotes.
     pub fn as_written(&self) -> &'a str {
         self.bytes(self.written())
     }
 
-    /// Whether a mapping or list is written in brackets.
+    /// Returns whether a mapping or list is written in flow style.
     pub(super) fn is_flow(&self, container: &Node) -> bool {
         self.bytes(container.span()).starts_with(['{', '['])
     }
 
-    /// Whether brackets stand around it.
+    /// Returns whether this site is inside a flow collection.
     pub(super) fn is_in_flow(&self) -> bool {
         self.steps.iter().any(|it| self.is_flow(it.0))
     }
@@ -120,18 +120,18 @@ impl<'a> Site<'a> {
     }
 }
 
-/// A value's characters, or those of the alias that stands for it.
+/// Returns the span of a value, or of the alias if the value is written as one.
 pub(super) fn written(node: &Node) -> Span {
     node.place.via.unwrap_or(node.span())
 }
 
-/// The entries of a mapping that are written in it, not merged in: they come first.
+/// Returns the entries that are written in a mapping. They precede the merged ones.
 pub(super) fn own_entries(node: &Node) -> &[crate::yaml::Entry] {
     let entries = node.as_map().map_or(&[][..], |it| &it.entries);
     &entries[..entries.partition_point(|it| it.key.via.is_none())]
 }
 
-/// The entry or item that a span lies in.
+/// Returns the index of the entry or item that contains `span`.
 fn child_at(node: &Node, span: Span) -> Option<usize> {
     match &node.value {
         Value::Map(_) => {

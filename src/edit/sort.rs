@@ -1,4 +1,4 @@
-//! Puts the entries of a mapping in the order of their keys.
+//! Sorts the entries of a mapping by key.
 
 use std::ops::Range;
 
@@ -7,8 +7,8 @@ use crate::edit::site::own_entries;
 use crate::edit::{Patch, Site, layout};
 
 impl Site<'_> {
-    /// Sorts the entries of this mapping by their keys, each with its lines and the comments above
-    /// it. None where anchors or aliases stand in it, which an order may break.
+    /// Sorts the entries of this mapping by key. Comments move with their entries. Returns `None`
+    /// if the mapping may contain anchors or aliases, since an alias must come after its anchor.
     pub fn sort_entries(&self) -> Option<Patch> {
         let node = self.node();
         let entries = own_entries(node);
@@ -30,7 +30,7 @@ impl Site<'_> {
             blocks.push((&entry.key.text, lines));
         }
         let all = blocks.first()?.1.start..blocks.last()?.1.end;
-        // What stands between two entries stays where it is.
+        // Blank lines between entries keep their positions.
         let gaps: Vec<&str> =
             blocks.windows(2).map(|it| &self.text[it[0].1.end..it[1].1.start]).collect();
         if gaps.iter().any(|it| !it.trim().is_empty()) || !self.text[all.clone()].ends_with('\n') {

@@ -1,10 +1,10 @@
-//! Each edit, in the layouts that people write.
+//! Tests for each kind of edit in common YAML layouts.
 
 use crate::edit::{New, Patch, Site, quoted};
 use crate::source::SourceId;
 use crate::yaml;
 
-/// The text after an edit at a path; nothing where it cannot be edited.
+/// Applies an edit at `path` and returns the new text, or `None` if the edit is not possible.
 fn edited(text: &str, path: &str, work: impl Fn(&Site) -> Option<Patch>) -> Option<String> {
     let document = yaml::parse(SourceId::default(), text);
     assert!(document.errors.is_empty(), "{:?}", document.errors);
@@ -35,14 +35,14 @@ fn listed(site: &Site) -> Option<Patch> {
     site.keys_to_list()
 }
 
-/// What is left of a text once the entry or item at a path is removed.
+/// Asserts that removing the entry or item at `path` turns `text` into `expected`.
 #[track_caller]
 fn removes(path: &str, text: &str, expected: &str) {
     assert_eq!(edited(text, path, removed).as_deref(), Some(expected));
 }
 
 #[test]
-fn an_entry_goes_with_its_lines_and_its_comments() {
+fn removes_an_entry_with_its_lines_and_comments() {
     removes("a/b", "a:\n  b: 1  # one\n  c: 2\n", "a:\n  c: 2\n");
     removes(
         "a/c",
@@ -56,14 +56,14 @@ fn an_entry_goes_with_its_lines_and_its_comments() {
 }
 
 #[test]
-fn a_switched_off_entry_and_the_head_of_a_file_stay() {
+fn keeps_commented_out_entries_and_the_file_header() {
     removes("a/c", "a:\n  b: 1\n  # x: 1\n  # why c\n  c: 2\n", "a:\n  b: 1\n  # x: 1\n");
     removes("version", "# About the file\nversion: '3'\n\nb: 1\n", "# About the file\n\nb: 1\n");
     removes("version", "\u{feff}version: '3'\n\nb: 1\n", "\u{feff}b: 1\n");
 }
 
 #[test]
-fn what_would_be_empty_goes_too_up_to_a_service() {
+fn removes_empty_parents_but_not_the_service() {
     let text = "services:\n  web:\n    image: x\n    deploy:\n      placement:\n        constraints: [a]\n";
     removes(
         "services/web/deploy/placement/constraints/0",
@@ -79,7 +79,7 @@ fn what_would_be_empty_goes_too_up_to_a_service() {
 }
 
 #[test]
-fn an_entry_between_brackets_goes_with_one_comma() {
+fn removes_a_flow_entry_with_one_comma() {
     removes("a/b", "a: {b: 1, c: 2}\n", "a: {c: 2}\n");
     removes("a/c", "a: {b: 1, c: 2}\n", "a: {b: 1}\n");
     removes("a/c", "a: {b: 1, c: {x: [1]} , d: 1}\n", "a: {b: 1, d: 1}\n");
@@ -89,7 +89,7 @@ fn an_entry_between_brackets_goes_with_one_comma() {
 }
 
 #[test]
-fn an_item_goes_with_its_line() {
+fn removes_a_list_item_with_its_line() {
     removes("a/0", "a:\n  - x  # one\n  - y\n", "a:\n  - y\n");
     removes("a/1", "a:\n- x\n# about y\n- y: 1\n  z: 2\n", "a:\n- x\n");
     removes("a/0/y", "a:\n  - y: 1\n    z: 2\n", "a:\n  - z: 2\n");
@@ -97,7 +97,7 @@ fn an_item_goes_with_its_line() {
 }
 
 #[test]
-fn a_text_keeps_its_quotes_where_it_can() {
+fn replace_keeps_the_quoting_style_if_possible() {
     let replaced = |text: &str, by: &str| edited(text, "a", |it| it.replace(by));
     assert_eq!(replaced("a: x  # y\n", "z").as_deref(), Some("a: z  # y\n"));
     assert_eq!(replaced("a: 'x'\n", "it's").as_deref(), Some("a: 'it''s'\n"));
@@ -113,7 +113,7 @@ fn a_text_keeps_its_quotes_where_it_can() {
 }
 
 #[test]
-fn a_key_gets_another_name_unless_it_is_taken() {
+fn renames_a_key_unless_the_new_one_exists() {
     let renamed = |text: &str| edited(text, "a", |it| it.rename("b"));
     assert_eq!(renamed("a: 1\n").as_deref(), Some("b: 1\n"));
     assert_eq!(renamed("'a': 1\n").as_deref(), Some("'b': 1\n"));
@@ -121,7 +121,7 @@ fn a_key_gets_another_name_unless_it_is_taken() {
 }
 
 #[test]
-fn a_value_is_put_where_it_belongs() {
+fn inserts_a_value_and_its_missing_parents() {
     let put = |text: &str| {
         edited(text, "s/w", |it| it.insert(&["deploy", "limits", "memory"], New::text("50M")))
     };
@@ -150,7 +150,7 @@ fn a_value_is_put_where_it_belongs() {
 }
 
 #[test]
-fn a_list_gets_an_item_in_its_layout() {
+fn appends_an_item_in_the_style_of_the_list() {
     let appended = |text: &str| edited(text, "a", |it| it.append(New::text("z")));
     assert_eq!(
         appended("a:\n  - x\n  - y\nb: 1\n").as_deref(),
@@ -162,7 +162,7 @@ fn a_list_gets_an_item_in_its_layout() {
 }
 
 #[test]
-fn a_new_section_is_apart_where_others_are() {
+fn new_section_gets_a_blank_line_if_others_have_one() {
     let declared = |text: &str| {
         edited(text, "", |it| it.insert(&["networks", "n"], New::Inline(String::new())))
     };
@@ -178,7 +178,7 @@ fn a_new_section_is_apart_where_others_are() {
 }
 
 #[test]
-fn an_entry_is_moved_with_its_value() {
+fn moves_an_entry_with_its_value() {
     let moved = |text: &str| {
         edited(text, "s/w/mem_limit", |it| it.move_to(&["deploy", "resources", "limits", "memory"]))
     };
@@ -195,7 +195,7 @@ fn an_entry_is_moved_with_its_value() {
 }
 
 #[test]
-fn a_mapping_becomes_the_list_of_its_keys() {
+fn converts_a_mapping_to_a_list_of_keys() {
     let as_list = |text: &str| edited(text, "d", listed);
     assert_eq!(
         as_list("d:\n  a:  # one\n    x: 1  # two\n  'b': {x: 1}\n  c:\n# end\n").as_deref(),
@@ -205,7 +205,7 @@ fn a_mapping_becomes_the_list_of_its_keys() {
 }
 
 #[test]
-fn what_comes_to_the_end_of_a_file_twice_is_nested_as_it_belongs() {
+fn orders_insertions_at_the_end_of_a_file_by_depth() {
     let text = "services:\n  db:\n    image: a\n";
     let secret = || New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
     let expected = "services:\n  db:\n    image: a\n    secrets:\n      - b\nsecrets:\n  b:\n    \
