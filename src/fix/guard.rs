@@ -1,4 +1,4 @@
-//! Whether fixes did what they say, and nothing else.
+//! Verifies that fixes make their declared changes and no others.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,20 +13,21 @@ use crate::sentence::Sentence;
 use crate::stack::{config_verdict, verdict};
 use crate::swarm::spec::Specs;
 
-/// Whether what is known before and after fixes differs only where they say so.
+/// Compares the analyses from before and after applying `fixes`.
 ///
 /// # Errors
 ///
-/// Why not; completes "not fixed: ".
+/// Returns the reason for rejecting the fixes, which is shown after "not fixed: ".
 pub(super) fn check(
     before: &Analysis,
     after: &Analysis,
     fixes: &[Candidate],
 ) -> Result<(), String> {
-    readable(before, after)?;
+    check_syntax(before, after)?;
     let mut subjects = BTreeSet::new();
     for (old, new) in before.stack.files.iter().zip(&after.stack.files) {
-        // Where a key stood twice or a line was broken, nobody can say what was read.
+        // If the fix repaired a syntax error or a duplicate key, the old tree is unreliable and
+        // cannot be compared.
         if new.document.duplicates.len() < old.document.duplicates.len()
             || new.document.errors.len() < old.document.errors.len()
         {
@@ -35,7 +36,7 @@ pub(super) fn check(
         }
         for it in differences(&old.document.root, &new.document.root) {
             if !fixes.iter().any(|fix| fix.intends(&it)) {
-                return Err(format!("it would change `{}`, too", shown(&it.path)));
+                return Err(format!("it would change `{}`, too", format_path(&it.path)));
             }
             subjects.extend(
                 subject(&it.path)
@@ -43,7 +44,7 @@ pub(super) fn check(
             );
         }
     }
-    sent(&before.specs, &after.specs, &subjects, fixes)?;
+    check_specs(&before.specs, &after.specs, &subjects, fixes)?;
     let accepts = |it: &Analysis| verdict(&it.stack.problems).is_none();
     // A stack that the manager refuses must at least stay loadable.
     let loads = |it: &Analysis| {
@@ -52,26 +53,27 @@ pub(super) fn check(
     if accepts(before) && !accepts(after) || loads(before) && !loads(after) {
         return Err("Docker would refuse the stack afterwards".to_owned());
     }
-    gone(before, after, fixes)
+    check_resolved(before, after, fixes)
 }
 
-/// A text that could be read still can be.
-fn readable(before: &Analysis, after: &Analysis) -> Result<(), String> {
+/// Checks that no file has more YAML errors or duplicate keys than before.
+fn check_syntax(before: &Analysis, after: &Analysis) -> Result<(), String> {
     let faults = |it: &Analysis| -> Vec<(usize, usize)> {
         let files = it.stack.files.iter().map(|it| &it.document);
         files.map(|it| (it.errors.len(), it.duplicates.len())).collect()
     };
-    let sound = faults(before)
+    let is_valid = faults(before)
         .iter()
         .zip(&faults(after))
         .all(|(old, new)| new.0 <= old.0 && new.1 <= old.1);
-    if sound { Ok(()) } else { Err("the file could not be read afterwards".to_owned()) }
+    if is_valid { Ok(()) } else { Err("the file could not be read afterwards".to_owned()) }
 }
 
 impl Candidate {
-    /// Whether a difference is one that the fix is about.
+    /// Returns whether this fix declares the difference as one of its changes.
     fn intends(&self, it: &Difference) -> bool {
-        // What begins with `x-` means nothing where it stands.
+        // Only `services` is restricted. An `x-` section has no effect until a service refers to
+        // it.
         let elsewhere = match it.path.as_slice() {
             [Step::Key("services"), Step::Key(service), ..] => {
                 !self.services.is_empty() && !self.services.contains(*service)
@@ -96,7 +98,7 @@ fn covers(change: &Change, kind: Kind) -> bool {
     }
 }
 
-/// The section and the name that a path leads to; none for `x-…`.
+/// Returns the top-level section and the object name of a path, or `None` for `x-` extensions.
 fn subject<'a>(path: &[Step<'a>]) -> Option<(&'a str, Option<&'a str>)> {
     match path {
         [Step::Key(section), ..] if section.starts_with("x-") => None,
@@ -106,8 +108,8 @@ fn subject<'a>(path: &[Step<'a>]) -> Option<(&'a str, Option<&'a str>)> {
     }
 }
 
-/// What is sent differs only for what is written differently.
-fn sent(
+/// Checks that the specs sent to Docker differ only for objects whose YAML has changed.
+fn check_specs(
     before: &Specs,
     after: &Specs,
     subjects: &BTreeSet<(String, Option<String>)>,
@@ -117,7 +119,7 @@ fn sent(
         let same = before == after;
         return if same { Ok(()) } else { Err("a deploy would send something else".to_owned()) };
     }
-    // A change of anything else may concern every service.
+    // A change outside of a single service can affect any service.
     if subjects.iter().any(|it| it.0 != "services" || it.1.is_none()) {
         return Ok(());
     }
@@ -132,8 +134,8 @@ fn sent(
     if same { Ok(()) } else { Err("it would change secrets or configs, too".to_owned()) }
 }
 
-/// The findings are gone.
-fn gone(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> Result<(), String> {
+/// Checks that the findings that the fixes should resolve have disappeared.
+fn check_resolved(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> Result<(), String> {
     type Counts<'a> = BTreeMap<(&'static str, &'a Sentence), usize>;
     let mut resolved = Counts::new();
     for (rule, message) in fixes.iter().flat_map(|it| &it.findings) {
@@ -167,7 +169,7 @@ fn gone(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> Result<(), 
     Ok(())
 }
 
-fn shown(path: &[Step]) -> String {
+fn format_path(path: &[Step]) -> String {
     let mut text = String::new();
     for step in path {
         match step {
@@ -178,7 +180,7 @@ fn shown(path: &[Step]) -> String {
                 text.push_str(key);
             }
             Step::Index(at) => {
-                // Writing to a text cannot fail.
+                // Writing to a `String` cannot fail.
                 let _ = write!(text, "[{at}]");
             }
         }

@@ -1,5 +1,7 @@
-//! Applies fixes: texts in, texts out. After every fix the stack is analyzed again, and the fix is
-//! refused where anything else is read or sent differently than it says.
+//! Applies fixes to sources in memory.
+//!
+//! The stack is analyzed again after the edits. A fix is rejected if it changes the parsed YAML or
+//! the specs sent to Docker in a way that it did not declare.
 
 mod guard;
 mod select;
@@ -11,17 +13,17 @@ use crate::fix::select::Candidate;
 use crate::sentence::Sentence;
 use crate::source::{SourceId, Sources};
 
-/// Stacks after their fixes.
+/// The result of fixing a stack.
 #[derive(Debug)]
 pub struct Fixed {
-    /// The texts, fixed.
+    /// The sources with the fixes applied.
     pub sources: Sources,
-    /// What is left.
+    /// The analysis of the fixed sources, with the remaining findings.
     pub analysis: Analysis,
-    /// In the order in which they were applied.
+    /// The applied fixes, in order.
     pub applied: Vec<Applied>,
-    /// The findings whose fix was tried and refused, by their number in what is left: a note of each
-    /// says why.
+    /// The indexes in `analysis.diagnostics` of findings whose fix was rejected. Each of them has a
+    /// note with the reason.
     pub refused: Vec<usize>,
 }
 
@@ -32,7 +34,7 @@ pub struct Applied {
     #[deprecated(note = "see `Applied::title`")]
     pub title: String,
     pub safety: Safety,
-    /// The text that it changed.
+    /// The source that the fix changed.
     pub source: SourceId,
 }
 
@@ -42,48 +44,46 @@ impl Applied {
         Self { rule, title: title.into(), safety, source }
     }
 
-    /// What the fix did, such as "quote the value".
+    /// Returns a description of the fix, such as "quote the value".
     pub fn title(&self) -> &Sentence {
         Sentence::of(&self.title)
     }
 }
 
-/// How often the findings of a stack are fixed: what one fix makes possible comes next.
-const MOST_ROUNDS: usize = 50;
+/// The maximum number of rounds. Several are needed because one fix can make another possible.
+const MAX_ROUNDS: usize = 50;
 
-/// How often a stack is analyzed to find out which of its fixes are sound.
-const MOST_TRIES: usize = 500;
+/// The maximum number of trial analyses used to validate the fixes of one stack.
+const MAX_TRIES: usize = 500;
 
-/// Applies the fixes of a stack's findings until nothing changes: the safe ones, and with
-/// [`Safety::Unsafe`] all. Only the given files are changed. Fixes that are refused leave a note on
-/// their finding.
+/// Applies fixes until none is left. Only safe fixes are applied unless `most` is
+/// [`Safety::Unsafe`], and only `files` are changed. A rejected fix adds a note to its finding.
 ///
-/// `analyze` adds the texts of env files to the sources that it is given; the texts themselves are
-/// those of `sources`, with the same numbers.
+/// `analyze` receives a copy of `sources` with the same ids, and may append env files to it.
 pub fn fix(
     sources: &Sources,
     files: &[SourceId],
     most: Safety,
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
 ) -> Fixed {
-    let mut run = Run { files, analyze, tries: MOST_TRIES };
-    let mut now = run.state(sources.clone());
+    let mut fixer = Fixer { files, analyze, tries: MAX_TRIES };
+    let mut now = fixer.state(sources.clone());
     let (mut applied, mut refused) = (Vec::new(), Vec::new());
-    for _ in 0..MOST_ROUNDS {
+    for _ in 0..MAX_ROUNDS {
         let candidates = select::select(&now.analysis.diagnostics, files, most);
         let (harmless, others): (Vec<_>, Vec<_>) =
             candidates.into_iter().partition(|it| it.effect == Effect::None);
-        let mut unsound = Vec::new();
+        let mut rejected = Vec::new();
         let mut next = None;
         for batch in [harmless, others] {
             if next.is_none() && !batch.is_empty() {
-                let mut step = Step { base: &now, accepted: Vec::new(), next: None };
-                run.settle(&mut step, &batch, &mut unsound);
-                next = step.next.map(|it| (it, step.accepted));
+                let mut round = Round { base: &now, accepted: Vec::new(), next: None };
+                fixer.accept_valid(&mut round, &batch, &mut rejected);
+                next = round.next.map(|it| (it, round.accepted));
             }
         }
         let Some((state, accepted)) = next else {
-            for (at, reason) in unsound {
+            for (at, reason) in rejected {
                 if let Some(it) = now.analysis.diagnostics.get_mut(at) {
                     it.note(format!("not fixed: {reason}"));
                     refused.push(at);
@@ -97,8 +97,8 @@ pub fn fix(
     Fixed { sources: now.loaded, analysis: now.analysis, applied, refused }
 }
 
-/// Whether the fix of one finding does what it says, and nothing else. `analyze` tells what is known
-/// after its edits.
+/// Returns whether the fix of the finding at index `at` makes its declared changes and no others.
+/// `analyze` must return the analysis of the stack with the given edits applied.
 pub fn is_sound(
     before: &Analysis,
     at: usize,
@@ -111,57 +111,62 @@ pub fn is_sound(
     guard::check(before, &analyze(edits), &chosen).is_ok()
 }
 
-/// Texts and what is known about them.
-struct State {
-    /// As they were given, or fixed.
+/// One version of the sources and its analysis.
+struct AnalyzedSources {
+    /// The input sources, with the fixes so far applied.
     texts: Sources,
-    /// With the texts of env files.
+    /// `texts` plus the env files that the analysis has loaded.
     loaded: Sources,
     analysis: Analysis,
 }
 
-/// One round: what is there, and what was found to be sound.
-struct Step<'a> {
-    base: &'a State,
+/// One round of fixing: the state it starts from, the fixes accepted so far, and their result.
+struct Round<'a> {
+    base: &'a AnalyzedSources,
     accepted: Vec<Candidate>,
-    next: Option<State>,
+    next: Option<AnalyzedSources>,
 }
 
-struct Run<'a> {
+struct Fixer<'a> {
     files: &'a [SourceId],
     analyze: &'a mut dyn FnMut(&mut Sources) -> Analysis,
     tries: usize,
 }
 
-impl Run<'_> {
-    fn state(&mut self, texts: Sources) -> State {
+impl Fixer<'_> {
+    fn state(&mut self, texts: Sources) -> AnalyzedSources {
         let mut loaded = texts.clone();
         let analysis = (self.analyze)(&mut loaded);
-        State { texts, loaded, analysis }
+        AnalyzedSources { texts, loaded, analysis }
     }
 
-    /// Takes what is sound of a batch: all, or else what is sound of its halves.
-    fn settle(&mut self, step: &mut Step, batch: &[Candidate], refused: &mut Vec<(usize, String)>) {
+    /// Accepts the valid fixes of `batch`. Tries them all together, and bisects if that fails.
+    fn accept_valid(
+        &mut self,
+        round: &mut Round,
+        batch: &[Candidate],
+        refused: &mut Vec<(usize, String)>,
+    ) {
         if self.tries == 0 {
             let reason = "too many other fixes had to be looked at one by one";
             refused.extend(batch.iter().map(|it| (it.at, reason.to_owned())));
             return;
         }
         self.tries -= 1;
-        let mut all = step.accepted.clone();
+        let mut all = round.accepted.clone();
         all.extend_from_slice(batch);
-        let state = self.state(select::apply(&step.base.texts, self.files, &all));
-        match (guard::check(&step.base.analysis, &state.analysis, &all), batch) {
+        let state = self.state(select::apply(&round.base.texts, self.files, &all));
+        match (guard::check(&round.base.analysis, &state.analysis, &all), batch) {
             (Ok(()), _) => {
-                step.accepted = all;
-                step.next = Some(state);
+                round.accepted = all;
+                round.next = Some(state);
             }
             (Err(reason), [one]) => refused.push((one.at, reason)),
             (Err(_), _) => {
                 drop(state);
                 let (one, other) = batch.split_at(batch.len() / 2);
-                self.settle(step, one, refused);
-                self.settle(step, other, refused);
+                self.accept_valid(round, one, refused);
+                self.accept_valid(round, other, refused);
             }
         }
     }

@@ -1,4 +1,5 @@
-//! Which fixes can be applied together: the first by place wins, the others come in the next round.
+//! Selects fixes that can be applied together. If two overlap, the earlier one is selected and the
+//! other waits for the next round.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,17 +11,17 @@ use crate::source::{SourceId, Sources};
 /// A fix, and the findings that it resolves.
 #[derive(Clone, Debug)]
 pub(super) struct Candidate {
-    /// The number of its first finding.
+    /// The index of its first finding.
     pub at: usize,
-    /// Rule and message of each of its findings.
+    /// The rule and the message of each finding that it resolves.
     pub findings: Vec<(&'static str, Sentence)>,
     pub title: Sentence,
     pub safety: Safety,
     pub effect: Effect,
-    /// In the order of the text.
+    /// The edits, in source order.
     pub edits: Vec<Edit>,
     pub changes: Vec<Change>,
-    /// The services that it may change; none where it may change all.
+    /// The services that it may change. Empty if it may change any.
     pub services: BTreeSet<String>,
 }
 
@@ -32,7 +33,7 @@ impl Candidate {
     }
 }
 
-/// The fixes of these findings that touch no bytes of each other, in the order of the text.
+/// Returns non-overlapping fixes for `diagnostics`, in source order.
 pub(super) fn select(
     diagnostics: &[Diagnostic],
     files: &[SourceId],
@@ -49,7 +50,7 @@ pub(super) fn select(
         let mut edits = fix.edits.clone();
         edits.sort();
         let finding = (it.rule, it.message().clone());
-        // Several findings may want the same.
+        // Several findings can share the same edits.
         if let Some(other) = chosen.get_mut(&edits) {
             other.findings.push(finding);
             let about_all = other.services.is_empty() || fix.services.is_empty();
@@ -75,17 +76,17 @@ pub(super) fn select(
         };
         chosen.insert(edits, candidate);
     }
-    let mut taken = Taken::default();
-    chosen.into_values().filter(|it| taken.take(&it.edits)).collect()
+    let mut claimed = ClaimedRanges::default();
+    chosen.into_values().filter(|it| claimed.claim(&it.edits)).collect()
 }
 
-/// The bytes that fixes touch: by text and start, each with its end.
+/// The byte ranges claimed by selected fixes, as a map from source and start to end.
 #[derive(Default)]
-struct Taken(BTreeMap<(SourceId, usize), usize>);
+struct ClaimedRanges(BTreeMap<(SourceId, usize), usize>);
 
-impl Taken {
-    /// Takes the bytes of all edits, if no other fix touches them.
-    fn take(&mut self, edits: &[Edit]) -> bool {
+impl ClaimedRanges {
+    /// Claims the ranges of `edits` if all are free. Returns whether it did.
+    fn claim(&mut self, edits: &[Edit]) -> bool {
         let free = edits.iter().all(|it| self.is_free(it));
         if free {
             for it in edits {
@@ -100,15 +101,17 @@ impl Taken {
     fn is_free(&self, edit: &Edit) -> bool {
         let (source, start, end) = (edit.span.source, edit.span.start(), edit.span.end());
         let inserts = start == end;
-        // None lies over another, so those that end before this one end the search.
+        // Claimed ranges do not overlap, so the search can stop at the first that ends before
+        // `start`.
         let near = self.0.range(..=(source, end)).rev();
         let mut near = near.take_while(|((other, _), to)| *other == source && **to >= start);
-        // What is put in at the edge of what goes may belong to it.
+        // An insertion conflicts even with an adjacent edit, since it may belong to the text that
+        // the edit removes.
         !near.any(|((_, from), to)| inserts || from == to || (*from < end && start < *to))
     }
 }
 
-/// The texts after the edits of fixes that touch no bytes of each other.
+/// Returns a copy of `texts` with the non-overlapping fixes in `chosen` applied.
 pub(super) fn apply(texts: &Sources, files: &[SourceId], chosen: &[Candidate]) -> Sources {
     let mut edits: Vec<&Edit> = chosen.iter().flat_map(|it| &it.edits).collect();
     edits.sort();

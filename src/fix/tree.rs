@@ -1,14 +1,14 @@
-//! Where two trees differ, in terms of the first one's places.
+//! Compares two YAML trees. All spans refer to the old tree.
 
 use rustc_hash::FxHashMap;
 
 use crate::source::Span;
 use crate::yaml::{Entry, Map, Node, Value};
 
-/// A place where two trees differ.
+/// One difference between two trees.
 #[derive(Debug)]
 pub(super) struct Difference<'a> {
-    /// The keys and places in lists that lead there.
+    /// The keys and list indexes from the root to the difference.
     pub path: Vec<Step<'a>>,
     pub kind: Kind<'a>,
 }
@@ -21,15 +21,16 @@ pub(super) enum Step<'a> {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind<'a> {
-    /// The entry with this key went.
+    /// The entry with this key was removed.
     Removed(Span),
-    /// This mapping got a key.
+    /// A key was added to this mapping.
     Added(Span, &'a str),
-    /// This value became another.
+    /// This value was changed.
     Changed(Span),
 }
 
-/// Where two trees differ. A list with more or fewer items differs as a whole.
+/// Returns the differences between two trees. A list whose length has changed counts as one changed
+/// value.
 pub(super) fn differences<'a>(old: &'a Node, new: &'a Node) -> Vec<Difference<'a>> {
     let mut walk = Walk { path: Vec::new(), found: Vec::new() };
     walk.node(old, new);
@@ -80,12 +81,12 @@ impl<'a> Walk<'a> {
     }
 }
 
-/// Each entry of a mapping, and the one with its key in another.
+/// Pairs each entry of `map` with the entry of `other` that has the same key, if any.
 fn matched<'a>(map: &'a Map, other: &'a Map) -> Vec<(&'a Entry, Option<&'a Entry>)> {
     let mut in_order = other.entries.iter().peekable();
     let mut by_key: Option<FxHashMap<&str, &Entry>> = None;
     let mut find = |key: &'a str| {
-        // Mostly the entries stand in the same order.
+        // The entries are usually in the same order, so build the index only if needed.
         in_order.next_if(|it| it.key.text == key).or_else(|| {
             let all = other.entries.iter().map(|it| (it.key.text.as_str(), it));
             by_key.get_or_insert_with(|| all.collect()).get(key).copied()
