@@ -1,5 +1,6 @@
-//! What Docker's error texts mean, why they come, and what to do: a table in several files, and the
-//! search for its entries in a text that somebody pasted.
+//! Explains Docker's error messages: their meaning, their cause and the remedy.
+//!
+//! The known messages are listed in TOML files and are searched for in text that the user supplies.
 
 mod pattern;
 
@@ -10,7 +11,7 @@ use serde::Deserialize;
 
 use crate::explain::pattern::Pattern;
 
-/// The files of the table, the more specific texts first.
+/// The tables of known messages, with more specific messages first.
 const FILES: [&str; 6] = [
     include_str!("schema.toml"),
     include_str!("engine.toml"),
@@ -20,38 +21,38 @@ const FILES: [&str; 6] = [
     include_str!("values.toml"),
 ];
 
-/// An error text that is known.
+/// A known error message and its explanation.
 #[derive(Debug, Deserialize)]
 pub struct Entry {
-    /// The text, with `{name}` for what differs.
+    /// The message, with `{name}` placeholders for its variable parts.
     says: String,
     means: String,
     why: String,
     #[serde(rename = "do")]
     todo: String,
-    /// The rule that finds it in the stack file beforehand.
+    /// The rule that detects this error in the stack file before a deploy.
     pub rule: Option<String>,
     /// The condition under which the rule finds the fault, such as "with an inventory of the nodes".
     /// `None` if it always does.
     only: Option<String>,
-    /// Whether it is told only where nothing else is known.
+    /// Whether the entry is a fallback that applies only if no earlier entry has matched.
     #[serde(default)]
     alone: bool,
-    /// Texts as Docker writes them.
+    /// Examples of the message, exactly as Docker prints it.
     pub examples: Vec<String>,
     #[serde(skip)]
     pattern: Pattern,
 }
 
-/// What is known about a part of a text.
+/// The explanation of one error message found in the input.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// The part, its white space made single blanks.
+    /// The matched text, with each run of whitespace replaced by one space.
     pub text: String,
     pub means: String,
     pub why: String,
     pub todo: String,
-    /// The rule that finds it in the stack file beforehand.
+    /// The rule that detects this error in the stack file before a deploy.
     pub rule: Option<&'static str>,
 }
 
@@ -60,11 +61,11 @@ struct Table {
     error: Vec<Entry>,
 }
 
-/// Every error text that is known, the more specific first.
+/// All known error messages, with more specific ones first.
 pub static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
     let mut entries = Vec::new();
     for text in FILES {
-        // The files are part of the program, and a test reads each of them.
+        // Parsing cannot fail in practice: the files are embedded, and a test reads each one.
         entries.extend(toml::from_str::<Table>(text).map(|it| it.error).unwrap_or_default());
     }
     for it in &mut entries {
@@ -73,7 +74,7 @@ pub static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
     entries
 });
 
-/// Explains every error in a text, in the order of the text.
+/// Explains every known error message in `text`, in order of appearance.
 pub fn explain(text: &str) -> Vec<Explanation> {
     explain_with_conditions(text).into_iter().map(|(explanation, _)| explanation).collect()
 }
@@ -87,7 +88,7 @@ pub(crate) fn explain_with_conditions(text: &str) -> Vec<(Explanation, Option<&'
             continue;
         }
         for (range, words) in entry.pattern.find(&text) {
-            // A more specific entry may have spoken already.
+            // Skip text that a more specific entry has already matched.
             if found.iter().any(|(it, _)| it.start < range.end && range.start < it.end) {
                 continue;
             }
