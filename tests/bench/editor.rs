@@ -1,8 +1,12 @@
-//! `cargo bench --bench editor`: how long somebody waits who types in a long stack file, over the
-//! protocol. What other servers take for the same, on the same kind of file: 6 to 16 ms for a
-//! completion from a fixed list and no findings (Compose language service 1.0.0); 266 to 400 ms for
-//! a completion and 369 ms for a finding (YAML language server 2.0.0 with the Compose schema), and
-//! 5,700 ms and more where the file has 400 aliases.
+//! `cargo bench --bench editor`: measures the latency of the language server while a user types in
+//! a long stack file.
+//!
+//! For comparison, on the same kind of file:
+//!
+//! - Compose language service 1.0.0 takes 6 to 16 ms for a completion from a fixed list, and
+//!   reports no findings.
+//! - YAML language server 2.0.0 with the Compose schema takes 266 to 400 ms for a completion and
+//!   369 ms for a finding, and at least 5,700 ms if the file has 400 aliases.
 
 #![expect(
     clippy::needless_pass_by_value,
@@ -23,10 +27,11 @@ use std::time::{Duration, Instant};
 use client::{Client, Folder};
 use serde_json::{Value, json};
 
-/// How long the server waits for the next keystroke before it sends findings. It checks meanwhile.
+/// The time that the server waits for another keystroke before it sends findings. It checks the
+/// file during this pause.
 const PAUSE: Duration = Duration::from_millis(50);
 
-/// What is typed, letter by letter, into one of the services.
+/// The text that is typed into one of the services, one character at a time.
 const TYPED: &str = "    working_dir: /srv/shop\n    hostname: shop\n";
 
 fn main() {
@@ -80,7 +85,7 @@ fn stack(services: usize) -> String {
     text + "networks:\n  backend:\n    driver: overlay\n"
 }
 
-/// A folder with 6 nodes, and perhaps settings that name them.
+/// Creates a directory with an inventory of 6 nodes and the given settings.
 fn folder(settings: &str) -> Folder {
     let node = |at: usize| format!("  w{at}: {{role: worker, cpus: 64, memory: 256GiB}}\n");
     let nodes: String = (1..6).map(node).collect();
@@ -114,13 +119,13 @@ fn measure(what: &str, settings: &str, text: &str) {
         findings.push(start.elapsed().saturating_sub(PAUSE));
         hovers.push(ask(&mut client, "hover", &uri, line + 8, 8));
     }
-    tell("keystroke to completion", &mut completions);
-    tell("keystroke to findings", &mut findings);
-    tell("hover", &mut hovers);
-    client.leave();
+    print_percentiles("keystroke to completion", &mut completions);
+    print_percentiles("keystroke to findings", &mut findings);
+    print_percentiles("hover", &mut hovers);
+    client.shut_down();
 }
 
-/// How long the lenses take while the version of an image is typed.
+/// Measures the latency of code lenses while an image tag is typed.
 fn lenses(what: &str, settings: &str, text: &str) {
     let folder = folder(settings);
     folder.write("stack.yml", text);
@@ -148,11 +153,11 @@ fn lenses(what: &str, settings: &str, text: &str) {
         let title = lenses[25]["command"]["title"].as_str().unwrap();
         assert!(title.starts_with("restarts 3 tasks"), "{title}");
     }
-    tell("keystroke to lenses", &mut times);
-    client.leave();
+    print_percentiles("keystroke to lenses", &mut times);
+    client.shut_down();
 }
 
-/// How long an answer takes.
+/// Sends a request and returns its latency.
 fn ask(client: &mut Client, method: &str, uri: &str, line: usize, column: usize) -> Duration {
     let at = json!({ "line": line, "character": column });
     let params: Value = json!({ "textDocument": { "uri": uri }, "position": at });
@@ -161,7 +166,7 @@ fn ask(client: &mut Client, method: &str, uri: &str, line: usize, column: usize)
     start.elapsed()
 }
 
-fn tell(what: &str, times: &mut [Duration]) {
+fn print_percentiles(what: &str, times: &mut [Duration]) {
     times.sort();
     let at = |share: usize| millis(times[(times.len() - 1) * share / 100]);
     println!("  {what:26} {:>7.1}  (9 of 10 below {:.1})", at(50), at(90));

@@ -1,4 +1,4 @@
-//! What the editor offers to do, and what the nodes have to do with a service.
+//! Tests for code actions, and for hints that show where a service's tasks run.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use super::client::applied;
 use super::{Client, Folder, editor};
 use crate::support::{Case, read, rule_fixtures};
 
-/// The actions at the first `needle` of a text.
+/// Returns the code actions at the first occurrence of `needle`.
 fn offered(client: &mut Client, uri: &str, text: &str, needle: &str) -> Vec<Value> {
     let offset = text.find(needle).unwrap();
     let line = text[..offset].matches('\n').count();
@@ -18,12 +18,12 @@ fn offered(client: &mut Client, uri: &str, text: &str, needle: &str) -> Vec<Valu
     client.ask("textDocument/codeAction", params).as_array().unwrap().clone()
 }
 
-/// A text after the edits of an action.
+/// Returns `text` with the edits of `action` applied.
 fn after(text: &str, uri: &str, action: &Value) -> String {
     applied(text, &action["edit"]["changes"][uri])
 }
 
-/// What of a deploy is sent otherwise after a change: `services/web` and so on.
+/// Returns the specs that differ between two versions of a stack, such as `services/web`.
 fn changed(before: &str, after: &str) -> Vec<String> {
     let specs = |text| serde_json::to_value(Case::of(text).check().analysis.specs).unwrap();
     let (before, after) = (specs(before), specs(after));
@@ -46,7 +46,7 @@ fn titled<'a>(actions: &'a [Value], title: &str) -> &'a Value {
 }
 
 #[test]
-fn an_action_changes_what_it_says() {
+fn actions_make_only_the_described_change() {
     for (text, needle, title, wanted) in [
         (
             "services:\n  web:\n    image: nginx:1.27\n    networks: [front]\n",
@@ -109,7 +109,7 @@ fn an_action_changes_what_it_says() {
         let action = titled(&actions, title);
         let after = after(text, &uri, action);
         assert_eq!(after, wanted, "{title}");
-        // Only what the action is about is deployed otherwise.
+        // The action must not change any other spec.
         let meant: &[&str] = match title {
             "Declare it at the top level" => &["services/web"],
             _ if title.starts_with("Use the secret") => &["services/db"],
@@ -120,7 +120,7 @@ fn an_action_changes_what_it_says() {
 }
 
 #[test]
-fn everything_is_fixed_at_once() {
+fn fix_all_applies_every_safe_fix() {
     let text = "services:\n  web:\n    image: nginx:1.27\n    dns: [10.0.0.1, 10.0.0.1]\n";
     let (_folder, mut client, uri) = editor(text);
     let zero = json!({ "line": 0, "character": 0 });
@@ -135,8 +135,7 @@ fn everything_is_fixed_at_once() {
     assert!(after != text && client.findings(&uri).is_empty(), "{after}");
 }
 
-/// Fixes of the rules' fixtures: applied one by one, the finding is gone, and nothing else changes
-/// in what Docker refuses.
+/// Applies the quick fixes for a sample of the rule fixtures. Each must remove its finding.
 #[test]
 fn fixes_of_every_rule_are_offered() {
     let folder = Folder::of(&[]);
@@ -161,8 +160,9 @@ fn fixes_of_every_rule_are_offered() {
             }
             client.replace(&uri, &after(&text, &uri, action));
             let message = &resolved[0]["message"];
-            let alike = |them: &[Value]| {
-                them.iter()
+            let alike = |findings: &[Value]| {
+                findings
+                    .iter()
                     .filter(|it| it["message"] == *message && it["code"] == resolved[0]["code"])
                     .count()
             };
@@ -182,7 +182,7 @@ nodes:
 ";
 
 #[test]
-fn a_service_says_where_it_goes() {
+fn hints_show_the_nodes_of_each_service() {
     let folder =
         Folder::of(&[("swarm-plan.toml", "nodes = \"nodes.yml\"\n"), ("nodes.yml", NODES)]);
     let text = "services:\n  web:\n    image: nginx:1.27\n    deploy:\n      replicas: 3\n  agent:\n    \
@@ -204,7 +204,7 @@ fn a_service_says_where_it_goes() {
         title.starts_with("3 of 3 tasks can run · update ~") && title.contains("at least 2"),
         "{title}"
     );
-    // Another inventory in the editor counts at once.
+    // An unsaved change to the inventory takes effect immediately.
     client.open(&folder.uri("nodes.yml"), "nodes:\n  w9: {role: worker, cpus: 4, memory: 8GiB}\n");
     let hints = client.ask("textDocument/inlayHint", params);
     assert_eq!(hints[0]["label"], "→ w9 ×3");

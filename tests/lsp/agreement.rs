@@ -1,4 +1,4 @@
-//! The editor and `swarm-plan check` take the same inventory, the same stacks and the same variables.
+//! Tests that the editor and `swarm-plan check` use the same inventory, stacks and variables.
 
 use std::path::Path;
 use std::process::Command;
@@ -22,9 +22,9 @@ services:
         constraints: [node.labels.disk == floppy]
 ";
 
-/// An editor whose user has settings of ours.
+/// Starts a client with the given initialization options and capabilities.
 fn configured(folder: &Folder, options: Value, capabilities: Value) -> Client {
-    let mut client = Client::silent(&folder.path());
+    let mut client = Client::uninitialized(&folder.path());
     let uri = format!("file://{}", folder.path().display());
     let params = json!({
         "processId": null,
@@ -33,18 +33,18 @@ fn configured(folder: &Folder, options: Value, capabilities: Value) -> Client {
         "capabilities": capabilities,
     });
     client.ask("initialize", params);
-    client.tell("initialized", json!({}));
+    client.notify("initialized", json!({}));
     client
 }
 
-/// What a command prints in a folder, and its exit code.
+/// Runs a command in `folder` and returns its standard output and exit code.
 fn printed(folder: &Path, args: &[&str]) -> (String, Option<i32>) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
-    let done = command.args(args).current_dir(folder).env_clear().output().unwrap();
-    (String::from_utf8(done.stdout).unwrap(), done.status.code())
+    let output = command.args(args).current_dir(folder).env_clear().output().unwrap();
+    (String::from_utf8(output.stdout).unwrap(), output.status.code())
 }
 
-/// What `check` says of the stacks, as the editor names it.
+/// Returns the findings of `check` for the stack files, in the format of `Client::short`.
 fn checked(folder: &Path) -> Vec<String> {
     let (text, _) = printed(folder, &["check", "--format", "short"]);
     let short = |line: &str| {
@@ -59,7 +59,7 @@ fn checked(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-fn a_neighboring_inventory_counts() {
+fn uses_an_inventory_next_to_the_stack() {
     let folder = Folder::of(&[("nodes.yml", NODES), ("stack.yml", FLOPPY), (".git/HEAD", "")]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
@@ -73,7 +73,7 @@ fn a_neighboring_inventory_counts() {
     let (plan, code) = printed(&folder.path(), &["plan", "stack.yml"]);
     assert!(plan.contains("cannot run") && code == Some(1), "{plan}");
 
-    // Its labels are offered.
+    // Completion offers the labels of the inventory.
     let (text, at) = split(&FLOPPY.replace("== floppy", "== ‸"));
     client.replace(&uri, &text);
     let params = json!({ "textDocument": { "uri": uri }, "position": at });
@@ -83,7 +83,7 @@ fn a_neighboring_inventory_counts() {
 }
 
 #[test]
-fn made_up_nodes_and_those_of_other_programs_do_not_count() {
+fn ignores_the_example_inventory_and_unrelated_nodes_files() {
     let folder = Folder::of(&[("stack.yml", FLOPPY), (".git/HEAD", "")]);
     let example = Folder::of(&[]);
     printed(&example.path(), &["init"]);
@@ -99,7 +99,7 @@ fn made_up_nodes_and_those_of_other_programs_do_not_count() {
 }
 
 #[test]
-fn the_inventory_of_the_editors_settings_comes_first() {
+fn inventory_from_the_editor_settings_takes_precedence() {
     let ssd = "nodes:\n  a: {role: manager, labels: {disk: floppy}}\n";
     let files = [("nodes.yml", ssd), ("swarms/test.yml", NODES)];
     let folder = Folder::of(&files);
@@ -111,15 +111,15 @@ fn the_inventory_of_the_editors_settings_comes_first() {
         let mut client = configured(&folder, options, json!({}));
         client.open(&uri, FLOPPY);
         assert_eq!(client.short(&uri), ["5:22 error constraint-unsatisfiable"]);
-        // Without it the nearest counts.
+        // Without the setting, the nearest inventory applies.
         let settings = json!({ "settings": { "swarm-plan": { "nodes": "" } } });
-        client.tell("workspace/didChangeConfiguration", settings);
+        client.notify("workspace/didChangeConfiguration", settings);
         client.until(&uri, 0);
     }
 }
 
 #[test]
-fn a_stack_may_have_any_name() {
+fn recognizes_stacks_with_any_file_name() {
     let folder = Folder::of(&[]);
     let mut client = Client::in_folder(&folder);
     let text = "services:\n  web:\n    image: nginx:1.27\n    networks: [x]\n    ‸";
@@ -157,7 +157,7 @@ services:
 ";
 
 #[test]
-fn variables_of_the_deploy_are_one_finding_and_one_click() {
+fn unset_variables_share_one_finding_and_one_fix() {
     for (settings, wanted) in [
         (Some("strict = true\n"), "given = [\"TAG\", \"DB_HOST\", "),
         (Some("strict = true\n[rules]\n"), "strict = true\ngiven = [\"TAG\", "),
@@ -181,7 +181,7 @@ fn variables_of_the_deploy_are_one_finding_and_one_click() {
         assert!(message.starts_with("`TAG` and 8 more variables"), "{message}");
         assert!(message.contains("`SMTP_PORT`"), "every one is named: {message}");
         assert_eq!(found[0]["relatedInformation"].as_array().unwrap().len(), 8);
-        // On the command line none is lost either, and there is the same way out.
+        // The command line reports each variable separately, and also suggests `given`.
         let (text, _) = printed(&folder.path(), &["check", "--format", "json"]);
         let report: Value = serde_json::from_str(&text).unwrap();
         assert_eq!(report["findings"].as_array().unwrap().len(), 9);
@@ -200,12 +200,13 @@ fn variables_of_the_deploy_are_one_finding_and_one_click() {
         assert_eq!(edit["textDocument"]["uri"], toml);
         let new = applied(settings.unwrap_or_default(), &edit["edits"]);
         assert!(new.contains(wanted), "{new}");
-        // The editor opens the file to write it, and nothing is left to say, there or in the terminal.
+        // The editor opens the settings file to apply the edit. The findings then disappear in the
+        // editor and on the command line.
         client.open_as(&toml, "toml", &new);
         client.until(&uri, 0);
         folder.write("swarm-plan.toml", &new);
         assert_eq!(printed(&folder.path(), &["check"]).1, Some(0));
-        // Among what the deploy sets, a misspelled name stands out.
+        // A misspelling of a given variable is still reported.
         let text = format!("{VARIABLES}      USER: ${{DB_USR}}\n");
         client.replace(&uri, &text);
         let found = client.findings(&uri);
@@ -215,7 +216,7 @@ fn variables_of_the_deploy_are_one_finding_and_one_click() {
 }
 
 #[test]
-fn stacks_of_one_swarm_know_each_other() {
+fn reports_conflicts_between_stacks_of_one_swarm() {
     let stack = |name: &str, own: &str| {
         format!(
             "services:\n  {name}: {{image: \"nginx:1.27\", networks: [proxy]}}\n  {own}1: {{image: \
@@ -230,7 +231,7 @@ fn stacks_of_one_swarm_know_each_other() {
     client.open(&a, &stack("web", "a"));
     assert_eq!(client.short(&a), ["1:2 warning alias-conflict"]);
     assert_eq!(checked(&folder.path()), ["1:2 warning alias-conflict"; 2]);
-    // What is typed in the one counts in the other.
+    // An edit to one stack updates the findings of the other.
     client.open(&b, &stack("site", "b"));
     client.until(&a, 0);
 }

@@ -1,4 +1,4 @@
-//! An editor that does what a test says.
+//! A scriptable LSP client that runs the server as a child process.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -11,10 +11,10 @@ use std::{fs, thread};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-/// How long an answer may take before a test gives up.
-const PATIENCE: Duration = Duration::from_secs(60);
+/// The maximum time to wait for a message before the test fails.
+const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// A folder that ends with the test.
+/// A temporary directory that is deleted when it is dropped.
 pub struct Folder(TempDir);
 
 impl Folder {
@@ -41,27 +41,27 @@ impl Folder {
     }
 }
 
-/// An editor that is connected to a server.
+/// A connection to a running server.
 pub struct Client {
     child: Child,
     input: Option<ChildStdin>,
     messages: Receiver<Value>,
-    asked: i64,
-    /// What the server sent without being asked, in order.
+    last_id: i64,
+    /// The messages from the server that no test step has consumed yet, in order.
     pub unread: Vec<Value>,
-    /// The last findings of each document.
+    /// The diagnostics that were last published for each document.
     pub shown: BTreeMap<String, Value>,
     versions: BTreeMap<String, i64>,
 }
 
 impl Client {
-    /// Starts the program in a folder and says nothing.
-    pub fn silent(folder: &Path) -> Self {
-        Self::among(folder, &[])
+    /// Starts the server in `folder` without sending `initialize`.
+    pub fn uninitialized(folder: &Path) -> Self {
+        Self::spawn_with(folder, &[])
     }
 
-    /// The same with these variables, and no others.
-    fn among(folder: &Path, variables: &[(&str, &str)]) -> Self {
+    /// Like `uninitialized`, with `variables` as the only environment variables.
+    fn spawn_with(folder: &Path, variables: &[(&str, &str)]) -> Self {
         let mut child = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
             .arg("lsp")
             .current_dir(folder)
@@ -86,36 +86,36 @@ impl Client {
             child,
             input,
             messages,
-            asked: 0,
+            last_id: 0,
             unread: Vec::new(),
             shown: BTreeMap::new(),
             versions: BTreeMap::new(),
         }
     }
 
-    /// Starts the program and introduces itself.
+    /// Starts and initializes the server, with no client capabilities.
     pub fn in_folder(folder: &Folder) -> Self {
         Self::with(folder, json!({})).0
     }
 
-    /// The same, with these capabilities; gives the server's answer, too.
+    /// Like `in_folder`, with the given capabilities. Also returns the response to `initialize`.
     pub fn with(folder: &Folder, capabilities: Value) -> (Self, Value) {
         Self::at(&folder.path(), capabilities)
     }
 
-    /// The same in any folder.
+    /// Like `with`, for any directory.
     pub fn at(folder: &Path, capabilities: Value) -> (Self, Value) {
-        Self::wanting(folder, capabilities, &Value::Null, &[])
+        Self::with_settings(folder, capabilities, &Value::Null, &[])
     }
 
-    /// The same of an editor with these settings, in which these variables are set.
-    pub fn wanting(
+    /// Like `at`, with initialization options and environment variables.
+    pub fn with_settings(
         folder: &Path,
         capabilities: Value,
         settings: &Value,
         variables: &[(&str, &str)],
     ) -> (Self, Value) {
-        let mut client = Self::among(folder, variables);
+        let mut client = Self::spawn_with(folder, variables);
         let uri = format!("file://{}", folder.display());
         let answer = client.ask(
             "initialize",
@@ -127,13 +127,14 @@ impl Client {
                 "initializationOptions": settings,
             }),
         );
-        client.tell("initialized", json!({}));
+        client.notify("initialized", json!({}));
         (client, answer)
     }
 
     pub fn write(&mut self, bytes: &[u8]) {
         let input = self.input.as_mut().unwrap();
-        // A server that is gone cannot read; the test notices when it waits for an answer.
+        // Ignore write errors. If the server has exited, the test fails when it waits for a
+        // response.
         let _ = input.write_all(bytes);
         let _ = input.flush();
     }
@@ -143,7 +144,7 @@ impl Client {
         self.write(format!("Content-Length: {}\r\n\r\n{body}", body.len()).as_bytes());
     }
 
-    /// Sends messages in one go, so that the server sees all before it begins.
+    /// Sends the messages in a single write, so that the server receives them together.
     pub fn send_all(&mut self, messages: &[Value]) {
         let framed = messages.iter().map(|it| {
             let body = it.to_string();
@@ -153,34 +154,34 @@ impl Client {
         self.write(bytes.as_bytes());
     }
 
-    pub fn tell(&mut self, method: &str, params: Value) {
+    pub fn notify(&mut self, method: &str, params: Value) {
         self.send(&json!({ "jsonrpc": "2.0", "method": method, "params": params }));
     }
 
-    /// Sends a request; gives its number.
+    /// Sends a request and returns its id without waiting for the response.
     pub fn begin(&mut self, method: &str, params: Value) -> i64 {
-        self.asked += 1;
-        let id = self.asked;
+        self.last_id += 1;
+        let id = self.last_id;
         self.send(&json!({ "jsonrpc": "2.0", "id": id, "method": method, "params": params }));
         id
     }
 
-    /// The whole answer to a request.
+    /// Waits for the response to request `id` and returns the whole message.
     pub fn answer(&mut self, id: i64) -> Value {
-        let is_it = |it: &Value| it["id"] == json!(id) && it.get("method").is_none();
-        if let Some(at) = self.unread.iter().position(is_it) {
+        let is_response = |it: &Value| it["id"] == json!(id) && it.get("method").is_none();
+        if let Some(at) = self.unread.iter().position(is_response) {
             return self.unread.remove(at);
         }
         loop {
             let message = self.next(&format!("the answer to request {id}"));
-            if is_it(&message) {
+            if is_response(&message) {
                 return message;
             }
             self.note(message);
         }
     }
 
-    /// What a request brings; it must not fail.
+    /// Sends a request and returns its result. Panics if the request fails.
     pub fn ask(&mut self, method: &str, params: Value) -> Value {
         let id = self.begin(method, params);
         let answer = self.answer(id);
@@ -188,7 +189,7 @@ impl Client {
         answer["result"].clone()
     }
 
-    /// How a request fails.
+    /// Sends a request that must fail, and returns the error code.
     pub fn fails(&mut self, method: &str, params: Value) -> i64 {
         let id = self.begin(method, params);
         let answer = self.answer(id);
@@ -196,7 +197,7 @@ impl Client {
     }
 
     fn next(&mut self, what: &str) -> Value {
-        match self.messages.recv_timeout(PATIENCE) {
+        match self.messages.recv_timeout(TIMEOUT) {
             Ok(message) => message,
             Err(error) => panic!("no {what}: {error}"),
         }
@@ -210,8 +211,8 @@ impl Client {
         self.unread.push(message);
     }
 
-    /// The next thing that the server says of its own accord with this method.
-    pub fn hear(&mut self, method: &str) -> Value {
+    /// Waits for the next notification or request from the server with this method.
+    pub fn wait_for(&mut self, method: &str) -> Value {
         loop {
             if let Some(at) = self.unread.iter().position(|it| it["method"] == method) {
                 return self.unread.remove(at);
@@ -228,17 +229,18 @@ impl Client {
     pub fn open_as(&mut self, uri: &str, language: &str, text: &str) {
         self.versions.insert(uri.to_owned(), 1);
         let document = json!({ "uri": uri, "languageId": language, "version": 1, "text": text });
-        self.tell("textDocument/didOpen", json!({ "textDocument": document }));
+        self.notify("textDocument/didOpen", json!({ "textDocument": document }));
     }
 
-    /// Changes a document; without a range it gets another text.
+    /// Sends content changes and returns the new version. A change without a range replaces the
+    /// whole document.
     pub fn change(&mut self, uri: &str, changes: &Value) -> i64 {
         let version = self.versions.get_mut(uri).unwrap();
         *version += 1;
         let version = *version;
         let document = json!({ "uri": uri, "version": version });
         let params = json!({ "textDocument": document, "contentChanges": changes });
-        self.tell("textDocument/didChange", params);
+        self.notify("textDocument/didChange", params);
         version
     }
 
@@ -247,10 +249,10 @@ impl Client {
     }
 
     pub fn close(&mut self, uri: &str) {
-        self.tell("textDocument/didClose", json!({ "textDocument": { "uri": uri } }));
+        self.notify("textDocument/didClose", json!({ "textDocument": { "uri": uri } }));
     }
 
-    /// The findings that the server shows for the present version of a document.
+    /// Waits for the diagnostics of the document's current version.
     pub fn findings(&mut self, uri: &str) -> Vec<Value> {
         let version = self.versions[uri];
         loop {
@@ -264,12 +266,12 @@ impl Client {
         }
     }
 
-    /// The same, as `LINE:COLUMN severity code`, counted from zero.
+    /// Like `findings`, formatted as `LINE:COLUMN severity code` with zero-based positions.
     pub fn short(&mut self, uri: &str) -> Vec<String> {
         self.findings(uri).iter().map(short).collect()
     }
 
-    /// Waits until so many findings are shown for a document, whichever version they are of.
+    /// Waits until the document has `count` diagnostics, in any version.
     pub fn until(&mut self, uri: &str, count: usize) {
         let shown = |it: &Self| Some(it.shown.get(uri)?["diagnostics"].as_array()?.len());
         while shown(self) != Some(count) {
@@ -278,22 +280,22 @@ impl Client {
         }
     }
 
-    /// Takes its leave as it should.
-    pub fn leave(mut self) -> ExitStatus {
+    /// Sends `shutdown` and `exit`, and waits for the server to exit.
+    pub fn shut_down(mut self) -> ExitStatus {
         self.ask("shutdown", Value::Null);
-        self.tell("exit", Value::Null);
-        self.ended()
+        self.notify("exit", Value::Null);
+        self.wait_for_exit()
     }
 
-    /// Goes without a word.
-    pub fn vanish(mut self) -> ExitStatus {
+    /// Closes the connection without `shutdown`, and waits for the server to exit.
+    pub fn disconnect(mut self) -> ExitStatus {
         self.input = None;
-        self.ended()
+        self.wait_for_exit()
     }
 
-    /// Waits for the end of the program.
-    pub fn ended(&mut self) -> ExitStatus {
-        for _ in 0..PATIENCE.as_millis() / 10 {
+    /// Waits for the server to exit.
+    pub fn wait_for_exit(&mut self) -> ExitStatus {
+        for _ in 0..TIMEOUT.as_millis() / 10 {
             if let Some(status) = self.child.try_wait().unwrap() {
                 return status;
             }
@@ -305,13 +307,13 @@ impl Client {
 
 impl Drop for Client {
     fn drop(&mut self) {
-        // It may have ended already.
+        // The server may have exited already.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
 }
 
-/// A text after edits, which name places as UTF-16 counts.
+/// Applies LSP text edits with UTF-16 positions to `text`.
 pub fn applied(text: &str, edits: &Value) -> String {
     let mut edits: Vec<Value> = edits.as_array().unwrap().clone();
     let offset = |it: &Value| {
@@ -337,7 +339,7 @@ pub fn applied(text: &str, edits: &Value) -> String {
     text
 }
 
-/// A text without its `‸`, and where that stood.
+/// Removes the `‸` from `text`. Returns the remaining text and the position of the mark.
 pub fn split(text: &str) -> (String, Value) {
     let (before, after) = text.split_once('‸').unwrap();
     let start = before.rfind('\n').map_or(0, |it| it + 1);

@@ -1,11 +1,11 @@
-//! What one click mends: the light bulb writes what the finding says, and Auto Fix takes it.
+//! Tests for preferred quick fixes, which an editor applies with its Auto Fix command.
 
 use serde_json::{Value, json};
 
 use super::client::{applied, split};
 use super::{Client, editor};
 
-/// What is offered at the `‸` of a text.
+/// Returns the text without its `‸`, and the quick fixes at that position.
 fn offered(client: &mut Client, uri: &str, text: &str) -> (String, Vec<Value>) {
     let (text, at) = split(text);
     client.replace(uri, &text);
@@ -17,7 +17,7 @@ fn offered(client: &mut Client, uri: &str, text: &str) -> (String, Vec<Value>) {
     (text, actions.as_array().unwrap().clone())
 }
 
-/// Each text has one correction, which one key applies.
+/// Asserts that each input has exactly one preferred fix, with the expected title and result.
 fn corrected(cases: &[(&str, &str, &str)]) {
     let (_folder, mut client, uri) = editor("");
     for (text, title, wanted) in cases {
@@ -31,7 +31,7 @@ fn corrected(cases: &[(&str, &str, &str)]) {
 }
 
 #[test]
-fn a_text_that_cannot_be_read_is_mended_and_never_ignored() {
+fn syntax_errors_can_be_fixed_but_not_ignored() {
     corrected(&[
         (
             "services:\n  web:\n    image: nginx:1.27\n    command: ‸\"run\n    privileged: yes\n",
@@ -73,7 +73,7 @@ fn a_text_that_cannot_be_read_is_mended_and_never_ignored() {
         let (text, actions) = offered(&mut client, &uri, text);
         let titles: Vec<_> = actions.iter().map(|it| it["title"].as_str().unwrap()).collect();
         assert!(!titles.iter().any(|it| it.starts_with("Ignore")), "{text}: {titles:?}");
-        // Nor does a comment that somebody writes by hand take it away.
+        // An ignore comment that the user writes does not suppress the error either.
         let silenced = format!("# swarm-plan: ignore-file[yaml-syntax]\n{text}");
         client.replace(&uri, &silenced);
         assert!(client.short(&uri).iter().any(|it| it.ends_with("error yaml-syntax")), "{text}");

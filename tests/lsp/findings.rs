@@ -1,4 +1,5 @@
-//! Findings while files are open, changed, closed; those of files that belong together.
+//! Tests for diagnostics as documents are opened, changed and closed, including stacks of several
+//! files.
 
 use serde_json::{Value, json};
 
@@ -16,7 +17,7 @@ files = [\"web.yml\", \"networks.yml\"]
 const NODES: &str = "nodes:\n  one: {role: manager, cpus: 2, memory: 4GiB}\n";
 
 #[test]
-fn findings_follow_the_text() {
+fn findings_are_updated_after_each_edit() {
     let folder = Folder::of(&[]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
@@ -34,7 +35,7 @@ fn findings_follow_the_text() {
 }
 
 #[test]
-fn a_finding_says_all_that_is_known() {
+fn diagnostics_include_related_locations_links_and_tags() {
     let folder = Folder::of(&[]);
     let capabilities = json!({
         "textDocument": { "publishDiagnostics": { "relatedInformation": true } },
@@ -68,13 +69,13 @@ fn files_of_one_stack_are_checked_together() {
     let (web, networks) = (folder.uri("web.yml"), folder.uri("networks.yml"));
     client.open(&web, STACK);
     assert_eq!(client.short(&web), ["2:11 warning image-latest-tag"]);
-    // The other file is open and changes: the text of the editor counts, not that of the disk.
+    // The open document takes precedence over the file on disk.
     client.open(&networks, NETWORKS);
     assert_eq!(client.short(&networks), [""; 0]);
     client.replace(&networks, "services: {}\n");
     assert_eq!(client.short(&networks), [""; 0]);
     client.until(&web, 2);
-    // Closed, the disk counts again.
+    // After it is closed, the file on disk applies again.
     client.close(&networks);
     client.until(&web, 1);
 }
@@ -92,7 +93,7 @@ fn an_override_is_checked_on_top_of_its_base() {
 }
 
 #[test]
-fn the_inventory_and_the_settings_are_served_too() {
+fn checks_the_inventory_and_the_settings() {
     let files = [("swarm-plan.toml", SETTINGS), ("nodes.yml", NODES)];
     let folder = Folder::of(&files);
     folder.write("web.yml", "services:\n  web:\n    image: nginx:1.27\n");
@@ -111,7 +112,7 @@ fn the_inventory_and_the_settings_are_served_too() {
 }
 
 #[test]
-fn an_inventory_moves_the_findings_of_stacks() {
+fn changing_the_inventory_updates_the_findings_of_stacks() {
     let folder =
         Folder::of(&[("swarm-plan.toml", "nodes = \"nodes.yml\"\n"), ("nodes.yml", NODES)]);
     let text = "services:\n  web:\n    image: nginx:1.27\n    deploy:\n      \
@@ -123,13 +124,13 @@ fn an_inventory_moves_the_findings_of_stacks() {
     assert_eq!(client.short(&uri), ["5:22 error constraint-unsatisfiable"]);
     folder.write("nodes.yml", "nodes:\n  one: {role: manager, labels: {disk: ssd}}\n");
     let changes = json!({ "changes": [{ "uri": folder.uri("nodes.yml"), "type": 2 }] });
-    client.tell("workspace/didChangeWatchedFiles", changes);
-    client.hear("workspace/inlayHint/refresh");
+    client.notify("workspace/didChangeWatchedFiles", changes);
+    client.wait_for("workspace/inlayHint/refresh");
     client.until(&uri, 0);
 }
 
 #[test]
-fn a_port_belongs_to_one_stack_of_the_swarm() {
+fn reports_a_port_that_another_stack_publishes() {
     let settings = "nodes = \"nodes.yml\"\n\
                     [[stacks]]\nname = \"a\"\nfiles = [\"a.yml\"]\n\
                     [[stacks]]\nname = \"b\"\nfiles = [\"b.yml\"]\n";
@@ -141,14 +142,14 @@ fn a_port_belongs_to_one_stack_of_the_swarm() {
     let (a, b) = (folder.uri("a.yml"), folder.uri("b.yml"));
     client.open(&a, text);
     assert_eq!(client.short(&a), ["3:13 error port-held-by-another-service"]);
-    // What is typed into the other file counts.
+    // An edit to the other stack resolves the conflict.
     client.open(&b, text);
     client.replace(&b, &text.replace("8080", "8081"));
     client.until(&a, 0);
 }
 
 #[test]
-fn other_files_are_left_alone() {
+fn ignores_files_that_are_not_stacks() {
     let folder = Folder::of(&[]);
     let compose = "services:\n  web:\n    image: nginx\n";
     let deploy = "services:\n  web:\n    image: nginx\n    deploy: {replicas: 2}\n";
@@ -162,11 +163,12 @@ fn other_files_are_left_alone() {
         ("stack.yml", "yaml", compose, true),
         ("web-stack.yaml", "plaintext", compose, true),
     ] {
-        // Each has a server of its own: nothing is late that was shown for another.
+        // Use a new server for each case, so that late diagnostics of one cannot affect the next.
         let mut client = Client::in_folder(&folder);
         let uri = folder.uri(name);
         client.open_as(&uri, language, text);
-        // What this one shows comes after what that one does.
+        // This file is checked last, so its diagnostics show that the server has handled the first
+        // one.
         let own = folder.uri("zzz-stack.yml");
         client.open(&own, STACK);
         client.findings(&own);
@@ -176,12 +178,12 @@ fn other_files_are_left_alone() {
             let shown = client.shown.get(&uri).map(|it| it["diagnostics"].clone());
             assert!(shown.is_none_or(|it| it == json!([])), "{name} ({language})");
         }
-        assert_eq!(client.leave().code(), Some(0));
+        assert_eq!(client.shut_down().code(), Some(0));
     }
 }
 
 #[test]
-fn findings_can_be_asked_for() {
+fn supports_pull_diagnostics() {
     let folder = Folder::of(&[("a/stack.yml", STACK), ("b/stack.yml", STACK)]);
     let pulls = json!({ "textDocument": { "diagnostic": {} } });
     let (mut client, answer) = Client::with(&folder, pulls);
@@ -194,7 +196,7 @@ fn findings_can_be_asked_for() {
     assert_eq!(report["items"].as_array().unwrap().len(), 2);
     let again = json!({ "textDocument": { "uri": uri }, "previousResultId": report["resultId"] });
     assert_eq!(client.ask("textDocument/diagnostic", again.clone())["kind"], "unchanged");
-    // The marks of an editor are lost with the text that they were at.
+    // An editor drops the diagnostics in replaced text, so they must be sent again.
     client.replace(&uri, &format!("{STACK}# The end.\n"));
     let report = client.ask("textDocument/diagnostic", again);
     assert_eq!(report["items"].as_array().map(Vec::len), Some(2), "{report}");
@@ -214,12 +216,12 @@ fn features_can_be_switched_off() {
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     let settings = json!({ "settings": { "swarm-plan": { "diagnostics": false } } });
-    client.tell("workspace/didChangeConfiguration", settings);
+    client.notify("workspace/didChangeConfiguration", settings);
     client.open(&uri, STACK);
     client.fails("textDocument/unheardOf", Value::Null);
     assert!(client.shown.is_empty());
     let settings = json!({ "settings": { "swarm-plan": {} } });
-    client.tell("workspace/didChangeConfiguration", settings);
+    client.notify("workspace/didChangeConfiguration", settings);
     assert_eq!(client.short(&uri).len(), 2);
 }
 

@@ -134,11 +134,11 @@ fn random_edits_break_nothing() {
         assert_eq!(theirs, json!(own), "text {number}");
         folder.write("stack.yml", &own);
         let saved = json!({ "changes": [{ "uri": uri, "type": 2 }] });
-        client.tell("workspace/didChangeWatchedFiles", saved);
+        client.notify("workspace/didChangeWatchedFiles", saved);
         let mut shown: Vec<_> = client.findings(&uri).iter().map(brief).collect();
         shown.sort();
         assert_eq!(shown, of_command_line(&folder), "text {number}:\n{own}");
-        assert_eq!(client.leave().code(), Some(0));
+        assert_eq!(client.shut_down().code(), Some(0));
     }
 }
 

@@ -1,5 +1,5 @@
-//! What a deploy of the open text would do, above each service: compared with the last commit, a saved
-//! swarm or the running one.
+//! Tests for the code lenses that compare an open stack with the last commit, a saved swarm or the
+//! running swarm.
 
 use std::path::Path;
 use std::process::Command;
@@ -40,7 +40,7 @@ fn commit(folder: &Folder) {
     git(&folder.path(), &["commit", "--quiet", "--message", "x"]);
 }
 
-/// A repository whose last commit has these files.
+/// Creates a git repository with one commit that contains `files`.
 pub(super) fn repository(files: &[(&str, &str)]) -> Folder {
     let folder = Folder::of(files);
     git(&folder.path(), &["init", "--quiet"]);
@@ -48,7 +48,7 @@ pub(super) fn repository(files: &[(&str, &str)]) -> Folder {
     folder
 }
 
-/// The lenses as `LINE title`, counted from zero.
+/// Returns the code lenses as `LINE title`, with zero-based lines.
 pub(super) fn lenses(client: &mut Client, uri: &str) -> Vec<String> {
     let lenses = client.ask("textDocument/codeLens", json!({ "textDocument": { "uri": uri } }));
     let line = |it: &Value| {
@@ -58,7 +58,7 @@ pub(super) fn lenses(client: &mut Client, uri: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_lens_says_what_a_deploy_would_do() {
+fn lenses_show_the_effect_of_a_deploy() {
     let folder = repository(&[("stack.yml", STACK)]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
@@ -83,21 +83,21 @@ fn a_lens_says_what_a_deploy_would_do() {
         ),
     ] {
         client.replace(&uri, &STACK.replace(old, new));
-        let told = lenses(&mut client, &uri);
-        let told: Vec<_> = told.iter().map(|it| it.split_once(' ').unwrap().1).collect();
-        assert_eq!(told, [web, agent], "{new}");
+        let titles = lenses(&mut client, &uri);
+        let titles: Vec<_> = titles.iter().map(|it| it.split_once(' ').unwrap().1).collect();
+        assert_eq!(titles, [web, agent], "{new}");
     }
     let more = format!("{STACK}  new:\n    image: nginx:1.27\n");
     client.replace(&uri, &more);
     assert_eq!(lenses(&mut client, &uri)[2], "9 new, starts 1 task");
-    // What is committed is the old side from then on.
+    // A new commit becomes the baseline.
     folder.write("stack.yml", &more);
     commit(&folder);
     assert_eq!(lenses(&mut client, &uri)[2], "9 no changes");
 }
 
 #[test]
-fn with_nodes_a_lens_says_how_long_it_takes_and_what_stays_pending() {
+fn lenses_show_duration_and_pending_tasks_with_an_inventory() {
     let folder = repository(&[
         ("swarm-plan.toml", "nodes = \"nodes.yml\"\n"),
         ("nodes.yml", NODES),
@@ -106,31 +106,31 @@ fn with_nodes_a_lens_says_how_long_it_takes_and_what_stays_pending() {
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.open(&uri, &STACK.replace("nginx:1.27", "nginx:1.28"));
-    let told = lenses(&mut client, &uri);
-    assert!(told[0].starts_with("1 restarts 3 tasks, ~"), "{told:?}");
-    assert!(told[0].ends_with("s: image changed"), "{told:?}");
+    let titles = lenses(&mut client, &uri);
+    assert!(titles[0].starts_with("1 restarts 3 tasks, ~"), "{titles:?}");
+    assert!(titles[0].ends_with("s: image changed"), "{titles:?}");
     let at = json!({ "textDocument": { "uri": uri }, "position": { "line": 1, "character": 3 } });
     let hover = client.ask("textDocument/hover", at)["contents"]["value"].to_string();
     assert!(hover.contains("compared with the last commit"), "{hover}");
     let placed = "replicas: 3\n      placement: {constraints: [node.labels.disk == ssd]}";
     client.replace(&uri, &STACK.replace("replicas: 3", placed));
-    // The update waits for its first task, and the others go on.
-    let told = lenses(&mut client, &uri);
-    assert_eq!(told[0], "1 1 of 3 tasks will stay pending: no node has disk=ssd");
+    // The update stalls at its first task, and the other tasks keep running.
+    let titles = lenses(&mut client, &uri);
+    assert_eq!(titles[0], "1 1 of 3 tasks will stay pending: no node has disk=ssd");
     let new = "  new:\n    image: example/a:1\n    deploy: {placement: {constraints: [node.labels.disk == ssd]}}\n";
     client.replace(&uri, &format!("{STACK}{new}"));
     assert_eq!(lenses(&mut client, &uri)[2], "9 will stay pending: no node has disk=ssd");
 }
 
 #[test]
-fn a_click_opens_the_plan_where_the_editor_has_the_command() {
+fn lenses_open_the_plan_if_the_editor_has_the_command() {
     let folder = repository(&[("stack.yml", STACK)]);
     let uri = folder.uri("stack.yml");
     for (settings, command, arguments) in [
         (json!({ "commands": ["swarm-plan.plan"] }), "swarm-plan.plan", json!([uri])),
         (Value::Null, "", Value::Null),
     ] {
-        let (mut client, _) = Client::wanting(&folder.path(), json!({}), &settings, &[]);
+        let (mut client, _) = Client::with_settings(&folder.path(), json!({}), &settings, &[]);
         client.open(&uri, STACK);
         let params = json!({ "textDocument": { "uri": uri } });
         let lens = client.ask("textDocument/codeLens", params)[0]["command"].clone();
@@ -139,7 +139,7 @@ fn a_click_opens_the_plan_where_the_editor_has_the_command() {
 }
 
 #[test]
-fn what_docker_refuses_is_said_once_it_is_more_than_half_typed() {
+fn lenses_show_a_half_typed_error_only_after_saving() {
     let folder = repository(&[("stack.yml", STACK)]);
     let refresh = json!({ "workspace": { "codeLens": { "refreshSupport": true } } });
     let (mut client, _) = Client::with(&folder, refresh);
@@ -147,7 +147,7 @@ fn what_docker_refuses_is_said_once_it_is_more_than_half_typed() {
     client.open(&uri, STACK);
     let until = |client: &mut Client, expected: [&str; 2]| {
         while lenses(client, &uri) != expected {
-            client.hear("workspace/codeLens/refresh");
+            client.wait_for("workspace/codeLens/refresh");
         }
     };
     until(&mut client, ["1 no changes", "5 no changes"]);
@@ -156,23 +156,23 @@ fn what_docker_refuses_is_said_once_it_is_more_than_half_typed() {
         until(&mut client, ["1 no changes", "5 no changes"]);
     }
     client.replace(&uri, &STACK.replace("replicas: 3", "replicas: x"));
-    client.tell("textDocument/didSave", json!({ "textDocument": { "uri": uri } }));
+    client.notify("textDocument/didSave", json!({ "textDocument": { "uri": uri } }));
     let refused = "1 Docker refuses: services.web.deploy.replicas must be a integer";
     until(&mut client, [refused, "5 Docker refuses the file because of line 5"]);
-    // A commit is heard of from the editor.
+    // The editor's file watcher reports a new commit.
     client.replace(&uri, &STACK.replace("nginx:1.27", "nginx:1.28"));
     until(&mut client, ["1 restarts 3 tasks: image changed", "5 no changes"]);
     folder.write("stack.yml", &STACK.replace("nginx:1.27", "nginx:1.28"));
     commit(&folder);
     client.unread.clear();
     let changes = json!({ "changes": [{ "uri": folder.uri(".git/logs/HEAD"), "type": 2 }] });
-    client.tell("workspace/didChangeWatchedFiles", changes);
-    client.hear("workspace/codeLens/refresh");
+    client.notify("workspace/didChangeWatchedFiles", changes);
+    client.wait_for("workspace/codeLens/refresh");
     until(&mut client, ["1 no changes", "5 no changes"]);
 }
 
 #[test]
-fn a_variable_that_only_the_deploy_knows_changes_nothing() {
+fn an_unknown_variable_is_not_reported_as_a_change() {
     let text = STACK.replace("nginx:1.27", "nginx:${TAG}");
     let folder = repository(&[("stack.yml", &text)]);
     let mut client = Client::in_folder(&folder);
@@ -187,7 +187,7 @@ fn a_variable_that_only_the_deploy_knows_changes_nothing() {
     assert_eq!(lenses(&mut client, &uri)[0], "1 might restart tasks: depends on OTHER");
 }
 
-/// The case of `fixtures/live` that the test below is about.
+/// The recorded swarm that the next test uses.
 const CASE: &str = "fixtures/live/left-behind-in-use";
 
 fn swarm() -> Value {
@@ -197,7 +197,7 @@ fn swarm() -> Value {
 }
 
 #[test]
-fn the_running_swarm_is_the_old_side_where_the_user_wants_it() {
+fn compares_with_the_running_swarm_only_if_enabled() {
     let server = Server::start(engine(swarm()));
     let text = read(&root().join(CASE).join("stack.yml"));
     let settings = "[[stacks]]\nname = \"s\"\nfiles = [\"stack.yml\"]\n";
@@ -206,10 +206,11 @@ fn the_running_swarm_is_the_old_side_where_the_user_wants_it() {
     let socket = server.socket();
     let variables = [("DOCKER_HOST", socket.as_str())];
     for (settings, expected) in [(json!({}), 0), (json!({ "live": true }), 1)] {
-        let (mut client, _) = Client::wanting(&folder.path(), json!({}), &settings, &variables);
+        let (mut client, _) =
+            Client::with_settings(&folder.path(), json!({}), &settings, &variables);
         client.open(&uri, &text);
-        let told = lenses(&mut client, &uri);
-        assert_eq!(told.iter().any(|it| it.contains("restarts")), expected == 1, "{told:?}");
+        let titles = lenses(&mut client, &uri);
+        assert_eq!(titles.iter().any(|it| it.contains("restarts")), expected == 1, "{titles:?}");
         assert_eq!(server.asked().is_empty(), expected == 0);
     }
     assert!(server.asked().iter().all(|it| it.starts_with("GET ")), "{:?}", server.asked());
@@ -234,7 +235,8 @@ fn lenses_agree_with_diff_for_every_recorded_swarm() {
         let diff: Value = serde_json::from_slice(&output.stdout).unwrap();
 
         let (settings, variables) = (json!({ "live": true }), [("DOCKER_HOST", socket.as_str())]);
-        let (mut client, _) = Client::wanting(&folder.path(), json!({}), &settings, &variables);
+        let (mut client, _) =
+            Client::with_settings(&folder.path(), json!({}), &settings, &variables);
         let uri = folder.uri("stack.yml");
         client.open(&uri, &texts[0].1);
         let lenses = lenses(&mut client, &uri);

@@ -1,4 +1,4 @@
-//! The language server as an editor sees it: the program itself, spoken to in its protocol.
+//! End-to-end tests that run the language server and talk to it over LSP.
 
 mod actions;
 mod agreement;
@@ -6,19 +6,19 @@ pub mod client;
 mod corrections;
 mod findings;
 mod fuzz;
+mod inventory_and_settings;
 mod layout;
 mod lens;
-mod life;
+mod lifecycle;
 mod names;
-mod offers;
-mod others;
 mod rename;
 mod typing;
+mod value_completion;
 mod workspace;
 
 pub use client::{Client, Folder};
 
-/// An editor with one stack file open, and where that is.
+/// Starts a client with one open stack file. Returns the directory, the client and the file's URI.
 fn editor(text: &str) -> (Folder, Client, String) {
     let folder = Folder::of(&[]);
     let mut client = Client::in_folder(&folder);

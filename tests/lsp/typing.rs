@@ -71,7 +71,7 @@ fn completions_while_typing_match_the_transcript() {
     }
     assert!(keystrokes >= 150, "{keystrokes}");
     expect_file("fixtures/lsp/typing.txt", &transcript);
-    assert_eq!(client.leave().code(), Some(0));
+    assert_eq!(client.shut_down().code(), Some(0));
 }
 
 fn completions(client: &mut Client, uri: &str, at: Value) -> Vec<Value> {

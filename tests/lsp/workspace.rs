@@ -1,4 +1,4 @@
-//! The findings of a whole workspace, asked for at once.
+//! Tests for `workspace/diagnostic`.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use super::{Client, Folder};
 
 const STACK: &str = "services:\n  web:\n    image: nginx\n";
 
-/// A workspace of so many stacks.
+/// Creates a workspace with `count` stacks.
 fn stacks(count: usize) -> Folder {
     let folder = Folder::of(&[]);
     for at in 0..count {
@@ -27,34 +27,35 @@ fn progress(client: &Client, token: &str) -> Vec<Value> {
 }
 
 #[test]
-fn the_client_hears_how_far_it_is() {
+fn reports_progress_and_partial_results() {
     let folder = stacks(12);
     let mut client = editor(&folder, json!({}));
     let params =
         json!({ "previousResultIds": [], "workDoneToken": "w", "partialResultToken": "p" });
     let answer = client.ask("workspace/diagnostic", params);
     assert_eq!(answer, json!({ "items": [] }), "everything came before");
-    let told = progress(&client, "w");
-    let kinds: Vec<_> = told.iter().map(|it| it["kind"].as_str().unwrap()).collect();
-    assert_eq!(kinds.len(), 14, "{told:?}");
+    let reports = progress(&client, "w");
+    let kinds: Vec<_> = reports.iter().map(|it| it["kind"].as_str().unwrap()).collect();
+    assert_eq!(kinds.len(), 14, "{reports:?}");
     assert_eq!((kinds[0], kinds[1], kinds[13]), ("begin", "report", "end"));
-    assert_eq!(told[12]["message"], "12 of 12");
+    assert_eq!(reports[12]["message"], "12 of 12");
     let parts = progress(&client, "p");
     let files = parts.iter().flat_map(|it| it["items"].as_array().unwrap());
     assert_eq!(files.count(), 12, "each file once");
 
-    // A client that gives no token, and shows progress, is given one.
+    // The server creates a token if the client supports progress but does not provide one.
     let mut client = editor(&folder, json!({ "window": { "workDoneProgress": true } }));
     let answer = client.ask("workspace/diagnostic", json!({ "previousResultIds": [] }));
     assert_eq!(answer["items"].as_array().unwrap().len(), 12);
-    let create = client.hear("window/workDoneProgress/create");
+    let create = client.wait_for("window/workDoneProgress/create");
     let token = create["params"]["token"].as_str().unwrap().to_owned();
     assert_eq!(progress(&client, &token).len(), 14);
 }
 
 #[test]
-fn nobody_waits_for_a_workspace() {
-    // So many that the server is at it for longer than a busy machine needs to hand over a message.
+fn workspace_diagnostics_do_not_block_other_requests() {
+    // Use enough stacks that checking them outlasts the delivery of a message, even on a busy
+    // machine.
     let folder = stacks(400);
     let mut client = editor(&folder, json!({}));
     let uri = folder.uri("00/stack.yml");
@@ -69,11 +70,11 @@ fn nobody_waits_for_a_workspace() {
     ]);
     assert_eq!(client.answer(41)["error"]["code"], -32800);
     assert!(client.answer(42)["result"].is_object());
-    assert_eq!(client.leave().code(), Some(0));
+    assert_eq!(client.shut_down().code(), Some(0));
 }
 
 #[test]
-fn a_client_that_knows_all_hears_of_news() {
+fn an_up_to_date_client_gets_a_response_after_the_next_change() {
     let folder = stacks(2);
     let watches = json!({ "didChangeWatchedFiles": { "dynamicRegistration": true } });
     let mut client = editor(&folder, json!({ "workspace": watches }));
@@ -84,10 +85,10 @@ fn a_client_that_knows_all_hears_of_news() {
     let again = client.begin("workspace/diagnostic", json!({ "previousResultIds": known }));
     folder.write("01/stack.yml", "services:\n  web:\n    image: nginx:1.27\n");
     let changes = json!({ "changes": [{ "uri": folder.uri("01/stack.yml"), "type": 2 }] });
-    client.tell("workspace/didChangeWatchedFiles", changes);
+    client.notify("workspace/didChangeWatchedFiles", changes);
     let answer = client.answer(again);
     let items = answer["result"]["items"].as_array().unwrap();
     let kinds: Vec<_> = items.iter().map(|it| it["kind"].as_str().unwrap()).collect();
     assert_eq!(kinds, ["unchanged", "full"], "{answer}");
-    assert_eq!(client.leave().code(), Some(0));
+    assert_eq!(client.shut_down().code(), Some(0));
 }

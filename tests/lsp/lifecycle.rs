@@ -1,4 +1,4 @@
-//! How a conversation begins and ends, and what happens when the client misbehaves.
+//! Tests for the protocol's lifecycle and for clients that violate the protocol.
 
 use serde_json::{Value, json};
 
@@ -7,35 +7,35 @@ use super::{Client, Folder};
 const STACK: &str = "services:\n  web:\n    image: nginx\n";
 
 #[test]
-fn a_conversation_begins_and_ends_as_specified() {
+fn follows_the_lifecycle_of_the_protocol() {
     let folder = Folder::of(&[]);
-    let mut client = Client::silent(&folder.path());
+    let mut client = Client::uninitialized(&folder.path());
     assert_eq!(client.fails("textDocument/hover", json!({})), -32002, "before initialize");
-    client.tell("textDocument/didOpen", json!({ "ignored": true }));
+    client.notify("textDocument/didOpen", json!({ "ignored": true }));
     let answer = client.ask("initialize", json!({ "capabilities": {} }));
     assert_eq!(answer["capabilities"]["positionEncoding"], "utf-16");
     assert_eq!(answer["serverInfo"]["name"], "swarm-plan");
     assert_eq!(client.fails("initialize", json!({ "capabilities": {} })), -32600, "twice");
-    client.tell("initialized", json!({}));
+    client.notify("initialized", json!({}));
     assert_eq!(client.ask("shutdown", Value::Null), Value::Null);
     assert_eq!(client.fails("textDocument/hover", json!({})), -32600, "after shutdown");
-    client.tell("exit", Value::Null);
-    assert_eq!(client.ended().code(), Some(0));
+    client.notify("exit", Value::Null);
+    assert_eq!(client.wait_for_exit().code(), Some(0));
 }
 
 #[test]
-fn a_client_that_goes_without_a_word_ends_the_server() {
+fn exits_with_an_error_if_the_client_skips_shutdown() {
     let folder = Folder::of(&[]);
-    assert_eq!(Client::in_folder(&folder).vanish().code(), Some(1));
-    assert_eq!(Client::silent(&folder.path()).vanish().code(), Some(1));
+    assert_eq!(Client::in_folder(&folder).disconnect().code(), Some(1));
+    assert_eq!(Client::uninitialized(&folder.path()).disconnect().code(), Some(1));
     let mut client = Client::in_folder(&folder);
-    client.tell("exit", Value::Null);
-    assert_eq!(client.ended().code(), Some(1), "exit without shutdown");
-    assert_eq!(Client::in_folder(&folder).leave().code(), Some(0));
+    client.notify("exit", Value::Null);
+    assert_eq!(client.wait_for_exit().code(), Some(1), "exit without shutdown");
+    assert_eq!(Client::in_folder(&folder).shut_down().code(), Some(0));
 }
 
 #[test]
-fn columns_are_counted_as_was_agreed() {
+fn columns_use_the_negotiated_encoding() {
     let folder = Folder::of(&[]);
     let text = "services:\n  web: {image: \"nginx:1.27\", labels: {ä😀: x}, bogus: 1}\n";
     let of = |offered: &[&str]| {
@@ -55,15 +55,15 @@ fn columns_are_counted_as_was_agreed() {
 }
 
 #[test]
-fn what_is_not_understood_is_answered_or_passed_over() {
+fn invalid_messages_are_rejected_or_ignored() {
     let folder = Folder::of(&[]);
     let mut client = Client::in_folder(&folder);
     assert_eq!(client.fails("textDocument/unheardOf", json!({})), -32601);
     assert_eq!(client.fails("textDocument/diagnostic", json!({ "textDocument": 3 })), -32602);
-    client.tell("$/unheardOf", json!({}));
-    client.tell("textDocument/didChange", json!({ "textDocument": "?" }));
+    client.notify("$/unheardOf", json!({}));
+    client.notify("textDocument/didChange", json!({ "textDocument": "?" }));
     let uri = folder.uri("stack.yml");
-    client.tell("textDocument/didClose", json!({ "textDocument": { "uri": uri } }));
+    client.notify("textDocument/didClose", json!({ "textDocument": { "uri": uri } }));
     client.send(&json!({ "jsonrpc": "2.0", "id": 99, "result": null }));
     client.send(&json!({ "jsonrpc": "2.0", "method": "$/cancelRequest", "params": { "id": 7 } }));
     client.write(b"Content-Length: 3\r\n\r\n{]}");
@@ -72,21 +72,21 @@ fn what_is_not_understood_is_answered_or_passed_over() {
     client.send(&json!([1, 2]));
     client.open(&uri, STACK);
     assert_eq!(client.short(&uri), ["2:11 warning image-latest-tag"]);
-    assert_eq!(client.leave().code(), Some(0));
+    assert_eq!(client.shut_down().code(), Some(0));
 }
 
 #[test]
-fn a_length_is_only_a_promise() {
+fn exits_if_a_message_is_shorter_than_its_content_length() {
     let folder = Folder::of(&[]);
     for length in ["100000000", "99999999999999999999"] {
         let mut client = Client::in_folder(&folder);
         client.write(format!("Content-Length: {length}\r\n\r\n{{}}").as_bytes());
-        assert_eq!(client.vanish().code(), Some(1), "{length}");
+        assert_eq!(client.disconnect().code(), Some(1), "{length}");
     }
 }
 
 #[test]
-fn a_request_can_be_taken_back() {
+fn a_request_can_be_cancelled() {
     let folder = Folder::of(&[]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
@@ -100,5 +100,5 @@ fn a_request_can_be_taken_back() {
         json!({ "jsonrpc": "2.0", "method": "$/cancelRequest", "params": { "id": 42 } }),
     ]);
     assert_eq!(client.answer(42)["error"]["code"], -32800);
-    assert_eq!(client.leave().code(), Some(0));
+    assert_eq!(client.shut_down().code(), Some(0));
 }

@@ -1,4 +1,4 @@
-//! Inventories and settings files: what may be written in them, and what it means.
+//! Tests for completion and hover in inventories and settings files.
 
 use serde_json::{Value, json};
 
@@ -13,7 +13,7 @@ fn editor() -> (Folder, Client) {
     (folder, client)
 }
 
-/// What is offered at the `‸` of a text.
+/// Returns the text without its `‸`, and the completions at that position.
 fn offered(client: &mut Client, uri: &str, text: &str) -> (String, Vec<Value>) {
     let (text, at) = split(text);
     client.replace(uri, &text);
@@ -22,7 +22,7 @@ fn offered(client: &mut Client, uri: &str, text: &str) -> (String, Vec<Value>) {
     (text, answer["items"].as_array().unwrap().clone())
 }
 
-/// The text after what is called `label` is taken, where it is offered.
+/// Returns the text after accepting the completion with `label`.
 fn taken(client: &mut Client, uri: &str, text: &str, label: &str) -> String {
     let (text, items) = offered(client, uri, text);
     let labels: Vec<_> = items.iter().map(|it| it["label"].as_str().unwrap()).collect();
@@ -81,12 +81,12 @@ fn settings_are_completed_from_their_schema() {
 }
 
 #[test]
-fn their_keys_are_explained() {
+fn hover_explains_inventory_and_settings_keys() {
     let (folder, mut client) = editor();
     let (nodes, settings) = (folder.uri("nodes.yml"), folder.uri("swarm-plan.toml"));
     client.open(&nodes, "");
     client.open_as(&settings, "toml", "");
-    for (uri, text, said) in [
+    for (uri, text, expected) in [
         (&nodes, "nodes:\n  a: {av‸ailability: drain}\n", "Whether the node accepts new tasks"),
         (&nodes, "clu‸ster: {}\n", "the whole swarm"),
         (&settings, "pre‸set = \"all\"\n", "The set of rules"),
@@ -98,6 +98,6 @@ fn their_keys_are_explained() {
         let params = json!({ "textDocument": { "uri": uri }, "position": at });
         let hover = client.ask("textDocument/hover", params);
         let found = hover["contents"]["value"].as_str().unwrap_or_default();
-        assert!(found.contains(said), "{text}: {hover}");
+        assert!(found.contains(expected), "{text}: {hover}");
     }
 }
