@@ -1,70 +1,74 @@
-//! What a repository deploys, and what it leaves out.
+//! The results of discovery: the stacks that a repository deploys, and the files that were skipped.
 
 use crate::stack::environment::Given;
 
-/// What was found in a tree. All paths start from its root, with `/` between their parts.
+/// The result of searching a tree for stacks. All paths are relative to its root and use `/`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Found {
-    /// In the order of their files, each combination of name, files and env files once.
+    /// The stacks, sorted by their files. Each combination of name, files and env files appears
+    /// once.
     pub deployments: Vec<Deployment>,
-    /// Files with services that are in no deployment, sorted by path.
+    /// The files that resemble stack files but belong to no deployment, sorted by path.
     pub left_out: Vec<LeftOut>,
 }
 
-/// One stack as it is deployed.
+/// A stack and the inputs that it is deployed with.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Deployment {
-    /// None where nothing gives it, or only the moment of the deploy.
+    /// The stack name, or `None` if it is not specified or is known only at deploy time.
     pub name: Option<String>,
-    /// In the order in which they are merged.
+    /// The stack files, in merge order.
     pub files: Vec<String>,
-    /// Files of `NAME=value` lines that the deploy reads into its environment, those only that are there.
+    /// The env files that the deploy loads into its environment. Files that do not exist are
+    /// omitted.
     pub env_files: Vec<String>,
-    /// Variables whose values only the deploy knows.
+    /// The variables whose values are known only at deploy time.
     pub given: Given,
-    /// Files that the deploy makes, decrypts or fetches before it reads them, such as a config's.
+    /// The files that the deploy creates, decrypts or downloads before it uses them, such as the
+    /// file of a config.
     pub made: Vec<String>,
     pub from: Origin,
 }
 
-/// What says that a stack is deployed.
+/// The evidence that a stack is deployed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Origin {
-    /// Only the look of the file.
+    /// No deploy was found. The stack was guessed from the file's name and contents.
     #[default]
     Look,
-    /// A command, or an entry of a list that a tool reads; the line counts from one.
+    /// A deploy command, or an entry in a deploy tool's configuration. `line` is one-based.
     Deployed { path: String, line: usize },
-    /// An entry of the settings; the line counts from one.
+    /// An entry in the settings file. `line` is one-based.
     Settings { path: String, line: usize },
 }
 
-/// A file that is checked in no stack: one with services, or one that is called like a stack.
+/// A file that has services or is named like a stack file, but is not checked as part of any stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftOut {
     pub path: String,
     pub reason: Reason,
 }
 
-/// Why a file with services is no stack, or cannot be checked.
+/// The reason why a file is not treated as a stack or cannot be checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// Compose starts it, or it builds images without naming them.
+    /// The file is for local use: Compose starts it, its name suggests so, or it builds images
+    /// without naming them.
     Development,
-    /// It is called like a stack, and has no `services`.
+    /// The file is named like a stack file but has no `services`.
     NoServices,
-    /// Nothing in it is made for a swarm, and nothing deploys it.
+    /// The file uses too few Swarm features, and nothing deploys it.
     NoSign,
-    /// It lies among samples, tests, archives or copies of others' files.
+    /// The file is among samples, tests, archives or vendored code.
     Sample,
-    /// A program fills it in first.
+    /// The file is a template that must be rendered first.
     Template,
-    /// It adds to another file, and nothing says to which.
+    /// The file extends another file, but its base is unknown.
     Override,
-    /// It is deployed together with a file that only the deploy makes.
+    /// The file is deployed together with the named file, which exists only at deploy time.
     MadeBase(String),
-    /// The settings exclude it.
+    /// The settings exclude the file.
     Excluded,
-    /// It is not YAML that can be read.
+    /// The file is not valid YAML.
     Unreadable,
 }

@@ -1,11 +1,12 @@
-//! What a stack was at an earlier revision of the repository.
+//! Matches a stack with its counterpart in an earlier revision of the repository.
 
 use std::path::Path;
 
 use crate::disk::stack_name;
 use crate::project::{Deployment, Project};
 
-/// The name of a stack, its folder's where nothing gives it one. Its paths start at `root`.
+/// Returns the name of a stack, which defaults to the name of its directory. The stack's paths are
+/// relative to `root`.
 pub fn name_of(root: &Path, stack: &Deployment) -> Option<String> {
     let folder = stack.files.first().map(|it| root.join(it));
     let folder = folder.as_deref().and_then(Path::parent);
@@ -13,12 +14,13 @@ pub fn name_of(root: &Path, stack: &Deployment) -> Option<String> {
 }
 
 impl Project {
-    /// Which of some stacks, given by their places in the list, is now the one of this name and these
-    /// files. Gives the place among them.
+    /// Finds the earlier version of the stack that now has this name and these files. `among` lists
+    /// the indexes of the candidates in `self.stacks`, and the result is an index into `among`.
     pub fn earlier(&self, among: &[usize], name: Option<&str>, files: &[String]) -> Option<usize> {
         let was = |at: &usize| {
             let it = &self.stacks[*at];
-            // The same files under another name are another stack, if that one has its own still.
+            // Compare names and files separately. Files alone match only a stack that has no
+            // explicit name.
             (name_of(&self.root, it).as_deref() == name, it.files == files)
         };
         let best = among.iter().position(|it| was(it) == (true, true));

@@ -7,7 +7,7 @@ use crate::tools::Method;
 /// How a stack is deployed, and which inputs of that deploy are unknown.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DeployFacts {
-    /// Empty for a stack that the settings list.
+    /// The unknown inputs of the deploy. Empty for a stack that the settings list.
     pub(crate) unknown: Unknown,
     /// The tool, its flags and the variables that it sets.
     pub(crate) method: Method,

@@ -1,4 +1,4 @@
-//! Puts together what was found: each stack once, with what its deploy gives and makes.
+//! Merges duplicate stacks and adds their env files, given variables and generated files.
 
 use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
@@ -11,7 +11,7 @@ use crate::project::script_facts::ScriptFacts;
 use crate::project::tree::Tree;
 use crate::project::world::World;
 
-/// Endings of what stands in a repository for a file that only the deploy has.
+/// Suffixes that mark an example of a file that exists only at deploy time.
 const EXAMPLES: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
 const ENCRYPTED: [&str; 6] = ["enc", "gpg", "age", "asc", "sops", "vault"];
 
@@ -61,7 +61,8 @@ fn merge(kept: &mut Discovered, Discovered { stack: new, facts }: Discovered) {
     kept.facts.unknown.partial = facts.unknown.partial.and(kept.facts.unknown.partial.take());
 }
 
-/// The folders with an example of an env file: `.env.example`, `env.example` or `example.env`.
+/// Returns the directories that have an example env file, such as `.env.example`, `env.example` or
+/// `example.env`.
 pub(super) fn with_examples<'t>(tree: &'t Tree) -> BTreeSet<&'t str> {
     let is_example = |name: &str| {
         let ending = name.strip_prefix('.').unwrap_or(name).strip_prefix("env.");
@@ -71,7 +72,8 @@ pub(super) fn with_examples<'t>(tree: &'t Tree) -> BTreeSet<&'t str> {
     examples.map(|it| path::folder(it)).collect()
 }
 
-/// Adds what the files around a stack say: env files and their examples, and files that are made.
+/// Completes a stack from the files around it. Adds its `.env` file, the variables that are always
+/// set, and the files that the deploy creates.
 pub(super) fn complete(
     world: &World,
     made_names: &FxHashSet<String>,
@@ -102,7 +104,8 @@ pub(super) fn complete(
     let needed: BTreeSet<String> =
         needed.filter(|it| !it.contains('$')).map(|it| path::join(&folder, it)).collect();
     let is_made = |file: &String| {
-        !world.tree.has(file) && (made_names.contains(path::name(file)) || stands_for(world, file))
+        !world.tree.has(file)
+            && (made_names.contains(path::name(file)) || is_expected_at_deploy(world, file))
     };
     it.made = needed.into_iter().filter(is_made).collect();
 }
@@ -117,7 +120,7 @@ pub(super) fn made_names(world: &World, facts: &ScriptFacts) -> FxHashSet<String
         .collect()
 }
 
-/// Whether every shell has a variable, or the system that runs the file which deploys.
+/// Returns whether a variable is set in every shell, or by the CI system that runs the file `from`.
 fn is_always_set(name: &str, from: &str) -> bool {
     let own = match from {
         it if it.contains("gitlab") => &["CI_", "GITLAB_"][..],
@@ -131,8 +134,9 @@ fn is_always_set(name: &str, from: &str) -> bool {
         || own.iter().any(|it| name.starts_with(it))
 }
 
-/// Whether the repository keeps an example or an encrypted form of a file, or tells Git to leave it out.
-fn stands_for(world: &World, wanted: &str) -> bool {
+/// Returns whether a missing file is expected to exist at deploy time, because the repository has
+/// an example or an encrypted copy of it, or git ignores it.
+fn is_expected_at_deploy(world: &World, wanted: &str) -> bool {
     let (stem, ending) = wanted.rsplit_once('.').unwrap_or((wanted, ""));
     let near = EXAMPLES.iter().chain(&ENCRYPTED).any(|suffix| {
         world.tree.has(&format!("{wanted}.{suffix}"))

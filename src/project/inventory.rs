@@ -1,4 +1,5 @@
-//! The inventory of the stacks in a folder: the one that the settings name, else the nearest `nodes.yml`.
+//! Finds the inventory for a directory: the one that the settings name, or else the nearest
+//! `nodes.yml`.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -12,24 +13,24 @@ use crate::project::settings::{SettingsFile, is_repository};
 use crate::rules::near;
 use crate::source::{Files, SourceId};
 
-/// What the file is called.
+/// The file names of an inventory.
 const NAMES: [&str; 2] = ["nodes.yml", "nodes.yaml"];
 
-/// What `swarm-plan init` writes: its nodes are made up.
+/// The example that `swarm-plan init` writes. Its nodes are fictional, so it is never used.
 const EXAMPLE: &str = include_str!("../cli/init/nodes.yml");
 
-/// Whether a file is called like an inventory.
+/// Returns whether a file has the name of an inventory.
 pub fn is_named_inventory(path: &Path) -> bool {
     path.file_name().is_some_and(|name| NAMES.iter().any(|it| name == *it))
 }
 
-/// The inventories of one run, each looked for once.
+/// A cache of the nearest inventory for each directory.
 #[derive(Debug, Default)]
 pub struct Inventories(FxHashMap<OsString, Option<PathBuf>>);
 
 impl Inventories {
-    /// The inventory for the stacks of a folder, given with the settings that apply there. Both paths are
-    /// absolute.
+    /// Returns the inventory for the stacks in `folder`, given the settings that apply there. Both
+    /// `folder` and the result are absolute.
     pub fn of(
         &mut self,
         folder: &Path,
@@ -42,7 +43,7 @@ impl Inventories {
         }
     }
 
-    /// The nearest above a folder, looked for as far up as settings are.
+    /// Returns the nearest inventory in `folder` or its ancestors, up to the repository root.
     fn nearest(&mut self, folder: &Path, files: &dyn Files) -> Option<PathBuf> {
         if let Some(known) = self.0.get(folder.as_os_str()) {
             return known.clone();
@@ -56,13 +57,13 @@ impl Inventories {
     }
 }
 
-/// Whether a file has the nodes of a swarm: other programs have a `nodes.yml`, too.
+/// Returns whether a file lists the nodes of a swarm. Other programs also use the name `nodes.yml`.
 fn is_inventory(path: &Path, files: &dyn Files) -> bool {
     let text = files.size(path).and_then(|_| files.read(path)).ok().and_then(|it| decode(it).ok());
     let Some(text) = text else { return false };
     let (cluster, problems) = inventory::read(SourceId::default(), &text);
     let foreign = problems.iter().filter(|it| match &it.kind {
-        // Short words are near to others by chance.
+        // A short key can resemble a known key by chance, so do not treat it as a typo.
         Kind::UnknownKey { key, known } => {
             key.len() < 4 || near(key, known.iter().copied()).is_none()
         }
@@ -71,7 +72,7 @@ fn is_inventory(path: &Path, files: &dyn Files) -> bool {
     foreign.count() < cluster.nodes.len() && names(&cluster) != *example()
 }
 
-/// The nodes, each with its address.
+/// Returns the name and address of each node.
 fn names(cluster: &Cluster) -> Vec<(String, String)> {
     let nodes = cluster.nodes.iter();
     nodes.map(|it| (it.name.value.clone(), it.address.value.clone())).collect()
@@ -98,7 +99,7 @@ mod tests {
         fs::create_dir_all(&below).unwrap();
         let found = || Inventories::default().of(&below, None, &Disk);
         let ours = "nodes:\n  a: {role: manager, lables: {disk: ssd}}\n  b:\n";
-        // Above the repository nobody looks.
+        // The search stops at the repository root.
         fs::write(top.path().join("nodes.yml"), ours).unwrap();
         assert_eq!(found(), None);
         fs::write(root.join("nodes.yaml"), ours).unwrap();

@@ -1,25 +1,25 @@
-//! Which files are read, chosen by their names.
+//! Decides from a file's name whether and how discovery reads it.
 
 use crate::project::path;
 
-/// How a file's text is read.
+/// The format in which a file is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// A stack, a workflow, a playbook, or anything else.
+    /// Any YAML file, such as a stack, a CI workflow or a playbook.
     Yaml,
     Shell,
     Make,
     Just,
     Terraform,
-    /// A text for people.
+    /// Documentation, such as a README.
     Document,
     /// A program in another language, `package.json` included.
     Code,
-    /// TOML or JSON that only a deploy tool gives meaning to.
+    /// TOML or JSON that may configure a deploy tool.
     Data,
 }
 
-/// Folders with copies of others' files.
+/// The names of directories that contain third-party code.
 const VENDORED: [&str; 12] = [
     "node_modules",
     "vendor",
@@ -35,7 +35,7 @@ const VENDORED: [&str; 12] = [
     "dist",
 ];
 
-/// Words in the names of programs that deploy.
+/// Words in a program's file name that suggest that it deploys.
 const DEPLOYS: [&str; 12] = [
     "deploy",
     "swarm",
@@ -55,7 +55,7 @@ pub(super) fn is_vendored(path: &str) -> bool {
     path::folder(path).split('/').any(|it| VENDORED.contains(&it))
 }
 
-/// None for a file that nobody has to read.
+/// Returns the format of a file, or `None` if discovery does not need to read it.
 pub(super) fn kind(path: &str) -> Option<Kind> {
     let name = path::name(path);
     let (stem, ending) = match name.rsplit_once('.') {
@@ -95,7 +95,7 @@ pub(super) fn kind(path: &str) -> Option<Kind> {
     (!is_vendored(path) || kind == Kind::Yaml && is_named).then_some(kind)
 }
 
-/// A list of changes tells how it once was.
+/// Returns whether a document is a changelog or similar, whose commands may be outdated.
 fn is_history(stem: &str) -> bool {
     matches!(
         stem.to_ascii_lowercase().as_str(),

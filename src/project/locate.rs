@@ -6,7 +6,7 @@ use crate::project::script_facts::Deploy;
 use crate::project::shell::Source;
 use crate::project::world::{Among, Match, World, has_glob};
 
-/// Endings of a template from which a deploy generates a file.
+/// The extensions of templates from which a deploy generates a file.
 pub(super) const TEMPLATES: [&str; 10] =
     ["j2", "jinja", "jinja2", "tmpl", "tpl", "template", "erb", "gotmpl", "mustache", "hbs"];
 
@@ -28,8 +28,8 @@ const TOOLING: [&str; 14] = [
     "tools",
 ];
 
-/// Returns the files that the path `wanted` may mean. A file in another directory counts only if the
-/// script can have copied it to that path, or can run in that directory.
+/// Returns the files that the path `wanted` can refer to. A file in another directory matches only
+/// if the script could have copied it to that path, or could run in that directory.
 pub(super) fn find(
     world: &World,
     deploy: &Deploy,
@@ -71,7 +71,7 @@ pub(super) fn exact(world: &World, source: &Source, wanted: &str) -> Option<Stri
     })
 }
 
-/// Returns the paths in the repository that `wanted` means as it is written, the likeliest first.
+/// Returns the repository paths that `wanted` refers to if taken literally, most likely first.
 fn literal_paths(source: &Source, wanted: &str) -> Vec<String> {
     let Some(wanted) = placeholder::settled(wanted).filter(|it| !has_glob(it)) else {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! Files that are not there until the stack is deployed.
+//! Simulates files that exist only at deploy time.
 
 use std::fmt;
 use std::io;
@@ -9,18 +9,18 @@ use std::sync::Arc;
 use crate::disk::{Disk, clean};
 use crate::source::Files;
 
-/// Files, and those that only the deploy makes, decrypts or fetches: these are there, and nobody knows
-/// what they say.
+/// A file system in which the files that the deploy creates, decrypts or downloads appear to exist,
+/// with placeholder contents.
 #[derive(Clone)]
 pub struct WithMade<F = Arc<dyn Files + Send + Sync>> {
-    /// What points to the files.
+    /// The underlying file system.
     pub files: F,
-    /// Absolute.
+    /// The absolute paths of the files that the deploy creates.
     pub made: Vec<PathBuf>,
 }
 
-/// What stands in a file that nobody knows: nothing that a rule could speak about, and not nothing,
-/// which Swarm refuses.
+/// The placeholder contents. A single newline triggers no rule, whereas Swarm refuses an empty
+/// file.
 const UNKNOWN: &[u8] = b"\n";
 
 impl Default for WithMade {

@@ -18,13 +18,14 @@ static MARK: LazyLock<Option<Regex>> = LazyLock::new(|| {
     .ok()
 });
 
-/// The placeholders that Swarm and the log drivers fill in themselves, and Go's functions around them.
+/// The starts of template expressions that Swarm and the log drivers expand themselves, including
+/// Go template functions.
 const SWARM_PLACEHOLDERS: [&str; 14] = [
     ".Service", ".Node", ".Task", ".Name", ".ID", ".FullID", ".Image", ".Daemon", ".State",
     "index ", "join ", "printf ", "json ", "\"",
 ];
 
-/// Words that show that a script replaces text.
+/// Words that indicate that a script replaces text.
 const TOOLS: [&str; 12] = [
     "sed", "perl", "awk", "replace", "template", "j2", "jinja", "jinja2", "mustache", "gomplate",
     "envtpl", "m4",
@@ -36,7 +37,7 @@ pub(super) struct Rewriter<'s> {
     script: &'s Script,
     /// The pattern of each `s/PATTERN/…/` and `replace("PATTERN", …)`, and its line.
     patterns: Vec<(String, &'s str)>,
-    /// The marks that the script spells out.
+    /// The marks that appear literally in the script.
     marks: BTreeSet<&'s str>,
 }
 
@@ -87,7 +88,7 @@ impl<'s> Rewriter<'s> {
     }
 }
 
-/// Returns the marks in a text, without the placeholders of Swarm.
+/// Returns the marks in `text`, except for Swarm's own placeholders.
 pub(super) fn marks(text: &str) -> impl Iterator<Item = &str> {
     let all = MARK.iter().flat_map(move |it| it.find_iter(text)).map(|it| it.as_str());
     all.filter(|mark| {
@@ -105,7 +106,7 @@ fn looks_like_mark(pattern: &str) -> bool {
     marks(pattern).next().is_some() || pattern.len() > 3 && pattern.chars().all(is_upper)
 }
 
-/// Returns whether `word` appears in a text, and not as a part of a longer name or as a variable.
+/// Returns whether `word` appears in `text` other than as part of a longer name or as a variable.
 fn has_word(text: &str, word: &str) -> bool {
     let is_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
     let is_delimited = !word.starts_with(|it: char| it.is_ascii_alphanumeric());

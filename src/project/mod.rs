@@ -1,20 +1,27 @@
-//! Which stacks a repository deploys, and in which combinations of files.
+//! Discovers which stacks a repository deploys, and from which combinations of files.
 //!
-//! The answer comes from the texts that deploy them, which are read and never run, from lists that tools
-//! read, and from the look of a file where nothing names it.
+//! The evidence comes from deploy scripts, which are read but never run, and from the configuration
+//! of deploy tools. Files that neither of them names are judged by their names and contents.
 //!
-//! ```text
-//! Tree ─ read ─▶ stack files, scripts ─ script, shell ─▶ ScriptFacts ─ resolve ─▶ deployments ─ gather, look ─▶ Found
-//! ```
+//! [`find`] runs six stages:
+//!
+//! 1. **Read** the relevant files and classify them as stack files or scripts (`read`).
+//! 2. **Interpret** the scripts to find their deploy commands (`script`, `shell`).
+//! 3. **Resolve** the paths in those commands to stacks (`resolve`).
+//! 4. **Guess** which of the remaining files are stacks too (`heuristics`).
+//! 5. **Complete** each stack with its env files, variables and generated files (`gather`).
+//! 6. **Record** which inputs of each deploy remain unknown (`unknown`).
+//!
+//! [`Project`] combines the result with the settings.
 
 mod deployment;
 mod earlier;
 mod facts;
 mod gather;
+mod heuristics;
 mod inventory;
 mod kind;
 mod locate;
-mod look;
 mod made;
 mod marks;
 mod neighbors;
@@ -44,88 +51,162 @@ pub use open::{Failure, Project, root_of};
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
 pub use tree::Tree;
 
-use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
 
+use rustc_hash::FxHashSet;
+
 use crate::project::facts::Discovered;
+use crate::project::heuristics::RepositoryContext;
 use crate::project::kind::Kind;
-use crate::project::look::Around;
+use crate::project::read::ClassifiedFiles;
 use crate::project::script::Script;
 use crate::project::script_facts::ScriptFacts;
 use crate::project::world::{Among, World};
+use crate::tools::Tool;
 
-/// The stacks that the files of a tree deploy, and the files with services that are none.
+/// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
 pub fn find(tree: &Tree) -> Found {
     let (stacks, left_out) = discover(tree);
     Found { deployments: stacks.into_iter().map(|it| it.stack).collect(), left_out }
 }
 
-/// Like [`find`], with the facts about each stack.
+/// Like [`find`], but also returns the facts about how each stack is deployed.
 fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
-    let texts = read::read(tree);
-    let shells = texts
-        .scripts
-        .iter()
-        .filter(|it| it.kind == Kind::Shell && script::mentions_deploy(&it.text));
-    let shells: BTreeMap<_, _> = shells.map(|it| (it.path.clone(), it.text.clone())).collect();
-    let names: Vec<&str> = shells.keys().map(|it| path::name(it)).collect();
-    let starts = |it: &&Script| names.iter().any(|name| it.text.contains(name));
-    let callers: Vec<&Script> = texts.silent.iter().filter(starts).collect();
-    let mut world = World::new(tree, texts.stack_files, shells);
-    let mut facts = ScriptFacts::default();
-    for it in texts.scripts.iter().chain(callers) {
-        script::find_deploys(&world, it, &mut facts);
-    }
-    let (mut found, mut unmade) = (Vec::new(), BTreeMap::new());
-    for it in &facts.deploys {
-        let resolved = resolve::resolve(&world, &facts, it);
-        found.extend(resolved.deployments.into_iter().map(|done| (done, it.is_document)));
-        for (files, missing) in resolved.unmade {
-            unmade.extend(files.into_iter().map(|it| (it, missing.clone())));
-        }
-    }
-    let mut deployments = gather::distinct(found);
-    let around = around(&world, &facts, &deployments);
-    let is_only = deployments.is_empty();
-    if !tree.asked.is_empty() {
-        deployments.retain(|it| it.stack.files.iter().any(|it| tree.is_asked(it)));
-        world.read_all(deployments.iter().flat_map(|it| &it.stack.files));
-    }
-    let deployed: FxHashSet<String> =
-        deployments.iter().flat_map(|it| it.stack.files.clone()).collect();
-    let others = world.stack_files.iter().filter(|it| it.1.has_services && tree.is_asked(it.0));
-    let others = others.filter(|it| !deployed.contains(it.0));
-    let others = others.map(|(path, stack_file)| {
-        let made = unmade.get(path).map(|it| Reason::MadeBase(placeholder::shown(it)));
-        (path, made.or_else(|| look::reason(path, stack_file, &around)))
-    });
-    let (stacks, mut left_out) = look::stacks(&world, others.collect(), is_only);
-    deployments.extend(stacks.into_iter().map(Discovered::from));
-    left_out.extend(texts.nameless.into_iter().filter(|it| !deployed.contains(&it.path)));
-    let bare =
-        world.stack_files.iter().filter(|it| !it.1.has_services && look::is_called_stack(it.0));
-    let bare = bare.filter(|it| !deployed.contains(it.0));
-    left_out.extend(bare.map(|it| LeftOut { path: it.0.clone(), reason: Reason::NoServices }));
-    left_out.sort_by(|a, b| a.path.cmp(&b.path));
-    let made_names = gather::made_names(&world, &facts);
-    let with_examples = gather::with_examples(tree);
-    for it in &mut deployments {
-        gather::complete(&world, &made_names, &with_examples, &mut it.stack);
-        let from_signs = || it.stack.files.iter().find_map(|file| texts.signs.get(file).copied());
-        it.facts.method.tool = it.facts.method.tool.or_else(from_signs);
-    }
-    let scripts: Vec<&Script> = texts.scripts.iter().chain(&texts.silent).collect();
-    unknown::record(&world, &scripts, &facts.over_budget, &left_out, &mut deployments);
-    deployments.sort_by(|a, b| a.stack.files.cmp(&b.stack.files));
-    (deployments, left_out)
+    let ClassifiedFiles { stack_files, scripts, possible_callers, without_services, tools } =
+        read::read(tree);
+    let mut world = World::new(tree, stack_files, deploying_shell_scripts(&scripts));
+
+    let facts = interpret_scripts(&world, &scripts, &possible_callers);
+
+    let (mut stacks, missing_bases) = resolve_deploys(&world, &facts);
+
+    // The context covers the whole repository, so that the guess for a file does not depend on
+    // which directories were requested.
+    let context = repository_context(&world, &facts, &stacks);
+    keep_requested(&mut world, &mut stacks);
+    let (guessed, left_out) =
+        guess_stacks(&world, &context, &stacks, &missing_bases, without_services);
+    stacks.extend(guessed.into_iter().map(Discovered::from));
+
+    complete_stacks(&world, &facts, &tools, &mut stacks);
+
+    let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
+    unknown::record(&world, &all_scripts, &facts.over_budget, &left_out, &mut stacks);
+
+    stacks.sort_by(|a, b| a.stack.files.cmp(&b.stack.files));
+    (stacks, left_out)
 }
 
-fn around(world: &World, facts: &ScriptFacts, deployments: &[Discovered]) -> Around {
-    let folders =
-        deployments.iter().flat_map(|it| &it.stack.files).map(|it| path::folder(it).to_owned());
-    let started = facts.started.iter().flat_map(|(_, it)| {
-        let found = world.find(&it.folders, &it.path, Among::StackFiles);
-        found.into_iter().take(1).map(|it| it.path)
+/// Returns the contents of the shell scripts that mention a deploy, by path.
+fn deploying_shell_scripts(scripts: &[Script]) -> BTreeMap<String, String> {
+    let deploys = |it: &&Script| it.kind == Kind::Shell && script::mentions_deploy(&it.text);
+    scripts.iter().filter(deploys).map(|it| (it.path.clone(), it.text.clone())).collect()
+}
+
+/// Collects the deploy commands of `scripts`. Also interprets those of `possible_callers` that
+/// mention a deploying script, since they can supply its arguments.
+fn interpret_scripts(
+    world: &World,
+    scripts: &[Script],
+    possible_callers: &[Script],
+) -> ScriptFacts {
+    let names: Vec<&str> = world.scripts.keys().map(|it| path::name(it)).collect();
+    let is_caller = |it: &&Script| names.iter().any(|name| it.text.contains(name));
+    let mut facts = ScriptFacts::default();
+    for script in scripts.iter().chain(possible_callers.iter().filter(is_caller)) {
+        script::find_deploys(world, script, &mut facts);
+    }
+    facts
+}
+
+/// Maps each file that cannot be checked to the missing or generated file that it is deployed with.
+type MissingBases = BTreeMap<String, String>;
+
+/// Resolves the deploy commands to distinct stacks.
+fn resolve_deploys(world: &World, facts: &ScriptFacts) -> (Vec<Discovered>, MissingBases) {
+    let (mut stacks, mut missing_bases) = (Vec::new(), MissingBases::new());
+    for deploy in &facts.deploys {
+        let resolved = resolve::resolve(world, facts, deploy);
+        stacks.extend(resolved.deployments.into_iter().map(|it| (it, deploy.is_document)));
+        for (files, missing) in resolved.incomplete {
+            missing_bases.extend(files.into_iter().map(|it| (it, missing.clone())));
+        }
+    }
+    (gather::distinct(stacks), missing_bases)
+}
+
+/// Collects the facts about the repository that the heuristics need.
+fn repository_context(
+    world: &World,
+    facts: &ScriptFacts,
+    deployed: &[Discovered],
+) -> RepositoryContext {
+    let files = deployed.iter().flat_map(|it| &it.stack.files);
+    let started = facts.started.iter().flat_map(|(_, source)| {
+        let matches = world.find(&source.folders, &source.path, Among::StackFiles);
+        matches.into_iter().take(1).map(|it| it.path)
     });
-    Around { folders: folders.collect(), started: started.collect() }
+    RepositoryContext {
+        folders: files.map(|it| path::folder(it).to_owned()).collect(),
+        started: started.collect(),
+        nothing_deployed: deployed.is_empty(),
+    }
+}
+
+/// Drops the stacks that have no file in a requested directory. The remaining stacks can include
+/// files from other directories, which have only been skimmed so far and are now read in full.
+fn keep_requested(world: &mut World, stacks: &mut Vec<Discovered>) {
+    let tree = world.tree;
+    if !tree.asked.is_empty() {
+        stacks.retain(|it| it.stack.files.iter().any(|file| tree.is_asked(file)));
+        world.read_all(stacks.iter().flat_map(|it| &it.stack.files));
+    }
+}
+
+/// Classifies the files that no stack in `deployed` includes. Returns those that look like stacks,
+/// and the others sorted by path.
+fn guess_stacks(
+    world: &World,
+    context: &RepositoryContext,
+    deployed: &[Discovered],
+    missing_bases: &MissingBases,
+    without_services: Vec<LeftOut>,
+) -> (Vec<Deployment>, Vec<LeftOut>) {
+    let deployed: FxHashSet<&String> = deployed.iter().flat_map(|it| &it.stack.files).collect();
+    let undeployed = || world.stack_files.iter().filter(|(path, _)| !deployed.contains(path));
+
+    let candidates = undeployed()
+        .filter(|(path, file)| file.has_services && world.tree.is_asked(path))
+        .map(|(path, file)| {
+            let missing = missing_bases.get(path);
+            let reason = missing.map(|it| Reason::MadeBase(placeholder::shown(it)));
+            (path, reason.or_else(|| heuristics::skip_reason(path, file, context)))
+        });
+    let (stacks, mut left_out) =
+        heuristics::stacks(world, candidates.collect(), context.nothing_deployed);
+
+    left_out.extend(without_services.into_iter().filter(|it| !deployed.contains(&it.path)));
+    let only_resources = undeployed()
+        .filter(|(path, file)| !file.has_services && heuristics::is_called_stack(path))
+        .map(|(path, _)| LeftOut { path: path.clone(), reason: Reason::NoServices });
+    left_out.extend(only_resources);
+    left_out.sort_by(|a, b| a.path.cmp(&b.path));
+    (stacks, left_out)
+}
+
+/// Adds env files, variables and generated files to each stack. If no deploy command has identified
+/// the deploy tool, uses the one that `tools` has for one of the stack's files.
+fn complete_stacks(
+    world: &World,
+    facts: &ScriptFacts,
+    tools: &BTreeMap<String, Tool>,
+    stacks: &mut [Discovered],
+) {
+    let made_names = gather::made_names(world, facts);
+    let with_examples = gather::with_examples(world.tree);
+    for Discovered { stack, facts } in stacks {
+        gather::complete(world, &made_names, &with_examples, stack);
+        let from_contents = || stack.files.iter().find_map(|file| tools.get(file).copied());
+        facts.method.tool = facts.method.tool.or_else(from_contents);
+    }
 }

@@ -1,4 +1,4 @@
-//! Which stacks run in the same swarm, and what they know of each other.
+//! Determines which stacks run in the same swarm, so that rules can compare them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -10,22 +10,23 @@ use crate::project::kind::{Kind, kind};
 use crate::stack::model::text;
 use crate::stack::neighbors::{Neighbor, NeighborStack, Neighbors, Tie};
 
-/// What says where a stack runs.
+/// The facts that determine which swarm a stack runs in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Home {
-    /// Empty where nothing gives the stack a name.
+    /// The stack name, or an empty string if it has none.
     pub name: String,
-    /// The stack files: absolute.
+    /// The absolute paths of the stack files.
     pub files: Vec<PathBuf>,
-    /// The inventory; an empty path stands for the running swarm.
+    /// The path of the inventory. An empty path means the running swarm.
     pub nodes: Option<PathBuf>,
-    /// The script or the list that deploys the stack: absolute.
+    /// The absolute path of the script or configuration that deploys the stack.
     pub by: Option<PathBuf>,
-    /// Whether the user names the stack together with others.
+    /// Whether the user named this stack together with others.
     pub is_named: bool,
 }
 
-/// The script or the list that deploys a stack. What documents show are examples.
+/// Returns the path of the script or configuration that deploys a stack. Documents do not count,
+/// because their commands are only examples.
 pub fn deployed_by(origin: &Origin) -> Option<&str> {
     match origin {
         Origin::Deployed { path, .. } if kind(path) == Some(Kind::Document) => None,
@@ -34,7 +35,7 @@ pub fn deployed_by(origin: &Origin) -> Option<&str> {
     }
 }
 
-/// What stacks of one swarm have in common.
+/// The key by which stacks are grouped into swarms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Swarm<'a> {
     Nodes(&'a Path),
@@ -42,10 +43,11 @@ enum Swarm<'a> {
     DeployedBy(&'a Path),
 }
 
-/// More stacks than this are not compared with each other.
-const MOST: usize = 200;
+/// The maximum number of stacks in a swarm. Larger groups are not compared.
+const MAX_STACKS: usize = 200;
 
-/// The neighbors of each stack. `load` reads the stacks at these places, in their order.
+/// Returns the neighbors of each stack. `load` must return the stacks at the given indexes of
+/// `homes`, in the same order.
 pub fn neighbors(
     homes: &[Home],
     load: impl Fn(&[usize]) -> Vec<NeighborStack>,
@@ -54,7 +56,7 @@ pub fn neighbors(
     related.map(|all| Arc::new(Neighbors(all.into_iter().map(|it| it.1).collect()))).collect()
 }
 
-/// The same, each neighbor with its index in `homes`.
+/// Like [`neighbors`], but also returns the index of each neighbor in `homes`.
 pub(crate) fn related_stacks(
     homes: &[Home],
     mut load: impl FnMut(&[usize]) -> Vec<NeighborStack>,
@@ -66,13 +68,13 @@ pub(crate) fn related_stacks(
         }
     }
     let mut found = vec![Vec::new(); homes.len()];
-    for places in swarms.into_values().filter(|it| (2..=MOST).contains(&it.len())) {
+    for places in swarms.into_values().filter(|it| (2..=MAX_STACKS).contains(&it.len())) {
         let stacks: Vec<_> = load(&places).into_iter().map(Arc::new).collect();
         let common = common_folder(places.iter().flat_map(|at| &homes[*at].files));
-        let traits: Vec<Traits> = places
+        let traits: Vec<StackTraits> = places
             .iter()
             .zip(&stacks)
-            .map(|(at, stack)| Traits::of(&homes[*at], stack, &common))
+            .map(|(at, stack)| StackTraits::of(&homes[*at], stack, &common))
             .collect();
         for (own, at) in traits.iter().zip(&places) {
             let others = traits.iter().zip(&stacks).zip(&places);
@@ -83,7 +85,8 @@ pub(crate) fn related_stacks(
                 } else if !own.is_variant_of(other, tie) {
                     Arc::clone(stack)
                 } else if own.is_copy_of(other) {
-                    // Variables tell copies apart, so only the names of their services are certain.
+                    // Copies differ in their variables, so only the names of their services are
+                    // certain.
                     Arc::new(stack.names_only())
                 } else {
                     return None;
@@ -96,7 +99,7 @@ pub(crate) fn related_stacks(
     found
 }
 
-/// The folder that holds all of the files.
+/// Returns the deepest directory that contains all of the files.
 fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> PathBuf {
     let folders = files.filter_map(|it| it.parent());
     let common = folders.map(Path::to_owned).reduce(|mut common, folder| {
@@ -117,7 +120,7 @@ impl Home {
         }
     }
 
-    /// What says that another stack, which has something in common with this one, runs in the same swarm.
+    /// Returns the evidence that `other`, a stack of the same group, runs in the same swarm.
     fn tie(&self, other: &Self) -> Tie {
         match (&self.nodes, &self.by) {
             (Some(_), _) => Tie::Nodes,
@@ -127,7 +130,7 @@ impl Home {
     }
 }
 
-/// Words for environments, each with its other spellings.
+/// The names of environments, grouped with their synonyms.
 const ENVIRONMENTS: &[&[&str]] = &[
     &["prod", "production", "prd", "live"],
     &["staging", "stage", "stg", "preprod", "preview"],
@@ -136,30 +139,31 @@ const ENVIRONMENTS: &[&[&str]] = &[
     &["demo", "example", "sample"],
 ];
 
-/// Words that tell a variant of a file from the file.
+/// Words that mark a file as a variant of another file.
 const VARIANTS: &[&str] = &["alternative", "backup", "base", "copy", "new", "old", "override"];
 
-/// What tells that 2 stacks are one.
-struct Traits<'a> {
+/// The features used to decide whether two stacks are variants of one stack.
+struct StackTraits<'a> {
     home: &'a Home,
-    /// The environments that its name and its path are about.
+    /// The environments that its name and path mention, as indexes into [`ENVIRONMENTS`].
     environments: BTreeSet<usize>,
-    /// The words of its path, and those of them that are about neither an environment nor a variant.
+    /// The words of its path.
     words: Vec<String>,
+    /// The words of its path that name neither an environment nor a variant.
     own_words: Vec<String>,
     /// The names of its services, each with the repository of its image.
     services: BTreeSet<(&'a str, &'a str)>,
 }
 
-impl<'a> Traits<'a> {
+impl<'a> StackTraits<'a> {
     fn of(home: &'a Home, stack: &'a NeighborStack, folder: &Path) -> Self {
         let file = home.files.first().map_or(Path::new(""), PathBuf::as_path);
         let words = words(file.strip_prefix(folder).unwrap_or(file));
         let named = self::words(Path::new(&home.name));
         let environments = words.iter().chain(&named).filter_map(|it| environment(it)).collect();
-        let says_more =
+        let is_distinctive =
             |it: &&String| environment(it).is_none() && !VARIANTS.contains(&it.as_str());
-        let own_words = words.iter().filter(says_more).cloned().collect();
+        let own_words = words.iter().filter(is_distinctive).cloned().collect();
         let services = stack.services.iter().map(|it| &it.service);
         let services = services
             .map(|it| (it.name.value.as_str(), image::repository(text(it.image.as_ref()))))
@@ -167,7 +171,8 @@ impl<'a> Traits<'a> {
         Self { home, environments, words, own_words, services }
     }
 
-    /// Whether 2 stacks are one stack for different environments, or alternatives of which one is deployed.
+    /// Returns whether the two are the same stack for different environments, or alternatives of
+    /// which only one is deployed.
     fn is_variant_of(&self, other: &Self, tie: Tie) -> bool {
         let (home, others) = (self.home, other.home);
         let has_name = !home.name.is_empty() && home.name == others.name;
@@ -179,14 +184,15 @@ impl<'a> Traits<'a> {
             || self.is_like(other, tie)
     }
 
-    /// Whether the stacks are for different environments.
+    /// Returns whether the stacks are for different environments.
     fn is_apart_from(&self, other: &Self) -> bool {
         !self.environments.is_empty()
             && !other.environments.is_empty()
             && self.environments.is_disjoint(&other.environments)
     }
 
-    /// Whether one script deploys both stacks under different names to the same environment.
+    /// Returns whether one script deploys both stacks under different names to the same
+    /// environment.
     fn is_copy_of(&self, other: &Self) -> bool {
         let (home, others) = (self.home, other.home);
         home.by.is_some()
@@ -195,8 +201,10 @@ impl<'a> Traits<'a> {
             && self.environments == other.environments
     }
 
-    /// Whether the services are so alike that the stacks are most likely one. Stacks with the same nodes are only if
-    /// all services of one have the same name and image in the other.
+    /// Returns whether the services are similar enough that the two are probably the same stack.
+    ///
+    /// With a shared inventory, every service of the smaller stack must match by name and image.
+    /// Otherwise, more than half of them must match by name.
     fn is_like(&self, other: &Self, tie: Tie) -> bool {
         let fewest = self.services.len().min(other.services.len());
         if tie == Tie::Nodes {
@@ -208,14 +216,14 @@ impl<'a> Traits<'a> {
     }
 }
 
-/// The words of a path, in lower case.
+/// Returns the words of a path, in lowercase.
 fn words(path: &Path) -> Vec<String> {
     let path = path.to_string_lossy().to_lowercase();
     let words = path.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
     words.map(str::to_owned).collect()
 }
 
-/// The place of the environment that a word names.
+/// Returns the index in [`ENVIRONMENTS`] of the environment that a word names.
 fn environment(word: &str) -> Option<usize> {
     ENVIRONMENTS.iter().position(|it| it.contains(&word))
 }
@@ -224,7 +232,7 @@ fn environment(word: &str) -> Option<usize> {
 mod tests {
     use std::path::{Path, PathBuf};
 
-    use super::{Home, Traits};
+    use super::{Home, StackTraits};
     use crate::stack::neighbors::{NeighborStack, Tie};
 
     fn home(name: &str, file: &str) -> Home {
@@ -233,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn environments_and_alternatives_are_one_stack() {
+    fn recognizes_variants_of_one_stack() {
         for (one, other, expected) in [
             (("a", "a.yml"), ("b", "b.yml"), false),
             (("a", "a/stack.yml"), ("b", "b/stack.yml"), false),
@@ -250,7 +258,7 @@ mod tests {
         ] {
             let (first, second) = (home(one.0, one.1), home(other.0, other.1));
             let (stack, folder) = (NeighborStack::default(), Path::new("/srv/live"));
-            let traits = |it| Traits::of(it, &stack, folder);
+            let traits = |it| StackTraits::of(it, &stack, folder);
             let found = traits(&first).is_variant_of(&traits(&second), Tie::Nodes);
             assert_eq!(found, expected, "{one:?} {other:?}");
         }

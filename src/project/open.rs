@@ -1,4 +1,5 @@
-//! A repository as every command and the editor see it: its stacks, each with the settings that apply.
+//! Combines discovered stacks with the settings into the view of a repository that all commands and
+//! the editor share.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::borrow::Cow;
@@ -16,35 +17,37 @@ use crate::settings::StackSetting;
 use crate::source::Files;
 use crate::stack::environment::Environment;
 
-/// The stacks of a repository, and of what its settings list.
+/// The stacks of a repository, both discovered and listed in the settings.
 #[derive(Debug, Default)]
 pub struct Project {
-    /// Absolute: the paths of the stacks start here.
+    /// The absolute directory that the paths of the stacks are relative to.
     pub root: PathBuf,
-    /// Those of the settings first.
+    /// The stacks, starting with those that the settings list.
     pub stacks: Vec<Deployment>,
-    /// Files with services that are in no stack, sorted by path.
+    /// The files that resemble stack files but belong to no stack.
     pub left_out: Vec<LeftOut>,
     /// The facts about each of `stacks`, in the same order.
     facts: Vec<DeployFacts>,
     settings: SettingsCache,
-    /// The folders whose stacks were looked for, as paths from the root; all where there are none.
+    /// The directories that were searched, relative to the root. Empty if all were searched.
     asked: BTreeSet<String>,
-    /// Which of the stacks have a file.
+    /// The indexes of the stacks that include each file.
     by_file: FxHashMap<String, Vec<usize>>,
 }
 
-/// The path of a settings file that is there and cannot be read, and why.
+/// The path of a settings file that exists but cannot be read, and the error.
 pub type Failure = (PathBuf, Unreadable);
 
-/// The top of the repository around a folder, or the folder itself; both absolute.
+/// Returns the root of the repository that contains `folder`, or `folder` itself if there is none.
+/// Both paths are absolute.
 pub fn root_of(folder: &Path, files: &dyn Files) -> PathBuf {
     let top = folder.ancestors().find(|it| is_repository(it, files));
     top.unwrap_or(folder).to_owned()
 }
 
-/// Gives stacks of one folder, which would all be called after it, the names of their files.
-fn name_neighbours(stacks: &mut [Deployment]) {
+/// Names unnamed stacks after their files if several share a directory. They would otherwise all
+/// get the directory's name.
+fn name_siblings(stacks: &mut [Deployment]) {
     let folder = |it: &Deployment| {
         let first = it.files.first();
         first.map(|it| it.rsplit_once('/').map_or("", |it| it.0).to_owned()).unwrap_or_default()
@@ -65,21 +68,22 @@ fn name_neighbours(stacks: &mut [Deployment]) {
     }
 }
 
-/// Words in the names of stack files that say nothing of the stack.
+/// Words in the names of stack files that do not identify a stack.
 const GENERIC: &[&str] = &["stack", "compose", "docker", "swarm", "service", "services"];
 
 impl Project {
-    /// Without any stack: for commands that need the settings alone.
+    /// Creates a project without stacks, for commands that need only the settings.
     pub fn of_settings(settings: Option<PathBuf>) -> Self {
         Self { settings: SettingsCache::new(settings), ..Self::default() }
     }
 
-    /// Looks for all stacks of a tree. `settings` is a file in place of the nearest: absolute.
+    /// Discovers the stacks of a tree. `settings` is the absolute path of a settings file to use
+    /// instead of the nearest one.
     pub fn open(tree: &Tree, settings: Option<PathBuf>) -> Result<Self, Failure> {
         Self::open_with(tree, SettingsCache::new(settings))
     }
 
-    /// The same for somebody who knows settings already.
+    /// Like [`Self::open`], but reuses settings that have already been read.
     pub fn open_with(tree: &Tree, settings: SettingsCache) -> Result<Self, Failure> {
         let (root, asked) = (tree.root.clone(), tree.asked.clone());
         let mut project = Self { root, settings, asked, ..Self::default() };
@@ -110,10 +114,10 @@ impl Project {
                 }
             }
         }
-        project.take(found, &named, &listed, tree);
+        project.add_discovered(found, &named, &listed, tree);
         project.facts.splice(0..0, named.iter().map(|it| it.facts.clone()));
         project.stacks.splice(0..0, named.into_iter().map(|it| it.stack));
-        name_neighbours(&mut project.stacks);
+        name_siblings(&mut project.stacks);
         for (at, stack) in project.stacks.iter().enumerate() {
             for file in stack.files.iter().collect::<BTreeSet<_>>() {
                 project.by_file.entry(file.clone()).or_default().push(at);
@@ -122,8 +126,9 @@ impl Project {
         Ok(project)
     }
 
-    /// Takes what was found, as far as the settings do not say it otherwise.
-    fn take(
+    /// Adds the discovered stacks that the settings neither list nor exclude, and then the files
+    /// that the settings include.
+    fn add_discovered(
         &mut self,
         found: Vec<Discovered>,
         named: &[Discovered],
@@ -132,7 +137,7 @@ impl Project {
     ) {
         let taken: BTreeSet<&String> = named.iter().flat_map(|it| &it.stack.files).collect();
         self.left_out.retain(|it| !taken.contains(&it.path));
-        let says = |globs: fn(&SettingsFile) -> &GlobSet, path: &str| {
+        let matches_any = |globs: fn(&SettingsFile) -> &GlobSet, path: &str| {
             let path = tree.path(path);
             settings
                 .iter()
@@ -142,7 +147,7 @@ impl Project {
             if stack.files.iter().all(|file| taken.contains(file)) {
                 continue;
             }
-            if stack.files.iter().any(|file| says(|it| &it.settings.exclude, file)) {
+            if stack.files.iter().any(|file| matches_any(|it| &it.settings.exclude, file)) {
                 let left = |path: &String| LeftOut { path: path.clone(), reason: Reason::Excluded };
                 self.left_out.extend(stack.files.iter().map(left));
             } else {
@@ -158,7 +163,7 @@ impl Project {
         let wanted = tree
             .files
             .iter()
-            .filter(|it| !known.contains(it) && says(|it| &it.settings.include, it));
+            .filter(|it| !known.contains(it) && matches_any(|it| &it.settings.include, it));
         let wanted: Vec<String> = wanted.cloned().collect();
         self.left_out.retain(|it| !wanted.contains(&it.path));
         let alone = |it: String| Deployment { files: vec![it], ..Deployment::default() };
@@ -173,24 +178,24 @@ impl Project {
         index.and_then(|it| self.facts.get(*it)).cloned().unwrap_or_default()
     }
 
-    /// Returns `environment` as the tool that deploys `stack` changes it.
+    /// Returns `environment` with the changes made by the tool that deploys `stack`.
     #[doc(hidden)]
     pub fn tool_environment(&self, stack: &Deployment, environment: Environment) -> Environment {
         let name = stack.name.as_deref().unwrap_or_default();
         self.facts(stack).method.environment(environment, &self.root, name)
     }
 
-    /// Whether the stacks of all folders were looked for.
+    /// Returns whether all directories were searched for stacks.
     pub fn is_whole(&self) -> bool {
         self.asked.is_empty()
     }
 
-    /// Whether the stacks of a folder were looked for: its path is absolute.
+    /// Returns whether the directory at the absolute path `folder` was searched for stacks.
     pub fn covers(&self, folder: &Path) -> bool {
         self.is_whole() || self.asked.contains(&self.relative(folder))
     }
 
-    /// A stack of the settings.
+    /// Converts a `[[stacks]]` entry of the settings to a deployment.
     fn listed(&self, stack: &StackSetting, file: &SettingsFile) -> Deployment {
         let paths = |all: &[crate::source::Spanned<String>]| {
             all.iter().map(|it| self.relative(&file.path(&it.value))).collect()
@@ -205,7 +210,7 @@ impl Project {
         }
     }
 
-    /// The settings that apply to a folder: absolute.
+    /// Returns the settings that apply to the directory at the absolute path `folder`.
     pub fn settings(
         &mut self,
         folder: &Path,
@@ -214,31 +219,31 @@ impl Project {
         self.settings.of(folder, files)
     }
 
-    /// The absolute path of one that starts from the root.
+    /// Converts a path relative to the root to an absolute path.
     pub fn path(&self, path: &str) -> PathBuf {
         self.root.join(path)
     }
 
-    /// The path from the root, where it lies below.
+    /// Returns `path` relative to the root. A path outside the root stays absolute.
     pub fn relative(&self, path: &Path) -> String {
         let path = if is_tidy(path) { Cow::from(path) } else { clean(path).into() };
         let path = below(&path, &self.root).unwrap_or(&path).to_string_lossy().into_owned();
         if cfg!(windows) { path.replace('\\', "/") } else { path }
     }
 
-    /// The folder of a stack's first file: absolute.
+    /// Returns the absolute directory of a stack's first file.
     pub fn folder(&self, stack: &Deployment) -> PathBuf {
         let first = stack.files.first().map(|it| self.path(it));
         first.and_then(|it| it.parent().map(Path::to_owned)).unwrap_or_else(|| self.root.clone())
     }
 
-    /// The stacks that have a file, whose path is absolute.
+    /// Returns the stacks that include the file at the absolute `path`.
     pub fn stacks_with(&self, path: &Path) -> impl Iterator<Item = &Deployment> {
         let places = self.by_file.get(&self.relative(path));
         places.into_iter().flatten().filter_map(|at| self.stacks.get(*at))
     }
 
-    /// A file that is a stack by itself, on top of its base if it is an override of one.
+    /// Treats a file as its own stack. An override file is combined with its base.
     pub fn alone(&self, path: &Path) -> Deployment {
         let base = base::base_of(path).into_iter();
         let names = base.chain([path.to_owned()]).map(|it| self.relative(&it)).collect();

@@ -1,19 +1,21 @@
-//! Paths with `/` between their parts: those of the tree start from its root, others with `/` or `..`.
-//! In scripts, `//` is the root of the tree, so that a script can name its own folder.
+//! Operations on `/`-separated path strings.
+//!
+//! Paths inside the tree are relative to its root, and paths outside it start with `/` or `..`. In
+//! scripts, `//` denotes the root of the tree, so that a script can refer to its own directory.
 
 const ROOT: &str = "//";
 
-/// The folder of a path: empty for the root.
+/// Returns the directory of a path, which is empty for the root.
 pub(super) fn folder(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |it| it.0)
 }
 
-/// The last part of a path.
+/// Returns the last component of a path.
 pub(super) fn name(path: &str) -> &str {
     path.rsplit_once('/').map_or(path, |it| it.1)
 }
 
-/// A path as seen from a folder, without `.`, `..` and empty parts where they can be left out.
+/// Resolves `path` against `folder`, removing `.`, empty components and `..` if possible.
 pub(super) fn join(folder: &str, path: &str) -> String {
     let start = if path.starts_with(['/', '~']) { "" } else { folder };
     let is_absolute = if start.is_empty() { path } else { start };
@@ -32,12 +34,13 @@ pub(super) fn join(folder: &str, path: &str) -> String {
     if is_absolute { format!("/{joined}") } else { joined }
 }
 
-/// A path of the tree as scripts see it from everywhere.
+/// Converts a path in the tree to the `//` form, which is valid in any working directory of a
+/// script.
 pub(super) fn rooted(path: &str) -> String {
     format!("{ROOT}./{path}").trim_end_matches('/').to_owned()
 }
 
-/// A folder and all that it lies in, the nearest first; the root is the last.
+/// Returns `folder` and its ancestors, nearest first and ending with the root.
 pub(super) fn ancestors(folder: &str) -> Vec<String> {
     let mut found = vec![folder.to_owned()];
     let mut rest = folder;

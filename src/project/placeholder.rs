@@ -1,7 +1,7 @@
-//! Strings with parts that nobody knows before the deploy, such as the first argument of a script.
+//! Strings with parts that are unknown until the deploy, such as the first argument of a script.
 //!
-//! An unknown part is written into the string between two characters that no text uses, so that strings
-//! are cut and joined as usual.
+//! An unknown part is embedded in the string between two private-use characters, so that such
+//! strings can be split and joined like any other.
 
 use std::borrow::Cow;
 
@@ -11,23 +11,24 @@ const STREAM: char = '\u{F0002}';
 const DEFAULT: char = '\u{F0003}';
 const END: char = '\u{F0004}';
 
-/// A piece of a string.
+/// A known or unknown part of a string.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Part<'t> {
     Known(&'t str),
-    /// The value of a variable, and what it is when nobody sets it.
+    /// The value of a variable, with its name and its default.
     Variable(&'t str, Option<&'t str>),
-    /// What a file holds.
+    /// The contents of the file at this path.
     Content(&'t str),
-    /// Some of what a file holds.
+    /// A part of the contents of the file at this path.
     Excerpt(&'t str),
-    /// What a program prints, by its number.
+    /// The output of a program, identified by its index.
     Stream(usize),
 }
 
-/// A variable's value. A default that is not known itself says nothing.
+/// Returns a placeholder for a variable's value. A default that is empty or itself unknown is
+/// dropped.
 pub(super) fn variable(name: &str, default: Option<&str>) -> String {
-    // The name stands in texts that are read as scripts.
+    // Sanitize the name, because the placeholder can end up in text that is parsed as a script.
     let name = name.replace(|it: char| !(it.is_alphanumeric() || "_.-%#*@/:".contains(it)), "_");
     match default.filter(|it| is_known(it) && !it.is_empty()) {
         Some(it) => format!("{VARIABLE}{name}{DEFAULT}{it}{END}"),
@@ -35,7 +36,7 @@ pub(super) fn variable(name: &str, default: Option<&str>) -> String {
     }
 }
 
-/// Something that no variable is named after.
+/// Returns a placeholder for an unknown value that has no name.
 pub(super) fn unknown() -> String {
     variable("", None)
 }
@@ -56,7 +57,7 @@ pub(super) fn is_known(text: &str) -> bool {
     !text.contains([VARIABLE, CONTENT, STREAM])
 }
 
-/// The pieces of a string, in order.
+/// Splits a string into its known and unknown parts.
 pub(super) fn parts(text: &str) -> Vec<Part<'_>> {
     let (mut parts, mut rest) = (Vec::new(), text);
     while let Some(start) = rest.find([VARIABLE, CONTENT, STREAM]) {
@@ -86,7 +87,7 @@ pub(super) fn parts(text: &str) -> Vec<Part<'_>> {
     parts
 }
 
-/// The string with every default in place; none where something stays unknown.
+/// Replaces each variable with its default. Returns `None` if any part remains unknown.
 pub(super) fn settled(text: &str) -> Option<Cow<'_, str>> {
     if is_known(text) {
         return Some(Cow::Borrowed(text));
@@ -98,13 +99,13 @@ pub(super) fn settled(text: &str) -> Option<Cow<'_, str>> {
     known.collect::<Option<String>>().map(Cow::Owned)
 }
 
-/// Returns the string for a message, with `*` for each unknown part.
+/// Formats the string for a message, with `*` for each unknown part.
 pub(super) fn shown(text: &str) -> String {
     let parts = parts(text).into_iter().map(|it| if let Part::Known(it) = it { it } else { "*" });
     parts.collect()
 }
 
-/// The string with values in place of variables.
+/// Replaces the variables that are listed in `values`.
 pub(super) fn bind(text: &str, values: &[(String, String)]) -> String {
     if values.is_empty() {
         return text.to_owned();
@@ -112,7 +113,7 @@ pub(super) fn bind(text: &str, values: &[(String, String)]) -> String {
     resolve(text, |name| values.iter().find(|it| it.0 == name).map(|it| it.1.clone()))
 }
 
-/// The string with what is known of its variables.
+/// Replaces each variable for which `value` returns a result.
 pub(super) fn resolve(text: &str, value: impl Fn(&str) -> Option<String>) -> String {
     if is_known(text) {
         return text.to_owned();

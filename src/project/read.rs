@@ -1,4 +1,4 @@
-//! Reads the files that may say something, each once, on several threads.
+//! Reads and classifies the files that are relevant to discovery, on several threads.
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -18,24 +18,24 @@ use crate::tools::{DOKPLOY_NETWORK, Tool};
 const THREADS: usize = 4;
 
 #[derive(Debug, Default)]
-pub(super) struct Texts {
+pub(super) struct ClassifiedFiles {
     pub(super) stack_files: BTreeMap<String, StackFile>,
-    /// What mentions a deploy, in the order of the paths.
+    /// The files that mention a deploy, sorted by path.
     pub(super) scripts: Vec<Script>,
-    /// What says nothing itself, and may start a script that does.
-    pub(super) silent: Vec<Script>,
-    /// What is called like a stack and has no services.
-    pub(super) nameless: Vec<LeftOut>,
+    /// The files that do not mention a deploy but may call a script that does.
+    pub(super) possible_callers: Vec<Script>,
+    /// The files that are named like stack files but have no services.
+    pub(super) without_services: Vec<LeftOut>,
     /// The stack files whose content shows which tool deploys them.
-    pub(super) signs: BTreeMap<String, Tool>,
+    pub(super) tools: BTreeMap<String, Tool>,
 }
 
-pub(super) fn read(tree: &Tree) -> Texts {
+pub(super) fn read(tree: &Tree) -> ClassifiedFiles {
     let wanted: Vec<(&String, Kind)> =
         tree.files.iter().filter_map(|it| Some((it, kind(it)?))).collect();
     let size = wanted.len().div_ceil(THREADS).max(200);
     let all = |part: &[(&String, Kind)]| -> Vec<_> {
-        part.iter().map(|it| one(tree, it.0, it.1)).collect()
+        part.iter().map(|it| classify(tree, it.0, it.1)).collect()
     };
     let parts: Vec<_> = if wanted.len() <= size {
         vec![all(&wanted)]
@@ -46,29 +46,31 @@ pub(super) fn read(tree: &Tree) -> Texts {
             parts.into_iter().filter_map(|it| it.join().ok()).collect()
         })
     };
-    let mut texts = Texts::default();
-    for (path, found) in parts.into_iter().flatten().flatten() {
-        match found {
-            Found::StackFile(it, sign) => {
-                texts.signs.extend(sign.map(|tool| (path.clone(), tool)));
-                texts.stack_files.insert(path, it);
+    let mut files = ClassifiedFiles::default();
+    for (path, class) in parts.into_iter().flatten().flatten() {
+        match class {
+            FileClass::StackFile(it, sign) => {
+                files.tools.extend(sign.map(|tool| (path.clone(), tool)));
+                files.stack_files.insert(path, it);
             }
-            Found::Script(it) => texts.scripts.push(it),
-            Found::Silent(it) => texts.silent.push(it),
-            Found::Nothing => texts.nameless.push(LeftOut { path, reason: Reason::NoServices }),
+            FileClass::Script(it) => files.scripts.push(it),
+            FileClass::PossibleCaller(it) => files.possible_callers.push(it),
+            FileClass::NoServices => {
+                files.without_services.push(LeftOut { path, reason: Reason::NoServices });
+            }
         }
     }
-    texts
+    files
 }
 
-enum Found {
+enum FileClass {
     StackFile(StackFile, Option<Tool>),
     Script(Script),
-    Silent(Script),
-    Nothing,
+    PossibleCaller(Script),
+    NoServices,
 }
 
-fn one(tree: &Tree, path: &str, kind: Kind) -> Option<(String, Found)> {
+fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> {
     // A large file is read only if its name shows that it is a script, so that it can be reported.
     let is_script = matches!(kind, Kind::Make | Kind::Just)
         || kind == Kind::Shell && path::name(path).contains('.');
@@ -83,11 +85,12 @@ fn one(tree: &Tree, path: &str, kind: Kind) -> Option<(String, Found)> {
             .flatten()
             .or_else(|| StackFile::read(&text))
     {
-        return Some((path.to_owned(), Found::StackFile(stack_file, sign(&text))));
+        return Some((path.to_owned(), FileClass::StackFile(stack_file, deploy_tool(&text))));
     }
     let mentions_deploy = script::mentions_deploy(&text)
         || script::lists(path, kind, &text)
-        // What Compose starts is no stack, and what it renders may be one.
+        // Compose commands matter too: a file that Compose starts is not a stack, but one that it
+        // renders may be.
         || !matches!(kind, Kind::Document | Kind::Data) && memmem::find(text.as_bytes(), b"compose").is_some();
     let may_start = match kind {
         Kind::Yaml => path.starts_with('.'),
@@ -97,22 +100,22 @@ fn one(tree: &Tree, path: &str, kind: Kind) -> Option<(String, Found)> {
     };
     if !mentions_deploy && may_start {
         let script = Script { path: path.to_owned(), kind, text };
-        return Some((path.to_owned(), Found::Silent(script)));
+        return Some((path.to_owned(), FileClass::PossibleCaller(script)));
     }
     let is_called_stack =
         discover::kind_of(path::name(path).as_ref()) == Some(discover::Kind::Stack);
     if is_called_stack && StackFile::is_meant(&text) {
-        return Some((path.to_owned(), Found::StackFile(StackFile::broken(), None)));
+        return Some((path.to_owned(), FileClass::StackFile(StackFile::broken(), None)));
     }
     if !mentions_deploy {
-        return is_called_stack.then(|| (path.to_owned(), Found::Nothing));
+        return is_called_stack.then(|| (path.to_owned(), FileClass::NoServices));
     }
     let script = Script { path: path.to_owned(), kind, text };
-    Some((path.to_owned(), Found::Script(script)))
+    Some((path.to_owned(), FileClass::Script(script)))
 }
 
-/// Returns the tool that the content of a stack file points to.
-fn sign(text: &str) -> Option<Tool> {
+/// Returns the deploy tool that the contents of a stack file suggest.
+fn deploy_tool(text: &str) -> Option<Tool> {
     let is_comment = |at: usize| text[..at].rsplit('\n').next().is_some_and(|it| it.contains('#'));
     let mut mentions = memmem::find_iter(text.as_bytes(), DOKPLOY_NETWORK).take(100);
     mentions.any(|at| !is_comment(at)).then_some(Tool::Dokploy)

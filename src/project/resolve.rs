@@ -1,4 +1,4 @@
-//! From the paths that scripts write to the files that they mean.
+//! Resolves the paths in a deploy command to files in the repository.
 
 use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use crate::disk::discover::kind_of;
 use crate::project::deployment::{Deployment, Origin};
 use crate::project::facts::{DeployFacts, Discovered};
+use crate::project::heuristics;
 use crate::project::locate::{self, TEMPLATES};
-use crate::project::look;
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script_facts::{Deploy, ScriptFacts, Wanted};
@@ -17,19 +17,22 @@ use crate::project::world::{Among, Match, World};
 use crate::stack::environment::Given;
 use crate::stack::unknown::Partial;
 
-/// How many combinations one command may mean, and how often a file may be made of another.
-const COMBINATIONS: usize = 600;
-const DEPTH: usize = 6;
+/// The maximum number of file combinations for one command.
+const MAX_COMBINATIONS: usize = 600;
 
-/// The stacks of one command, or files that are deployed with others which only the deploy makes.
+/// The maximum length of a chain of files that are generated from each other.
+const MAX_DEPTH: usize = 6;
+
+/// The stacks that one command deploys.
 #[derive(Debug, Default)]
 pub(super) struct Resolved {
     pub(super) deployments: Vec<Discovered>,
-    /// The files, and the one that is made.
-    pub(super) unmade: Vec<(Vec<String>, String)>,
+    /// The combinations that cannot be checked, each with the missing or generated file that it
+    /// needs.
+    pub(super) incomplete: Vec<(Vec<String>, String)>,
 }
 
-/// A way to read the files of a command so far.
+/// One possible interpretation of the command's file arguments so far.
 #[derive(Clone, Debug, Default)]
 struct Reading {
     files: Vec<String>,
@@ -37,11 +40,11 @@ struct Reading {
     env_files: Vec<String>,
     others: bool,
     processing: Processing,
-    /// The first file that is not there.
+    /// The first file that does not exist.
     missing: Option<String>,
     /// Whether the first file is missing, or one of the files is a template.
     is_unusable: bool,
-    /// Whether a program makes the deployed file from `files`.
+    /// Whether a program generates the deployed file from `files`.
     is_printed: bool,
 }
 
@@ -50,13 +53,13 @@ pub(super) fn resolve(world: &World, facts: &ScriptFacts, deploy: &Deploy) -> Re
     let mut readings = vec![Reading { others: deploy.others, ..Reading::default() }];
     for wanted in &deploy.files {
         readings = reader.wanted(readings, wanted, 0);
-        readings.truncate(COMBINATIONS);
+        readings.truncate(MAX_COMBINATIONS);
     }
     let mut resolved = Resolved::default();
     for it in readings {
         let lacks_base = it.is_unusable || reader.lacks_images(&it.files);
         if let Some(missing) = it.missing.clone().filter(|_| lacks_base) {
-            resolved.unmade.push((it.files, missing));
+            resolved.incomplete.push((it.files, missing));
         } else if !it.files.is_empty() {
             resolved.deployments.push(reader.deployment(it));
         }
@@ -85,7 +88,7 @@ impl Resolver<'_, '_> {
 
     fn file(&self, reading: Reading, source: &Source, depth: usize) -> Vec<Reading> {
         let wanted = placeholder::bind(&source.path, &reading.values);
-        if let Some(output) = self.made(source, &wanted, true).filter(|_| depth < DEPTH) {
+        if let Some(output) = self.made(source, &wanted, true).filter(|_| depth < MAX_DEPTH) {
             return self.printed(reading, output, depth + 1);
         }
         let found = self.stack_files(source, &wanted);
@@ -102,9 +105,9 @@ impl Resolver<'_, '_> {
             });
             return all.collect();
         }
-        if let Some(output) = self.made(source, &wanted, false).filter(|_| depth < DEPTH) {
+        if let Some(output) = self.made(source, &wanted, false).filter(|_| depth < MAX_DEPTH) {
             let readings = self.printed(reading.clone(), output, depth + 1);
-            // If its sources are unknown, the file is as good as missing.
+            // Treat the file as missing if none of its sources is known.
             if readings.iter().any(|it| it.files != reading.files || it.missing != reading.missing)
             {
                 return readings;
@@ -114,7 +117,8 @@ impl Resolver<'_, '_> {
         vec![Reading { missing: reading.missing.clone().or(Some(wanted)), is_unusable, ..reading }]
     }
 
-    /// Returns the stack files that a path means. A file at exactly this path counts even if it is broken.
+    /// Returns the stack files that a path can refer to. A file at exactly this path counts even if
+    /// it is broken.
     fn stack_files(&self, source: &Source, wanted: &str) -> Vec<Match> {
         if let Some(path) = locate::exact(self.world, source, wanted)
             && (self.world.stack_files.contains_key(&path) || self.is_read_as_it_is(&path))
@@ -122,15 +126,16 @@ impl Resolver<'_, '_> {
             return vec![Match { path, values: Vec::new() }];
         }
         let mut found = self.find(source, wanted, Among::StackFiles);
-        // A variable in the path does not stand for the file that is only for development.
-        let is_deployable = |it: &Match| !look::is_only_local(self.world, &it.path);
+        // A variable in the path is unlikely to select a file that is only for development.
+        let is_deployable = |it: &Match| !heuristics::is_only_local(self.world, &it.path);
         if found.iter().any(is_deployable) {
             found.retain(is_deployable);
         }
         if found.is_empty() { self.other(source, wanted) } else { found }
     }
 
-    /// Returns whether Docker gets the committed content of a file, and not what a script makes of it.
+    /// Returns whether Docker receives the committed contents of a file rather than a version that
+    /// a script generates.
     fn is_read_as_it_is(&self, file: &str) -> bool {
         let name = path::name(file);
         let text = self.world.tree.text(file).unwrap_or_default();
@@ -143,12 +148,13 @@ impl Resolver<'_, '_> {
         locate::find(self.world, self.deploy, source, wanted, among)
     }
 
-    /// Returns whether the files only add to another file.
+    /// Returns whether no service in the files has an image or a build, so that they can only be
+    /// overlays.
     fn lacks_images(&self, files: &[String]) -> bool {
         files.iter().all(|it| self.world.stack_files.get(it).is_some_and(|it| it.lacks_images))
     }
 
-    /// A file that has another ending than stacks have.
+    /// Finds stack files that discovery did not read, such as those with an unusual extension.
     fn other(&self, source: &Source, wanted: &str) -> Vec<Match> {
         let mut found = self.find(source, wanted, Among::Files);
         found.truncate(20);
@@ -161,7 +167,8 @@ impl Resolver<'_, '_> {
         found
     }
 
-    /// What a file is made of, said by the same script or by any.
+    /// Returns the program output that a generated file is written from. Searches the deploying
+    /// script if `is_same` is set, and otherwise all scripts by file name.
     fn made(&self, source: &Source, wanted: &str, is_same: bool) -> Option<&Output> {
         let from =
             |it: &Source, path: &str| path::join(it.folders.first().map_or("", |it| it), path);
@@ -171,7 +178,7 @@ impl Resolver<'_, '_> {
                 return made.by == self.deploy.path && from(&made.file, &made.file.path) == target;
             }
             let name = path::name(wanted);
-            // A script that makes a file in its own directory does not make ours.
+            // Ignore a file of the same name that another script generates in its own directory.
             let own = path::folder(&made.by);
             let is_foreign = own != path::folder(&self.deploy.path)
                 && self.world.has_folder(path::folder(&target))
@@ -180,12 +187,12 @@ impl Resolver<'_, '_> {
                 && path::folder(&from(&made.file, &made.file.path)) == own;
             name.contains('.') && path::name(&made.file.path) == name && !is_foreign
         })?;
-        // What has no source is written by hand, or comes from elsewhere.
+        // A file without sources is written inline or fetched, so there is nothing to follow.
         let is_itself = found.from.sources.iter().any(|it| from(it, &it.path) == target);
         (!is_itself && !found.from.sources.is_empty()).then_some(&found.from)
     }
 
-    /// The files that a program's output is made of.
+    /// Extends `reading` with the stack files that a program's output is generated from.
     fn printed(&self, reading: Reading, output: &Output, depth: usize) -> Vec<Reading> {
         let mut readings = vec![reading];
         for source in &output.sources {
@@ -204,7 +211,7 @@ impl Resolver<'_, '_> {
                 }
                 vec![reading]
             });
-            readings = next.take(COMBINATIONS).collect();
+            readings = next.take(MAX_COMBINATIONS).collect();
         }
         for it in &mut readings {
             it.env_files.extend(output.env_files.iter().cloned());
@@ -247,7 +254,8 @@ impl Resolver<'_, '_> {
         })
     }
 
-    /// Returns whether a file sets a variable. A pattern such as `config/$STAGE` also matches other files.
+    /// Returns whether a file looks like an env file. This is needed because a pattern such as
+    /// `config/$STAGE` also matches other files.
     fn is_env_file(&self, file: &str) -> bool {
         let Some(text) = self.world.tree.text(file) else { return true };
         let lines = text.lines().map(|it| it.trim().trim_start_matches("export "));
@@ -282,7 +290,7 @@ impl Resolver<'_, '_> {
     }
 }
 
-/// Whether a name is one that Docker takes.
+/// Returns whether Docker accepts `name` as a stack name.
 fn is_stack_name(name: &str) -> bool {
     name.starts_with(|it: char| it.is_ascii_alphanumeric())
         && name.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-' | b'.'))

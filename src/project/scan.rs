@@ -1,25 +1,27 @@
-//! A quick look at a stack that is written in the ordinary way: a key on each line, nothing clever. A tree
-//! of a thousand stacks is looked through in the time that reading each of them as YAML would take twice.
+//! A fast line-based scanner for stack files in plain block style.
+//!
+//! Discovery uses it to avoid parsing every file as YAML. It gives up on any syntax that needs the
+//! real parser.
 
 use crate::project::stack_file::{KEYS, SWARM, StackFile};
 
-/// A service so far.
+/// The facts collected about one service.
 #[derive(Default)]
 struct Service {
     has_image: bool,
     has_build: bool,
-    /// A key that only services of Compose have.
+    /// Whether it has a key that identifies it as a Compose service.
     is_known: bool,
-    /// How many keys its `deploy` has, if it is there.
+    /// The number of keys in its `deploy` section, if it has one.
     deploy: Option<usize>,
 }
 
-/// What [`StackFile::read`] finds; none where a line is written in a way that only a reader of YAML understands.
+/// Returns the same result as [`StackFile::parsed`], or `None` if the file needs the YAML parser.
 pub(super) fn scan(text: &str) -> Option<StackFile> {
     let mut found = Scan::default();
-    // The keys above a line, and their columns.
+    // The keys that enclose the current line, and their columns.
     let (mut path, mut columns): (Vec<&str>, Vec<usize>) = (Vec::new(), Vec::new());
-    // The column of a key below which nothing matters, be it a block of text.
+    // The column of a key whose contents are skipped. They can include block scalars.
     let mut block: Option<usize> = None;
     for line in lines(text) {
         let column = line.bytes().position(|it| it != b' ').unwrap_or(line.len());
@@ -57,7 +59,7 @@ pub(super) fn scan(text: &str) -> Option<StackFile> {
     found.stack_file()
 }
 
-/// The lines of a text, and an empty one after its last line break.
+/// Returns the lines of `text`, including an empty one after a final line break.
 fn lines(text: &str) -> impl Iterator<Item = &str> {
     let mut start = 0;
     let ends = memchr::memchr_iter(b'\n', text.as_bytes()).chain(Some(text.len()));
@@ -68,7 +70,7 @@ fn lines(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Whether what stands below a key says something of the stack.
+/// Returns whether the contents of `key` at `path` are relevant to discovery.
 fn matters(path: &[&str], key: &str) -> bool {
     match path {
         [] => matches!(key, "services" | "networks" | "secrets" | "configs"),
@@ -78,7 +80,7 @@ fn matters(path: &[&str], key: &str) -> bool {
     }
 }
 
-/// The key and the value of a line, as long as both are written plainly.
+/// Splits a line into an unquoted key and its value, or returns `None` if it has no such key.
 fn pair(text: &str) -> Option<(&str, &str)> {
     let is_plain = |it: &u8| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-' | b'.' | b'/');
     let end = text.bytes().position(|it| !is_plain(&it))?;
@@ -86,7 +88,8 @@ fn pair(text: &str) -> Option<(&str, &str)> {
     (rest.is_empty() || rest.starts_with(' ')).then(|| (&text[..end], rest.trim()))
 }
 
-/// A value that ends on its line, without its comment.
+/// Returns a value without its comment, or `None` if it may continue on the next line or needs the
+/// parser.
 fn plain(value: &str) -> Option<&str> {
     let comment = if value.as_bytes().contains(&b'#') { value.find(" #") } else { None };
     let value = match comment {
@@ -114,12 +117,12 @@ struct Scan {
     env_files: Vec<String>,
     secrets: Vec<String>,
     configs: Vec<String>,
-    /// Whether the last network is known to be a swarm's.
+    /// Whether the current network has already been counted as a sign of Swarm.
     is_overlay: bool,
 }
 
 impl Scan {
-    /// A key at a path. None where its value has to be read as YAML.
+    /// Records a key and its value at `path`. Returns `None` if the value needs the YAML parser.
     fn pair(&mut self, path: &[&str], key: &str, value: &str) -> Option<()> {
         let is_flow = value.starts_with(['{', '[']);
         match path {
@@ -137,7 +140,7 @@ impl Scan {
                 let is_read =
                     matches!(key, "deploy" | "ports" | "configs" | "env_file" | "extends");
                 let is_number = key == "env_file" && value.parse::<f64>().is_ok();
-                // Ports of the short form say nothing of a swarm.
+                // Ports in the short syntax are never a sign of Swarm, so they need no parsing.
                 let is_short = key == "ports" && value.starts_with('[') && !value.contains('{');
                 if is_flow && is_read && !is_short || key == "extends" || is_number {
                     return None;
@@ -183,7 +186,7 @@ impl Scan {
         Some(())
     }
 
-    /// An item of a list at a path.
+    /// Records a list item at `path`. Returns `None` if it needs the YAML parser.
     fn item(&mut self, path: &[&str], value: &str) -> Option<()> {
         match path {
             ["services", _, "configs"] => self.stack_file.signs += 1,
@@ -226,9 +229,9 @@ mod tests {
     use super::scan;
     use crate::project::stack_file::StackFile;
 
-    /// Every stack of the fixtures is the same to both readers, where the quick one reads it at all.
+    /// The scanner must agree with the YAML parser on every fixture that it accepts.
     #[test]
-    fn both_readers_agree() {
+    fn scanner_agrees_with_the_yaml_parser() {
         let (mut folders, mut read) = (vec![Path::new("fixtures").to_owned()], 0);
         while let Some(folder) = folders.pop() {
             for entry in std::fs::read_dir(folder).unwrap() {

@@ -1,4 +1,4 @@
-//! What the texts of a repository say about its stacks.
+//! The facts collected from a repository's scripts and documents.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -9,15 +9,16 @@ use crate::project::script::budget::{Budget, SEARCH};
 use crate::project::shell::{FileEdit, Output, Source, State};
 use crate::tools::{Login, Method};
 
-/// In the order of the texts.
+/// The deploys and related commands found so far, in the order in which they were read.
 #[derive(Debug, Default)]
 pub(super) struct ScriptFacts {
     pub(super) deploys: Vec<Deploy>,
-    /// Files that are made on the way, and what of.
+    /// The files that scripts generate, with their sources.
     pub(super) made: Vec<Made>,
-    /// Scripts that others started, with their arguments: once is enough.
+    /// The script calls that were already followed, with their arguments, so that each is followed
+    /// once.
     pub(super) calls: BTreeSet<String>,
-    /// What a step of a workflow sets for the steps after it.
+    /// The variables that a workflow step sets for later steps.
     pub(super) handed_on: Vec<(String, String)>,
     /// Files that Compose starts.
     pub(super) started: Vec<(String, Source)>,
@@ -30,18 +31,18 @@ pub(super) struct ScriptFacts {
     pub(super) budget: Rc<Budget>,
 }
 
-/// A text that deploys, and where its lines stand.
+/// The text of a script, with a mapping to the lines of the file that contains it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Place {
     pub(super) path: String,
-    /// Whether it is written for people, who run what they like of it.
+    /// Whether the text is documentation, of which a reader may run only some commands.
     pub(super) is_document: bool,
     pub(super) text: String,
-    /// The line of the file, counted from one, for each line of the text.
+    /// The one-based line in the file for each line of `text`.
     pub(super) lines: Vec<usize>,
 }
 
-/// A stack that is deployed, as the script names it.
+/// A deploy command, with its paths not yet resolved.
 #[derive(Clone, Debug)]
 pub(super) struct Deploy {
     pub(super) path: String,
@@ -61,7 +62,7 @@ pub(super) struct Deploy {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Wanted {
     File(Source),
-    /// What a program prints.
+    /// The output of a program.
     Printed(Output),
     /// A path of the tree that need not look like a stack file, such as a playbook or a template.
     Exact(String),
@@ -69,25 +70,26 @@ pub(super) enum Wanted {
 
 #[derive(Clone, Debug)]
 pub(super) struct Made {
-    /// The file that says so.
+    /// The path of the script that generates the file.
     pub(super) by: String,
     pub(super) file: Source,
     pub(super) from: Output,
 }
 
 impl Place {
-    /// A whole file.
+    /// Creates the place for a whole file.
     pub(super) fn whole(path: &str, text: &str) -> Self {
         let lines = (1..=text.split('\n').count()).collect();
         Self { path: path.to_owned(), is_document: false, text: text.to_owned(), lines }
     }
 
-    /// Returns the place of an entry in a list of stacks. The line counts from one.
+    /// Creates the place of an entry in a list of stacks. `line` is one-based.
     pub(super) fn line_of(path: &str, line: usize) -> Self {
         Self { path: path.to_owned(), lines: vec![line], ..Self::default() }
     }
 
-    /// The line of the file where the command at a byte offset names its deploy.
+    /// Returns the line in the file of the command at offset `at`. For a command with several
+    /// lines, this is the first that mentions `stack` or `deploy`.
     fn line(&self, at: usize) -> usize {
         let at = at.min(self.text.len());
         let before = memchr::memchr_iter(b'\n', &self.text.as_bytes()[..at]).count();

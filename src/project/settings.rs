@@ -1,4 +1,4 @@
-//! Finds and reads `swarm-plan.toml`: the nearest one above a file, up to the repository's root.
+//! Finds and reads the nearest `swarm-plan.toml`, searching upwards to the repository root.
 
 use std::ffi::OsString;
 use std::io::{self, ErrorKind};
@@ -13,23 +13,24 @@ use crate::policy;
 use crate::settings::{self, Levels, Mistake, Settings};
 use crate::source::{Files, Sources, Spanned};
 
-/// What the file is called.
+/// The name of the settings file.
 pub const NAME: &str = "swarm-plan.toml";
 
-/// A settings file as it was read. What cannot be used of it is left out of the settings.
+/// A parsed settings file. Invalid entries are omitted from `settings` and listed in `mistakes`.
 #[derive(Debug, Default)]
 pub struct SettingsFile {
-    /// Absolute.
+    /// The absolute path of the file.
     pub path: PathBuf,
-    /// The folder that its paths start from: absolute.
+    /// The absolute directory that paths in the file are relative to.
     pub folder: PathBuf,
     pub settings: Settings,
     pub mistakes: Vec<Mistake>,
-    /// Its text, which the places of mistakes are in, followed by the schemas of its policies.
+    /// The text of the file, which the spans of `mistakes` refer to, followed by the schemas of its
+    /// policies.
     pub sources: Sources,
 }
 
-/// Why a settings file cannot be used at all.
+/// The reason why a settings file cannot be read at all.
 #[derive(Debug, thiserror::Error)]
 pub enum Unreadable {
     #[error(transparent)]
@@ -39,7 +40,7 @@ pub enum Unreadable {
 }
 
 impl SettingsFile {
-    /// Reads a file, whose path is absolute.
+    /// Reads the settings file at the absolute `path`.
     pub fn read(path: PathBuf, files: &dyn Files) -> Result<Self, Unreadable> {
         let text = decode(files.read(&path)?)?;
         let mut sources = Sources::default();
@@ -53,26 +54,26 @@ impl SettingsFile {
         Ok(Self { path, folder, settings, mistakes, sources })
     }
 
-    /// A path that the settings name: absolute.
+    /// Resolves a path from the settings to an absolute path.
     pub fn path(&self, text: &str) -> PathBuf {
         clean(&self.folder.join(text))
     }
 
-    /// The inventory that they name; none also where they name an empty path.
+    /// Returns the inventory that the settings name, or `None` if the path is absent or empty.
     pub fn nodes(&self) -> Option<PathBuf> {
         let named = self.settings.nodes.as_ref().filter(|it| !it.value.is_empty());
         named.map(|it| self.path(&it.value))
     }
 
-    /// What the settings say to the rules for a stack of these files, whose paths are absolute.
+    /// Returns the rule configuration for a stack with these files, given as absolute paths.
     pub fn levels(&self, files: &[PathBuf]) -> Levels {
         let relative: Vec<_> =
             files.iter().map(|it| it.strip_prefix(&self.folder).unwrap_or(it)).collect();
         self.settings.levels(&relative).with_policies(policy::compile_all(&self.sources))
     }
 
-    /// The files of a stack that are not there, each with the place that names it. What cannot be
-    /// looked at is told when it is read.
+    /// Returns the paths in `named` that do not exist. Other I/O errors are reported later, when
+    /// the file is read.
     pub fn absent<'a>(
         &'a self,
         named: impl Iterator<Item = &'a Spanned<String>>,
@@ -85,10 +86,11 @@ impl SettingsFile {
     }
 }
 
-/// The settings files of one run, each read once.
+/// A cache that reads each settings file once.
 #[derive(Debug, Default)]
 pub struct SettingsCache {
-    /// One for all folders, in place of the nearest: absolute.
+    /// The absolute path of a settings file that applies to all directories instead of the nearest
+    /// one.
     only: Option<PathBuf>,
     by_path: FxHashMap<PathBuf, Arc<SettingsFile>>,
     by_folder: FxHashMap<OsString, Option<Arc<SettingsFile>>>,
@@ -99,11 +101,12 @@ impl SettingsCache {
         Self { only, ..Self::default() }
     }
 
-    /// Another one that knows what applies to a folder, given as an absolute path, and need not look above.
+    /// Returns a new cache that already has the settings for the absolute path `folder`, so that it
+    /// does not search the parent directories again.
     ///
     /// # Errors
     ///
-    /// The path of a settings file that is there and cannot be read.
+    /// Returns the path and the error if a settings file exists but cannot be read.
     pub fn for_folder(
         &mut self,
         folder: &Path,
@@ -116,11 +119,11 @@ impl SettingsCache {
         Ok(other)
     }
 
-    /// The settings that apply to a folder, given as an absolute path.
+    /// Returns the settings that apply to the directory at the absolute path `folder`.
     ///
     /// # Errors
     ///
-    /// The path of a settings file that is there and cannot be read.
+    /// Returns the path and the error if a settings file exists but cannot be read.
     pub fn of(
         &mut self,
         folder: &Path,
@@ -159,7 +162,7 @@ impl SettingsCache {
     }
 }
 
-/// Whether a folder is the top of a repository.
+/// Returns whether a directory is the root of a git repository.
 pub fn is_repository(folder: &Path, files: &dyn Files) -> bool {
     match files.size(&folder.join(".git")) {
         Ok(_) => true,

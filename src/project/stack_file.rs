@@ -1,4 +1,4 @@
-//! What a YAML file says about itself, as far as it matters whether it is a stack.
+//! Extracts the facts from a YAML file that determine whether it is a stack.
 
 use std::collections::BTreeSet;
 
@@ -11,27 +11,29 @@ use crate::project::shell::used;
 use crate::source::SourceId;
 use crate::yaml::{self, Map, Node, Value};
 
-/// A file with services, or one that only adds networks, volumes, secrets or configs.
+/// A summary of a file with services, or of one that only adds networks, volumes, secrets or
+/// configs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct StackFile {
     pub(super) has_services: bool,
-    /// How many settings only a swarm knows.
+    /// The number of signs that the file is meant for Swarm, such as Swarm-only keys.
     pub(super) signs: usize,
-    /// A service is built and its image has no name, so that no other node could fetch it.
+    /// Whether a service has `build` but no `image`, so that other nodes could not pull it.
     pub(super) builds: bool,
-    /// A service has neither an image nor a build: another file has to add it.
+    /// Whether a service has neither `image` nor `build`, so that another file must add one.
     pub(super) is_partial: bool,
-    /// No service has an image or a build.
+    /// Whether no service has `image` or `build`.
     pub(super) lacks_images: bool,
-    /// A service has a `deploy` key.
+    /// Whether any service has a `deploy` key.
     pub(super) has_deploy: bool,
     pub(super) is_template: bool,
     pub(super) is_unreadable: bool,
-    /// Only [`StackFile::glance`] was taken, and nothing else is known.
+    /// Whether the summary comes from [`StackFile::glance`], which sets only `has_services`.
     pub(super) is_unread: bool,
-    /// Variables that it uses.
+    /// The variables that the file uses.
     pub(super) variables: BTreeSet<String>,
-    /// Files that it names: those of configs and secrets, and env files of services.
+    /// The paths that the file refers to: the files of configs and secrets, and the env files of
+    /// services.
     pub(super) files: Vec<String>,
 }
 
@@ -39,7 +41,7 @@ pub(super) struct StackFile {
 pub(super) const SWARM: [&str; 6] =
     ["placement", "mode", "update_config", "rollback_config", "endpoint_mode", "labels"];
 
-/// Keys by which a service of Compose is known among other things that are called services.
+/// Keys that distinguish a Compose service from the `services` of other file formats.
 pub(super) const KEYS: [&str; 18] = [
     "image",
     "build",
@@ -62,7 +64,7 @@ pub(super) const KEYS: [&str; 18] = [
 ];
 
 impl StackFile {
-    /// None for a text that is no part of a stack.
+    /// Summarizes a file, or returns `None` if it cannot be part of a stack.
     pub(super) fn read(text: &str) -> Option<Self> {
         let has_services = has_key(text, "services");
         let is_part = !has_services
@@ -75,14 +77,14 @@ impl StackFile {
             return has_services.then_some(stack_file);
         }
         scan(text).or_else(|| Self::parsed(text)).map(|mut stack_file| {
-            // A comment that tells how to deploy it.
+            // A deploy command in a comment is strong evidence.
             stack_file.signs += if script::mentions_deploy(text) { 2 } else { 0 };
             stack_file.variables = used(text).collect();
             stack_file
         })
     }
 
-    /// The same from the text as YAML, without what its comments say.
+    /// Like [`Self::read`], but always uses the YAML parser, and ignores comments and variables.
     pub(super) fn parsed(text: &str) -> Option<Self> {
         let has_services = has_key(text, "services");
         let document = yaml::parse(SourceId::default(), text);
@@ -109,14 +111,15 @@ impl StackFile {
         is_compose.then(|| {
             let mut stack_file = Self { is_unreadable, ..Self::of(root, services) };
             if is_unreadable {
-                // What a service seems to lack may stand where the text is broken.
+                // A missing key may be in the part that could not be parsed.
                 (stack_file.is_partial, stack_file.builds) = (false, false);
             }
             stack_file
         })
     }
 
-    /// What clearly is a stack, without the work of reading it; none for the others.
+    /// Recognizes an obvious stack file without parsing it. Returns `None` if the file needs a
+    /// closer look.
     pub(super) fn glance(text: &str) -> Option<Self> {
         let is_stack = has_key(text, "services")
             && Self::names_images(text)
@@ -125,17 +128,17 @@ impl StackFile {
         is_stack.then(|| Self { has_services: true, is_unread: true, ..Self::default() })
     }
 
-    /// A stack without a readable key `services`: the key is misspelt, or the text is not valid YAML.
+    /// Returns the summary of a stack whose `services` key is misspelled or whose YAML is invalid.
     pub(super) fn broken() -> Self {
         Self { has_services: true, is_unreadable: true, ..Self::default() }
     }
 
-    /// Whether a text is meant to be a stack, however broken it is.
+    /// Returns whether `text` appears to be intended as a stack, even if it is broken.
     pub(super) fn is_meant(text: &str) -> bool {
         has_key(text, "services") || Self::names_images(text)
     }
 
-    /// Whether a line says which image something runs.
+    /// Returns whether `text` has an indented `image:` key.
     fn names_images(text: &str) -> bool {
         memmem::find_iter(text.as_bytes(), "image:").any(|at| {
             let before = text[..at].trim_end_matches([' ', '\t']);
@@ -170,7 +173,7 @@ impl StackFile {
     }
 }
 
-/// Whether a line of the text begins with a key.
+/// Returns whether `text` has `key` at the start of a line or directly after a `{`.
 fn has_key(text: &str, key: &str) -> bool {
     memmem::find_iter(text.as_bytes(), key).any(|at| {
         let before = text[..at].trim_end_matches(['"', '\'']);
@@ -184,7 +187,7 @@ fn is_inventory(text: &str) -> bool {
     has_key(text, "nodes")
 }
 
-/// Whether a program has to fill the text in before it is YAML.
+/// Returns whether `text` is a template that must be rendered before it is valid YAML.
 fn is_template(text: &str) -> bool {
     let has = |sign: &str| memmem::find(text.as_bytes(), sign.as_bytes()).is_some();
     let is_directive =
@@ -196,7 +199,8 @@ fn signs(service: &Map) -> usize {
     let deploy = service.get("deploy").and_then(Node::as_map);
     let keys = deploy.map_or(0, |it| SWARM.iter().filter(|key| it.get(key).is_some()).count());
     let replicas = deploy.and_then(|it| it.get("replicas"));
-    // An empty one can only be meant for a swarm: Compose reads `resources` and `restart_policy`.
+    // An empty `deploy` is a sign of Swarm. One with only `resources` or `restart_policy` is not,
+    // since Compose reads those too.
     let is_bare = service
         .get("deploy")
         .is_some_and(|it| it.is_null() || it.as_map().is_some_and(Map::is_empty));
@@ -217,7 +221,7 @@ fn is_true(node: Option<&Node>) -> bool {
     node.is_some_and(|it| it.as_bool() == Some(true) || it.as_map().is_some())
 }
 
-/// Every text of a value, and the `path` of long forms.
+/// Collects the paths of an `env_file` value, in short or long syntax.
 fn texts(node: &Node, found: &mut Vec<String>) {
     match &node.value {
         Value::Text(it) => found.push(it.clone()),

@@ -1,4 +1,4 @@
-//! The files of a folder or of a git revision, listed and not yet read.
+//! A listing of the files in a directory or a git revision, which are read on demand.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -6,40 +6,41 @@ use std::path::{Path, PathBuf};
 use crate::project::path;
 use crate::source::{self, Files};
 
-/// A folder as it is on the disk, in an editor, or at a revision.
+/// The files of a directory on disk, in an editor or at a git revision.
 pub struct Tree<'a> {
-    /// Absolute.
+    /// The absolute path of the directory.
     pub root: PathBuf,
-    /// Paths from the root with `/` between their parts, sorted.
+    /// The sorted paths of the files, relative to the root and separated by `/`.
     pub files: Vec<String>,
-    /// Where their texts come from.
+    /// The file system that provides the contents of the files.
     pub texts: &'a (dyn Files + Sync),
-    /// The folders whose stacks are asked for, as paths from the root; all where there are none.
+    /// The directories to search for stacks, relative to the root. Empty to search all.
     pub asked: BTreeSet<String>,
 }
 
 impl<'a> Tree<'a> {
-    /// A tree whose stacks are all asked for.
+    /// Creates a tree in which all directories are searched.
     pub fn new(root: PathBuf, files: Vec<String>, texts: &'a (dyn Files + Sync)) -> Self {
         Self { root, files, texts, asked: BTreeSet::new() }
     }
 
-    /// The text of a file, whether it is listed or not; none where it cannot be read as text.
+    /// Returns the contents of a file, even if it is not listed, or `None` if it cannot be read as
+    /// text.
     pub fn text(&self, path: &str) -> Option<String> {
         source::decode(self.texts.read(&self.path(path)).ok()?).ok()
     }
 
-    /// The absolute path.
+    /// Converts a path relative to the root to an absolute path.
     pub fn path(&self, path: &str) -> PathBuf {
         self.root.join(Path::new(path))
     }
 
-    /// Whether somebody asks for the stacks of a file.
+    /// Returns whether a file is in one of the directories to search.
     pub(super) fn is_asked(&self, path: &str) -> bool {
         self.asked.is_empty() || self.asked.contains(path::folder(path))
     }
 
-    /// Whether the tree lists a file.
+    /// Returns whether the tree lists a file.
     pub fn has(&self, path: &str) -> bool {
         self.files.binary_search_by(|it| it.as_str().cmp(path)).is_ok()
     }

@@ -68,7 +68,8 @@ pub(super) fn record(
                 }
             }
         }
-        // Filters behind Compose are modeled, and do not fill in marks.
+        // Filters that follow Compose in a pipeline are modeled separately and do not replace
+        // marks.
         let may_have_marks = !rewriters.is_empty() && facts.method.pipeline.is_none();
         for file in stack.files.iter().filter(|_| may_have_marks) {
             let text = tree.text(file).unwrap_or_default();
@@ -105,7 +106,7 @@ fn shared_anchors(world: &World) -> FxHashMap<String, String> {
     anchors
 }
 
-/// Returns the names of the anchors (`&`) or aliases (`*`) in a text.
+/// Returns the names of the anchors (`&`) or aliases (`*`) in `text`.
 fn names_after(sign: char, text: &str) -> impl Iterator<Item = &str> {
     let words = text.split(|it: char| it.is_whitespace() || "[]{},".contains(it));
     words
@@ -123,8 +124,8 @@ fn candidates(world: &World, left_out: &[LeftOut]) -> (Arc<Candidates>, usize) {
     (Arc::new(Candidates::new(world.tree.root.clone(), paths)), count)
 }
 
-/// Returns the files that are deployed in several combinations, or are next to a file that only adds to
-/// another one.
+/// Returns the files that are deployed in several combinations, or are in the same directory as an
+/// overlay.
 fn shared_files(stacks: &[Discovered], left_out: &[LeftOut]) -> FxHashSet<String> {
     let overlays =
         left_out.iter().filter(|it| matches!(it.reason, Reason::Override | Reason::MadeBase(_)));
@@ -151,7 +152,7 @@ fn submodules(world: &World) -> Vec<PathBuf> {
     paths.filter(|it| !world.has_folder(it)).map(|it| world.tree.path(&it)).collect()
 }
 
-/// Returns the absolute paths of the missing files of a stack that a script or the instructions create.
+/// Returns the absolute paths of the stack's missing files that a script or a document creates.
 fn created_files(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<PathBuf> {
     let directory = stack.files.first().map_or("", |it| path::folder(it));
     let stack_files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
@@ -164,7 +165,8 @@ fn created_files(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<
     created.map(|it| world.tree.path(&it)).collect()
 }
 
-/// Returns whether a line of a script has the last part of a path, and a sign that it creates files.
+/// Returns whether a line of the script mentions the file name of `path` after a redirection or a
+/// command that creates files.
 fn creates(script: &Script, path: &str) -> bool {
     let name = path::name(path);
     let is_name = |it: char| it.is_alphanumeric() || "._-".contains(it);

@@ -1,4 +1,5 @@
-//! The files of a tree, found by the paths that scripts write.
+//! Matches the paths in scripts, which can contain globs and unknown parts, against the files of a
+//! tree.
 
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, HashMap};
@@ -16,19 +17,20 @@ pub(super) struct World<'t> {
     pub(super) tree: &'t Tree<'t>,
     /// Files with services, and files that add to them.
     pub(super) stack_files: BTreeMap<String, StackFile>,
-    /// Scripts that deploy, by their paths: others may start them with arguments.
+    /// The contents of the shell scripts that deploy, by path. Other scripts may call them with
+    /// arguments.
     pub(super) scripts: BTreeMap<String, String>,
     folders: OnceLock<Vec<String>>,
-    /// The files by their names without folders.
+    /// The paths of the files, indexed by file name.
     by_name: OnceLock<HashMap<&'t str, Vec<&'t String>>>,
-    /// What was looked for already: scripts name the same files again and again.
-    known: Mutex<HashMap<Question, Vec<Match>>>,
+    /// The results of earlier searches. Scripts often name the same files repeatedly.
+    cache: Mutex<HashMap<Query, Vec<Match>>>,
 }
 
-/// The folders that a path is seen from, the path, and what it is looked for among.
-type Question = (Vec<String>, String, Among);
+/// The arguments of a search: the working directories, the path, and the kind of entry.
+type Query = (Vec<String>, String, Among);
 
-/// What a path is looked for among.
+/// The kind of entry that a search can match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Among {
     StackFiles,
@@ -36,7 +38,7 @@ pub(super) enum Among {
     Folders,
 }
 
-/// A file, and the unknown values with which a path means it.
+/// A matching path, with the values that the variables in the pattern must have to match it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Match {
     pub(super) path: String,
@@ -49,13 +51,13 @@ impl<'t> World<'t> {
         stack_files: BTreeMap<String, StackFile>,
         scripts: BTreeMap<String, String>,
     ) -> Self {
-        let (folders, by_name, known) = (OnceLock::new(), OnceLock::new(), Mutex::default());
-        Self { tree, stack_files, scripts, folders, by_name, known }
+        let (folders, by_name, cache) = (OnceLock::new(), OnceLock::new(), Mutex::default());
+        Self { tree, stack_files, scripts, folders, by_name, cache }
     }
 
-    /// Reads the files that were only glanced at.
+    /// Fully reads those of `files` that only have a summary from [`StackFile::glance`].
     pub(super) fn read_all<'f>(&mut self, files: impl Iterator<Item = &'f String>) {
-        self.known = Mutex::default();
+        self.cache = Mutex::default();
         for path in files {
             let Some(stack_file) = self.stack_files.get_mut(path).filter(|it| it.is_unread) else {
                 continue;
@@ -65,7 +67,7 @@ impl<'t> World<'t> {
         }
     }
 
-    /// Every folder that holds a file, sorted.
+    /// Returns every directory that contains a file, sorted.
     fn folders(&self) -> &[String] {
         self.folders.get_or_init(|| {
             let mut found: Vec<String> = Vec::new();
@@ -82,7 +84,7 @@ impl<'t> World<'t> {
         })
     }
 
-    /// The files of a name, in whatever folders they lie.
+    /// Returns the files with this name, in any directory.
     fn named(&self, name: &str) -> &[&'t String] {
         let by_name = self.by_name.get_or_init(|| {
             let mut found: HashMap<&str, Vec<&String>> = HashMap::default();
@@ -99,23 +101,23 @@ impl<'t> World<'t> {
         path.is_empty() || self.folders().binary_search_by(|it| it.as_str().cmp(path)).is_ok()
     }
 
-    /// The files that a path may mean: as seen from one of the folders, or, as scripts also run where
-    /// files were copied to, by the end of the path.
+    /// Returns the entries that `wanted` can refer to, relative to one of `folders`. Falls back to
+    /// matching the end of the path, because scripts often run where the files were copied to.
     pub(super) fn find(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
-        let question = (folders.to_vec(), wanted.to_owned(), among);
-        let known = || self.known.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(found) = known().get(&question) {
+        let query = (folders.to_vec(), wanted.to_owned(), among);
+        let cache = || self.cache.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(found) = cache().get(&query) {
             return found.clone();
         }
-        let found = self.look_for(folders, wanted, among);
-        known().insert(question, found.clone());
+        let found = self.search(folders, wanted, among);
+        cache().insert(query, found.clone());
         found
     }
 
-    fn look_for(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
+    fn search(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
         let defaults = placeholder::settled(wanted);
-        // A path that is all unknown may be anywhere, and does not mean every file of the directory.
-        if among == Among::Files && defaults.is_none() && !says_something(wanted) {
+        // A completely unknown path could be anywhere, so do not match every file of the directory.
+        if among == Among::Files && defaults.is_none() && !is_specific(wanted) {
             return Vec::new();
         }
         if let Some(path) = defaults.filter(|it| !has_glob(it))
@@ -150,14 +152,15 @@ impl<'t> World<'t> {
         }
     }
 
-    /// By the end of a path: `/srv/app/web/stack.yml` is `web/stack.yml`, else `stack.yml`.
+    /// Matches ever shorter suffixes of a path. For `/srv/app/web/stack.yml`, it tries
+    /// `web/stack.yml` before `stack.yml`.
     fn by_end(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
         let joined = path::join(folders.first().map_or("", String::as_str), wanted);
         let parts: Vec<&str> =
             joined.split('/').filter(|it| !it.is_empty() && *it != "..").collect();
         for start in 0..parts.len() {
             let tail = parts[start..].join("/");
-            if !says_something(&tail) {
+            if !is_specific(&tail) {
                 break;
             }
             let near: Vec<String> = folders.iter().flat_map(|it| path::ancestors(it)).collect();
@@ -171,7 +174,7 @@ impl<'t> World<'t> {
             let depth = far.iter().map(|it| it.path.matches('/').count()).min();
             let mut far = far;
             far.retain(|it| Some(it.path.matches('/').count()) == depth);
-            // One part alone says little: it has to be the only one of its name.
+            // A file name alone is weak evidence, so it must be unique.
             if !far.is_empty() && (start + 1 < parts.len() || far.len() == 1) {
                 return far;
             }
@@ -179,7 +182,8 @@ impl<'t> World<'t> {
         Vec::new()
     }
 
-    /// The paths of files or folders from a folder on.
+    /// Returns the files under `folder`, or the directories if `folders` is set, relative to
+    /// `folder`.
     pub(super) fn below(&self, folder: &str, folders: bool) -> impl Iterator<Item = &str> {
         let all = if folders { self.folders() } else { &self.tree.files };
         let start = if folder.is_empty() { String::new() } else { format!("{folder}/") };
@@ -187,7 +191,7 @@ impl<'t> World<'t> {
         all[first..].iter().map_while(move |it| it.strip_prefix(&start))
     }
 
-    /// All that a path with unknown parts, `*` and `?` means.
+    /// Returns all entries that match a path with unknown parts or glob characters.
     pub(super) fn matching(&self, wanted: &str, among: Among) -> Vec<Match> {
         if placeholder::is_known(wanted) && !has_glob(wanted) {
             let found = self.has(wanted, among);
@@ -197,9 +201,10 @@ impl<'t> World<'t> {
         if wanted.starts_with('/') {
             return Vec::new();
         }
-        // Few files begin and end as the path does: only they are held against its pattern.
+        // Filter by the literal prefix and suffix first, so that few paths are tested against the
+        // regular expression.
         let (start, end) = ends(wanted);
-        // `**/` stands for no folder as well.
+        // `**/` also matches zero directories.
         let tail = end.trim_start_matches('/');
         let is_near = |it: &&String| it.starts_with(start) && it.ends_with(tail);
         let has_services = |it: &StackFile| it.has_services;
@@ -232,13 +237,13 @@ impl<'t> World<'t> {
     }
 }
 
-/// The paths that begin with a text, of sorted ones.
+/// Returns the entries of the sorted `paths` that begin with `start`.
 fn beginning<'p>(paths: &'p [String], start: &str) -> impl Iterator<Item = &'p String> {
     let first = paths.partition_point(|it| it.as_str() < start);
     paths[first..].iter().take_while(move |it| it.starts_with(start))
 }
 
-/// The texts with which every path begins and ends that another with unknown parts means.
+/// Returns the literal prefix and suffix that every match of `wanted` must have.
 fn ends<'w>(wanted: &'w str) -> (&'w str, &'w str) {
     let parts = placeholder::parts(wanted);
     let known = |it: Option<&Part<'w>>| if let Some(Part::Known(it)) = it { *it } else { "" };
@@ -248,7 +253,8 @@ fn ends<'w>(wanted: &'w str) -> (&'w str, &'w str) {
     (start, end)
 }
 
-/// The rest of a path that begins with a variable which holds where everything lies.
+/// Returns the rest of a path that starts with a variable for a base directory, such as
+/// `$ROOT_DIR/`.
 fn below_unknown(wanted: &str) -> Option<&str> {
     let at = wanted.find('/').filter(|_| !has_glob(wanted))?;
     let parts = placeholder::parts(&wanted[..at]);
@@ -263,9 +269,9 @@ pub(super) fn has_glob(text: &str) -> bool {
     text.contains(['*', '?', '['])
 }
 
-/// Whether a path has a letter besides those of its ending, or one unknown part twice, as in
-/// `$stack/$stack.yml`.
-fn says_something(path: &str) -> bool {
+/// Returns whether a path is specific enough to search for. It must have a letter outside its
+/// extension, or use a variable twice, as in `$stack/$stack.yml`.
+fn is_specific(path: &str) -> bool {
     let mut names = FxHashSet::default();
     placeholder::parts(path).iter().any(|it| match it {
         Part::Known(it) => {
@@ -277,14 +283,15 @@ fn says_something(path: &str) -> bool {
     })
 }
 
-/// The pattern of a path, and the variables of its groups.
+/// Compiles a path to a regular expression. Also returns the variable of each capture group.
 fn compile(wanted: &str) -> Option<(Regex, Vec<String>)> {
     let (mut pattern, mut names) = ("^".to_owned(), Vec::new());
     for part in placeholder::parts(wanted) {
         match part {
             Part::Known(it) => glob(it, &mut pattern),
             Part::Variable("", _) | Part::Content(_) | Part::Excerpt(_) | Part::Stream(_) => {
-                // A folder of unknown depth, or a part of a name.
+                // At the start, an unknown part can span directories. Elsewhere it is part of one
+                // name.
                 pattern.push_str(if pattern == "^" { ".+" } else { "[^/]+" });
             }
             Part::Variable(name, _) => {
@@ -319,7 +326,8 @@ fn glob(text: &str, pattern: &mut String) {
     }
 }
 
-/// The values of the unknown parts; none where the path is another, or a variable would have two values.
+/// Returns the value of each variable, or `None` if `path` does not match or a variable would need
+/// two different values.
 fn values(pattern: &Regex, names: &[String], path: &str) -> Option<Vec<(String, String)>> {
     let found = pattern.captures(path)?;
     let mut values: Vec<(String, String)> = Vec::new();

@@ -1,4 +1,5 @@
-//! Files that nothing deploys: which of them are stacks all the same, and why the others are none.
+//! Heuristics for files that no deploy command names: which are stacks anyway, and why the others
+//! are skipped.
 
 use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
@@ -10,15 +11,17 @@ use crate::project::path;
 use crate::project::stack_file::StackFile;
 use crate::project::world::World;
 
-/// What is known of a repository when a file is looked at.
-pub(super) struct Around {
-    /// The folders of stacks that something deploys.
+/// The facts about the repository that the heuristics use.
+pub(super) struct RepositoryContext {
+    /// The directories that contain a deployed stack file.
     pub(super) folders: BTreeSet<String>,
     /// Files that Compose starts.
     pub(super) started: BTreeSet<String>,
+    /// Whether no deploy command was resolved to a stack.
+    pub(super) nothing_deployed: bool,
 }
 
-/// Names of folders, and parts of names, that say that nobody deploys what lies there.
+/// Directory names that suggest that the files inside are not deployed.
 const SAMPLES: [&str; 22] = [
     "template",
     "templates",
@@ -44,7 +47,7 @@ const SAMPLES: [&str; 22] = [
     "disabled",
 ];
 
-/// Words in a file's name that say that it is for one machine.
+/// Words in a file name that suggest local development or testing.
 const LOCAL: [&str; 12] = [
     "dev",
     "devel",
@@ -60,10 +63,14 @@ const LOCAL: [&str; 12] = [
     "localhost",
 ];
 
-/// Why a file is no stack; none where it looks like one.
-pub(super) fn reason(file: &str, stack_file: &StackFile, around: &Around) -> Option<Reason> {
+/// Returns the reason to skip a file, or `None` if it looks like a stack.
+pub(super) fn skip_reason(
+    file: &str,
+    stack_file: &StackFile,
+    context: &RepositoryContext,
+) -> Option<Reason> {
     let folder = path::folder(file);
-    let is_near = around.folders.contains(folder);
+    let is_near = context.folders.contains(folder);
     if stack_file.is_template {
         return Some(Reason::Template);
     }
@@ -81,7 +88,7 @@ pub(super) fn reason(file: &str, stack_file: &StackFile, around: &Around) -> Opt
     {
         return Some(Reason::Sample);
     }
-    if around.started.contains(file)
+    if context.started.contains(file)
         || stack_file.builds
         || words.iter().any(|it| LOCAL.contains(it))
     {
@@ -90,49 +97,54 @@ pub(super) fn reason(file: &str, stack_file: &StackFile, around: &Around) -> Opt
     if stack_file.is_partial || words.contains(&"override") {
         return Some(Reason::Override);
     }
-    // Beside what is deployed one sign is enough, and where nothing is.
-    let enough = if is_near || around.folders.is_empty() { 1 } else { 2 };
+    // Require more evidence if the repository has deployed stacks but none in this directory.
+    let enough = if is_near || context.folders.is_empty() { 1 } else { 2 };
     if stack_file.signs >= enough || is_called_stack(file) || is_among_stacks {
         return None;
     }
     Some(if stack_file.is_unreadable { Reason::Unreadable } else { Reason::NoSign })
 }
 
-/// Returns whether a file cannot be deployed and its name says that it is for one machine.
+/// Returns whether a file builds unnamed images and its path suggests local use.
 pub(super) fn is_only_local(world: &World, file: &str) -> bool {
     let mut words = file.split(|it: char| !it.is_alphanumeric());
     world.stack_files.get(file).is_some_and(|it| it.builds) && words.any(|it| LOCAL.contains(&it))
 }
 
-/// Whether a file's name says that it is for a swarm.
+/// Returns whether a file's name suggests that it is a Swarm stack.
 pub(super) fn is_called_stack(file: &str) -> bool {
     kind_of(path::name(file).as_ref()) == Some(Kind::Stack)
 }
 
-/// The files that look like stacks, each on top of the file that its name says it adds to, and those that
-/// are none. Where a repository would be left without any stack, less is enough.
+/// Splits `files` into stacks and skipped files. An overlay is combined with the base that its name
+/// suggests.
+///
+/// `nothing_deployed` means that no deploy command was found. If every file would then be skipped,
+/// weaker evidence is accepted.
 pub(super) fn stacks(
     world: &World,
     files: Vec<(&String, Option<Reason>)>,
-    is_only: bool,
+    nothing_deployed: bool,
 ) -> (Vec<Deployment>, Vec<LeftOut>) {
     let mut found = Vec::new();
     let mut left_out = Vec::new();
-    let is_only = is_only && files.iter().all(|it| it.1.is_some());
+    let is_last_resort = nothing_deployed && files.iter().all(|it| it.1.is_some());
     for (file, reason) in files {
         let stack_file = world.stack_files.get(file);
-        let beside = base(world, file);
-        // What is called a stack and stands alone has forgotten its image.
-        let is_alone = beside.is_none() && is_called_stack(file);
-        let base = beside.filter(|_| stack_file.is_some_and(|it| it.lacks_images));
+        let sibling = base(world, file);
+        // A file that is named like a stack and has no base is a stack with a missing image, not an
+        // overlay.
+        let is_alone = sibling.is_none() && is_called_stack(file);
+        let base = sibling.filter(|_| stack_file.is_some_and(|it| it.lacks_images));
         let is_override = path::name(file).contains(".override.");
         let is_stack = match &reason {
             None => true,
             Some(Reason::Override) => {
-                let adds = stack_file.is_some_and(|it| it.signs > 0) && (base.is_some() || is_only);
+                let adds =
+                    stack_file.is_some_and(|it| it.signs > 0) && (base.is_some() || is_last_resort);
                 !is_override && (adds || is_alone)
             }
-            Some(Reason::NoSign) => is_only && stack_file.is_some_and(|it| it.has_deploy),
+            Some(Reason::NoSign) => is_last_resort && stack_file.is_some_and(|it| it.has_deploy),
             _ => false,
         };
         if is_stack {
@@ -149,7 +161,8 @@ pub(super) fn stacks(
     (all.collect(), left_out)
 }
 
-/// The file that another adds to by its name: `docker-compose.yml` for `docker-compose.prod.yml`.
+/// Returns the base file that an overlay's name suggests, such as `docker-compose.yml` for
+/// `docker-compose.prod.yml`.
 fn base(world: &World, file: &str) -> Option<String> {
     let name = path::name(file);
     let (base, rest) = name.split_once('.')?;
@@ -158,6 +171,6 @@ fn base(world: &World, file: &str) -> Option<String> {
     {
         return None;
     }
-    let beside = ["yml", "yaml"].map(|it| path::join(path::folder(file), &format!("{base}.{it}")));
-    beside.into_iter().find(|it| world.stack_files.get(it).is_some_and(|it| it.has_services))
+    let sibling = ["yml", "yaml"].map(|it| path::join(path::folder(file), &format!("{base}.{it}")));
+    sibling.into_iter().find(|it| world.stack_files.get(it).is_some_and(|it| it.has_services))
 }
