@@ -82,7 +82,7 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
 }
 
 /// Returns whether a name is too long only because of a guessed stack name.
-fn is_from_guessed_name(
+pub(crate) fn is_from_guessed_name(
     stack: &Stack,
     refusal: &Refusal,
     name: &str,

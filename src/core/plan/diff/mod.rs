@@ -33,6 +33,7 @@ use crate::plan::effect::Unit;
 use crate::sentence::Sentence;
 use crate::source::Span;
 use crate::stack::Stack;
+use crate::swarm::manager::is_from_guessed_name;
 use crate::swarm::spec::Specs;
 use crate::swarm::validate::Refusal;
 
@@ -53,11 +54,18 @@ pub struct Request<'a> {
 }
 
 impl Request<'_> {
-    /// Returns the first refusal that does not involve a `${NAME}` whose value is set only at
-    /// deploy time.
-    fn first_certain(&self, refusals: Vec<Refusal>) -> Option<Refusal> {
-        let is_known = |it: &Refusal| self.stack.given.is_empty() || !it.to_string().contains("${");
-        refusals.into_iter().find(is_known)
+    /// Returns the first refusal of an object that depends neither on an unknown `${NAME}` nor on a
+    /// guessed stack name.
+    fn first_certain(
+        &self,
+        refusals: Vec<Refusal>,
+        name: &str,
+        labels: &BTreeMap<String, String>,
+    ) -> Option<Refusal> {
+        refusals.into_iter().find(|refusal| {
+            (self.stack.given.is_empty() || !refusal.to_string().contains("${"))
+                && !is_from_guessed_name(self.stack, refusal, name, labels)
+        })
     }
 }
 

@@ -51,7 +51,7 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
             let text = format!("failed to create network {name}: {prefix}: {reason}");
             change(Outcome::Fails).with_message(Some(text.into()))
         };
-        let refusal = request.first_certain(validate::network(spec));
+        let refusal = request.first_certain(validate::network(spec), &spec.name, &spec.labels);
         changes.push(match (request.running.networks.get(name), refusal) {
             (Some(it), _) if is_of(&it.spec.labels, request.name) => {
                 let fields = network_fields(it, spec, span);
@@ -264,7 +264,10 @@ fn sent<'a>(request: &Request<'a>, kind: DataKind) -> Vec<SentObject<'a>> {
                 },
                 driver: it.driver.as_ref(),
                 templating: it.templating.as_ref(),
-                refusals: request.first_certain(validate::secret(it)).into_iter().collect(),
+                refusals: request
+                    .first_certain(validate::secret(it), &it.name, &it.labels)
+                    .into_iter()
+                    .collect(),
             })
             .collect(),
         DataKind::Config => (request.specs.configs.iter())
@@ -274,7 +277,10 @@ fn sent<'a>(request: &Request<'a>, kind: DataKind) -> Vec<SentObject<'a>> {
                 content: Content::of(&it.data),
                 driver: None,
                 templating: it.templating.as_ref(),
-                refusals: request.first_certain(validate::config(it)).into_iter().collect(),
+                refusals: request
+                    .first_certain(validate::config(it), &it.name, &it.labels)
+                    .into_iter()
+                    .collect(),
             })
             .collect(),
     }

@@ -93,7 +93,7 @@ fn change(
         .or_else(|| {
             context
                 .request
-                .first_certain(validate::service(new))
+                .first_certain(validate::service(new), &new.name, &new.labels)
                 .map(|it| daemon_error(it.to_string()))
         })
         .or_else(|| {
