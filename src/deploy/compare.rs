@@ -234,7 +234,7 @@ fn introduced(
     match &old.stack {
         _ if findings.is_empty() => return Vec::new(),
         Some(stack) => review::remove_known(findings, stack.findings()),
-        None => review::keep_changed(findings, comparison.diff, &sources),
+        None => review::keep_changed(findings, comparison.diff, &sources, inputs),
     }
     if comparison.hidden.is_some() {
         let hidden = &hidden::hidden(&sources, &analysis.stack, &inputs.environment);

@@ -1,13 +1,21 @@
 //! Finds the errors and warnings that a change introduces.
 
+use std::cell::LazyCell;
+
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::analysis::{self, Request};
+use crate::cluster::running::Running;
+use crate::deploy::{Inputs, side};
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::export::Exporter;
 use crate::output::{self, Comparison, Introduced};
 use crate::plan::diff::{Diff, Outcome};
 use crate::rule::{Check, Group, Rule};
 use crate::rules;
 use crate::source::{Sources, Span};
+use crate::stack::environment::Environment;
+use crate::swarm::convert::Existing;
 
 /// The rules about changes whose findings are also rows of the table of `diff`.
 const IN_TABLE: [&str; 9] = [
@@ -64,27 +72,59 @@ pub(super) fn remove_known(findings: &mut Vec<Diagnostic>, old: &[Identity]) {
     });
 }
 
-/// Keeps the findings that the change can have caused. A running swarm has no stack files whose
-/// findings could be subtracted, so this keeps findings about the change itself, a new service, or
-/// a changed line. A removed key has no line, and can break any service, so after a removal all
-/// breaking errors are kept.
-pub(super) fn keep_changed(findings: &mut Vec<Diagnostic>, diff: &Diff, sources: &Sources) {
+/// Keeps the findings that a deploy to a running swarm introduces.
+///
+/// A swarm has no stack files whose findings could be subtracted. A finding is therefore kept if it
+/// is about the change itself, a new service or a changed line. A change can also cause a finding on
+/// another line, or remove a line. To detect that, both states are exported as stack files and
+/// checked, so that whatever an export omits is missing on both sides.
+pub(super) fn keep_changed(
+    findings: &mut Vec<Diagnostic>,
+    diff: &Diff,
+    sources: &Sources,
+    inputs: &Inputs,
+) {
     let line = |span: Span| (span.source, sources.get(span.source).line_of(span.start()));
     let created = diff.changes().filter(|it| it.outcome == Outcome::Create);
     let created: FxHashSet<&str> = created.filter_map(|it| it.key.as_deref()).collect();
     let fields = diff.changes().flat_map(|it| &it.fields);
     let changed: Vec<Span> = fields.filter_map(|it| it.span).collect();
     let lines: FxHashSet<_> = changed.iter().copied().map(line).collect();
-    let has_removal = diff.changes().any(|change| {
-        change.outcome == Outcome::Delete || change.fields.iter().any(|it| it.new.is_none())
+    let only_after = LazyCell::new(|| {
+        let before = findings_in_export(diff.running.clone(), inputs);
+        let after = findings_in_export(side::running(diff.name, diff.specs), inputs);
+        &after - &before
     });
     findings.retain(|finding| {
-        rule_of(finding).is_some_and(|rule| has_check(rule, |it| matches!(it, Check::Change(_))))
-            || has_removal && breaks(finding)
+        let has = |kind: fn(&Check) -> bool| rule_of(finding).is_some_and(|it| has_check(it, kind));
+        // A snapshot has hashes instead of secrets, so only the new export shows any.
+        let is_comparable = !diff.is_empty() && !has(|it| matches!(it, Check::Exposure(_)));
+        has(|it| matches!(it, Check::Change(_)))
             || finding.service.as_deref().is_some_and(|it| created.contains(it))
             || lines.contains(&line(finding.span))
             || changed.iter().any(|span| contains(*span, finding.span))
+            || is_comparable && only_after.contains(&(finding.rule, finding.service.clone()))
     });
+}
+
+/// Exports the stack of `inputs` from a state, and returns the rule and service of each finding.
+fn findings_in_export(
+    state: Running,
+    inputs: &Inputs,
+) -> FxHashSet<(&'static str, Option<String>)> {
+    let mut sources = inputs.sources.clone();
+    let text = Exporter::with_defaults(state).export(&inputs.name, true);
+    let request = Request {
+        files: &[sources.add("export", text)],
+        environment: &Environment::default(),
+        existing: &Existing::default(),
+        cluster: None,
+        inventory: &[],
+        ..inputs.request()
+    };
+    let analysis = analysis::analyze_among(&mut sources, &request, &inputs.deploy.neighbors);
+    let findings = analysis.diagnostics.into_iter().filter(is_reviewed);
+    findings.map(|it| (it.rule, it.service)).collect()
 }
 
 fn contains(outer: Span, inner: Span) -> bool {

@@ -60,6 +60,15 @@ impl Exporter {
         }
     }
 
+    /// Like [`Exporter::new`], for a swarm with Docker's default settings.
+    pub(crate) fn with_defaults(running: Running) -> Self {
+        Self {
+            running: Running { api: None, ..running },
+            pool: AddressPool::from_info(&Snapshot::default().info),
+            release: Release::default(),
+        }
+    }
+
     /// Returns the names of the running stacks.
     pub(crate) fn stacks(&self) -> BTreeSet<&str> {
         self.specs().filter_map(stack_of).collect()

@@ -25,6 +25,23 @@ fn constraints_of_a_global_service_start_and_stop_tasks() {
 }
 
 #[test]
+fn reports_findings_that_a_change_causes_on_other_lines() {
+    let database = |rest: &str| {
+        format!("services:\n  web:\n    image: postgres:16\n    container_name: db\n{rest}")
+    };
+    let trusting = "    environment: {POSTGRES_HOST_AUTH_METHOD: trust}\n";
+    let manager = Manager::with(&database(trusting));
+    manager.state().task("shop_web.1 n1 running running");
+    manager.folder.write("stack.yml", database(""));
+    expect(&manager.run(DIFF), 0, &["database-never-starts", "not: key-ignored"]);
+
+    let manager = Manager::with(&database(""));
+    manager.state().task("shop_web.1 n1 running running");
+    manager.folder.write("stack.yml", database("    hostname: db\n"));
+    expect(&manager.run(DIFF), 0, &["hostname", "not: database-never-starts"]);
+}
+
+#[test]
 fn reports_a_global_service_without_a_node() {
     let manager = Manager::with(&global("node.labels.gpu == yes"));
     for _ in ["running", "new"] {
