@@ -14,11 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {runner: ubuntu-24.04, targets: ""}
-          - {runner: macos-latest, targets: ""}
-          # The integration tests use Unix sockets and file modes.
-          - {runner: windows-latest, targets: --lib}
+        runner: [ubuntu-24.04, macos-latest, windows-latest]
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 60
     permissions: {contents: read}
@@ -26,9 +22,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - name: Run the tests
-        env:
-          TARGETS: ${{ matrix.targets }}
-        run: cargo test --locked --workspace --no-fail-fast ${TARGETS:+"$TARGETS"}
+        run: cargo test --locked --workspace --no-fail-fast
       - name: Resolve paths on the real file system
         run: |
           mkdir -p "$RUNNER_TEMP/shop/stacks" "$RUNNER_TEMP/shop/secrets"
