@@ -7,7 +7,7 @@ use std::path::Path;
 use regex::Regex;
 use serde_json::json;
 
-use crate::support::{Folder, Said};
+use crate::support::{CommandOutput, Folder};
 
 /// A marker that is used as the value of a secret.
 const SECRET: &str = "MARKx9f8e7d";
@@ -63,7 +63,7 @@ fn errors_do_not_quote_lines_of_an_env_file() {
             "check stack.yml",
             "check stack.yml --format json",
         ] {
-            let Said { out, err, .. } = dir.run(words);
+            let CommandOutput { out, err, .. } = dir.run(words);
             let is_leaked = [&out, &err]
                 .iter()
                 .any(|it| it.contains(SECRET) || it.contains(&bytes(SECRET.as_bytes())));
@@ -112,7 +112,7 @@ fn inventory_values_are_parsed_or_rejected_with_a_location() {
         ("w1: {memory: 200}", "3:16"),
         ("w1: 8GiB", "3:7"),
     ] {
-        let Said { code, out, err } = plan(unreadable);
+        let CommandOutput { code, out, err } = plan(unreadable);
         assert_eq!((code, out.as_str()), (2, ""), "{unreadable}");
         assert!(err.starts_with(&format!("swarm-plan: nodes.yml:{place}: ")), "{err}");
     }
@@ -126,7 +126,7 @@ fn masks_a_value_under_secrets() {
     );
     let dir = Folder::with(&[("stack.yml", &stack)]);
     for words in ["check stack.yml", "config -c stack.yml", "check --format json stack.yml"] {
-        let Said { code, out, err } = dir.run(words);
+        let CommandOutput { code, out, err } = dir.run(words);
         assert_eq!(code, 1, "{words}");
         assert!(!out.contains(SECRET) && !err.contains(SECRET), "{words}: {out}{err}");
     }
@@ -149,7 +149,7 @@ fn masks_a_value_under_secrets_on_a_malformed_line() {
         let stack = format!("{STACK}secrets:\n{}\n", lines.replace('~', SECRET));
         let dir = Folder::with(&[("stack.yml", &stack)]);
         for words in ["check stack.yml", "config -c stack.yml", "check --format json stack.yml"] {
-            let Said { code, out, err } = dir.run(words);
+            let CommandOutput { code, out, err } = dir.run(words);
             assert_eq!(code, 1, "{words}: {lines}");
             assert!(!out.contains(SECRET) && !err.contains(SECRET), "{words}: {out}{err}");
         }
@@ -270,7 +270,7 @@ fn every_input_file_gives_the_same_result_in_any_encoding() {
             assert_eq!(dir.run(words), expected, "{file} with {form}");
         }
         dir.write(file, text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>());
-        let Said { code, err, .. } = dir.run(words);
+        let CommandOutput { code, err, .. } = dir.run(words);
         assert!(code == 2 && err.contains("save it as UTF-8"), "{file}: {err}");
         dir.write(file, text);
     }

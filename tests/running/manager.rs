@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use serde_json::{Value, json};
 
 use crate::engine::{Server, answer, forbidden};
-use crate::support::{Folder, Said};
+use crate::support::{CommandOutput, Folder};
 
 type Step = Box<dyn FnOnce(&mut State) + Send>;
 
@@ -91,7 +91,7 @@ impl Manager {
     }
 
     /// Runs a command against this manager, and asserts that it sends only GET requests.
-    pub fn run(&self, command: &str) -> Said {
+    pub fn run(&self, command: &str) -> CommandOutput {
         let (name, rest) = command.split_once(' ').unwrap_or((command, ""));
         let result = self.folder.run(format!("{name} -H {} {rest}", self.host()).trim_end());
         assert!(self.server.asked().iter().all(|it| it.starts_with("GET ")));
@@ -197,7 +197,7 @@ impl State {
 /// Asserts the exit code, and that the output contains each string, ignoring line breaks. A string
 /// with the prefix `not: ` must be absent.
 #[track_caller]
-pub fn expect(result: &Said, code: i32, texts: &[&str]) {
+pub fn expect(result: &CommandOutput, code: i32, texts: &[&str]) {
     let output = format!("{}{}", result.out, result.err);
     let line = output.split_whitespace().collect::<Vec<_>>().join(" ");
     assert_eq!(result.code, code, "{output}");

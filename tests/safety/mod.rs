@@ -13,7 +13,7 @@ use std::process::{Command, Stdio};
 
 use tempfile::TempDir;
 
-use crate::support::Said;
+use crate::support::CommandOutput;
 
 const STACK: &str = "services:\n  web:\n    image: nginx:1.27\n    deploy: {replicas: 2}\n";
 
@@ -64,22 +64,22 @@ impl Repository {
         shell
     }
 
-    fn shell(&self, script: &str) -> Said {
+    fn shell(&self, script: &str) -> CommandOutput {
         finish(&mut self.command(script))
     }
 
-    fn run(&self, arguments: &str) -> Said {
+    fn run(&self, arguments: &str) -> CommandOutput {
         self.shell(&format!("exec swarm-plan {arguments}"))
     }
 }
 
-fn finish(command: &mut Command) -> Said {
+fn finish(command: &mut Command) -> CommandOutput {
     let output = command.output().unwrap();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
     let code = output.status.code().expect("the program was killed");
-    Said { code, out: text(output.stdout), err: text(output.stderr) }
+    CommandOutput { code, out: text(output.stdout), err: text(output.stderr) }
 }
 
-fn both(said: &Said) -> String {
+fn both(said: &CommandOutput) -> String {
     format!("{}{}", said.out, said.err)
 }

@@ -9,7 +9,7 @@ use swarm_plan::yaml::{self, Node};
 
 use super::{NODES, Repository, STACK, both, finish};
 use crate::engine::{Server, engine};
-use crate::support::{Dice, Said, formats_of, number};
+use crate::support::{CommandOutput, Dice, formats_of, number};
 
 /// A stack that uses every key which takes a string.
 const FULL: &str = r#"services:
@@ -97,7 +97,7 @@ fn secret(dice: &mut Dice, separator: &str) -> (String, Vec<String>) {
     (parts.join(separator), parts.iter().map(|it| it.to_lowercase()).collect())
 }
 
-fn run_with_token(repository: &Repository, arguments: &str, token: &str) -> Said {
+fn run_with_token(repository: &Repository, arguments: &str, token: &str) -> CommandOutput {
     finish(repository.command(&format!("exec swarm-plan {arguments}")).env("TOKEN", token))
 }
 

@@ -11,7 +11,7 @@ pub struct Folder(TempDir);
 
 /// The exit code and output of a command.
 #[derive(Debug, PartialEq)]
-pub struct Said {
+pub struct CommandOutput {
     pub code: i32,
     pub out: String,
     pub err: String,
@@ -34,13 +34,13 @@ impl Folder {
         fs::write(self.path().join(name), content).unwrap();
     }
 
-    pub fn run(&self, words: &str) -> Said {
+    pub fn run(&self, words: &str) -> CommandOutput {
         let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
         command.current_dir(self.path()).args(words.split(' ')).env_clear().stdin(Stdio::null());
         let output = command.output().unwrap();
         let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
         let code = output.status.code().expect("the program was killed");
-        Said { code, out: text(output.stdout), err: text(output.stderr) }
+        CommandOutput { code, out: text(output.stdout), err: text(output.stderr) }
     }
 
     pub fn json(&self, words: &str) -> Value {

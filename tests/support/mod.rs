@@ -30,7 +30,7 @@ use swarm_plan::swarm::convert::{self, Existing};
 
 pub use dice::Dice;
 pub use examples::examples;
-pub use folder::{Folder, Said};
+pub use folder::{CommandOutput, Folder};
 
 pub fn root() -> PathBuf {
     env!("CARGO_MANIFEST_DIR").into()
