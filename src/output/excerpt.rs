@@ -59,25 +59,23 @@ fn line(source: &Source, shown: &[Shown], hidden: &[Span], most: usize) -> Line 
     let hidden = &hidden[first..];
     let hidden = &hidden[..hidden.partition_point(|it| it.start() < cut.end)];
     let mut text = String::new();
-    let mut column = 0;
     if cut.start > whole.start {
         text.push('…');
-        column = 1;
     }
-    // Where each character begins, in bytes of the source and in columns.
-    let mut marks: Vec<(usize, usize)> = vec![(cut.start, column)];
+    // Where each character begins, in bytes of the source and of `text`.
+    let mut marks: Vec<(usize, usize)> = vec![(cut.start, text.len())];
     for (at, c) in source.text[cut.clone()].char_indices() {
         let at = cut.start + at;
         let is_hidden = hidden.iter().any(|it| it.range().contains(&at));
-        column += push(&mut text, if is_hidden { '*' } else { c });
-        marks.push((at + c.len_utf8(), column));
+        push(&mut text, if is_hidden { '*' } else { c });
+        marks.push((at + c.len_utf8(), text.len()));
     }
     if cut.end < whole.end {
         text.push('…');
     }
-    let column = |at: usize| marks[marks.partition_point(|it| it.0 <= at).saturating_sub(1)].1;
-    let places = shown.iter().map(|it| (it.index, column(it.range.start)..column(it.range.end)));
-    Line { number: shown[0].line + 1, places: places.collect(), text: text.trim_end().to_owned() }
+    let offset = |at: usize| marks[marks.partition_point(|it| it.0 <= at).saturating_sub(1)].1;
+    let places = shown.iter().map(|it| (it.index, offset(it.range.start)..offset(it.range.end)));
+    Line { number: shown[0].line + 1, places: places.collect(), text }
 }
 
 /// The part of a line that is shown: all of a short one, else what surrounds a place.
@@ -140,8 +138,7 @@ mod tests {
         let at = text.find(word).expect("the word stands in the text");
         let place = Span::new(id, at, at + word.len());
         let line = lines(sources.get(id), &[(0, place)], &[], most).remove(0);
-        let columns = line.places[0].1.clone();
-        let under = line.text.chars().skip(columns.start).take(columns.len()).collect();
+        let under = line.text[line.places[0].1.clone()].to_owned();
         (line.text, under)
     }
 

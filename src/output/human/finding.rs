@@ -2,9 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::io;
+use std::ops::Range;
 use std::path::Path;
 
-use termcolor::{Color, ColorSpec, WriteColor};
+use codespan_reporting::diagnostic::{self as codespan, LabelStyle};
+use codespan_reporting::files;
+use codespan_reporting::term::{Chars, Config, Renderer, Styles, StylesWriter};
+use termcolor::{Buffer, Color, ColorSpec, WriteColor};
+use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use crate::diagnostic::{ALSO_HERE, Label, Severity};
 use crate::output::excerpt::{self, Line};
@@ -113,53 +118,82 @@ impl Page<'_> {
         files.collect()
     }
 
-    /// A line of the file, and below it each place in a line of its own.
+    /// Writes a source line, and below it one row for each underlined span.
     fn line(&self, line: &Line, out: &mut dyn WriteColor) -> io::Result<()> {
-        let margin = self.margin;
-        border_text(&format!("{:>margin$} |", line.number), out)?;
-        if !line.text.is_empty() {
-            write!(out, " {}", line.text)?;
-        }
-        writeln!(out)?;
-        for (at, columns) in &line.places {
-            border_text(&format!("{:margin$} |", ""), out)?;
-            write!(out, " {:1$}", "", columns.start)?;
-            let label = at.checked_sub(1).map(|at| self.labels[at]);
-            let (mark, color) = match label {
-                None => ("^", color(self.severity)),
-                Some(_) => ("-", border()),
+        let Self { margin, report, .. } = *self;
+        // The renderer would put all spans in one row, and color the source. Color codes inside a
+        // word would keep the output filter from recognizing a secret.
+        let draw = |labels: &[(LabelStyle, Range<usize>, &str)], out: &dyn WriteColor| {
+            self.render(out, |renderer| {
+                let severity = codespan::Severity::Error;
+                renderer.render_snippet_source(
+                    margin,
+                    line.number,
+                    &line.text,
+                    severity,
+                    labels,
+                    0,
+                    &[],
+                )
+            })
+        };
+        let source = draw(&[], out)?;
+        writeln!(out, "{}", source.trim_end())?;
+        for (index, range) in &line.places {
+            let (style, label) = match index.checked_sub(1) {
+                None => (LabelStyle::Primary, String::new()),
+                Some(index) => (LabelStyle::Secondary, escaped(self.labels[index].text()).into()),
             };
-            out.set_color(&color)?;
-            write!(out, "{}", mark.repeat(columns.len().max(1)))?;
-            if let Some(label) = label {
-                let before = margin + 3 + columns.end + 1;
-                let text = escaped(label.text());
-                let fits = before.saturating_add(text.chars().count()) <= self.report.width;
-                if fits {
-                    write!(out, " {text}")?;
-                } else {
-                    out.reset()?;
-                    writeln!(out)?;
-                    let lead = format!("{:margin$} | ", "");
-                    let text = words::wrapped("", &text, self.report.text_width() - lead.len());
-                    let lines: Vec<_> = text.lines().map(|it| format!("{lead}{it}")).collect();
-                    write!(out, "{}", lines.join("\n"))?;
+            let end_column = margin + 3 + line.text[..range.end].width();
+            let fits = end_column + 1 + label.chars().count() <= report.width;
+            let inline = if fits { label.as_str() } else { "" };
+            let rows = draw(&[(style, visible(&line.text, range), inline)], out)?;
+            write!(out, "{}", rows.split_once('\n').unwrap_or_default().1)?;
+            if !fits {
+                for row in words::wrapped("", &label, report.text_width() - margin - 3).lines() {
+                    writeln!(out, "{:margin$} | {row}", "")?;
                 }
             }
-            out.reset()?;
-            writeln!(out)?;
         }
         Ok(())
     }
 
-    /// Words below the lines of the file.
-    fn remark(&self, text: &str, word: &str, out: &mut dyn WriteColor) -> io::Result<()> {
-        let lead = format!("{:1$} = {word}", "", self.margin);
-        let text = words::wrapped(&lead, text, self.report.text_width());
-        let start = lead.len() - word.len();
-        border_text(&lead[..start], out)?;
-        writeln!(out, "{}", &text[start..])
+    /// Writes a note below the excerpt. `prefix` is `note: `, `help: ` or empty.
+    fn remark(&self, text: &str, prefix: &str, out: &mut dyn WriteColor) -> io::Result<()> {
+        let text = words::wrapped(prefix, text, self.report.text_width() - self.margin - 3);
+        let rows = self.render(out, |it| it.render_snippet_note(self.margin, &text))?;
+        write!(out, "{rows}")
     }
+
+    /// Returns the rows that `draw` renders, with ANSI colors if `out` can show them.
+    fn render(
+        &self,
+        out: &dyn WriteColor,
+        draw: impl FnOnce(&mut Renderer) -> Result<(), files::Error>,
+    ) -> io::Result<String> {
+        let styles = Styles {
+            // Every severity is drawn as an error, in its own color.
+            primary_label_error: color(self.severity),
+            secondary_label: border(),
+            line_number: border(),
+            source_border: border(),
+            note_bullet: border(),
+            ..Styles::no_color()
+        };
+        let config = Config { chars: Chars::ascii(), ..Config::default() };
+        let is_ansi = out.supports_color() && !out.is_synchronous();
+        let mut buffer = if is_ansi { Buffer::ansi() } else { Buffer::no_color() };
+        let mut writer = StylesWriter::new(&mut buffer, &styles);
+        draw(&mut Renderer::new(&mut writer, &config)).map_err(io::Error::other)?;
+        String::from_utf8(buffer.into_inner()).map_err(io::Error::other)
+    }
+}
+
+/// Extends a byte range of `text` so that its underline is at least one column wide.
+fn visible(text: &str, range: &Range<usize>) -> Range<usize> {
+    let rest = &text[range.start..];
+    let first = rest.find(|it: char| it.width() > Some(0)).unwrap_or(rest.len());
+    range.start..range.end.max(range.start + first + 1)
 }
 
 /// Writes a part of the frame around an excerpt.
