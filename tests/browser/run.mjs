@@ -3,10 +3,11 @@
 //     node tests/browser/run.mjs PROGRAM TOOLS
 //
 // PROGRAM is swarm-plan, TOOLS a folder in which the packages of package.json are installed.
+// If SCREENSHOTS names a directory, the narrow pages are saved there as pictures.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
@@ -27,6 +28,15 @@ function plan(folder, format) {
   const options = ["plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", name, "--format", format, ...args.split(/\s+/).filter(Boolean)];
   const done = spawnSync(program, options, { cwd: folder, encoding: "utf8", maxBuffer: 1 << 28 });
   assert.ok(done.status === 0 || done.status === 1, `${folder}: ${done.stderr}`);
+  return done.stdout;
+}
+
+/** Returns the HTML diff of a directory with `old.yml` and `new.yml`, or with `args`. */
+function diff(folder) {
+  const args = existsSync(join(folder, "args")) ? readFileSync(join(folder, "args"), "utf8") : "old.yml new.yml";
+  const options = ["diff", "-s", "shop", "--format", "html", ...args.split(/\s+/).filter(Boolean)];
+  const done = spawnSync(program, options, { cwd: folder, encoding: "utf8", maxBuffer: 1 << 28 });
+  assert.ok(done.stdout.startsWith("<!doctype html>"), `${folder}: ${done.stderr}`);
   return done.stdout;
 }
 
@@ -76,6 +86,37 @@ const tests = {
       await page.emulateMedia({ media: "screen", colorScheme: "light" });
       await page.setViewportSize({ width: 360, height: 800 });
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360, `${story} is wider than a telephone`);
+      await done();
+    }
+  },
+
+  async "all columns of plan and diff are visible at 390 pixels"() {
+    const diffs = join(stories, "../diff");
+    const pages = names.map((it) => [`plan-${it}`, plan(join(stories, it), "html")]);
+    for (const entry of readdirSync(diffs, { withFileTypes: true }).filter((it) => it.isDirectory())) {
+      pages.push([`diff-${entry.name}`, diff(join(diffs, entry.name))]);
+    }
+    const long = "a-service-with-a-very-long-name-that-does-not-fit";
+    writeFileSync(join(work, "nodes.yml"), `nodes: {m1: {role: manager}, ${long.replace("service", "worker")}: {}}\n`);
+    for (const [file, volume] of [["old.yml", "old"], ["new.yml", "new"], ["stack.yml", "new"]]) {
+      const service = `{image: "postgres:16", volumes: ["${volume}:/var/lib/postgresql/data"], deploy: {replicas: 2}}`;
+      writeFileSync(join(work, file), `services: {${long.replaceAll("-", "_")}: ${service}}\nvolumes: {${volume}: {}}\n`);
+    }
+    pages.push(["plan-long-names", plan(work, "html")], ["diff-long-names", diff(work)]);
+    for (const [name, text] of pages) {
+      const { page, done } = await open(name, text, { viewport: { width: 390, height: 800 } });
+      if (await page.locator(".node").count()) await page.locator(".node").last().click();
+      const problems = await page.evaluate(() => [...document.querySelectorAll("tbody tr > *")].flatMap((cell) => {
+        if (!cell.textContent) return [];
+        const { left, right, width } = cell.getBoundingClientRect();
+        if (width === 0 || left < 0 || right > 390 || cell.scrollWidth > cell.clientWidth) return [`cut off: ${cell.textContent}`];
+        const head = cell.closest("table").tHead?.rows[0].cells[cell.cellIndex].textContent;
+        const isLabelled = !head || cell.cellIndex === 0 || getComputedStyle(cell, "::before").content.includes(head);
+        return isLabelled ? [] : [`no label: ${cell.textContent}`];
+      }));
+      assert.deepEqual(problems, [], name);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, name);
+      if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `${name}.png`), fullPage: true });
       await done();
     }
   },

@@ -7,7 +7,7 @@
   const FILTERS = ["ready", "resources", "plugins", "constraints", "platform", "host-ports", "max-replicas", "volumes"];
   const HUES = [212, 28, 152, 322, 265, 186, 46, 2, 95, 295];
 
-  /** An element with attributes and children; texts are never read as HTML. */
+  /** Creates an element with attributes and children. Strings are never parsed as HTML. */
   function make(name, attributes, ...children) {
     const drawn = ["svg", "path", "line"].includes(name);
     const it = drawn ? document.createElementNS(document.querySelector("svg").namespaceURI, name) : document.createElement(name);
@@ -25,13 +25,20 @@
   const few = (names, most = 8) => names.slice(0, most).join(", ") + (names.length > most ? ` and ${names.length - most} more` : "");
   const dot = (name) => make("span", { class: "dot", style: `--h:${service(name).hue}`, "aria-hidden": "true" });
   const named = (name) => [dot(name), " ", name];
-  /** A sentence of ours: what is between backticks is code. */
-  const said = (text) => text.split("`").map((part, at, all) => (at % 2 && at + 1 < all.length ? make("code", null, part) : part));
+  /** Returns the parts of a message, with the text between backticks as code. */
+  const withCode = (text) => text.split("`").map((part, at, all) => (at % 2 && at + 1 < all.length ? make("code", null, part) : part));
   const sign = (good) => make("b", { class: good ? "good" : "bad" }, good ? "✓" : "✗");
-  const table = (heads, rows) => make("div", { class: "scroll" }, make("table", null,
-    make("thead", null, make("tr", null, heads.map((it) => make("th", { scope: "col" }, it)))),
-    make("tbody", null, rows.map((row) => make("tr", null, row.map((it, at) =>
-      it instanceof HTMLTableCellElement ? it : make(at === 0 ? "th" : "td", at === 0 ? { scope: "row" } : null, it)))))));
+  /** A table. On a narrow screen, the style shows each row as a block, with `data-label` before each cell. */
+  function table(heads, rows) {
+    const cell = (content, column) => {
+      const element = content instanceof HTMLTableCellElement ? content : make(column === 0 ? "th" : "td", column === 0 ? { scope: "row" } : null, content);
+      if (heads[column]) element.dataset.label = heads[column];
+      return element;
+    };
+    return make("div", { class: "scroll" }, make("table", null,
+      make("thead", null, make("tr", null, heads.map((it) => make("th", { scope: "col" }, it)))),
+      make("tbody", null, rows.map((row) => make("tr", null, row.map(cell))))));
+  }
   function section(id, title, ...children) {
     main.append(make("section", { id }, make("h2", null, title), ...children));
   }
@@ -55,32 +62,38 @@
     make("span", { class: "sign", "aria-hidden": "true" }, SIGNS[summary.verdict]),
     make("div", null, make("h1", null, `${plan.stack}: `, make("span", { class: "said" }, summary.text)))));
 
-  // The problems, and a row for each service: as a terminal shows them.
+  // The problems and the table of services, with the same text as in the terminal.
   const fixes = (them) => (them.length ? [make("h3", null, them.length === 1 ? "Fix" : "Fix one of these"), make("ul", { class: "helps" }, them.map((it) => make("li", null,
-    said(it.text), it.text && it.commands.length ? ":" : "", it.commands.length ? make("pre", { class: "mono" }, it.commands.join(" &&\n")) : null)))] : null);
+    withCode(it.text), it.text && it.commands.length ? ":" : "", it.commands.length ? make("pre", { class: "mono" }, it.commands.join(" &&\n")) : null)))] : null);
   if (answer.problems.length) {
-    section("problems", answer.problems.length === 1 ? "Problem" : "Problems", answer.problems.map((it) => make("div", { class: "card" }, make("p", null, said(it.lead)),
-      it.rows.length ? table(["", ""], it.rows.map(([name, text]) => [name, said(text)])) : null, it.end ? make("p", null, it.end) : null, fixes(it.fixes))));
+    section("problems", answer.problems.length === 1 ? "Problem" : "Problems", answer.problems.map((it) => make("div", { class: "card" }, make("p", null, withCode(it.lead)),
+      it.rows.length ? table(["", ""], it.rows.map(([name, text]) => [name, withCode(text)])) : null, it.end ? make("p", null, it.end) : null, fixes(it.fixes))));
   }
   if (answer.rows.length) {
-    section("services", "Services", make("div", { class: "card" }, table(answer.heads, answer.rows.map((row) => row.map((it, at) => (at === 0 ? named(it.text) : make("span", { class: it.bad ? "bad" : null }, it.text))))),
-      answer.risks.map((it) => make("p", null, make("b", { class: "doubtful" }, "!"), " ", said(it)))));
+    section("services", "Services", make("div", { class: "card" }, table(answer.heads.map((it) => it.toLowerCase()), answer.rows.map((row) => row.map((it, at) => (at === 0 ? named(it.text) : make("span", { class: it.bad ? "bad" : null }, it.text))))),
+      answer.risks.map((it) => make("p", null, make("b", { class: "doubtful" }, "!"), " ", withCode(it)))));
   }
   const singles = plan.failures.filter((it) => it.kind === "node");
-  const hurt = singles.filter((it) => !it.survived);
-  const tile = (value, label, bad) => make("div", { class: "card tile" }, make("b", { class: bad ? "bad" : null }, value), make("span", { class: "soft" }, label));
+  const critical = singles.filter((it) => !it.survived).length;
+  const finishing = plan.update.filter((it) => it.duration_ms !== null).length;
+  const { quorum } = plan;
+  /** `color` is `bad` for a problem that fails the plan, and `doubtful` for a risk. */
+  const tile = (value, label, color) => make("div", { class: "card tile" }, make("b", { class: color }, value), make("span", { class: "soft" }, label));
   main.append(make("div", { class: "tiles" },
-    tile(`${summary.tasks - summary.pending} of ${summary.tasks}`, "tasks can run", summary.pending > 0),
-    singles.length ? tile(`${singles.length - hurt.length} of ${singles.length}`, "nodes can fail, one at a time", hurt.length > 0) : null,
-    plan.quorum.managers.length ? tile(plan.quorum.kept ? String(plan.quorum.spare) : "none", `of ${plural(plan.quorum.managers.length, "manager")} can fail`, plan.quorum.spare === 0) : null,
-    plan.update.length ? tile(String(plan.update.filter((it) => it.duration_ms === null).length), `of ${plural(plan.update.length, "update")} cannot finish`, plan.update.some((it) => it.duration_ms === null)) : null));
+    tile(`${summary.tasks - summary.pending} of ${summary.tasks}`, "tasks can run", summary.pending > 0 && "bad"),
+    singles.length ? tile(critical ? `${critical} of ${plural(singles.length, "node")}` : "No node",
+      critical > 1 ? "are single points of failure" : "is a single point of failure", critical > 0 && "doubtful") : null,
+    quorum.managers.length && quorum.kept ? tile(quorum.spare ? `${quorum.spare} of ${quorum.managers.length} managers` : "No manager",
+      "can fail without losing the quorum", quorum.spare === 0 && "doubtful") : null,
+    quorum.managers.length && !quorum.kept ? tile("No quorum", `${quorum.reachable} of ${plural(quorum.managers.length, "manager")} reachable`, "bad") : null,
+    plan.update.length ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null));
 
   // The nodes, and what happens without some of them.
   const MOST = 300;
   const stage = make("div", { class: "zones" });
   const tools = make("div", { class: "bar" });
   const nowhere = make("div", null);
-  const told = make("div", { "aria-live": "polite" });
+  const failureCard = make("div", { "aria-live": "polite" });
   const failures = plan.failures.concat(plan.what_if ? [plan.what_if] : []);
   const keyed = new Map(failures.map((it) => [`${it.kind}\n${it.lost}`, it]));
   const failureOf = (kind, name) => keyed.get(`${kind}\n${name}`);
@@ -97,7 +110,7 @@
     remember(lost ? `without=${encodeURIComponent(lost.lost)}` : "");
   }
   function remember(text) {
-    try { history.replaceState(null, "", text ? `#${text}` : location.pathname + location.search); } catch { /* A page may have no address. */ }
+    try { history.replaceState(null, "", text ? `#${text}` : location.pathname + location.search); } catch { /* Embedded pages have no history. */ }
   }
 
   function meter(label, amount, more, words) {
@@ -142,7 +155,7 @@
       "no-quorum": () => "is not replaced: the managers have no quorum",
       "not-restarted": () => "is not replaced: its restart policy does not start a new task",
       gone: () => "stops with the node",
-      "not-moved": (it) => `is not replaced until ${it.from} returns, as for every job`,
+      "not-moved": (it) => `is not replaced until ${it.from} returns, because jobs do not move`,
     };
     const rows = failure.moves.slice(0, 200).map((it) => {
       const good = (it.outcome === "moved" || it.outcome === "gone") && it.left_behind.length === 0;
@@ -193,14 +206,14 @@
     const all = counted(waiting.concat(stranded));
     nowhere.replaceChildren(...(all.length ? [make("div", { class: "card nowhere", id: "nowhere" }, make("b", { class: "bad" }, "Without a node"),
       make("div", { class: "chips" }, all.map(([name, count]) => chip(name, count, "waits"))))] : []));
-    told.replaceChildren(...(lost ? [describe(lost)] : []));
+    failureCard.replaceChildren(...(lost ? [describe(lost)] : []));
     if (focused) {
       const again = [...stage.querySelectorAll("[data-node]")].find((it) => it.getAttribute("data-node") === focused);
       if (again) again.focus({ preventScroll: true });
     }
     for (const it of tools.querySelectorAll("[data-failure]")) it.setAttribute("aria-pressed", String(Boolean(lost && it.getAttribute("data-failure") === lost.lost)));
   }
-  // Three managers have three pairs; of more, the table below tells.
+  // Pairs of managers get buttons only if there are at most three. The failure table lists all.
   const pairs = failures.filter((it) => it.kind === "managers");
   const others = failures.filter((it) => it.kind === "asked" || it.kind === "host").concat(pairs.length <= 3 ? pairs : []);
   tools.append(make("span", { class: "soft" }, "Choose a node to see the cluster without it."),
@@ -216,7 +229,7 @@
     const next = at[at.indexOf(document.activeElement) + step];
     if (next) { event.preventDefault(); next.focus(); }
   });
-  if (plan.nodes.length) section("nodes", "Nodes", tools, stage, nowhere, told);
+  if (plan.nodes.length) section("nodes", "Nodes", tools, stage, nowhere, failureCard);
 
   // Tasks that stay pending: every filter on every node.
   if (plan.pending.length) {
@@ -237,15 +250,15 @@
           passed.length ? `All nodes pass: ${passed.join(", ")}.` : ""));
     }));
   }
-  // What every loss leads to.
+  // The effect of each failure.
   const role = new Map(plan.nodes.map((it) => [it.name, it.role]));
-  const telling = failures.filter((it) => {
+  const relevant = failures.filter((it) => {
     if (it.kind === "node") return it.moves.length > 0 || !it.quorum || role.get(it.nodes[0]) === "manager";
     return it.kind !== "managers" || !it.quorum || !it.survived;
   });
-  if (telling.length) {
+  if (relevant.length) {
     const rows = new Map();
-    for (const it of telling) {
+    for (const it of relevant) {
       const key = `${it.survived}\n${it.text}`;
       if (!rows.has(key)) rows.set(key, []);
       rows.get(key).push(it);
@@ -254,12 +267,13 @@
     const names = (them) => [them.slice(0, 4).map((it, at) => [at ? ", " : null, show(it)]), them.length > 4 ? ` and ${them.length - 4} more` : null];
     const more = rows.size - 60 + plan.failures_left_out;
     const shown = [...rows.values()].slice(0, 60);
-    const hit = plan.services.filter((it) => telling.some((loss) => loss.services.some((other) => other.service === it.name))).slice(0, 24);
+    const hit = plan.services.filter((it) => relevant.some((loss) => loss.services.some((other) => other.service === it.name))).slice(0, 24);
     const cell = (loss, it) => {
       const found = loss.services.find((other) => other.service === it.name);
       const own = loss.moves.filter((step) => step.service === it.name);
       const good = own.every((step) => (step.outcome === "moved" || step.outcome === "gone") && step.left_behind.length === 0);
-      return make("td", { class: found ? (good ? "good" : "bad") : "soft" }, found ? `${found.after}/${found.before}${good ? "" : " ✗"}` : `${it.placed}/${it.placed}`);
+      const withoutData = own.some((step) => step.outcome === "moved" && step.left_behind.length > 0);
+      return make("td", { class: found ? (good ? "good" : "bad") : "soft" }, found ? `${found.after}/${found.before}${good ? "" : withoutData ? " ✗ without data" : " ✗"}` : `${it.placed}/${it.placed}`);
     };
     const first = (them) => make("th", { scope: "row", class: "many" }, ...names(them).flat(3).filter((it) => it !== null));
     const all = plan.quorum.managers.length;
@@ -286,12 +300,12 @@
     }))));
   }
 
-  // The updates, to be moved through.
+  // The interactive timelines of the updates.
   const EVENTS = {
     stops: "the old task is stopping", stopped: "the old task has stopped", made: "the new task is created, and pulls its image",
     runs: "the new task runs", fails: "the new task fails",
   };
-  /** What each place has at which time: `[kind, from, until]`. */
+  /** Returns the phases of each task as `[kind, from, until]`, in milliseconds. */
   function lanes(update, end) {
     const lanes = new Map();
     for (const step of update.steps) {
@@ -325,7 +339,7 @@
   function ticks(end) {
     const step = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21600, 86400].map((it) => it * 1000).find((it) => end / it <= 7) || end;
     const at = [];
-    // The end is told, too, and wants its room.
+    // Leave room for the label at the end of the axis.
     for (let it = 0; it < end * 0.88; it += step) at.push(it);
     return at;
   }
@@ -333,7 +347,7 @@
     const last = update.steps.reduce((most, it) => Math.max(most, it.at_ms), 0);
     const end = Math.max(1, update.duration_ms === null ? Math.round(last * 1.15) + 5000 : Math.max(update.duration_ms, last));
     const percent = (at) => `${Math.max(0, Math.min(100, (at / end) * 100))}%`;
-    const said = make("output", { "aria-live": "off" });
+    const status = make("output", { "aria-live": "off" });
     const cursors = [];
     const area = (kind, ...children) => {
       const cursor = make("u");
@@ -372,8 +386,8 @@
       const running = now ? now.running : update.running;
       for (const it of cursors) it.style.left = percent(at);
       const words = now ? `${now.task}: ${EVENTS[now.what]}` : "nothing has changed yet";
-      said.replaceChildren(make("b", null, `after ${time(at)}`), ": ", make("b", { class: running < update.running ? "doubtful" : "good" }, `${running} of ${update.running} running`), ` · ${words}`);
-      slider.setAttribute("aria-valuetext", said.textContent);
+      status.replaceChildren(make("b", null, `after ${time(at)}`), ": ", make("b", { class: running < update.running ? "doubtful" : "good" }, `${running} of ${update.running} running`), ` · ${words}`);
+      slider.setAttribute("aria-valuetext", status.textContent);
     }
     const times = [...new Set([0, ...update.steps.map((it) => it.at_ms), end])].sort((one, other) => one - other);
     const jump = (to) => { if (to !== undefined) { slider.step = 1; slider.value = to; show(); } };
@@ -393,7 +407,7 @@
     const stripes = (colour) => `background:repeating-linear-gradient(90deg,var(${colour}) 0 3px,transparent 3px 6px)`;
     return { slider, jump, parts: [make("div", { class: "controls" }, play,
       make("button", { class: "small", type: "button", onclick: () => jump([...times].reverse().find((it) => it < Number(slider.value))) }, "◂ event"),
-      make("button", { class: "small", type: "button", onclick: () => jump(times.find((it) => it > Number(slider.value))) }, "event ▸"), said), grid,
+      make("button", { class: "small", type: "button", onclick: () => jump(times.find((it) => it > Number(slider.value))) }, "event ▸"), status), grid,
     all.length < update.running ? make("p", { class: "soft" }, `${plural(update.running - all.length, "task")} of ${update.running} would not be reached`) : null,
     all.length > 40 ? make("p", { class: "soft" }, `and ${plural(all.length - 40, "task")} more`) : null,
     make("p", { class: "legend" }, key("background:var(--old)", "old runs"), key(stripes("--old"), "old stops"), key(stripes("--new"), "new is prepared"),
@@ -407,7 +421,7 @@
       const details = make("details", { class: "card", open: open(it, at) ? "" : null, "data-update": it.service },
         make("summary", null, make("b", null, named(it.service)), make("span", { class: "soft" }, ` · ${it.order}, ${plural(it.at_once, "task")} at a time · `), "at least ",
           make("b", { class: it.min_running === 0 ? "bad" : it.min_running < it.running ? "doubtful" : "good" }, `${it.min_running} of ${it.running}`), " running, ",
-          it.duration_ms === null ? make("b", { class: "bad" }, "cannot finish") : `about ${time(it.duration_ms)}`),
+          it.duration_ms === null ? make("b", { class: "bad" }, "cannot finish") : `takes about ${time(it.duration_ms)}`),
         it.dead_ends.filter((end, at, all) => all.findIndex((other) => other.text === end.text) === at).map((end) =>
           make("p", { class: "ends" }, make("b", { class: end.kind === "overlap" ? "doubtful" : "bad" }, end.kind === "overlap" ? "!" : "✗"), ` ${end.text}`)));
       const fill = () => {
@@ -423,7 +437,7 @@
     window.addEventListener("beforeprint", () => { for (const it of document.querySelectorAll("details")) it.open = true; });
   }
 
-  // What limits the cluster.
+  // Addresses, capacity and quorum.
   if (plan.addresses.length) {
     section("addresses", "Addresses", make("div", { class: "card" }, table(["network", "addresses used", "during an update", "available", ""], plan.addresses.map((it) => {
       const [over, short] = [it.size !== null && it.used > it.size, it.size !== null && it.used_in_update > it.size];
@@ -445,7 +459,7 @@
   }
   main.append(make("footer", null, `swarm-plan ${plan.version}${summary.left_out ? ` · ${summary.left_out}` : ""}`));
 
-  // An address may say what to show: #without=w1, #update=shop_api&at=16000.
+  // The URL fragment selects what to show: #without=w1, #update=shop_api&at=16000.
   function follow() {
     const asked = new URLSearchParams(location.hash.slice(1));
     const name = asked.get("without");
