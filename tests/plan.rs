@@ -8,7 +8,7 @@ use std::process::{Command, Output, Stdio};
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::support::{expect_file, folders, read, root, validator};
+use crate::support::{Folder, expect_file, folders, read, root, validator};
 
 fn stories() -> Vec<String> {
     folders("fixtures/plan")
@@ -692,5 +692,95 @@ fn what_cannot_be_done_is_an_error() {
         let error = String::from_utf8(output.stderr).unwrap();
         assert_eq!(output.status.code(), Some(code), "{error}");
         assert_eq!(error.contains("contains your nodes"), code == 2, "{error}");
+    }
+}
+
+const NODES: &str = "nodes:\n  m1: {role: manager}\n  w1: {}\n  w2: {labels: {zone: a}}\n";
+const WEB: &str = "services: {web: {image: 'nginx:1.27', ports: ['80:80']}}\n";
+
+fn two_stacks(blog: &str, shop: &str) -> Folder {
+    let folder = Folder::with(&[("nodes.yml", NODES)]);
+    for (name, stack) in [("blog", blog), ("shop", shop)] {
+        fs::create_dir(folder.path().join(name)).unwrap();
+        folder.write(&format!("{name}/stack.yml"), stack);
+    }
+    folder
+}
+
+#[test]
+fn headline_fails_if_one_of_several_stacks_is_refused() {
+    for (blog, headline) in [
+        (WEB, "blog_web and shop_web both publish port 80"),
+        ("services: {web: {image: 'nginx:1.27', replica: 2}}\n", "Docker refuses the stack blog"),
+    ] {
+        let folder = two_stacks(blog, WEB);
+        for (options, sign) in [("", "✗"), (" -q", "✗"), (" --format markdown", "### ⛔")] {
+            let output = folder.run(&format!("plan blog shop -n nodes.yml{options}"));
+            assert_eq!(output.code, 1, "{output:?}");
+            let first = output.out.lines().next().unwrap().replace('\\', "");
+            assert!(first.starts_with(sign) && first.ends_with(headline), "{output:?}");
+        }
+        let summary = &folder.json("plan blog shop -n nodes.yml")["summary"];
+        assert_eq!((&summary["verdict"], &summary["text"]), (&"bad".into(), &headline.into()));
+        assert_eq!(summary["succeeds"], false);
+    }
+}
+
+#[test]
+fn survive_setting_of_every_stack_applies() {
+    let pinned = "services:\n  db:\n    image: redis:7\n    \
+                  deploy: {placement: {constraints: [node.hostname == w1]}}\n";
+    for strict in ["blog", "shop"] {
+        let folder = two_stacks(pinned, pinned);
+        let command = "plan blog shop -n nodes.yml";
+        assert_eq!(folder.run(command).code, 0);
+        folder.write(&format!("{strict}/swarm-plan.toml"), "[plan]\nsurvive = ['w1']\n");
+        let output = folder.run(command);
+        assert!(output.code == 1 && output.out.contains("survive w1"), "{strict}: {output:?}");
+    }
+}
+
+#[test]
+fn headline_answers_down() {
+    let on_worker = "deploy: {placement: {constraints: [node.role == worker]}}";
+    for (service, node, headline) in [
+        (on_worker, "w1", "✓ shop: all tasks recover if w1 fails"),
+        (on_worker, "w2", "✓ shop: no task is affected if w2 fails"),
+        (on_worker, "m1", "✗ shop: the managers lose their quorum if m1 fails"),
+        (
+            "deploy: {mode: global}",
+            "w1",
+            "✓ shop: all tasks recover if w1 fails, except those of global services",
+        ),
+        (
+            &format!("volumes: ['data:/data'], {on_worker}"),
+            "w1",
+            "✗ shop: shop_db starts with an empty volume if w1 fails",
+        ),
+        (
+            &format!("volumes: ['/mnt/nfs:/data'], {on_worker}"),
+            "w1",
+            "✗ shop: not all tasks recover if w1 fails",
+        ),
+    ] {
+        let stack =
+            format!("services: {{db: {{image: 'redis:7', {service}}}}}\nvolumes: {{data: {{}}}}\n");
+        let folder = Folder::with(&[("nodes.yml", NODES), ("stack.yml", &stack)]);
+        let output = folder.run(&format!("plan -s shop -c stack.yml --down {node}")).out;
+        assert_eq!(output.lines().next(), Some(headline), "{output}");
+        assert_eq!(output.contains("then starts with an empty"), headline.contains("empty"));
+    }
+}
+
+#[test]
+fn zone_label_without_zone_key_gets_a_hint() {
+    for (nodes, has_hint) in [
+        (NODES, true),
+        (&NODES.replace("labels:", "zone: a, labels:"), false),
+        (&NODES.replace("zone", "ozone"), false),
+    ] {
+        let folder = Folder::with(&[("nodes.yml", nodes), ("stack.yml", WEB)]);
+        let output = folder.run("plan -s shop -c stack.yml --show failures").out;
+        assert_eq!(output.contains("set the key `zone`"), has_hint, "{output}");
     }
 }

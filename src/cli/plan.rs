@@ -14,10 +14,12 @@ use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, swarm};
 use crate::cluster::Cluster;
-use crate::deploy::lookups;
+use crate::deploy::together::Together;
+use crate::deploy::{Deploy, lookups};
 use crate::not_checked::NotChecked;
-use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView};
+use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
 use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
+use crate::plural::plural;
 use crate::rules;
 use crate::settings;
 use crate::value::duration;
@@ -99,8 +101,9 @@ pub(super) fn run(
         let name = args.stack.name.as_deref();
         deploys = running_stacks::deploys(name, &args.live.engine, &mut projects, global)?;
     }
-    let Some(first) = deploys.first() else { return Err(choose::none(&args.stack)) };
-    let required = first.levels.policy().clone();
+    if deploys.is_empty() {
+        return Err(choose::none(&args.stack));
+    }
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);
     }
@@ -119,7 +122,8 @@ pub(super) fn run(
     }
     let what_if =
         WhatIf { down: nodes(&cluster, &args.down)?, drain: nodes(&cluster, &args.drain)? };
-    let mut policy = policy(&required, &cluster)?;
+    let survive = failures_to_survive(&deploys, &cluster)?;
+    let requested: Vec<String> = deploys.iter().map(Deploy::stack_name).collect();
     let (together, is_accepted) = swarm::prepare(deploys, cluster, &args.stack)?;
     if together.members.is_empty() {
         return Ok(Outcome::Findings);
@@ -127,15 +131,17 @@ pub(super) fn run(
     if let Some(message) = plan::too_many_tasks(&together.specs, &together.cluster) {
         return Err(Error::usage(message));
     }
-    policy.min_available = together.min_available();
+    let policy = Policy { survive, min_available: together.min_available() };
     let title = swarm::title(&together);
     let request = together.request(&title, &policy, &what_if, assumptions(&args.assume)?);
     let bar = Bar::new(global);
     let mut plan = plan::in_order(&request, together.timing(), &|it| bar.show(it));
     bar.finish();
     together.restore(&mut plan);
+    let blockers = if is_accepted { Vec::new() } else { refusals(&requested, &together) };
+    let succeeds = is_accepted && plan.succeeds();
     let format = PlanFormat::from(args.format);
-    if !(global.quiet && plan.succeeds() && format == PlanFormat::Human) {
+    if !(global.quiet && succeeds && format == PlanFormat::Human) {
         let all = if global.verbose { &[Section::All][..] } else { &[] };
         let sections = args.show.iter().chain(all).flat_map(|it| it.shown()).copied().collect();
         let view = PlanView { sections, width: terminal.room() };
@@ -146,10 +152,40 @@ pub(super) fn run(
         }
         let is_brief = global.quiet && format == PlanFormat::Human;
         let not_checked = if is_brief { NotChecked::default() } else { together.not_checked() };
-        let extras = PlanExtras { stacks: &stacks, not_checked: &not_checked };
+        let extras = PlanExtras { stacks: &stacks, not_checked: &not_checked, blockers: &blockers };
         format.write_with(&plan, &view, Some(extras), out)?;
     }
-    Ok(if is_accepted && plan.succeeds() { Outcome::Clean } else { Outcome::Findings })
+    Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
+}
+
+/// Returns every failure that the `survive` setting of any stack names. The stacks share one plan,
+/// so it must meet the strictest setting.
+fn failures_to_survive(deploys: &[Deploy], cluster: &Cluster) -> Result<Vec<Survive>, Error> {
+    let mut all = Vec::new();
+    for deploy in deploys {
+        for failure in policy(deploy.levels.policy(), cluster)?.survive {
+            if !all.contains(&failure) {
+                all.push(failure);
+            }
+        }
+    }
+    Ok(all)
+}
+
+/// Returns a clause for the `requested` stacks that Docker refuses, and one for each port that two
+/// stacks publish.
+fn refusals(requested: &[String], together: &Together) -> Vec<String> {
+    let accepted = together.names();
+    let refused: Vec<_> = requested.iter().filter(|it| !accepted.contains(&it.as_str())).collect();
+    let mut clauses = Vec::new();
+    if !refused.is_empty() {
+        let stacks = plural(refused.len(), "stack");
+        clauses.push(format!("Docker refuses the {stacks} {}", few(&refused)));
+    }
+    for (port, holder, service) in together.port_conflicts() {
+        clauses.push(format!("{holder} and {service} both publish port {port}"));
+    }
+    clauses
 }
 
 /// The places of nodes that the user named.

@@ -30,7 +30,7 @@ impl Engine {
 /// A running swarm in the place of an inventory.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Live {
-    /// Read the running swarm instead of an inventory; this changes nothing
+    /// Get the nodes and services from the running swarm; it is only read, never changed
     #[arg(long, conflicts_with = "nodes")]
     pub live: bool,
     #[command(flatten)]

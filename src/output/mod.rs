@@ -41,6 +41,7 @@ use std::path::Path;
 
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::hidden::Hidden;
+use crate::plural;
 use crate::source::{Columns, Sources, Span};
 use crate::suppression::Silenced;
 
@@ -163,8 +164,7 @@ pub fn counted(severities: impl Iterator<Item = Severity>) -> String {
     let words = Severity::ALL.into_iter().rev().filter(|it| counts[*it as usize] > 0).map(|it| {
         let count = counts[it as usize];
         // "info" has no plural.
-        let plural = if count == 1 || it == Severity::Info { "" } else { "s" };
-        format!("{count} {it}{plural}")
+        if it == Severity::Info { format!("{count} info") } else { plural::count(count, it.word()) }
     });
     words.collect::<Vec<_>>().join(", ")
 }

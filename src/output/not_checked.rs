@@ -7,8 +7,9 @@ use std::io::{self, Write};
 use crate::not_checked::{Kind, NotChecked};
 use crate::output::escaped;
 use crate::output::markdown::{code, plain};
-use crate::output::plan::{count, escaped_html};
+use crate::output::plan::escaped_html;
 use crate::output::text::{few, listed, padded, wrap_to};
+use crate::plural::count;
 
 /// One line: what was not checked, and how to check it.
 pub(super) struct Line {

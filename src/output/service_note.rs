@@ -1,14 +1,14 @@
 //! Describes the notes on a service's update, and services that are missing tasks.
 
-use crate::output::plan::count;
 use crate::output::text::few;
 use crate::plan::diff::{Change, ServiceNote};
+use crate::plural::count;
 
 /// Returns a note as a sentence.
 pub(super) fn sentence(note: &ServiceNote) -> String {
     let tasks = |number: u64, verb: &str| {
         let ending = if number == 1 { "s" } else { "" };
-        (number > 0).then(|| format!("{} {verb}{ending}", count(number as usize, "task")))
+        (number > 0).then(|| format!("{} {verb}{ending}", count(number, "task")))
     };
     match note {
         ServiceNote::GlobalTasks { started, stopped } => {
@@ -54,5 +54,5 @@ pub(crate) fn missing_tasks(running: u64, desired: u64, error: Option<&str>) -> 
         return format!("no task runs{reason}");
     }
     let verb = if desired == 1 { "runs" } else { "run" };
-    format!("{running} of {} {verb}{reason}", count(desired as usize, "task"))
+    format!("{running} of {} {verb}{reason}", count(desired, "task"))
 }

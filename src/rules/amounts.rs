@@ -1,5 +1,7 @@
 //! Amounts and names of nodes in words.
 
+pub(super) use crate::plural::count;
+use crate::plural::plural;
 use crate::rules::words::code;
 
 /// `0.5 CPUs`, `1 CPU`.
@@ -24,11 +26,6 @@ pub(super) fn bytes(bytes: i64) -> String {
     format!("{sign}{size} bytes")
 }
 
-/// `1 task`, `2 tasks`.
-pub(super) fn count(count: u64, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
-}
-
 /// One node, or several, by their names: the first three, and how many more there are.
 pub(super) fn nodes_named<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     named(&names.into_iter().collect::<Vec<_>>())
@@ -38,7 +35,7 @@ fn named(names: &[&str]) -> String {
     const MOST: usize = 3;
     let first: Vec<_> = names.iter().take(MOST).map(|it| code(it)).collect();
     let more = names.len().saturating_sub(MOST);
-    let noun = if names.len() == 1 { "node" } else { "nodes" };
+    let noun = plural(names.len(), "node");
     let first = first.join(", ");
     if more == 0 { format!("{noun} {first}") } else { format!("{noun} {first} and {more} more") }
 }

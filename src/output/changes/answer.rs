@@ -5,11 +5,11 @@ use crate::not_checked::NotChecked;
 use crate::output::changes::document::{self, Document};
 use crate::output::changes::value::{SAVED_AS_HASH, duration, pair, written};
 use crate::output::changes::{Introduced, Reviewed, left, words};
-use crate::output::plan::count;
 use crate::output::signs::Sign;
 use crate::plan::diff::{self, Object, Outcome, Reach};
 use crate::plan::effect::Unit;
 use crate::plan::{Plan, Update};
+use crate::plural::count;
 use crate::swarm::spec::{ServiceSpec, UpdateConfig};
 use crate::value::image;
 
@@ -237,10 +237,15 @@ impl Work<'_, '_> {
     }
 
     fn entries(&self, shown: &document::Change) -> Vec<Entry> {
-        let entry = |it: &document::Field| Entry {
-            name: it.name.strip_prefix("environment ").unwrap_or(&it.name).to_owned(),
-            text: value(it),
-            place: self.place(it.place.as_ref()),
+        let entry = |field: &document::Field| {
+            let (name, text) = if let Some((target, option)) = mount_option(field) {
+                let colon = if field.old.is_some() && field.new.is_some() { ":" } else { "" };
+                (format!("volume at {target}"), format!("{option}{colon} {}", value(field)))
+            } else {
+                let name = field.name.strip_prefix("environment ").unwrap_or(&field.name);
+                (name.to_owned(), value(field))
+            };
+            Entry { name, text, place: self.place(field.place.as_ref()) }
         };
         shown.fields.iter().map(entry).collect()
     }
@@ -252,33 +257,40 @@ impl Work<'_, '_> {
     }
 }
 
+/// Splits a field name such as `volumes /data source` into the mount's target and the option.
+fn mount_option<'f>(field: &'f document::Field) -> Option<(&'f str, &'f str)> {
+    let (target, _) = field.path.split_once(".Mounts[")?.1.split_once("].")?;
+    let option = field.name.strip_prefix("volumes ")?.strip_prefix(target)?.strip_prefix(' ')?;
+    Some((target, option))
+}
+
 /// The update of a service that the deploy makes.
 fn made<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
     plan.update_of(plan.place_of(service)?).filter(|it| it.is_deploy)
 }
 
-/// How an update goes on the nodes that there are: `4 tasks, 1 at a time, no downtime, ~2m45s`.
+/// How an update goes on the nodes that there are: `4 tasks, 1 at a time, no downtime, takes ~2m45s`.
 fn course(plan: &Plan, update: &Update) -> String {
     let service = &plan.services[update.service];
     let before = update.course.initial_running;
     let replaced = service.change.as_ref().map_or(before, |it| it.replaced as u64);
     let wanted = before.min(service.wanted());
     let of = if replaced < wanted { format!("{replaced} of ") } else { String::new() };
-    let tasks = count(replaced.max(wanted) as usize, "task");
+    let tasks = count(replaced.max(wanted), "task");
     let tasks = format!("{of}{tasks}{}", at_once(update.at_once, Some(replaced)));
     let Some(done) = update.course.done_at.filter(|_| !update.never_ends()) else {
         return format!("{tasks}, but the update cannot finish");
     };
     let least = update.course.min_running;
     if least >= wanted {
-        return format!("{tasks}, no downtime, ~{}", time(done));
+        return format!("{tasks}, no downtime, takes ~{}", time(done));
     }
     let lasts = update.below(wanted).map(|it| format!(" for {}", time(it))).unwrap_or_default();
     let fewer = match least {
         0 => format!("down{lasts}"),
         some => format!("{some}/{wanted} run{lasts}"),
     };
-    format!("{tasks}, {fewer}, ~{}", time(done))
+    format!("{tasks}, {fewer}, takes ~{} in total", time(done))
 }
 
 /// How an update goes as far as the file says it.

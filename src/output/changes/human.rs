@@ -12,6 +12,7 @@ use crate::output::signs::Sign;
 use crate::output::text::wrap_to;
 use crate::output::{escaped, not_checked};
 use crate::plan::Plan;
+use crate::plural::plural;
 
 /// Narrower terminals get blocks instead of a table.
 const TABLE: usize = 80;
@@ -108,8 +109,7 @@ pub(super) fn body(answer: &Answer, view: View, out: &mut dyn WriteColor) -> io:
     if view.unchanged && !answer.unchanged.is_empty() {
         writeln!(out, "\nUnchanged:")?;
         for (object, names) in &answer.unchanged {
-            let plural = if names.len() == 1 { "" } else { "s" };
-            let text = format!("{}{plural} {}", object.word(), names.join(", "));
+            let text = format!("{} {}", plural(names.len(), object.word()), names.join(", "));
             writeln!(out, "  {}", wrap(&escaped(&text), 2, 4, width))?;
         }
     } else if !counted.is_empty() && answer.rows().next().is_some() {

@@ -2,6 +2,7 @@
 
 use crate::output::text::few;
 use crate::plan::diff::{Diff, KeptVolume, Left, Object};
+use crate::plural::plural;
 use crate::value::shell;
 
 /// Objects of a kind that are used by the same services.
@@ -37,14 +38,14 @@ pub(super) fn groups(diff: &Diff) -> Vec<Group> {
 
 /// What becomes of them, in one sentence: with a few names, or with all of them.
 pub(super) fn sentence(it: &Group, all: bool) -> String {
-    let plural = if it.names.len() == 1 { "" } else { "s" };
+    let noun = plural(it.names.len(), it.object.map_or("volume", Object::word));
     let names = if all { it.names.join(", ") } else { few(&it.names) };
     let Some(object) = it.object else {
         let keeps = if it.names.len() == 1 { "keeps its" } else { "keep their" };
-        return format!("volume{plural} {names} {keeps} data on the nodes");
+        return format!("{noun} {names} {keeps} data on the nodes");
     };
     let fate = fate(object, &it.names, it.users.as_deref());
-    format!("{}{plural} {names} {fate}", object.word())
+    format!("{noun} {names} {fate}")
 }
 
 /// The same of one object, after its name.

@@ -1,14 +1,15 @@
-//! What a deploy does to each service, in one line: `restarts 3 tasks, ~51s: image changed`.
+//! What a deploy does to each service, in one line: `restarts 3 tasks, takes ~51s: image changed`.
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Review, Reviewed, words};
-use crate::output::plan::{count, nowhere, time};
+use crate::output::plan::{nowhere, time};
 use crate::output::text::few;
 use crate::plan::Plan;
 use crate::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, Remark, Stage};
+use crate::plural::count;
 
 /// The line of each service of the stack, by its name in the file.
 pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {
@@ -77,7 +78,7 @@ fn pending(plan: &Plan, change: &Change) -> Option<String> {
     if waiting as u64 == all {
         return Some(format!("will stay pending: {why}"));
     }
-    Some(format!("{waiting} of {} will stay pending: {why}", count(all as usize, "task")))
+    Some(format!("{waiting} of {} will stay pending: {why}", count(all, "task")))
 }
 
 /// The service's place in the plan.
@@ -86,7 +87,7 @@ fn place(plan: &Plan, change: &Change) -> Option<usize> {
 }
 
 fn what(change: &Change) -> String {
-    let tasks = change.tasks.map(|it| count(it as usize, "task"));
+    let tasks = change.tasks.map(|it| count(it, "task"));
     match change.outcome {
         Outcome::None => "no changes".to_owned(),
         Outcome::Scale => scaled(change).unwrap_or_else(|| "no restart".to_owned()),
@@ -98,7 +99,7 @@ fn what(change: &Change) -> String {
         },
         Outcome::Restart if change.remarks.contains(&Remark::RunsAgain) => "runs again".to_owned(),
         Outcome::Restart => match change.replaced() {
-            Some(some) => format!("restarts {}", count(some as usize, "task")),
+            Some(some) => format!("restarts {}", count(some, "task")),
             None => "restarts all tasks".to_owned(),
         },
         Outcome::Delete => "is removed".to_owned(),
@@ -111,11 +112,10 @@ fn scaled(change: &Change) -> Option<String> {
     let field = change.fields.iter().find(|it| it.outcome == Outcome::Scale)?;
     let number = |it: &Option<serde_json::Value>| it.as_ref()?.as_u64();
     let (old, new) = (number(&field.old)?, number(&field.new)?);
-    let many = |it: u64| if it == 1 { "task" } else { "tasks" };
     Some(if new > old {
-        format!("starts {} more {}, no restart", new - old, many(new - old))
+        format!("starts {}, no restart", count(new - old, "more task"))
     } else {
-        format!("stops {}, no restart", count((old - new) as usize, "task"))
+        format!("stops {}, no restart", count(old - new, "task"))
     })
 }
 
@@ -126,7 +126,7 @@ fn duration(plan: &Plan, change: &Change) -> Option<String> {
     if update.never_ends() {
         return Some("cannot finish".to_owned());
     }
-    update.course.done_at.filter(|it| *it > 0).map(|it| format!("~{}", time(it)))
+    update.course.done_at.filter(|it| *it > 0).map(|it| format!("takes ~{}", time(it)))
 }
 
 /// `image changed`; the keys that make tasks restart, or might.

@@ -1,6 +1,6 @@
 //! What the facts of a comparison are called.
 
-use crate::output::plan::{count, resumes};
+use crate::output::plan::resumes;
 use crate::output::service_note;
 use crate::output::signs::Sign;
 use crate::output::text::few;
@@ -8,6 +8,7 @@ use crate::plan::Plan;
 use crate::plan::diff::{
     Change, Diff, Field, FieldNote, Halt, Object, Outcome, Reach, Remark, Stage,
 };
+use crate::plural::count;
 
 /// The sign of an outcome, and the word next to it.
 pub(super) fn sign(change: &Change) -> (Sign, &'static str) {
@@ -52,7 +53,7 @@ fn not_running(diff: &Diff) -> String {
         [(name, Remark::NotRunning { tasks: 0, .. })] => format!(", but no task of {name} runs"),
         [(name, Remark::NotRunning { running, tasks, .. })] => {
             let verb = if *tasks == 1 { "runs" } else { "run" };
-            format!(", but {running} of {} of {name} {verb}", count(*tasks as usize, "task"))
+            format!(", but {running} of {} of {name} {verb}", count(*tasks, "task"))
         }
         more => format!(", but not all tasks of {} run", count(more.len(), "service")),
     }
@@ -112,7 +113,7 @@ fn unless(diff: &Diff) -> String {
 pub(super) fn outcome(diff: &Diff, change: &Change) -> String {
     let is_service = change.object == Object::Service;
     let word = change.object.word();
-    let tasks = change.tasks.map(|it| count(it as usize, "task"));
+    let tasks = change.tasks.map(|it| count(it, "task"));
     match change.outcome {
         Outcome::None => "unchanged".to_owned(),
         Outcome::Ignored if change.object == Object::Network => {
@@ -135,7 +136,7 @@ pub(super) fn outcome(diff: &Diff, change: &Change) -> String {
         }
         Outcome::Restart => match change.replaced() {
             None => "all tasks".to_owned(),
-            Some(some) => count(some as usize, "task"),
+            Some(some) => count(some, "task"),
         },
         Outcome::Delete => tasks.map_or_else(
             || word.to_owned(),

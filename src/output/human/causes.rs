@@ -9,6 +9,7 @@ use termcolor::{ColorSpec, WriteColor};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::output::human::{count, files, repeated, words};
 use crate::output::{CheckView, Checked, escaped, place, text};
+use crate::plural;
 use crate::rules;
 
 /// More stacks with findings, or more findings, are told by cause.
@@ -178,7 +179,7 @@ fn stacks(report: CheckView, names: &[String], out: &mut dyn WriteColor) -> io::
         writeln!(out, "{name:width$}  {errors:6}  {warnings:8}  {info:4}")?;
     }
     if !rest.is_empty() {
-        writeln!(out, "and {} (--show stacks)", words::counted(rest.len(), "more stack"))?;
+        writeln!(out, "and {} (--show stacks)", plural::count(rest.len(), "more stack"))?;
     }
     writeln!(out)
 }

@@ -16,6 +16,7 @@ use crate::output::excerpt::{self, Line};
 use crate::output::human::{Told, repeated, words};
 use crate::output::uri::encoded;
 use crate::output::{CheckView, Checked, escaped, place};
+use crate::plural;
 use crate::rules;
 use crate::source::{SourceId, Span};
 
@@ -82,7 +83,7 @@ pub(super) fn write(
         page.remark(&lines, "", out)?;
     }
     if rest > 0 {
-        page.remark(&format!("and {}", words::counted(rest, "more place")), "", out)?;
+        page.remark(&format!("and {}", plural::count(rest, "more place")), "", out)?;
     }
     for note in it.remarks().filter(|_| !is_brief) {
         page.remark(note, "note: ", out)?;

@@ -5,8 +5,9 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::diagnostic::{Diagnostic, Safety};
-use crate::output::human::{WIDTHS, causes, files, words};
+use crate::output::human::{WIDTHS, causes, files};
 use crate::output::{Again, CheckView, Checked, escaped};
+use crate::plural;
 use crate::rules;
 use crate::value::shell;
 
@@ -28,12 +29,10 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
         }
         let (safe, others) = fixable(all());
         if safe > 0 {
-            offer(again.with(&["--fix"]), &format!("fix {}", words::counted(safe, "finding")));
+            offer(again.with(&["--fix"]), &format!("fix {}", plural::count(safe, "finding")));
         }
         if others > 0 && (safe == 0 || !by_cause) {
-            let all = safe + others;
-            let them = if all == 1 { "it" } else { "them" };
-            let what = format!("fix {all}, then review {them}");
+            let what = format!("fix {}; needs review", plural::count(safe + others, "finding"));
             offer(again.with(&["--fix", "--unsafe-fixes"]), &what);
         }
     }

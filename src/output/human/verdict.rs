@@ -7,6 +7,7 @@ use termcolor::WriteColor;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::output::human::{count, files, finding, is_brief, words};
 use crate::output::{CheckView, Checked, Sign, escaped, text};
+use crate::plural;
 
 pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor) -> io::Result<()> {
     let by_stack = by_cause && report.stacks.len() > 1;
@@ -81,7 +82,7 @@ fn counts<'a>(all: &(impl Iterator<Item = &'a Diagnostic> + Clone)) -> Vec<Strin
     let words = counts.filter(|it| it.1 > 0).map(|(severity, count)| match severity {
         // "info" has no plural.
         Severity::Info => format!("{count} info"),
-        _ => words::counted(count, severity.word()),
+        _ => plural::count(count, severity.word()),
     });
     words.collect()
 }
@@ -90,7 +91,7 @@ fn counts<'a>(all: &(impl Iterator<Item = &'a Diagnostic> + Clone)) -> Vec<Strin
 fn place(report: CheckView) -> String {
     let [_] = report.stacks else {
         let found = report.stacks.iter().filter(|it| !it.diagnostics.is_empty()).count();
-        let all = words::counted(report.stacks.len(), "stack");
+        let all = plural::count(report.stacks.len(), "stack");
         return if found == 0 || found == report.stacks.len() {
             all
         } else {

@@ -3,11 +3,6 @@
 use crate::output::escaped;
 use crate::output::text::wrap_to;
 
-/// `1 stack`, `2 stacks`.
-pub(super) fn counted(count: usize, word: &str) -> String {
-    format!("{count} {word}{}", if count == 1 { "" } else { "s" })
-}
-
 /// A name without its middle where it has more than so many characters.
 pub(super) fn cut(name: &str, most: usize) -> String {
     let length = name.chars().count();

@@ -62,11 +62,6 @@ pub(in crate::output) fn time(millis: u64) -> String {
     }
 }
 
-/// `1 task`, `2 tasks`.
-pub(in crate::output) fn count(count: usize, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
-}
-
 #[cfg(test)]
 mod tests {
     use super::{cpus, cpus_named, memory, memory_written, time};

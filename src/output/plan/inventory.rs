@@ -5,12 +5,13 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::cluster::{Cluster, Node, NodeStatus};
-use crate::output::plan::amount::{count, cpus, memory};
+use crate::output::plan::amount::{cpus, memory};
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
 use crate::output::text::shortened;
 use crate::plan::Quorum;
+use crate::plural::count;
 use crate::secret::{self, Context, Text};
 use crate::value::constraint::Role;
 

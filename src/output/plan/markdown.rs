@@ -11,8 +11,8 @@ use crate::output::plan::{human, mermaid};
 use crate::output::signs::Sign;
 use crate::plan::Plan;
 
-pub(super) fn write(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
-    let verdict = words::verdict(plan);
+pub(super) fn write(plan: &Plan, blockers: &[String], out: &mut dyn Write) -> io::Result<()> {
+    let verdict = words::verdict_with(plan, blockers);
     writeln!(out, "### {} `{}`: {}", sign(verdict.sign), code(plan.stack), rich(&verdict.text))?;
     words::problems(plan).iter().try_for_each(|it| problem(it, out))?;
     if let Some(it) = &plan.what_if {

@@ -11,7 +11,8 @@ mod page;
 mod view;
 mod words;
 
-pub(in crate::output) use amount::{count, cpus, memory_written, time};
+pub(in crate::output) use crate::plural::count;
+pub(in crate::output) use amount::{cpus, memory_written, time};
 pub(in crate::output) use html::{STYLE, escaped as escaped_html};
 pub(in crate::output) use human::{placement, problems};
 pub use inventory::write_nodes;
@@ -78,14 +79,15 @@ impl PlanFormat {
     ) -> io::Result<()> {
         let nothing = NotChecked::default();
         let gaps = extras.map_or(&nothing, |it| it.not_checked);
+        let blockers = extras.map(|it| it.blockers).unwrap_or_default();
         match self {
             Self::Human => {
-                human::write(plan, view, out)?;
+                human::write(plan, blockers, view, out)?;
                 not_checked::human(gaps, view.width, out)
             }
             Self::Json => json::write(plan, extras, out),
             Self::Markdown => {
-                markdown::write(plan, out)?;
+                markdown::write(plan, blockers, out)?;
                 write!(out, "{}", not_checked::markdown(gaps))
             }
             Self::Html => html::write(plan, extras, out),
@@ -100,4 +102,7 @@ pub(crate) struct PlanExtras<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub stacks: &'a [&'a str],
     pub not_checked: &'a NotChecked,
+    /// Problems that fail the plan although the planner does not see them, one clause each.
+    #[serde(skip)]
+    pub blockers: &'a [String],
 }

@@ -20,7 +20,10 @@ pub(super) fn write(matrix: &Matrix, view: &PortsView, out: &mut dyn WriteColor)
         (true, true) => {
             (Sign::Works, format!("no firewall in {} blocks a required port", view.inventory))
         }
-        (true, false) => (Sign::Risk, format!("{} has no firewall rules to check", view.inventory)),
+        (true, false) => (
+            Sign::Risk,
+            format!("these ports must be open; {} does not say whether they are", view.inventory),
+        ),
     };
     page.verdict(sign, &format!("{what}: {text}"))?;
     let groups = words::groups(matrix);

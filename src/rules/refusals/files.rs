@@ -101,11 +101,12 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
         _ => (SECRET_LIMIT, "make the file smaller, or split it"),
     };
     if size >= limit {
-        let message = format!(
-            "the {word} file has {}; it must be smaller than {}",
-            shown(size),
-            shown(limit)
-        );
+        // Rounded sizes would look equal just above the limit.
+        let message = if shown(size) == shown(limit) {
+            format!("the {word} file has {size} bytes, but Swarm accepts at most {}", limit - 1)
+        } else {
+            format!("the {word} file is {}, but must be smaller than {}", shown(size), shown(limit))
+        };
         return Some(words(message, help));
     }
     (size >= OLD_LIMIT).then(|| {

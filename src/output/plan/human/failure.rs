@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::io;
 
-use crate::output::plan::amount::{count, time};
+use crate::output::plan::amount::time;
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words::{self, Line};
 use crate::output::signs::Sign;
 use crate::output::text::either;
 use crate::plan::{Failure, Hit, Lost, Outcome, Plan};
+use crate::plural::count;
 use crate::value::shell;
 
 /// The most rows, services and commands that are shown.
@@ -16,14 +17,16 @@ const MOST: usize = 40;
 
 /// What becomes of each service without the nodes that the user asked about.
 pub(super) fn write_asked(plan: &Plan, page: &mut Page) -> io::Result<()> {
-    let Some(it) = &plan.what_if else { return Ok(()) };
+    let is_affected = |it: &&Failure| !it.has_quorum || !it.hits.is_empty();
+    let Some(it) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
     page.blank()?;
     let lost = words::lost(plan, &it.lost);
     let all = plan.quorum.managers.len();
-    let what = match (it.has_quorum, it.hits.is_empty()) {
-        (false, _) => format!(", the managers have no quorum ({} of {all}):", it.managers),
-        (true, true) => ", no task is affected.".to_owned(),
-        (true, false) => ":".to_owned(),
+    let end = if it.hits.is_empty() { "." } else { ":" };
+    let what = if it.has_quorum {
+        end.to_owned()
+    } else {
+        format!(", the managers have no quorum ({} of {all}){end}", it.managers)
     };
     page.title(&format!("If {lost}{what}"))?;
     let row = |hit: &Hit| (plan.services[hit.service].name.to_owned(), words::hit(plan, it, hit));
@@ -91,7 +94,25 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     }
     page.blank()?;
     explain(&telling, page)?;
-    rebalance(plan, &telling, page)
+    rebalance(plan, &telling, page)?;
+    zone_hint(plan).map_or(Ok(()), |hint| page.line(0, &hint))
+}
+
+/// Returns a hint if a label looks like a zone, but no node has the `zone` key.
+fn zone_hint(plan: &Plan) -> Option<String> {
+    let nodes = &plan.cluster.nodes;
+    if nodes.iter().any(|it| it.zone.is_some()) {
+        return None;
+    }
+    let is_zone = |label: &str| {
+        let last = label.rsplit(['.', '/', '_', '-']).next().unwrap_or_default();
+        ["zone", "az", "datacenter", "dc"].iter().any(|it| last.eq_ignore_ascii_case(it))
+    };
+    let (label, _) = nodes.iter().flat_map(|it| it.labels.iter()).find(|it| is_zone(it.0))?;
+    Some(format!(
+        "To simulate the failure of a zone, set the key `zone` on each node in the inventory. The \
+         label `{label}` is not used for that."
+    ))
 }
 
 /// The failures that a row is worth.

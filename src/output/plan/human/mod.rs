@@ -24,9 +24,14 @@ use crate::output::plan::words;
 use crate::output::signs::Sign;
 use crate::plan::Plan;
 
-pub(super) fn write(plan: &Plan, view: &PlanView, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(
+    plan: &Plan,
+    blockers: &[String],
+    view: &PlanView,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let page = &mut Page { out, width: view.width };
-    let verdict = words::verdict(plan);
+    let verdict = words::verdict_with(plan, blockers);
     page.verdict(verdict.sign, &format!("{}: {}", plan.stack, verdict.text))?;
     problem::write(plan, page)?;
     failure::write_asked(plan, page)?;

@@ -3,12 +3,13 @@
 use std::io;
 
 use crate::cluster::{Availability, Node, NodeStatus};
-use crate::output::plan::amount::{count, cpus, memory};
+use crate::output::plan::amount::{cpus, memory};
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
 use crate::output::text::{column, few};
 use crate::plan::{Load, Plan, Share};
+use crate::plural::count;
 use crate::value::constraint::Role;
 
 /// The most rows that are shown.

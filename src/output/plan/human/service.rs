@@ -5,8 +5,8 @@ use std::io;
 use crate::output::WIDTH;
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words::{self, Row};
-use crate::output::text::in_column;
 use crate::plan::Plan;
+use crate::plural::count;
 
 /// From more services on, only those with a problem have a row.
 const MANY: usize = 30;
@@ -91,7 +91,11 @@ fn split(mut placement: Table) -> [Table; 2] {
 
 /// Such as `w1 ×2, w2, w3 and 4 more`.
 fn names(them: &[String], most: usize) -> String {
-    if them.is_empty() { "-".to_owned() } else { in_column(them, most) }
+    match them.len().saturating_sub(most) {
+        _ if them.is_empty() => "-".to_owned(),
+        0 => them.join(", "),
+        rest => format!("{} and {}", them[..most].join(", "), count(rest, "more node")),
+    }
 }
 
 fn blocks(rows: &[Row], update: &str, page: &mut Page) -> io::Result<()> {

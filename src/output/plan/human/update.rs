@@ -44,7 +44,7 @@ fn one(plan: &Plan, it: &Update, is_drawn: bool, page: &mut Page) -> io::Result<
     let service = &plan.services[it.service];
     let course = match it.course.done_at {
         Some(done) if !it.never_ends() => {
-            format!("{}, ~{}", words::availability(plan, it), time(done))
+            format!("{}, takes ~{}", words::availability(plan, it), time(done))
         }
         _ => "cannot finish".to_owned(),
     };

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::output::plan::amount::{count, time};
-use crate::output::plan::words::loss::reason;
+use crate::output::plan::amount::time;
+use crate::output::plan::words::loss::{reason, starts_with_empty_volume};
 use crate::output::text::{either, few, listed};
 use crate::plan::{Breach, Failure, Hit, Limit, Lost, Plan};
+use crate::plural::count;
 
 /// What fails, for a column: `w1`, `zone a`, `m1 + m2`.
 pub(in crate::output::plan) fn lost_short(plan: &Plan, lost: &Lost) -> String {
@@ -35,21 +36,31 @@ pub(in crate::output::plan) fn lost(plan: &Plan, lost: &Lost) -> String {
     }
 }
 
-/// What becomes of a service in a failure: `2 of 4 tasks run, all again after about 30s`.
-pub(in crate::output::plan) fn hit(plan: &Plan, it: &Failure, hit: &Hit) -> String {
+/// Describes the effect of a failure on a service, such as
+/// `2 of 4 tasks run for about 30s, then all 4`, followed by the reasons for lasting damage.
+pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
     let Hit { before, at_once, after, .. } = *hit;
-    let tasks = |it: usize| format!("{it} of {} run", count(before, "task"));
-    let back = hit.back_after.map(|it| format!(" after about {}", time(it))).unwrap_or_default();
+    let running = |tasks: usize| {
+        format!("{tasks} of {} {}", count(before, "task"), if tasks == 1 { "runs" } else { "run" })
+    };
+    let lasts = hit.back_after.map(|it| format!(" for about {}", time(it))).unwrap_or_default();
+    let moves = failure.moves_of(hit.service);
+    let is_empty = moves.iter().any(starts_with_empty_volume);
     let text = match (at_once, after) {
         (0, 0) => "stays down".to_owned(),
-        (0, after) if after == before => format!("is down, and runs again{back}"),
-        (0, after) => format!("is down, then {}{back}", tasks(after)),
-        (at_once, after) if after == at_once => tasks(at_once),
-        (at_once, after) if after == before => format!("{}, all again{back}", tasks(at_once)),
-        (at_once, after) => format!("{}, {after}{back}", tasks(at_once)),
+        (0, _) if after < before => format!("is down{lasts}, then {}", running(after)),
+        (0, _) if is_empty => format!("is down{lasts}, then starts"),
+        (0, _) => format!("is down{lasts}, then runs again"),
+        _ if after == at_once => running(at_once),
+        _ if after == before => format!("{}{lasts}, then all {after} again", running(at_once)),
+        _ => format!("{}{lasts}, then {after} of {before}", running(at_once)),
     };
-    let own = it.moves_of(hit.service).iter();
-    let reasons: BTreeSet<String> = own.filter_map(|it| reason(plan, it)).collect();
+    let text = match (is_empty, at_once) {
+        (false, _) => text,
+        (true, 0) => format!("{text} with an empty volume"),
+        (true, _) => format!("{text}; new tasks start with an empty volume"),
+    };
+    let reasons: BTreeSet<String> = moves.iter().filter_map(|it| reason(plan, it)).collect();
     match reasons.len() {
         0 => text,
         _ => format!("{text}: {}", reasons.into_iter().collect::<Vec<_>>().join("; ")),

@@ -1,7 +1,8 @@
 //! What would help, in words.
 
-use crate::output::plan::amount::{count, cpus, cpus_named, memory, memory_written};
+use crate::output::plan::amount::{cpus, cpus_named, memory, memory_written};
 use crate::plan::{Fix, Plan, Remedy};
+use crate::plural::count;
 use crate::value::shell;
 
 /// Something to do: in words, by commands that run as they are, or both.
@@ -71,11 +72,11 @@ fn of(plan: &Plan, it: &Fix) -> Advice {
             format!("add {} like {}{size}", count(*number, "node"), plan.node(*like))
         }
         Fix::Replicas { now, most } => {
-            format!("run {} instead of {now}", count(*most as usize, "replica"))
+            format!("run {} instead of {now}", count(*most, "replica"))
         }
         Fix::OtherReplicas { service, now, most } => {
             let name = plan.services[*service].name;
-            format!("run {} of {name} instead of {now}", count(*most as usize, "replica"))
+            format!("run {} of {name} instead of {now}", count(*most, "replica"))
         }
         Fix::StopFirst { least, of } => {
             let keep = match (least, of) {

@@ -4,6 +4,7 @@ use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::holder::port_users;
 use crate::output::text::{listed, shortened};
 use crate::plan::{Plan, Reason};
+use crate::plural::count;
 use crate::scheduler::{HostPort, Lack};
 use crate::swarm::spec::ServiceSpec;
 
@@ -49,7 +50,7 @@ fn words(lack: &Lack, is_one: bool, users: &[String]) -> String {
             format!("already {} port {}/{}{by}{users}", verb("uses", "use"), it.port, it.transport)
         }
         Lack::MaxReplicas { limit } => {
-            let tasks = if *limit == 1 { "1 task" } else { &format!("{limit} tasks") };
+            let tasks = count(*limit, "task");
             format!("already {} {tasks} (`max_replicas_per_node`)", verb("runs", "run"))
         }
         Lack::Volumes { sources } => format!("cannot use the volume `{}`", sources.join("`, `")),

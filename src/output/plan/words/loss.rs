@@ -26,6 +26,13 @@ pub(in crate::output::plan) fn is_harmless(it: &Move) -> bool {
     }
 }
 
+/// Returns whether the task is replaced on a node that lacks one of its named volumes. Bind mounts
+/// do not count, because the nodes can mount a network file system at that path.
+pub(super) fn starts_with_empty_volume(task: &Move) -> bool {
+    matches!(task.outcome, Outcome::To(_))
+        && task.left_behind.iter().any(|it| !it.starts_with(['/', '$']))
+}
+
 /// Why a task does not run again as it was: such as `its data is on w1, and no other node matches …`.
 /// None where it does, and where Swarm replaces nothing at all.
 pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move) -> Option<String> {
@@ -33,13 +40,10 @@ pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move) -> Option<String> 
     let volumes: Vec<String> = it.left_behind.iter().map(|it| format!("`{it}`")).collect();
     match &it.outcome {
         Outcome::To(_) if volumes.is_empty() => None,
-        // The nodes may mount one network file system at a path.
-        Outcome::To(_) if it.left_behind.iter().all(|it| it.starts_with(['/', '$'])) => {
-            Some(format!(
-                "the data in {} is only on {from}, unless the nodes share it",
-                listed(&volumes)
-            ))
-        }
+        Outcome::To(_) if !starts_with_empty_volume(it) => Some(format!(
+            "the data in {} is only on {from}, unless the nodes share it",
+            listed(&volumes)
+        )),
         Outcome::To(_) => Some(format!("{} stays on {from}", listed(&volumes))),
         Outcome::Pending(.., is_full) => {
             let others = others(plan, it, *is_full);
@@ -50,7 +54,9 @@ pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move) -> Option<String> 
             };
             Some(format!("{data}{others}"))
         }
-        Outcome::NotMoved => Some(format!("Swarm waits until {from} returns, as for every job")),
+        Outcome::NotMoved => Some(format!(
+            "Swarm does not move the tasks of a job, so it waits until {from} returns"
+        )),
         Outcome::NotRestarted => Some("its restart policy does not start a new task".to_owned()),
         Outcome::NoQuorum | Outcome::Gone => None,
     }
@@ -126,7 +132,9 @@ fn fate(it: &Move) -> (u8, &'static str) {
         (Outcome::Pending(..), true) => (3, "pending, because no other node is suitable"),
         (Outcome::Pending(..), false) => (4, "pending, with the data on the failed node"),
         (Outcome::NoQuorum, _) => (5, "not replaced"),
-        (Outcome::NotMoved, _) => (6, "not replaced until the node returns, as for every job"),
+        (Outcome::NotMoved, _) => {
+            (6, "not replaced until the node returns, because jobs do not move")
+        }
         (Outcome::NotRestarted, _) => (7, "not replaced because of the restart policy"),
         (Outcome::Gone, _) => (8, "stopped with the node"),
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::output::plan::words::is_harmless;
+use crate::output::plan::words::row::loses_data;
 use crate::plan::{Failure, Plan};
 
 /// A table of failures and services.
@@ -50,7 +51,11 @@ fn cell(plan: &Plan, it: &Failure, service: usize) -> Cell {
         return Cell { text: plan.services[service].running().to_string(), is_bad: false };
     };
     let is_bad = !it.moves_of(service).iter().all(is_harmless);
-    let sign = if is_bad { " ✗" } else { "" };
+    let sign = match (is_bad, loses_data(it, service)) {
+        (_, true) => " ✗ without data",
+        (true, false) => " ✗",
+        (false, false) => "",
+    };
     let text = if hit.at_once == hit.after {
         format!("{}{sign}", hit.after)
     } else {

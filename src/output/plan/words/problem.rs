@@ -1,9 +1,10 @@
 //! Each problem of a plan: what is wrong, why, and what would help.
 
-use crate::output::plan::amount::{count, cpus_named, memory};
+use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
 use crate::output::text::{few, listed};
 use crate::plan::{Addresses, Cause, Pending, Plan, Problem, Reason, Service, Update, is_pending};
+use crate::plural::count;
 use crate::rollout::DeadEndKind;
 use crate::scheduler::Lack;
 use crate::value::shell;

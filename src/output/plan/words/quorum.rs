@@ -1,8 +1,8 @@
 //! The managers and what they share, in words.
 
-use crate::output::plan::amount::count;
 use crate::output::text::listed;
 use crate::plan::{Plan, Quorum};
+use crate::plural::count;
 
 /// Such as `3 managers, quorum 2: tolerates 1 failure`; none where no manager is known.
 pub(in crate::output) fn quorum(it: &Quorum) -> Option<String> {

@@ -114,7 +114,7 @@ fn update(plan: &Plan, at: usize, is_deploy: bool) -> Cell {
         Some(_) if update.course.min_running == 0 && update.course.initial_running > 0 => {
             Cell::from(running)
         }
-        Some(done) => Cell::from(format!("{running}, ~{}", time(done))),
+        Some(done) => Cell::from(format!("{running}, takes ~{}", time(done))),
         None => Cell::from(running),
     }
 }
@@ -140,7 +140,7 @@ fn worst<'p>(plan: &'p Plan) -> Vec<Worst<'p>> {
 }
 
 /// Whether tasks start again without what the old ones wrote.
-fn loses_data(it: &Failure, at: usize) -> bool {
+pub(super) fn loses_data(it: &Failure, at: usize) -> bool {
     let is_empty = |it: &Move| matches!(it.outcome, Outcome::To(_)) && !it.left_behind.is_empty();
     it.moves_of(at).iter().any(is_empty)
 }
@@ -158,9 +158,9 @@ fn outcome(plan: &Plan, it: &Failure, hit: &Hit) -> String {
     let wanted = plan.services[hit.service].wanted().max(before as u64);
     match (back_after, at_once) {
         (Some(back), 0) if after == before => format!("down for {}", time(back)),
-        (Some(back), _) if after == before => format!("{at_once}/{wanted} for {}", time(back)),
+        (Some(back), _) if after == before => format!("{at_once}/{wanted} run for {}", time(back)),
         _ if after == 0 => "stays down".to_owned(),
-        _ => format!("{after}/{wanted} run"),
+        _ => format!("stays at {after}/{wanted}"),
     }
 }
 

@@ -1,8 +1,9 @@
 //! Updates in words.
 
-use crate::output::plan::amount::{count, time};
+use crate::output::plan::amount::time;
 use crate::output::text::listed;
 use crate::plan::{Assumptions, Job, Plan, Service, Update, usual};
+use crate::plural::count;
 use crate::rollout::{DeadEnd, DeadEndKind, PATIENCE, Place, UpdateState};
 use crate::swarm::spec::ServiceSpec;
 use crate::value::image;
@@ -19,7 +20,7 @@ pub(in crate::output::plan) fn place(plan: &Plan, update: &Update, place: Place)
 /// Such as `start-first, 2 tasks at a time`.
 pub(in crate::output::plan) fn pace(update: &Update) -> String {
     let order = if update.start_first { "start-first" } else { "stop-first" };
-    format!("{order}, {} at a time", count(update.at_once as usize, "task"))
+    format!("{order}, {} at a time", count(update.at_once, "task"))
 }
 
 /// How many tasks run in an update: `no downtime`, `3/4 run` or `down for 12s`.
@@ -184,9 +185,9 @@ fn versions(old: &str, new: &str) -> String {
 /// Such as `3 tasks, 1 at a time, ~1m15s`.
 pub(in crate::output::plan) fn job(it: &Job) -> String {
     let pace = if it.total > 1 { format!(", {} at a time", it.at_once) } else { String::new() };
-    let tasks = count(it.total as usize, "task");
+    let tasks = count(it.total, "task");
     match it.done_at {
-        Some(done) => format!("{tasks}{pace}, ~{}", time(done)),
+        Some(done) => format!("{tasks}{pace}, takes ~{}", time(done)),
         None => format!("{tasks}{pace}, only {} can finish", it.completed),
     }
 }

@@ -1,10 +1,11 @@
 //! The verdict: what a reader needs to know first.
 
-use crate::output::plan::amount::count;
+use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::lost;
 use crate::output::signs::Sign;
 use crate::output::text::few;
-use crate::plan::{Cause, Change, Down, Plan, Problem, Service};
+use crate::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, Problem, Service};
+use crate::plural::{count, plural};
 
 /// The answer, and what speaks against the plan, the worst first.
 pub(in crate::output::plan) struct Verdict {
@@ -23,14 +24,18 @@ pub(in crate::output::plan) fn mark(sign: Sign) -> &'static str {
     }
 }
 
+/// Returns the verdict on a plan.
 pub(in crate::output::plan) fn verdict(plan: &Plan) -> Verdict {
-    let causes = causes(plan);
+    verdict_with(plan, &[])
+}
+
+/// Like [`verdict`], but fails if there are `blockers`: clauses about problems that the planner
+/// does not see, such as a stack that Docker refuses.
+pub(in crate::output::plan) fn verdict_with(plan: &Plan, blockers: &[String]) -> Verdict {
+    let blockers = blockers.iter().map(|it| (Cause::Refused, it.clone()));
+    let causes: Vec<_> = blockers.chain(causes(plan)).collect();
     let fatal = causes.iter().filter(|it| it.0.is_fatal()).count();
-    let all = match tasks(plan) {
-        0 => "no tasks to run".to_owned(),
-        1 => "its task can run".to_owned(),
-        more => format!("all {more} tasks can run"),
-    };
+    let all = success(plan);
     let (sign, text) = match causes.first() {
         None => (Sign::Works, all),
         Some((_, text)) if fatal > 0 => {
@@ -44,6 +49,27 @@ pub(in crate::output::plan) fn verdict(plan: &Plan) -> Verdict {
         Some((_, text)) => (Sign::Risk, format!("{all}, but {text}")),
     };
     Verdict { sign, text, causes }
+}
+
+/// Returns the headline of a plan without a fatal problem. With `--down` or `--drain`, it answers
+/// that question.
+fn success(plan: &Plan) -> String {
+    let Some(failure) = &plan.what_if else {
+        return match tasks(plan) {
+            0 => "no tasks to run".to_owned(),
+            1 => "the only task can run".to_owned(),
+            2 => "both tasks can run".to_owned(),
+            more => format!("all {more} tasks can run"),
+        };
+    };
+    let event = lost(plan, &failure.lost);
+    if failure.hits.is_empty() {
+        format!("no task is affected if {event}")
+    } else if failure.hits.iter().any(|it| it.after < it.before) {
+        format!("all tasks recover if {event}, except those of global services")
+    } else {
+        format!("all tasks recover if {event}")
+    }
 }
 
 /// How many tasks the stack has. The extra task of an update is not one of them.
@@ -87,30 +113,29 @@ fn clause(plan: &Plan, cause: Cause, them: &[Problem]) -> String {
     };
     let services = || few(&them.iter().map(service).collect::<Vec<_>>());
     let networks = || few(&them.iter().map(|it| &plan.addresses[it.at].name).collect::<Vec<_>>());
-    let s = if them.len() == 1 { "" } else { "s" };
+    let (update, network) = (plural(them.len(), "update"), plural(them.len(), "network"));
     let verb = |one: &'static str, many: &'static str| if them.len() == 1 { one } else { many };
     match cause {
         Cause::NoQuorum => "the managers have no quorum, so Swarm refuses the deploy".to_owned(),
         Cause::Refused => format!("the deploy stops at {}", services()),
         Cause::Rejected => format!("no task of {} can start", services()),
         Cause::Pending => {
-            format!("{} of {} cannot run", plan.waiting(), count(tasks(plan) as usize, "task"))
+            format!("{} of {} cannot run", plan.waiting(), count(tasks(plan), "task"))
         }
-        Cause::UpdateStuck => format!("the update{s} of {} cannot finish", services()),
-        Cause::NextUpdateStuck => format!("the next update{s} of {} cannot finish", services()),
+        Cause::UpdateStuck => format!("the {update} of {} cannot finish", services()),
+        Cause::NextUpdateStuck => format!("the next {update} of {} cannot finish", services()),
         Cause::NoAddresses => {
-            format!("network{s} {} {} too few addresses", networks(), verb("has", "have"))
+            format!("{network} {} {} too few addresses", networks(), verb("has", "have"))
         }
         Cause::Policy => "the plan breaks a rule of the settings".to_owned(),
         Cause::NotSurvived => {
-            let lost = plan.what_if.as_ref().map(|it| lost(plan, &it.lost)).unwrap_or_default();
-            format!("not all tasks recover if {lost}")
+            plan.what_if.as_ref().map(|it| not_survived(plan, it)).unwrap_or_default()
         }
         Cause::OrderMatters => {
             "whether all tasks can run depends on the random order of the deploy".to_owned()
         }
         Cause::AddressesInUpdate => {
-            format!("an update needs more addresses in network{s} {}", networks())
+            format!("an update needs more addresses in {network} {}", networks())
         }
         Cause::NotRunning => match them {
             [one] => not_running(&plan.services[one.at]),
@@ -120,12 +145,31 @@ fn clause(plan: &Plan, cause: Cause, them: &[Problem]) -> String {
     }
 }
 
+/// Names the worst result of a failure: a lost quorum, tasks that stay down, or lost data.
+fn not_survived(plan: &Plan, failure: &Failure) -> String {
+    let event = lost(plan, &failure.lost);
+    if !failure.has_quorum {
+        return format!("the managers lose their quorum if {event}");
+    }
+    let is_replaced = |task: &Move| matches!(task.outcome, Outcome::To(_) | Outcome::Gone);
+    let emptied = failure
+        .hits
+        .iter()
+        .filter(|it| failure.moves_of(it.service).iter().any(starts_with_empty_volume));
+    let names: Vec<&str> = emptied.map(|it| plan.services[it.service].name).collect();
+    if names.is_empty() || !failure.moves.iter().all(is_replaced) {
+        return format!("not all tasks recover if {event}");
+    }
+    let verb = if names.len() == 1 { "starts" } else { "start" };
+    format!("{} {verb} with an empty volume if {event}", few(&names))
+}
+
 /// Such as `0 of 3 tasks of shop_web run now`, and why.
 fn not_running(service: &Service) -> String {
     let Some(Down { running, tasks, error }) = &service.down else { return String::new() };
     let verb = if *tasks == 1 { "runs" } else { "run" };
     let why = error.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
-    format!("{running} of {} of {} {verb} now{why}", count(*tasks as usize, "task"), service.name)
+    format!("{running} of {} of {} {verb} now{why}", count(*tasks, "task"), service.name)
 }
 
 /// That an update which did not finish goes on, and how many tasks it replaces; all where that is unknown.

@@ -1,9 +1,9 @@
 //! Why tasks are where they are, in words.
 
-use crate::output::plan::amount::count;
 use crate::output::plan::words;
 use crate::output::text::listed;
 use crate::plan::{Plan, Service, Spread, Why};
+use crate::plural::count;
 use crate::scheduler::Lack;
 use crate::swarm::spec::Mode;
 
@@ -28,7 +28,7 @@ pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<Str
     parts.push(if is_global { everywhere(plan, why) } else { choice(plan, why) });
     parts.extend(why.spread.iter().map(spread));
     if why.full.len() > REASONS {
-        let nodes = why.full.iter().map(|it| it.nodes.len()).sum();
+        let nodes: usize = why.full.iter().map(|it| it.nodes.len()).sum();
         parts.push(format!("{} are full", count(nodes, "node")));
         return Some(parts.join("; "));
     }
@@ -41,11 +41,9 @@ pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<Str
 fn everywhere(plan: &Plan, why: &Why) -> String {
     match (why.candidates.len(), plan.cluster.nodes.len()) {
         (some, all) if some == all => "1 task on every node".to_owned(),
-        (some, all) => {
-            format!(
-                "1 task on each of {some} suitable nodes of {all}, which {}",
-                conditions(why, some)
-            )
+        (1, _) => format!("1 task on the only node that {}", conditions(why, 1)),
+        (some, _) => {
+            format!("1 task on each of the {some} nodes that {}", conditions(why, some))
         }
     }
 }
@@ -105,10 +103,14 @@ fn spread(it: &Spread) -> String {
     let most = it.values.values().max().copied().unwrap_or_default();
     let why = match it.idle.as_slice() {
         [_, ..] if most > least + 1 => {
-            let idle: Vec<&str> =
-                it.idle.iter().map(|it| if it.is_empty() { "no label" } else { it }).collect();
+            let group = |value: &String| match value.as_str() {
+                "" => "without the label".to_owned(),
+                value => format!("in {value}"),
+            };
+            let idle: Vec<String> = it.idle.iter().map(group).collect();
             format!(
-                " (unevenly, because Swarm keeps a share for the unsuitable nodes with {})",
+                " (uneven: when Swarm divides the tasks, it also counts the nodes {}, although \
+                 they cannot run any)",
                 listed(&idle)
             )
         }
