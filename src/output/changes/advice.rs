@@ -1,9 +1,9 @@
-//! What to do about a refusal.
+//! Advice for changes that Docker refuses.
 
 use crate::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use crate::value::shell;
 
-/// What to do about a refusal, where it is known.
+/// Returns how to avoid the refusal of a change, or `None` if no fix is known.
 pub(super) fn advice(diff: &Diff, change: &Change) -> Option<String> {
     let has = |path: &str| change.fields.iter().any(|it| it.path == path);
     let is_renamed = |it: &Remark| matches!(it, Remark::RenamedFrom { runs_on: true, .. });
@@ -29,7 +29,7 @@ pub(super) fn advice(diff: &Diff, change: &Change) -> Option<String> {
     }
 }
 
-/// The commands that free the ports for which a service waits.
+/// Returns the commands that free the ports which a service needs and another one still publishes.
 fn free_ports(diff: &Diff, change: &Change) -> Option<String> {
     let mut commands: Vec<String> = Vec::new();
     let mut free = |service: &str, port: &str| {
@@ -64,7 +64,7 @@ fn free_ports(diff: &Diff, change: &Change) -> Option<String> {
     (!commands.is_empty()).then(|| commands.join(" && "))
 }
 
-/// `site_v2` after `site`, `site_v3` after `site_v2`.
+/// Returns the next unused versioned name: `site_v2` after `site`, `site_v3` after `site_v2`.
 fn next_name(name: &str, exists: &dyn Fn(&str) -> bool) -> String {
     let stem = name.trim_end_matches(|it: char| it.is_ascii_digit());
     let (stem, mut number) = match name[stem.len()..].parse::<u32>() {

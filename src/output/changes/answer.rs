@@ -1,5 +1,5 @@
-//! A comparison in the order in which people read it, whatever the format: the verdict, what changes,
-//! where the deploy stops, what it does not reach and what it leaves.
+//! The content of a diff report in reading order, shared by the terminal, Markdown and HTML
+//! formats.
 
 use crate::not_checked::NotChecked;
 use crate::output::changes::document::{self, Document};
@@ -18,24 +18,25 @@ use serde_json::Value;
 pub(super) struct Answer {
     pub(super) sign: Sign,
     pub(super) stack: String,
-    /// After the stack's name.
+    /// The headline, which follows the name of the stack.
     pub(super) verdict: String,
-    /// What is true as well, in one sentence.
+    /// An extra sentence below the headline.
     pub(super) remark: Option<&'static str>,
-    /// What happens, in Docker's order.
+    /// The changes that the deploy makes, in Docker's order.
     pub(super) changes: Vec<Row>,
-    /// Where the deploy stops and what was done before; empty where it comes to its end.
+    /// Explains where the deploy stops and what it has changed by then. Empty if it finishes.
     pub(super) halt: String,
-    /// What happens in the step in which the deploy stops, before it or not at all.
+    /// The other changes of the step that fails. Docker's random order decides whether they are
+    /// made.
     pub(super) possible: Vec<Row>,
-    /// What the deploy does not reach.
+    /// The changes after the step that fails, which are never made.
     pub(super) ahead: Vec<Row>,
     /// The errors and warnings that the change introduces, beyond those in the rows.
     pub(super) findings: Vec<Introduced>,
     pub(super) not_checked: NotChecked,
-    /// What the deploy does not remove.
+    /// The objects that are no longer in the stack file, but stay in the swarm.
     pub(super) left: Vec<left::Group>,
-    /// The names of what does not change, by kind.
+    /// The names of the unchanged objects, by kind.
     pub(super) unchanged: Vec<(Object, Vec<String>)>,
 }
 
@@ -47,7 +48,7 @@ pub(super) struct Row {
     pub(super) text: String,
     pub(super) place: Option<String>,
     pub(super) fields: Vec<Entry>,
-    /// What else there is to say, in sentences.
+    /// Sentences that are shown below the changed fields.
     pub(super) notes: Vec<String>,
 }
 
@@ -119,8 +120,8 @@ impl Answer {
         self.changes.iter().chain(&self.possible).chain(&self.ahead)
     }
 
-    /// Such as `2 services, 1 network`; empty where everything changes, and where a deploy stops: what
-    /// it does not reach does not count.
+    /// Counts the unchanged objects, such as `2 services, 1 network`. Returns an empty string if
+    /// there are none or if the deploy stops early.
     pub(super) fn unchanged_counted(&self) -> String {
         if !self.halt.is_empty() {
             return String::new();
@@ -151,13 +152,13 @@ fn remark(it: &Reviewed) -> Option<&'static str> {
 /// The title of the findings that a change introduces.
 pub(super) const INTRODUCED: &str = "The change adds:";
 
-/// The title of what may be done before a deploy stops.
+/// The title of the changes that Docker might make before the deploy stops.
 pub(super) const POSSIBLE: &str = "These may be done before the deploy stops:";
 
-/// The title of what comes after the stop.
+/// The title of the changes that the deploy does not reach.
 pub(super) const AHEAD: &str = "Not reached:";
 
-/// Whether lines of several files are named.
+/// Returns whether the changes are in more than one file, so that locations need a file name.
 fn has_files(document: &Document) -> bool {
     let changes = || document.steps.iter().flat_map(|it| &it.changes);
     let fields = changes().flat_map(|it| &it.fields).filter_map(|it| it.place.as_ref());
@@ -176,7 +177,7 @@ impl Work<'_, '_> {
         let (sign, word) = words::sign(change);
         let mut text = self.text(change);
         let mut fields = self.entries(shown);
-        // What several fields have in common is said once, and not again after the text.
+        // Show a note once, even if several fields have it or the row's text already contains it.
         let mut notes: Vec<String> = Vec::new();
         let explained =
             shown.fields.iter().filter(|it| it.is_explained && it.unit != Unit::Content);
@@ -210,7 +211,7 @@ impl Work<'_, '_> {
         Row { sign, word, name: change.name.clone(), text, place, fields, notes }
     }
 
-    /// What becomes of an object.
+    /// Returns the text next to an object's name, such as `4 tasks, 1 at a time`.
     fn text(&self, change: &diff::Change) -> String {
         if change.outcome == Outcome::Unknown
             && let Some(dependency) = self.comparison.review.dependency(&change.name)
@@ -223,7 +224,8 @@ impl Work<'_, '_> {
         }
         let plan = self.comparison.plan;
         if let Some((plan, update)) = plan.and_then(|it| Some((it, made(it, &change.name)?))) {
-            // The plan takes all tasks for as old as the service.
+            // The plan assumes that all tasks run the service's current spec. Use its times only if
+            // it replaces as many tasks as the diff does.
             let planned =
                 plan.services[update.service].change.as_ref().map(|it| it.replaced as u64);
             if planned.is_none() || planned == change.replaced() {
@@ -250,7 +252,7 @@ impl Work<'_, '_> {
         shown.fields.iter().map(entry).collect()
     }
 
-    /// `line 13`, or `prod.yml:13` where there are several files.
+    /// Formats a location as `line 13`, or as `prod.yml:13` if there are several files.
     fn place(&self, place: Option<&document::Place>) -> Option<String> {
         let document::Place { file, line, .. } = place?;
         Some(if self.has_files { format!("{file}:{line}") } else { format!("line {line}") })
@@ -264,7 +266,7 @@ fn mount_option<'f>(field: &'f document::Field) -> Option<(&'f str, &'f str)> {
     Some((target, option))
 }
 
-/// The update of a service that the deploy makes.
+/// Returns the simulated update of a service, if this deploy causes it.
 fn made<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
     plan.update_of(plan.place_of(service)?).filter(|it| it.is_deploy)
 }
@@ -293,7 +295,7 @@ fn course(plan: &Plan, update: &Update) -> String {
     format!("{tasks}, {fewer}, takes ~{} in total", time(done))
 }
 
-/// How an update goes as far as the file says it.
+/// Describes an update from its `update_config` alone, for a diff without a plan.
 fn pace(spec: &ServiceSpec, tasks: Option<u64>) -> String {
     let config = spec.update_config.as_ref();
     let parallelism =
@@ -319,13 +321,13 @@ fn at_once(parallelism: u64, tasks: Option<u64>) -> String {
     }
 }
 
-/// Milliseconds as a stack file has them, without fractions of a second.
+/// Formats milliseconds as a duration such as `1m30s`, rounded to seconds.
 fn time(millis: u64) -> String {
     let seconds = i64::try_from(millis.saturating_add(500) / 1000).unwrap_or(i64::MAX);
     duration(seconds.saturating_mul(1_000_000_000))
 }
 
-/// What a field was and is.
+/// Describes the change of a field, such as `info → debug`.
 fn value(it: &document::Field) -> String {
     if it.unit == Unit::Content {
         return format!("changed{}", sizes(it));
@@ -357,18 +359,19 @@ fn value(it: &document::Field) -> String {
 
 fn part(what: &str, value: &Value, unit: Unit) -> String {
     match written(value, unit) {
-        // The name of a published port says the rest.
+        // The field's name already has the port numbers, and `ingress` is the default mode.
         text if text == "ingress" => what.to_owned(),
         text => format!("{what}: {text}"),
     }
 }
 
-/// Whether a text shows nothing of a value.
+/// Returns whether a value is completely masked.
 fn is_starred(text: &str) -> bool {
     text == SAVED_AS_HASH || (!text.is_empty() && text.chars().all(|it| it == '*'))
 }
 
-/// ` (27 → 37 bytes)`; empty where that says nothing.
+/// Returns the change of size, such as ` (27 → 37 bytes)`, or an empty string if it is equal or
+/// unknown.
 fn sizes(it: &document::Field) -> String {
     let bytes = |it: &Option<Value>| it.as_ref().and_then(|it| it.get("bytes")?.as_u64());
     match (bytes(&it.old), bytes(&it.new)) {
@@ -377,7 +380,7 @@ fn sizes(it: &document::Field) -> String {
     }
 }
 
-/// An image of which only the tag or digest is another one: the name is said once.
+/// Returns `name:old → new` if two images differ only in their tag or digest.
 fn tags(old: &str, new: &str) -> Option<String> {
     let (before, after) = (image::read(old).ok()?, image::read(new).ok()?);
     if before.name() != after.name() {
@@ -399,5 +402,5 @@ fn tags(old: &str, new: &str) -> Option<String> {
     }
 }
 
-/// How much of a digest is shown: `sha256:` and 12 digits.
+/// The number of characters shown of a digest: `sha256:` and 12 digits.
 const DIGEST: usize = 19;

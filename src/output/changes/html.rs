@@ -1,5 +1,4 @@
-//! What a deploy would change as one page that needs nothing else; the plan's page follows where
-//! there is a plan.
+//! The diff as a self-contained HTML page, followed by the plan if there is one.
 
 use std::fmt::Write;
 use std::io;
@@ -13,7 +12,7 @@ use crate::output::plan::{STYLE, causes, escaped_html as text};
 use crate::output::signs::Sign;
 use crate::output::{PlanFormat, escaped, not_checked};
 
-/// What the plan's style does not have.
+/// The CSS that the diff adds to that of the plan.
 const OWN: &str = include_str!("changes.css");
 
 const HEAD: &str = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
@@ -46,7 +45,7 @@ fn shown(it: &str) -> String {
 
 fn body(it: &Comparison, answer: &Answer) -> String {
     let mut page = String::new();
-    // Nothing can go wrong when a text is written to.
+    // Writing to a string cannot fail.
     let _ = fill(it, answer, &mut page);
     page
 }

@@ -1,4 +1,4 @@
-//! What a deploy would change, for a terminal: one table, with a sign and a word for each change.
+//! The diff for a terminal: a table with a sign and a word for each change.
 
 use std::io;
 
@@ -14,10 +14,10 @@ use crate::output::{escaped, not_checked};
 use crate::plan::Plan;
 use crate::plural::plural;
 
-/// Narrower terminals get blocks instead of a table.
+/// The minimum terminal width for a table. Narrower terminals get one block per change.
 const TABLE: usize = 80;
 
-/// Wider lines are hard to follow.
+/// The maximum line width, because longer lines are hard to read.
 const WIDEST: usize = 100;
 
 pub(super) fn write(
@@ -80,7 +80,7 @@ fn verdict(
     Ok(())
 }
 
-/// Everything after the verdict.
+/// Writes the changes, the findings and the remaining objects, without the headline.
 pub(super) fn body(answer: &Answer, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
     let width = view.width.map(|it| it.min(WIDEST));
     let table = Table::of(answer, width);
@@ -146,20 +146,20 @@ fn findings(all: &[Introduced], view: View, out: &mut dyn WriteColor) -> io::Res
     Ok(())
 }
 
-/// Where names, fields, texts and lines begin, in columns from zero.
+/// The layout of the table. Columns are counted from zero.
 struct Table {
-    /// None where lines may be as long as they are.
+    /// The maximum line width, or `None` if lines are not wrapped.
     width: Option<usize>,
     texts: usize,
     places: usize,
 }
 
-/// After the sign and the longest word.
+/// The column of object names, which leaves room for the sign and the longest word.
 const NAMES: usize = 11;
 const FIELDS: usize = NAMES + 2;
 
-/// Where no terminal says how wide a line is, names of fields up to this length move the texts of the
-/// others.
+/// Without a terminal width, field names up to this length widen the name column. Longer ones
+/// overflow.
 const LONGEST_NAME: usize = 40;
 
 impl Table {
@@ -208,7 +208,7 @@ impl Table {
         Ok(())
     }
 
-    /// The text and the place after a name that ends at `column`.
+    /// Writes the text and the location of a row whose name ends at `column`.
     fn cells(
         &self,
         column: usize,
@@ -231,7 +231,7 @@ impl Table {
         writeln!(out, "{}", text.replace(TOGETHER, " "))
     }
 
-    /// Where a text goes on that begins at `start`.
+    /// Returns the indentation of the continuation lines of a text that begins at column `start`.
     fn indent(&self, start: usize) -> usize {
         if self.width.is_some_and(|it| start > it / 2) { FIELDS + 2 } else { start }
     }
@@ -243,10 +243,10 @@ impl Table {
     }
 }
 
-/// Stands for a space at which no line ends.
+/// A no-break space, which is turned back into a normal space after wrapping.
 const TOGETHER: char = '\u{a0}';
 
-/// The words of a place, which stay in one line.
+/// Keeps a location such as `line 13` from being wrapped.
 fn together(place: &str) -> String {
     place.replace(' ', &TOGETHER.to_string())
 }
@@ -255,7 +255,8 @@ fn columns(text: &str) -> usize {
     escaped(text).chars().count()
 }
 
-/// The text broken between words: the first line begins at `column`, the others after `indent` spaces.
+/// Wraps text between words, unless `width` is `None`. The first line begins at `column`, and the
+/// others after `indent` spaces.
 pub(super) fn wrap(text: &str, column: usize, indent: usize, width: Option<usize>) -> String {
     width.map_or_else(|| text.to_owned(), |width| wrap_to(text, column, indent, width))
 }

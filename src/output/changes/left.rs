@@ -1,4 +1,4 @@
-//! What a deploy does not remove, and which services still use it.
+//! The objects that a deploy does not remove, and the services that still use them.
 
 use crate::output::text::few;
 use crate::plan::diff::{Diff, KeptVolume, Left, Object};
@@ -7,16 +7,16 @@ use crate::value::shell;
 
 /// Objects of a kind that are used by the same services.
 pub(super) struct Group {
-    /// None for volumes.
+    /// The kind of the objects, or `None` for volumes.
     object: Option<Object>,
     names: Vec<String>,
     users: Option<Vec<String>>,
 }
 
-/// In the order in which people read them.
+/// The order in which the kinds are listed.
 const KINDS: [Object; 4] = [Object::Service, Object::Network, Object::Secret, Object::Config];
 
-/// What stays, by kind.
+/// Groups the objects that stay in the swarm, sorted by kind.
 pub(super) fn groups(diff: &Diff) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
     for it in &diff.left {
@@ -36,7 +36,7 @@ pub(super) fn groups(diff: &Diff) -> Vec<Group> {
     groups
 }
 
-/// What becomes of them, in one sentence: with a few names, or with all of them.
+/// Describes a group in one sentence. The list of names is shortened unless `all` is set.
 pub(super) fn sentence(it: &Group, all: bool) -> String {
     let noun = plural(it.names.len(), it.object.map_or("volume", Object::word));
     let names = if all { it.names.join(", ") } else { few(&it.names) };
@@ -48,7 +48,7 @@ pub(super) fn sentence(it: &Group, all: bool) -> String {
     format!("{noun} {names} {fate}")
 }
 
-/// The same of one object, after its name.
+/// Explains why one object stays and how to remove it. The result follows the object's name.
 pub(super) fn note(diff: &Diff, it: &Left) -> String {
     fate(it.object, std::slice::from_ref(&it.name), diff.users(it).as_deref())
 }
@@ -69,7 +69,7 @@ fn fate(object: Object, names: &[String], users: Option<&[String]>) -> String {
     }
 }
 
-/// That a volume stays.
+/// Explains that the data of a volume stays on the nodes.
 pub(super) fn volume(it: &KeptVolume) -> String {
     format!("no service uses it after {}; its data stays on the nodes", it.service)
 }

@@ -11,7 +11,7 @@ use crate::plan::Plan;
 use crate::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, Remark, Stage};
 use crate::plural::count;
 
-/// The line of each service of the stack, by its name in the file.
+/// Returns the summary of each service, keyed by its name in the stack file.
 pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {
     Reviewed { comparison: *it, review: &Review::default() }.service_lines()
 }
@@ -19,7 +19,7 @@ pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {
 impl Reviewed<'_> {
     /// The line of each service with the worst finding that the change introduces for it.
     pub(crate) fn service_lines(&self) -> BTreeMap<String, String> {
-        // Finding the secrets is slow, so it waits until a text could repeat one.
+        // Finding the secrets is slow, so do it only when a message could contain one.
         let filter = OnceCell::new();
         let shown = |text: &str| filter.get_or_init(|| SecretFilter::of(self.hidden)).text(text);
         let docker = |message: &str| {
@@ -45,7 +45,7 @@ impl Reviewed<'_> {
     }
 }
 
-/// Why the deploy ends before it comes to the services, in Docker's words.
+/// Returns Docker's error if the deploy stops before it reaches the services.
 fn stop<'a>(diff: &'a Diff) -> Option<&'a str> {
     let halt = diff.halt.filter(|_| diff.reach(Stage::Services) == Reach::Not)?;
     let step = diff.steps.iter().filter(|it| it.stage == halt.stage).flat_map(|it| &it.changes);
@@ -67,7 +67,7 @@ fn line(change: &Change, plan: Option<&Plan>, shown: &dyn Fn(&str) -> String) ->
     format!("{what}{time}{}", why.map(|it| format!(": {}", shown(&it))).unwrap_or_default())
 }
 
-/// `will stay pending: no node has disk=ssd`.
+/// Returns a summary such as `will stay pending: no node has disk=ssd`, if tasks cannot be placed.
 fn pending(plan: &Plan, change: &Change) -> Option<String> {
     let at = place(plan, change)?;
     let service = &plan.services[at];
@@ -81,7 +81,7 @@ fn pending(plan: &Plan, change: &Change) -> Option<String> {
     Some(format!("{waiting} of {} will stay pending: {why}", count(all, "task")))
 }
 
-/// The service's place in the plan.
+/// Returns the service's index in the plan.
 fn place(plan: &Plan, change: &Change) -> Option<usize> {
     plan.place_of(&change.name)
 }
@@ -107,7 +107,7 @@ fn what(change: &Change) -> String {
     }
 }
 
-/// `starts 2 more tasks, no restart`.
+/// Describes a change of `replicas`, such as `starts 2 more tasks, no restart`.
 fn scaled(change: &Change) -> Option<String> {
     let field = change.fields.iter().find(|it| it.outcome == Outcome::Scale)?;
     let number = |it: &Option<serde_json::Value>| it.as_ref()?.as_u64();
@@ -119,7 +119,7 @@ fn scaled(change: &Change) -> Option<String> {
     })
 }
 
-/// `~51s`, of an update that the deploy makes.
+/// Returns how long the update takes, such as `takes ~51s`, if this deploy causes one.
 fn duration(plan: &Plan, change: &Change) -> Option<String> {
     let at = place(plan, change)?;
     let update = plan.update_of(at).filter(|it| it.is_deploy)?;
@@ -129,7 +129,7 @@ fn duration(plan: &Plan, change: &Change) -> Option<String> {
     update.course.done_at.filter(|it| *it > 0).map(|it| format!("takes ~{}", time(it)))
 }
 
-/// `image changed`; the keys that make tasks restart, or might.
+/// Names the keys that restart tasks or might restart them, such as `image changed`.
 fn why(change: &Change) -> Option<String> {
     let is_cause = |it: &&Field| it.outcome == change.outcome;
     if !matches!(change.outcome, Outcome::Restart | Outcome::Unknown) {
@@ -145,7 +145,7 @@ fn why(change: &Change) -> Option<String> {
     (!short.is_empty()).then(|| format!("{} changed", few(&short)))
 }
 
-/// The key under which another one is, of a service or of its `deploy`.
+/// Shortens a field name to its key in the service, or to its key under `deploy`.
 fn top(name: &str) -> &str {
     let from = if name.starts_with("deploy.") { "deploy.".len() } else { 0 };
     let end = name[from..].find(['.', ' ']).map_or(name.len(), |it| from + it);

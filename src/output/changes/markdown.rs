@@ -1,5 +1,5 @@
-//! What a deploy would change, for the comment on a pull request: the verdict, a table, and the changed
-//! fields folded.
+//! The diff as a pull request comment: the verdict, a table, and the changed fields in a collapsed
+//! section.
 
 use std::io;
 
@@ -71,7 +71,7 @@ fn findings(all: &[Introduced], comment: &mut Comment) {
     comment.add_all(&items, |count| format!("- and {count} more\n"));
 }
 
-/// Adds a folded part, or says that there is no room for it.
+/// Adds a collapsed section, or a note if the comment has no room for it.
 pub(super) fn fold(comment: &mut Comment, title: &str, body: &str) {
     if !comment.add(&folded(title, body)) {
         comment.close(&format!("\n{}: too long for a comment.\n", plain(title)));
@@ -94,7 +94,7 @@ fn row(it: &Row) -> String {
     format!("| {} {} | {} | {texts} |\n", plain(it.sign.sign()), it.word, code(&it.name))
 }
 
-/// The sign of a verdict, as pictures that a comment shows in color.
+/// Returns the emoji for a verdict.
 pub(super) fn sign(it: Sign) -> &'static str {
     match it {
         Sign::Fails => "❌",

@@ -1,5 +1,4 @@
-//! What a deploy would change, for people and machines. A format is one file and one arm below;
-//! all of them show the same document.
+//! The output of `diff`. Each format has its own file, and all are built from the same document.
 
 mod advice;
 mod answer;
@@ -32,30 +31,31 @@ use crate::plan::Plan;
 use crate::plan::diff::Diff;
 use crate::source::Sources;
 
-/// What to show.
+/// A diff with everything that is needed to print it.
 #[derive(Clone, Copy, Debug)]
 pub struct Comparison<'a> {
     pub diff: &'a Diff<'a>,
-    /// How the deploy would go on the nodes that there are.
+    /// The simulation of the deploy, if the nodes are known.
     pub plan: Option<&'a Plan<'a>>,
-    /// The texts of the new stack.
+    /// The source files of the new stack.
     pub sources: &'a Sources,
-    /// The stacks whose secrets no output may show; none where the user wants them shown.
+    /// The stacks whose secrets must be masked, or `None` with `--show-secrets`.
     pub hidden: Option<&'a [Checked<'a>]>,
 }
 
 impl Comparison<'_> {
-    /// Writes what a deploy would change: to people the answer alone, in lines of any length.
+    /// Writes the diff with the default view: no optional sections and no line wrapping.
     pub fn write(&self, format: PlanFormat, out: &mut dyn WriteColor) -> io::Result<()> {
         self.show(format, View::default(), out)
     }
 
-    /// Writes what a deploy would change, with as much as the view has.
+    /// Writes the diff with the sections and the width of `view`.
     pub fn show(&self, format: PlanFormat, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         Reviewed { comparison: *self, review: &Review::default() }.show(format, view, out)
     }
 
-    /// Writes the JSON with the stacks that run and that no file has, each with its services.
+    /// Writes the diff as JSON. `undeclared` lists the running stacks without a file, each with its
+    /// services.
     pub fn json_of_swarm(
         &self,
         undeclared: &[(String, Vec<String>)],
@@ -84,7 +84,8 @@ impl Reviewed<'_> {
         }
     }
 
-    /// Writes the JSON with the stacks that run and that no file has, each with its services.
+    /// Writes the diff as JSON. `undeclared` lists the running stacks without a file, each with its
+    /// services.
     pub(crate) fn json_of_swarm(
         &self,
         undeclared: &[(String, Vec<String>)],

@@ -1,4 +1,4 @@
-//! Values of fields as they may be shown: without what is secret, and as a stack file writes them.
+//! Formats field values in stack file syntax, and masks the secrets in them.
 
 use std::ops::Range;
 
@@ -10,16 +10,16 @@ use crate::plan::effect::Unit;
 use crate::secret::{self, Context, Text};
 use crate::value::sha256;
 
-/// What keeps secrets from view.
+/// Masks secrets in the values and messages of a diff.
 pub(super) struct SecretFilter<'a> {
-    /// Takes what the stack files say is secret out of a text; none where all may be shown.
+    /// One mask for each stack, or `None` with `--show-secrets`.
     masks: Option<Vec<Mask<'a>>>,
 }
 
-/// Takes secrets out of a text.
+/// Returns a string with the secrets of one stack masked.
 type Mask<'a> = Box<dyn Fn(&str) -> String + 'a>;
 
-/// Stands for a value of which only the hash was saved.
+/// The placeholder for a value of which a snapshot has only the hash.
 pub(super) const SAVED_AS_HASH: &str = "(not shown)";
 
 impl<'a> SecretFilter<'a> {
@@ -27,7 +27,7 @@ impl<'a> SecretFilter<'a> {
         Self { masks: hidden.map(|them| them.iter().map(veil).collect()) }
     }
 
-    /// A text, such as Docker's words.
+    /// Masks the known secrets in a message, such as Docker's error.
     pub(super) fn text(&self, text: &str) -> String {
         let mut text = text.to_owned();
         for mask in self.masks.iter().flatten() {
@@ -36,8 +36,8 @@ impl<'a> SecretFilter<'a> {
         text
     }
 
-    /// A value as it may be shown. `path` says what it is, `name` what a variable or label is
-    /// called.
+    /// Masks the secrets in a field's value. `path` is the field's path in the service spec, and
+    /// `name` is the name of the variable or label.
     pub(super) fn value(&self, path: &str, name: &str, value: &Value) -> Value {
         if let Value::String(text) = value
             && path.contains("Env[")
@@ -115,7 +115,7 @@ fn leaks(path: &str, name: &str, text: &str) -> Vec<Range<usize>> {
     ranges
 }
 
-/// The text with stars in these ranges.
+/// Replaces each character in the byte `ranges` with `*`.
 fn stars(text: &str, ranges: &[Range<usize>]) -> String {
     if ranges.is_empty() {
         return text.to_owned();
@@ -124,10 +124,10 @@ fn stars(text: &str, ranges: &[Range<usize>]) -> String {
     text.char_indices().map(|(at, c)| if is_hidden(at) { '*' } else { c }).collect()
 }
 
-/// Longer values are cut, in characters.
+/// The maximum number of characters shown of a value.
 const LONGEST: usize = 60;
 
-/// A value as a stack file would have it, in one line.
+/// Formats a value in stack file syntax, on one line and truncated.
 pub(super) fn written(value: &Value, unit: Unit) -> String {
     part(&whole(value, unit), 0)
 }
@@ -138,7 +138,7 @@ fn plain(value: &Value, depth: usize) -> String {
         Value::String(it) if it.is_empty() => "\"\"".to_owned(),
         Value::String(it) => it.clone(),
         Value::Number(it) if it.is_f64() => {
-            // Docker's own fields of this kind are no wider.
+            // Docker stores these fields as 32-bit floats, so more digits would be noise.
             it.as_f64().map_or(String::new(), |it| (it as f32).to_string())
         }
         Value::Array(items) if depth < 4 => {
@@ -172,7 +172,7 @@ fn plain(value: &Value, depth: usize) -> String {
     }
 }
 
-/// As in a stack file: `1m30s`.
+/// Formats nanoseconds in stack file syntax, such as `1m30s`.
 pub(super) fn duration(nanos: i64) -> String {
     const UNITS: [(i64, &str); 6] = [
         (3_600_000_000_000, "h"),
@@ -194,7 +194,8 @@ pub(super) fn duration(nanos: i64) -> String {
     if text.is_empty() { "0s".to_owned() } else { text }
 }
 
-/// Two values as a stack file has them. Long ones are shown from shortly before the first difference.
+/// Formats an old and a new value. Long values are shown from shortly before their first
+/// difference.
 pub(super) fn pair(old: &Value, new: &Value, unit: Unit) -> (String, String) {
     let (old, new) = (whole(old, unit), whole(new, unit));
     if old.chars().count().max(new.chars().count()) <= LONGEST {
@@ -205,7 +206,7 @@ pub(super) fn pair(old: &Value, new: &Value, unit: Unit) -> (String, String) {
     (part(&old, from), part(&new, from))
 }
 
-/// How much is shown before the first difference of long values, in characters.
+/// The number of characters shown before the first difference of long values.
 const BEFORE: usize = 20;
 
 fn whole(value: &Value, unit: Unit) -> String {
@@ -220,7 +221,7 @@ fn whole(value: &Value, unit: Unit) -> String {
     crate::output::escaped(&text).into_owned()
 }
 
-/// A text from this character on, with a sign where something is left out.
+/// Returns up to `LONGEST` characters from index `from`, with `…` at each end that was cut.
 fn part(text: &str, from: usize) -> String {
     let start = if from > 0 { "…" } else { "" };
     let rest: String = text.chars().skip(from).take(LONGEST).collect();

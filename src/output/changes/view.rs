@@ -1,11 +1,11 @@
-//! How much of a comparison people see.
+//! Display options for a diff.
 
-/// What to show, and how wide.
+/// The optional sections and the width of a diff.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct View {
-    /// The columns of the terminal; none where lines may be as long as they are.
+    /// The width of the terminal, or `None` to leave lines unwrapped.
     pub width: Option<usize>,
-    /// Whether to name what does not change.
+    /// Whether to list the unchanged objects.
     pub unchanged: bool,
     /// Whether to show where the tasks run after the deploy.
     pub placement: bool,

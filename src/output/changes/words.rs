@@ -1,4 +1,4 @@
-//! What the facts of a comparison are called.
+//! The wording of a diff.
 
 use crate::output::plan::resumes;
 use crate::output::service_note;
@@ -10,7 +10,7 @@ use crate::plan::diff::{
 };
 use crate::plural::count;
 
-/// The sign of an outcome, and the word next to it.
+/// Returns the sign of a change and the word next to it, such as `↻` and `restart`.
 pub(super) fn sign(change: &Change) -> (Sign, &'static str) {
     let sign = match change.outcome {
         Outcome::Ignored => return (Sign::Risk, "ignored"),
@@ -25,7 +25,7 @@ pub(super) fn sign(change: &Change) -> (Sign, &'static str) {
     (sign, sign.word())
 }
 
-/// What a reader wants to know first, after the stack's name.
+/// Returns the headline of a diff, which follows the name of the stack.
 pub(super) fn verdict(diff: &Diff, plan: Option<&Plan>) -> String {
     if let Some(halt) = diff.halt {
         return format!("the deploy stops at {}", refused(diff, halt));
@@ -41,7 +41,8 @@ pub(super) fn verdict(diff: &Diff, plan: Option<&Plan>) -> String {
     parts.join(", ") + &not_running(diff) + &unless(diff)
 }
 
-/// What fails now and is not changed by the deploy.
+/// Returns a clause for the headline about services whose tasks are failing now, or an empty
+/// string.
 fn not_running(diff: &Diff) -> String {
     let found = diff.changes().filter_map(|it| {
         let is_failing = |it: &&Remark| matches!(it, Remark::NotRunning { error: Some(_), .. });
@@ -59,7 +60,7 @@ fn not_running(diff: &Diff) -> String {
     }
 }
 
-/// The objects that stop the deploy. Which of them is the first is random.
+/// Names the objects at which the deploy can stop. Docker's random order decides which comes first.
 fn refused(diff: &Diff, halt: Halt) -> String {
     let step = diff.steps.iter().filter(|it| it.stage == halt.stage).flat_map(|it| &it.changes);
     let refused: Vec<&Change> = step.filter(|it| it.outcome == Outcome::Fails).collect();
@@ -71,7 +72,7 @@ fn refused(diff: &Diff, halt: Halt) -> String {
     }
 }
 
-/// What changes, in numbers: services first.
+/// Counts the services by kind of change, such as `2 services restart` and `1 is created`.
 fn changes(diff: &Diff) -> Vec<String> {
     if diff.is_empty() {
         let is_ignored = diff.changes().any(|it| it.outcome == Outcome::Ignored);
@@ -99,7 +100,8 @@ fn changes(diff: &Diff) -> Vec<String> {
     parts
 }
 
-/// Under which condition that holds.
+/// Returns the condition that the headline depends on if the content of secrets or configs is
+/// unknown.
 fn unless(diff: &Diff) -> String {
     let unread: Vec<&Change> = diff.changes().filter(|it| it.is_unread()).collect();
     match unread.as_slice() {
@@ -109,7 +111,7 @@ fn unless(diff: &Diff) -> String {
     }
 }
 
-/// What becomes of an object, after its name.
+/// Describes the effect of the deploy on an object. The result follows the object's name.
 pub(super) fn outcome(diff: &Diff, change: &Change) -> String {
     let is_service = change.object == Object::Service;
     let word = change.object.word();
@@ -149,7 +151,8 @@ pub(super) fn outcome(diff: &Diff, change: &Change) -> String {
     }
 }
 
-/// What there is to say of a field; none where the reader sees it.
+/// Returns the note on a changed field, if it has one or if its effect differs from that of the
+/// `whole` object.
 pub(super) fn field(it: &Field, whole: Outcome) -> Option<String> {
     if let Some(note) = &it.note {
         return Some(field_note(*note));
@@ -188,10 +191,10 @@ fn field_note(note: FieldNote) -> String {
     text.to_owned()
 }
 
-/// What else there is to say of an object.
+/// Returns a remark on an object as a sentence, or `None` if the row already shows it.
 pub(super) fn note(note: &Remark) -> Option<String> {
     let text = match note {
-        // Said already.
+        // The text of the row already mentions this.
         Remark::RunsAgain => return None,
         Remark::RollbackLost { image } => {
             format!("after this deploy, `docker service rollback` cannot go back to {image}")
@@ -238,15 +241,15 @@ pub(super) fn note(note: &Remark) -> Option<String> {
     Some(text)
 }
 
-/// The part of Docker's words that says what is wrong: what comes before names the object again.
+/// Strips the prefixes from Docker's error, which only repeat the object's name.
 pub(super) fn docker(message: &str) -> String {
     let starts = ["desc = ", "Error response from daemon: "];
     let reason = starts.iter().find_map(|it| Some(message.split_once(it)?.1));
-    // Only a swarm that was asked knows the service's id.
+    // Without a running swarm, the service's ID is a placeholder.
     reason.unwrap_or(message).replace(" (<service-id>)", "")
 }
 
-/// How much of a step is done.
+/// Returns the JSON value for how much of a step is carried out.
 pub(super) fn reach(reach: Reach) -> &'static str {
     match reach {
         Reach::All => "all",
@@ -255,7 +258,7 @@ pub(super) fn reach(reach: Reach) -> &'static str {
     }
 }
 
-/// What it means that the deploy ends in this step, in whole sentences.
+/// Returns sentences that explain what has and has not been changed when the deploy stops.
 pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
     let mut lines = vec!["The deploy stops here.".to_owned()];
     let changes = |is_wanted: &dyn Fn(Stage) -> bool, outcomes: &[Outcome]| -> Vec<String> {
