@@ -1,6 +1,6 @@
-//! Amounts as people write them: CPUs, memory, times, counts.
+//! Formats CPUs, memory and durations.
 
-/// Billionths of a CPU: `1.5`.
+/// Formats billionths of a CPU as a decimal number, such as `1.5`.
 pub(in crate::output) fn cpus(nano: i64) -> String {
     let sign = if nano < 0 { "-" } else { "" };
     let nano = nano.unsigned_abs();
@@ -8,7 +8,7 @@ pub(in crate::output) fn cpus(nano: i64) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// `1 CPU`, `0.5 CPUs`.
+/// Formats billionths of a CPU with the unit, such as `1 CPU` or `0.5 CPUs`.
 pub(super) fn cpus_named(nano: i64) -> String {
     format!("{} CPU{}", cpus(nano), if nano == 1_000_000_000 { "" } else { "s" })
 }
@@ -16,7 +16,7 @@ pub(super) fn cpus_named(nano: i64) -> String {
 const UNITS: [(&str, u64); 4] =
     [("TiB", 1 << 40), ("GiB", 1 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10)];
 
-/// Bytes: `512 MiB`, `1.5 GiB`.
+/// Formats bytes in a binary unit, such as `512 MiB` or `1.5 GiB`.
 pub(super) fn memory(bytes: i64) -> String {
     let sign = if bytes < 0 { "-" } else { "" };
     let bytes = bytes.unsigned_abs();
@@ -26,7 +26,7 @@ pub(super) fn memory(bytes: i64) -> String {
     format!("{sign}{} {name}", rounded(bytes, unit))
 }
 
-/// At most one digit after the point.
+/// Divides `bytes` by `unit`, rounded to at most one decimal place.
 fn rounded(bytes: u64, unit: u64) -> String {
     let tenths = (u128::from(bytes) * 10 + u128::from(unit / 2)) / u128::from(unit);
     if tenths % 10 == 0 {
@@ -36,7 +36,7 @@ fn rounded(bytes: u64, unit: u64) -> String {
     }
 }
 
-/// Exactly so many bytes, as a stack file may have it: `512M`, `1536M`.
+/// Formats bytes exactly in stack file syntax, such as `512M` or `1536M`.
 pub(in crate::output) fn memory_written(bytes: i64) -> String {
     let units = [("G", 1 << 30), ("M", 1 << 20), ("K", 1 << 10)];
     match units.into_iter().find(|it| bytes % it.1 == 0) {
@@ -45,7 +45,7 @@ pub(in crate::output) fn memory_written(bytes: i64) -> String {
     }
 }
 
-/// Milliseconds, as a stack file has them: `0.5s`, `40s`, `1m55s`, `2h5m`.
+/// Formats milliseconds as a rounded duration, such as `0.5s`, `40s`, `1m55s` or `2h5m`.
 pub(in crate::output) fn time(millis: u64) -> String {
     let seconds = (millis + 500) / 1000;
     let (hours, minutes) = (seconds / 3600, seconds % 3600 / 60);

@@ -1,4 +1,4 @@
-//! The nodes of an inventory that nothing is wrong with.
+//! Prints the nodes of a valid inventory.
 
 use std::io;
 
@@ -21,7 +21,7 @@ const MOST: usize = 100;
 /// The most labels of a node that are shown.
 const LABELS: usize = 3;
 
-/// Writes that an inventory of this name is fine, its nodes, and how many managers may fail.
+/// Writes that the inventory `name` has no problems, followed by its nodes and its quorum.
 pub fn write_nodes(
     name: &str,
     cluster: &Cluster,
@@ -65,7 +65,7 @@ fn table(cluster: &Cluster) -> Table {
     table
 }
 
-/// A label, without a value that may be secret.
+/// Formats a label as `name=value`, and masks the value if it looks like a secret.
 fn label(name: &str, value: &str) -> String {
     let text = Text { name: Some(name), value, context: Context::Label };
     let is_secret = !secret::find(&text).is_empty()
@@ -74,7 +74,8 @@ fn label(name: &str, value: &str) -> String {
     format!("{name}={}", if is_secret { "***" } else { value })
 }
 
-/// As `docker node update` calls it; a node that does not answer has its state.
+/// Returns the availability as `docker node update` spells it, plus the state if the node is not
+/// ready.
 fn availability(it: &Node) -> String {
     let word = it.availability.value.as_str();
     match it.state.value {

@@ -1,5 +1,5 @@
-//! A plan for a pull request: the verdict, the problems, a row for each service; details are folded,
-//! with drawings in Mermaid's language, which GitHub and GitLab show as pictures.
+//! The plan as a pull request comment: the verdict, the problems and a row for each service.
+//! Details are collapsed, and include Mermaid diagrams, which GitHub and GitLab render.
 
 use std::io::{self, Write};
 
@@ -135,11 +135,11 @@ fn details(
     writeln!(out, "\n</details>")
 }
 
-/// A sentence of ours: what stands between backticks is shown as code.
+/// Escapes a message, and renders its parts between backticks as code.
 fn rich(text: &str) -> String {
     let plain = plain(text);
     let parts: Vec<&str> = plain.split("\\`").collect();
-    // A name may hold a backtick of its own.
+    // The backticks are unbalanced if a name contains one.
     if parts.len().is_multiple_of(2) {
         return plain;
     }
@@ -150,7 +150,7 @@ fn rich(text: &str) -> String {
     parts.iter().enumerate().map(part).collect()
 }
 
-/// The text between backticks.
+/// Escapes text for use between backticks.
 fn code(text: &str) -> String {
     escaped(text).replace('`', "'")
 }

@@ -1,4 +1,4 @@
-//! Drawings in Mermaid's language: the nodes with their tasks, the updates over time.
+//! Mermaid diagrams of the placement and of the updates.
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -8,10 +8,10 @@ use crate::output::plan::amount::{cpus, memory};
 use crate::output::plan::words;
 use crate::plan::{Plan, is_running};
 
-/// The most nodes and the most tasks that are drawn: more is not readable.
+/// The maximum number of nodes or tasks in a diagram. More would be unreadable.
 const MOST: usize = 60;
 
-/// Zones with their nodes, and the services on them.
+/// Writes a flowchart of the zones, their nodes, and the services on each node.
 pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     if plan.cluster.nodes.len() > MOST {
         return Ok(());
@@ -70,7 +70,7 @@ pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "```")
 }
 
-/// When the new tasks are made and when they run.
+/// Writes a Gantt chart of when the old and the new tasks run.
 pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     let drawn = plan.updates.iter().filter(|it| it.course.done_at.is_some());
     let drawn: Vec<_> = drawn.collect();
@@ -106,16 +106,17 @@ pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
 
 const HOUR: u64 = 3_600_000;
 
-/// Milliseconds as a time of day, which reads the same in every time zone.
+/// Formats milliseconds as a date and time without an offset, which looks the same in every time
+/// zone.
 fn clock(at: u64) -> String {
     let (hours, rest) = (at / HOUR, at % HOUR);
-    // Whoever waits for more than four weeks needs no drawing.
+    // Cap the date at four weeks to keep it valid. No useful chart is that long.
     let (day, hour) = (1 + (hours / 24).min(27), hours % 24);
     let (minute, second, milli) = (rest / 60_000, rest / 1000 % 60, rest % 1000);
     format!("2001-01-{day:02} {hour:02}:{minute:02}:{second:02}.{milli:03}")
 }
 
-/// A text between quotes.
+/// Escapes text for a quoted Mermaid string.
 fn text(text: &str) -> String {
     let mut safe = String::with_capacity(text.len());
     for c in escaped(text).chars() {
@@ -129,7 +130,7 @@ fn text(text: &str) -> String {
     safe
 }
 
-/// A text where nothing can be quoted.
+/// Replaces special characters with `-`, for Gantt labels, which cannot be quoted.
 fn label(text: &str) -> String {
     let fits = |c: char| c.is_alphanumeric() || "-_. ".contains(c);
     text.chars().map(|c| if fits(c) { c } else { '-' }).collect()

@@ -1,4 +1,4 @@
-//! Plans for people and machines. A format is one file or folder and one arm below.
+//! The output of `plan`. Each format has its own file or directory.
 
 mod amount;
 mod html;
@@ -31,10 +31,11 @@ use crate::output::not_checked;
 use crate::output::signs::Sign;
 use crate::plan::{Cause, Plan};
 
-/// What speaks against a plan: a color, a sign, and the words.
+/// Returns the color, sign and text of the plan's problems, for display below the headline of a
+/// diff.
 pub(in crate::output) fn causes(plan: &Plan) -> Vec<(Color, &'static str, String)> {
     let causes = words::verdict(plan).causes.into_iter();
-    // The verdict of a diff says what is refused, what does not run, and how many tasks are pending.
+    // The headline of a diff already covers refusals, failing tasks and pending tasks.
     let told = [Cause::Refused, Cause::NotRunning, Cause::Pending];
     let causes = causes.filter(|it| !told.contains(&it.0));
     let told = |(cause, text): (Cause, String)| {
@@ -44,7 +45,7 @@ pub(in crate::output) fn causes(plan: &Plan) -> Vec<(Color, &'static str, String
     causes.map(told).collect()
 }
 
-/// How a plan is written.
+/// The output format of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PlanFormat {
     Human,
@@ -59,7 +60,7 @@ impl PlanFormat {
         self.write_view(plan, &PlanView::default(), out)
     }
 
-    /// Writes a plan; the view is for people at a terminal.
+    /// Writes a plan. `view` affects only the terminal format.
     pub fn write_view(
         self,
         plan: &Plan,
@@ -69,7 +70,7 @@ impl PlanFormat {
         self.write_with(plan, view, None, out)
     }
 
-    /// Writes a plan with what only the command knows.
+    /// Like `write_view`, but includes the `extras` of the `plan` command.
     pub(crate) fn write_with(
         self,
         plan: &Plan,
@@ -95,7 +96,7 @@ impl PlanFormat {
     }
 }
 
-/// What the command knows beyond a [`Plan`].
+/// Information that the `plan` command adds to a [`Plan`].
 #[derive(Clone, Copy, Debug, Serialize)]
 pub(crate) struct PlanExtras<'a> {
     /// The names of the stacks in the order of their deploys; empty for one stack.

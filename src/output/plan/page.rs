@@ -1,4 +1,4 @@
-//! Lines and tables for people, as wide as the reader's terminal is.
+//! Writes paragraphs and tables that fit the width of the terminal.
 
 use std::io;
 
@@ -8,17 +8,18 @@ use crate::output::signs::Sign;
 use crate::output::text::{padded, wrap_to};
 use crate::output::{WIDTH, escaped};
 
-/// Where lines go, and how many columns there are.
+/// An output stream and its width in columns.
 pub(in crate::output) struct Page<'o> {
     pub(in crate::output) out: &'o mut dyn WriteColor,
     pub(in crate::output) width: usize,
 }
 
-/// Longer lines of words are hard to read.
+/// The maximum width of prose, because longer lines are hard to read.
 const PROSE: usize = 100;
 
 impl Page<'_> {
-    /// How wide lines of words are. Where nothing is wide, such as a file, they are not broken.
+    /// Returns the width to which prose is wrapped. Output without a width, such as a file, is not
+    /// wrapped.
     fn prose(&self) -> usize {
         if self.width == usize::MAX { usize::MAX } else { self.width.min(PROSE) }
     }
@@ -27,31 +28,31 @@ impl Page<'_> {
         writeln!(self.out)
     }
 
-    /// A text after some spaces; all its lines have them.
+    /// Writes a paragraph with every line indented by `indent` spaces.
     pub(in crate::output) fn line(&mut self, indent: usize, text: &str) -> io::Result<()> {
         let text = wrap_to(&escaped(text), indent, indent, self.prose());
         writeln!(self.out, "{}{text}", " ".repeat(indent))
     }
 
-    /// The same; later lines have two more spaces.
+    /// Like `line`, but indents the continuation lines by two more spaces.
     pub(in crate::output) fn entry(&mut self, indent: usize, text: &str) -> io::Result<()> {
         let text = wrap_to(&escaped(text), indent, indent + 2, self.prose());
         writeln!(self.out, "{}{text}", " ".repeat(indent))
     }
 
-    /// A line that names what follows.
+    /// Writes a heading in bold.
     pub(in crate::output) fn title(&mut self, text: &str) -> io::Result<()> {
         let text = wrap_to(&escaped(text), 0, 2, self.prose());
         self.bold(&text)?;
         writeln!(self.out)
     }
 
-    /// A text that is to be copied, and is never broken.
+    /// Writes a command without wrapping it, so that it can be copied.
     pub(in crate::output) fn command(&mut self, indent: usize, text: &str) -> io::Result<()> {
         writeln!(self.out, "{}{}", " ".repeat(indent), escaped(text))
     }
 
-    /// A sign and a text after some spaces; later lines start below the text.
+    /// Writes a sign and a paragraph. Continuation lines are aligned with the text.
     pub(in crate::output) fn marked(
         &mut self,
         indent: usize,
@@ -63,7 +64,7 @@ impl Page<'_> {
         writeln!(self.out, " {}", wrap_to(&escaped(text), indent + 2, indent + 2, self.prose()))
     }
 
-    /// The first line of an output.
+    /// Writes the headline of a report.
     pub(in crate::output) fn verdict(&mut self, sign: Sign, text: &str) -> io::Result<()> {
         sign.write(self.out)?;
         write!(self.out, " ")?;
@@ -72,7 +73,8 @@ impl Page<'_> {
         writeln!(self.out)
     }
 
-    /// Names, each with a text next to it; no name gets more than `most` columns for itself.
+    /// Writes names and their descriptions in two columns. Names longer than `most` do not widen
+    /// the first column.
     pub(in crate::output) fn items(
         &mut self,
         indent: usize,
@@ -96,8 +98,8 @@ impl Page<'_> {
         self.out.reset()
     }
 
-    /// A table. Where it is too wide, or the terminal is narrow, each row becomes a block of lines: its first cell, then each other
-    /// one after its head.
+    /// Writes a table. If it does not fit, or the terminal is narrow, writes each row as a block of
+    /// `heading: value` lines.
     pub(in crate::output) fn table(&mut self, table: &Table) -> io::Result<()> {
         let is_narrow = self.width < WIDTH || table.width() > self.width;
         if is_narrow { self.blocks(table) } else { self.columns(table) }
@@ -138,15 +140,15 @@ impl Page<'_> {
     }
 }
 
-/// Rows of cells under heads.
+/// A table with column headings.
 pub(in crate::output) struct Table {
     pub(in crate::output) heads: Vec<String>,
-    /// The columns whose cells end below each other.
+    /// The indexes of the right-aligned columns.
     right: Vec<usize>,
     pub(in crate::output) rows: Vec<Vec<Cell>>,
 }
 
-/// A text, in the color of a sign that it has.
+/// A table cell, optionally in the color of a sign.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::output) struct Cell {
     pub(in crate::output) text: String,
@@ -166,7 +168,7 @@ impl From<String> for Cell {
 }
 
 impl Cell {
-    /// A cell with a sign that its text has already, or that its color repeats.
+    /// Creates a cell in the color of `sign`. The sign itself is not added to the text.
     pub(in crate::output) fn signed(text: &str, sign: Sign) -> Self {
         Self { sign: Some(sign), ..Self::from(text) }
     }
@@ -187,13 +189,13 @@ impl Table {
         (0..self.heads.len()).map(width).collect()
     }
 
-    /// How wide its widest line is.
+    /// Returns the width of the table in columns.
     pub(in crate::output) fn width(&self) -> usize {
         let widths = self.widths();
         widths.iter().sum::<usize>() + 2 * widths.len().saturating_sub(1)
     }
 
-    /// The cells, each after the gap that it needs.
+    /// Returns the padding before each cell, and its text.
     fn laid_out(&self, cells: &[Cell], widths: &[usize]) -> Vec<(String, String)> {
         let mut owed = 0;
         let mut done = Vec::new();

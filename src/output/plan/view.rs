@@ -1,15 +1,15 @@
-//! How much of a plan people see.
+//! Display options for a plan.
 
 use crate::output::WIDTH;
 
-/// A part of a plan that is shown on request.
+/// An optional section of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PlanSection {
     /// How the tasks of each service are replaced.
     Updates,
-    /// What each node, zone and pair of managers takes with it.
+    /// The effect of losing each node, zone and pair of managers.
     Failures,
-    /// What runs on each node, and why there.
+    /// The load of each node, and the reasons for the placement.
     Nodes,
     /// The addresses of the networks.
     Addresses,
@@ -18,11 +18,11 @@ pub enum PlanSection {
 }
 
 impl PlanSection {
-    /// In the order in which they are shown.
+    /// All sections, in display order.
     pub const ALL: [Self; 5] =
         [Self::Updates, Self::Failures, Self::Nodes, Self::Addresses, Self::Capacity];
 
-    /// As after `--show`.
+    /// Returns the section's name for `--show`.
     pub fn word(self) -> &'static str {
         match self {
             Self::Updates => "updates",
@@ -34,11 +34,12 @@ impl PlanSection {
     }
 }
 
-/// What people see of a plan: always the verdict, the problems and a row for each service.
+/// The optional sections and the width of a plan. The verdict, the problems and the services are
+/// always shown.
 #[derive(Clone, Debug)]
 pub struct PlanView {
     pub sections: Vec<PlanSection>,
-    /// How many columns a line may have. Below 80, tables become blocks of lines.
+    /// The maximum line width. Below 80, tables become blocks of lines.
     pub width: usize,
 }
 
@@ -49,7 +50,7 @@ impl Default for PlanView {
 }
 
 impl PlanView {
-    /// Every section, and every service though there are many.
+    /// Returns a view with every section, which also lists every service of a large stack.
     pub fn whole() -> Self {
         Self { sections: PlanSection::ALL.to_vec(), ..Self::default() }
     }

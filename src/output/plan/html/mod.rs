@@ -1,4 +1,4 @@
-//! A plan as one page that needs nothing else: nodes to click away, updates to move through.
+//! The plan as a self-contained HTML page, with interactive node failures and update timelines.
 
 use std::io;
 
@@ -27,7 +27,7 @@ pub(super) fn write(
     human::write(plan, blockers, &PlanView::whole(), &mut text)?;
     let data = String::from_utf8_lossy(data.get_ref());
     let text = String::from_utf8_lossy(text.get_ref());
-    // Nothing that a name holds may end the script that it stands in.
+    // Escape `<`, so that a name cannot close the enclosing script element.
     let data = data.replace('<', "\\u003c");
     let answer = answer(plan).to_string().replace('<', "\\u003c");
     let mut rest = PAGE;
@@ -49,7 +49,7 @@ pub(super) fn write(
     write!(out, "{rest}")
 }
 
-/// The problems and the row of each service, in the words of the terminal.
+/// Returns the problems and the service table for the page's script, worded as in the terminal.
 fn answer(plan: &Plan) -> Value {
     let fix = |it: &Advice| json!({ "text": it.text, "commands": it.commands });
     let problem = |it: Told| {

@@ -1,4 +1,4 @@
-//! What happens when nodes fail.
+//! The sections of a plan about node failures.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -12,10 +12,10 @@ use crate::plan::{Failure, Hit, Lost, Outcome, Plan};
 use crate::plural::count;
 use crate::value::shell;
 
-/// The most rows, services and commands that are shown.
+/// The maximum number of failures and of services that are listed.
 const MOST: usize = 40;
 
-/// What becomes of each service without the nodes that the user asked about.
+/// Writes the effect of `--down` and `--drain` on each service.
 pub(super) fn write_asked(plan: &Plan, page: &mut Page) -> io::Result<()> {
     let is_affected = |it: &&Failure| !it.has_quorum || !it.hits.is_empty();
     let Some(it) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
@@ -41,7 +41,7 @@ pub(super) fn write_asked(plan: &Plan, page: &mut Page) -> io::Result<()> {
     rebalance(plan, &[it], page)
 }
 
-/// What spreads tasks again that were replaced elsewhere.
+/// Suggests a command that spreads the replaced tasks again after the node returns.
 fn rebalance(plan: &Plan, failures: &[&Failure], page: &mut Page) -> io::Result<()> {
     let steps = failures.iter().flat_map(|it| &it.moves);
     let elsewhere = steps.filter(|it| matches!(it.outcome, Outcome::To(_)));
@@ -58,7 +58,7 @@ fn rebalance(plan: &Plan, failures: &[&Failure], page: &mut Page) -> io::Result<
     }
 }
 
-/// Each failure against each service.
+/// Writes the table of failures and services, split into several if it is too wide.
 pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     let telling = telling(plan);
     if telling.is_empty() || plan.services.is_empty() {
@@ -70,7 +70,7 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     let mut done = 0;
     loop {
         let has_managers = !plan.quorum.managers.is_empty();
-        // As many services as fit beside the names, and the managers where all do.
+        // Take as many services as fit. The last table also has the column for the managers.
         let table = |count: usize| {
             let is_last = count == services.len() && has_managers;
             part(plan, &rows, done, &services[..count], is_last)
@@ -115,13 +115,13 @@ fn zone_hint(plan: &Plan) -> Option<String> {
     ))
 }
 
-/// The failures that a row is worth.
+/// Returns the failures that deserve a row in the table.
 fn telling<'p>(plan: &'p Plan) -> Vec<&'p Failure> {
     let telling = plan.failures.iter().filter(|it| words::is_telling(plan, it));
     telling.filter(|it| is_worse(plan, it)).collect()
 }
 
-/// The same as one table, as wide as it needs to be; none where there is nothing to say.
+/// Returns the failures as one table of unlimited width, or `None` if it would have no rows.
 pub(in crate::output::plan) fn failures(plan: &Plan) -> Option<Table> {
     let telling = telling(plan);
     let matrix = words::matrix(plan, &telling);
@@ -131,7 +131,7 @@ pub(in crate::output::plan) fn failures(plan: &Plan) -> Option<Table> {
     (!rows.is_empty()).then(|| part(plan, &rows, 0, services, has_managers))
 }
 
-/// What the arrows mean, by one that is there.
+/// Explains the arrows in the table, using one of its cells as the example.
 fn explain(telling: &[&Failure], page: &mut Page) -> io::Result<()> {
     let mut hits = telling.iter().flat_map(|it| &it.hits).filter(|it| it.at_once != it.after);
     let Some((hit, back)) = hits.find_map(|it| Some((it, it.back_after?))) else {
@@ -147,7 +147,7 @@ fn explain(telling: &[&Failure], page: &mut Page) -> io::Result<()> {
     page.line(0, &text)
 }
 
-/// A zone or a machine has a row only if its failure is worse than that of each of its nodes.
+/// Returns `false` for a zone or host whose failure is no worse than that of one of its nodes.
 fn is_worse(plan: &Plan, it: &Failure) -> bool {
     if !matches!(it.lost, Lost::Zone(_) | Lost::Host(_)) {
         return true;
@@ -164,7 +164,8 @@ fn is_worse(plan: &Plan, it: &Failure) -> bool {
     (!it.has_quorum && own.iter().all(|it| it.has_quorum)) || it.hits.iter().any(is_worse)
 }
 
-/// Failures of which the same is true, by their names.
+/// Merges failures with the same result into one row, and returns the label and the cells of each
+/// row.
 fn rows<'l>(plan: &Plan, failures: &[&Failure], lines: &'l [Line]) -> Vec<(String, &'l Line)> {
     let pairs = failures.iter().filter(|it| matches!(it.lost, Lost::Managers(..))).count();
     let mut rows: Vec<(bool, Vec<String>, &Line)> = Vec::new();
@@ -183,7 +184,7 @@ fn rows<'l>(plan: &Plan, failures: &[&Failure], lines: &'l [Line]) -> Vec<(Strin
     rows.into_iter().map(named).collect()
 }
 
-/// The table with some of the services.
+/// Returns the table for `services`, whose cells start at index `from` of each row.
 fn part(
     plan: &Plan,
     rows: &[(String, &Line)],

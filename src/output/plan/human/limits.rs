@@ -1,4 +1,4 @@
-//! Addresses of networks, and how many more replicas fit.
+//! The sections of a plan about network addresses and spare capacity.
 
 use std::io;
 
@@ -7,7 +7,7 @@ use crate::output::plan::words;
 use crate::output::signs::Sign;
 use crate::plan::Plan;
 
-/// From this share on, in percent, a network is nearly full.
+/// The percentage of used addresses above which a network is marked as nearly full.
 const NEARLY: u64 = 75;
 
 pub(super) fn write_addresses(plan: &Plan, page: &mut Page) -> io::Result<()> {
@@ -18,7 +18,7 @@ pub(super) fn write_addresses(plan: &Plan, page: &mut Page) -> io::Result<()> {
     page.table(&addresses(plan))
 }
 
-/// The networks of the stack.
+/// Returns the table of the addresses that each network uses.
 pub(in crate::output::plan) fn addresses(plan: &Plan) -> Table {
     let mut table = Table::new(&["NETWORK", "ADDRESSES USED", "DURING AN UPDATE"], &[]);
     for it in &plan.addresses {
@@ -47,7 +47,7 @@ pub(super) fn write_capacities(plan: &Plan, page: &mut Page) -> io::Result<()> {
     page.table(&capacities(plan))
 }
 
-/// The replicated services of the stack.
+/// Returns the table of how many more tasks each replicated service can run.
 pub(in crate::output::plan) fn capacities(plan: &Plan) -> Table {
     let mut table = Table::new(&["SERVICE", "MORE TASKS", "LIMIT"], &[]);
     for it in &plan.capacities {

@@ -1,5 +1,5 @@
-//! A plan for a terminal: the verdict, the problems with what would help, a row for each service. The
-//! rest is shown on request. Good without colors.
+//! The plan for a terminal: the verdict, the problems with their fixes, and a row for each service.
+//! Other sections are optional. Colors only repeat what the text says.
 
 mod failure;
 mod limits;
@@ -51,20 +51,20 @@ pub(super) fn write(
     footer(plan, view, verdict.sign != Sign::Fails, page)
 }
 
-/// Where the tasks of each service go.
+/// Writes the table of services and their nodes.
 pub(in crate::output) fn placement(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
     service::write(plan, false, &mut Page { out, width: WIDTH })
 }
 
-/// What speaks against a deploy, with its reasons and what would help.
+/// Writes the problems of a plan with their reasons and fixes.
 pub(in crate::output) fn problems(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
     problem::write(plan, &mut Page { out, width: WIDTH })
 }
 
-/// The most risks that are told before somebody asks for the failures.
+/// The maximum number of risks that are listed without `--show failures`.
 const RISKS: usize = 3;
 
-/// What a single failure takes for good.
+/// Writes the single failures from which a service or the quorum does not recover.
 fn risks(plan: &Plan, view: &PlanView, page: &mut Page) -> io::Result<()> {
     let shared = words::shared(plan).into_iter().filter(|it| it.0).map(|it| it.1);
     let mut risks: Vec<String> = words::unrecovered(plan);
@@ -82,13 +82,14 @@ fn risks(plan: &Plan, view: &PlanView, page: &mut Page) -> io::Result<()> {
     Ok(())
 }
 
-/// The text with a capital at its start.
+/// Capitalizes the first letter.
 fn capital(text: &str) -> String {
     let mut chars = text.chars();
     chars.next().map(|it| it.to_uppercase().chain(chars).collect()).unwrap_or_default()
 }
 
-/// What is true of the whole plan, and, where it works, what is not known of it.
+/// Writes the quorum, the limits of the simulation and the available sections. If the plan `works`,
+/// also names the services that the inventory describes only in part.
 fn footer(plan: &Plan, view: &PlanView, works: bool, page: &mut Page) -> io::Result<()> {
     let quorum = words::quorum(&plan.quorum);
     let more = PlanSection::ALL.into_iter().filter(|it| !view.shows(*it));

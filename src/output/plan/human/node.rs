@@ -1,4 +1,5 @@
-//! What runs on each node, why there, and what Docker reports of tasks that wait.
+//! The `nodes` section of a plan: the load of each node, the reasons for the placement, and
+//! Docker's messages for pending tasks.
 
 use std::io;
 
@@ -12,7 +13,7 @@ use crate::plan::{Load, Plan, Share};
 use crate::plural::count;
 use crate::value::constraint::Role;
 
-/// The most rows that are shown.
+/// The maximum number of rows.
 const SHOWN: usize = 60;
 
 pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
@@ -30,7 +31,7 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     write_messages(plan, page)
 }
 
-/// The nodes, those of which the same is true in one row; and how many more there are.
+/// Returns the table of nodes, with equal nodes in one row, and the number of nodes left out.
 pub(in crate::output::plan) fn nodes(plan: &Plan) -> (Table, usize) {
     let heads = ["NODE", "ROLE", "STATE", "TASKS", "CPUS RESERVED", "MEMORY RESERVED"];
     let mut table = Table::new(&heads, &[3]);
@@ -71,7 +72,8 @@ fn cells(node: &Node, load: &Load) -> [String; 5] {
     ]
 }
 
-/// `4 of 8 GiB`: the same unit is told once, and nothing has none.
+/// Formats a share such as `4 of 8 GiB`. Omits the unit of `part` if it is the same or if `part` is
+/// zero.
 fn part_of(part: &str, total: &str) -> String {
     let unit = |it: &str| it.split_once(' ').map(|it| it.1.to_owned());
     let number = part.split(' ').next().unwrap_or_default();
@@ -79,7 +81,7 @@ fn part_of(part: &str, total: &str) -> String {
     format!("{} of {total}", if is_same { number } else { part })
 }
 
-/// Nodes whose tasks may use more than there is, and managers that run tasks.
+/// Warns about nodes whose tasks' limits exceed their resources, and about managers that run tasks.
 fn write_limits(plan: &Plan, page: &mut Page) -> io::Result<()> {
     for (node, load) in plan.cluster.nodes.iter().zip(&plan.loads).take(SHOWN) {
         let over = |what: &str, it: Share, words: fn(i64) -> String| {
@@ -106,7 +108,7 @@ fn write_limits(plan: &Plan, page: &mut Page) -> io::Result<()> {
     page.marked(0, Sign::Risk, &text)
 }
 
-/// Why the tasks are where they are.
+/// Explains the placement of each service.
 fn write_reasons(plan: &Plan, page: &mut Page) -> io::Result<()> {
     let mut rows = Vec::new();
     for it in &plan.services {
@@ -122,7 +124,8 @@ fn write_reasons(plan: &Plan, page: &mut Page) -> io::Result<()> {
     if plan.cluster.nodes.len() > 1 { page.line(0, words::RULE) } else { Ok(()) }
 }
 
-/// What `docker service ps` shows of tasks that wait, and who uses what they lack.
+/// Writes the error that `docker service ps` shows for pending tasks, and the services that hold
+/// the resources they need.
 fn write_messages(plan: &Plan, page: &mut Page) -> io::Result<()> {
     for it in &plan.pending {
         page.blank()?;

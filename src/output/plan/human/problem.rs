@@ -1,4 +1,4 @@
-//! What speaks against a plan, each problem with its reasons and what would help.
+//! Prints the problems of a plan, each with its reasons and fixes.
 
 use std::io;
 
@@ -10,7 +10,7 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     words::problems(plan).iter().try_for_each(|it| one(it, page))
 }
 
-/// How wide the names of nodes are before what they lack.
+/// The maximum width of the column of node names.
 const NAMES: usize = 26;
 
 fn one(it: &Told, page: &mut Page) -> io::Result<()> {
@@ -26,7 +26,7 @@ fn one(it: &Told, page: &mut Page) -> io::Result<()> {
 /// The most fixes that are shown.
 const FIXES: usize = 5;
 
-/// What would help; commands stand alone in their lines, and run as they are.
+/// Writes the fixes. Each command has its own line, so that it can be copied.
 fn fixes(them: &[Advice], page: &mut Page) -> io::Result<()> {
     match them {
         [] => return Ok(()),

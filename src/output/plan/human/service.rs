@@ -8,16 +8,16 @@ use crate::output::plan::words::{self, Row};
 use crate::plan::Plan;
 use crate::plural::count;
 
-/// From more services on, only those with a problem have a row.
+/// With more services than this, only those with a problem get a row.
 const MANY: usize = 30;
 
-/// The same where each has several lines.
+/// Like `MANY`, for narrow terminals, where each service takes several lines.
 const BLOCKS: usize = 10;
 
-/// The most nodes that a row names.
+/// The maximum number of node names in a row.
 const NODES: usize = 3;
 
-/// With `whole`, every service has its row, however many there are.
+/// Writes the table of services. With `whole`, no service is left out.
 pub(super) fn write(plan: &Plan, whole: bool, page: &mut Page) -> io::Result<()> {
     let mut rows = words::rows(plan);
     let all = rows.len();
@@ -54,12 +54,12 @@ pub(super) fn write(plan: &Plan, whole: bool, page: &mut Page) -> io::Result<()>
     }
 }
 
-/// All of them, for a page that is as wide as it needs to be.
+/// Returns the table of all services, without a limit on its width.
 pub(in crate::output::plan) fn services(plan: &Plan) -> Table {
     table(&words::rows(plan), column(plan), NODES)
 }
 
-/// What the column about updates is called.
+/// Returns the heading of the update column.
 fn column(plan: &Plan) -> &'static str {
     if words::replaces(plan) { "THIS UPDATE" } else { "NEXT UPDATE" }
 }
@@ -89,7 +89,7 @@ fn split(mut placement: Table) -> [Table; 2] {
     [placement, failures]
 }
 
-/// Such as `w1 ×2, w2, w3 and 4 more`.
+/// Lists at most `most` nodes, such as `w1 ×2, w2, w3 and 4 more nodes`.
 fn names(them: &[String], most: usize) -> String {
     match them.len().saturating_sub(most) {
         _ if them.is_empty() => "-".to_owned(),

@@ -1,4 +1,4 @@
-//! How the tasks of each service are replaced.
+//! The `updates` section of a plan, with a timeline for each service.
 
 use std::io;
 
@@ -10,13 +10,13 @@ use crate::output::signs::Sign;
 use crate::output::text::padded;
 use crate::plan::{Plan, Track, Update};
 
-/// How wide a course is drawn.
+/// The maximum width of a timeline.
 const DRAWN: usize = 50;
 
-/// The most updates of which each is drawn.
+/// The maximum number of updates that get a timeline.
 const MOST: usize = 6;
 
-/// The most tasks of which the course is drawn.
+/// The maximum number of tasks in a timeline.
 const TRACKS: usize = 6;
 
 pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
@@ -71,9 +71,9 @@ fn one(plan: &Plan, it: &Update, is_drawn: bool, page: &mut Page) -> io::Result<
     }
 }
 
-/// A line for each task: when the old one runs, when none does, when the new one does.
+/// Draws a line for each task, showing when the old task, no task and the new task run.
 fn draw(plan: &Plan, it: &Update, done: u64, page: &mut Page) -> io::Result<()> {
-    // Those that are one too many are gone, and nothing comes after them.
+    // Skip the tasks that are removed by scaling down, because nothing replaces them.
     let stays = |it: &&Track| it.runs.iter().any(|it| it.2 || it.1 >= done);
     let tracks: Vec<&Track> = it.tracks.iter().filter(stays).collect();
     let shown = &tracks[..tracks.len().min(TRACKS)];

@@ -1,4 +1,4 @@
-//! Failures of nodes, and what the settings want, in words.
+//! The wording of node failures and of violated `[plan]` settings.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use crate::output::text::{either, few, listed};
 use crate::plan::{Breach, Failure, Hit, Limit, Lost, Plan};
 use crate::plural::count;
 
-/// What fails, for a column: `w1`, `zone a`, `m1 + m2`.
+/// Returns a short label for a failure, such as `w1`, `zone a` or `m1 + m2`.
 pub(in crate::output::plan) fn lost_short(plan: &Plan, lost: &Lost) -> String {
     match lost {
         Lost::Node(it) => plan.node(*it).to_owned(),
@@ -19,7 +19,7 @@ pub(in crate::output::plan) fn lost_short(plan: &Plan, lost: &Lost) -> String {
     }
 }
 
-/// What happens, as a clause: `w1 fails and w2 is drained`.
+/// Describes a failure as a clause, such as `w1 fails and w2 is drained`.
 pub(in crate::output::plan) fn lost(plan: &Plan, lost: &Lost) -> String {
     let names = |them: &[u32]| listed(&them.iter().map(|it| plan.node(*it)).collect::<Vec<_>>());
     let verb = |them: &[u32], one: &str, more: &str| {
@@ -67,7 +67,8 @@ pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) ->
     }
 }
 
-/// Says which services can be left pending by `--down` or `--drain`, if Swarm's random order decides.
+/// Names the services that `--down` or `--drain` can leave pending, if that depends on Swarm's
+/// random order.
 pub(in crate::output::plan) fn chance(plan: &Plan) -> Option<String> {
     let names: Vec<&str> = plan.left_to_chance().iter().map(|it| plan.services[*it].name).collect();
     let result = match names.as_slice() {
@@ -79,13 +80,13 @@ pub(in crate::output::plan) fn chance(plan: &Plan) -> Option<String> {
     Some(format!("Swarm schedules services in random order, so {result}."))
 }
 
-/// What the plan does not hold, in one sentence.
+/// Describes a violated setting in one sentence.
 pub(in crate::output::plan) fn breach(plan: &Plan, it: &Breach) -> String {
     let (rule, text, when) = parts(plan, it);
     format!("{rule}: {}", sentence(&text, &when.into_iter().collect::<Vec<_>>()))
 }
 
-/// The same of all: each rule with what breaks it. Failures of which the same is true are one.
+/// Returns each violated setting with a description. Failures with the same result share an entry.
 pub(in crate::output::plan) fn breaches(plan: &Plan) -> Vec<(String, String)> {
     let mut found: Vec<(String, [String; 2], Vec<String>)> = Vec::new();
     for it in &plan.breaches {
@@ -98,7 +99,7 @@ pub(in crate::output::plan) fn breaches(plan: &Plan) -> Vec<(String, String)> {
     found.into_iter().map(|(rule, text, when)| (rule, sentence(&text, &when))).collect()
 }
 
-/// What happens, when one of these fails, and for how long.
+/// Joins a result, the alternative failures that cause it, and its duration.
 fn sentence([what, lasts]: &[String; 2], when: &[String]) -> String {
     let when = match when {
         [] => String::new(),
@@ -107,7 +108,8 @@ fn sentence([what, lasts]: &[String; 2], when: &[String]) -> String {
     format!("{what}{when}{lasts}")
 }
 
-/// The rule of the settings; what happens and for how long; and what has to fail for it.
+/// Splits a violation into the setting, the result with its duration, and the failure that causes
+/// it.
 fn parts(plan: &Plan, it: &Breach) -> (String, [String; 2], Option<String>) {
     let what = |it: usize| plan.failures.get(it).map(|it| lost_short(plan, &it.lost));
     let lasts = |it: &Option<u64>| it.map(|it| format!(", for about {}", time(it)));
@@ -136,7 +138,7 @@ fn parts(plan: &Plan, it: &Breach) -> (String, [String; 2], Option<String>) {
     }
 }
 
-/// What runs out first, and where: `CPUs on 3 nodes`.
+/// Names a resource that limits scaling, such as `CPUs on 3 nodes`.
 pub(in crate::output::plan) fn limit((limit, nodes): &(Limit, usize)) -> String {
     let on = format!("on {}", count(*nodes, "node"));
     match limit {

@@ -1,18 +1,18 @@
-//! What would help, in words.
+//! The wording of the fixes that a plan suggests.
 
 use crate::output::plan::amount::{cpus, cpus_named, memory, memory_written};
 use crate::plan::{Fix, Plan, Remedy};
 use crate::plural::count;
 use crate::value::shell;
 
-/// Something to do: in words, by commands that run as they are, or both.
+/// A fix, as a description, as commands that can be pasted, or both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::output::plan) struct Advice {
     pub(in crate::output::plan) text: String,
     pub(in crate::output::plan) commands: Vec<String>,
 }
 
-/// What to do, in one line.
+/// Describes a fix in one line.
 pub(in crate::output::plan) fn remedy(plan: &Plan, it: &Remedy) -> String {
     let Advice { text, commands } = advice(plan, it);
     let commands = commands.join(" && ");
@@ -23,7 +23,7 @@ pub(in crate::output::plan) fn remedy(plan: &Plan, it: &Remedy) -> String {
     }
 }
 
-/// What to do, and how much it leaves undone.
+/// Describes a fix, including the number of tasks that would still be pending.
 pub(in crate::output::plan) fn advice(plan: &Plan, it: &Remedy) -> Advice {
     let mut advice = of(plan, &it.fix);
     if it.leaves > 0 {

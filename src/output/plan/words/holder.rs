@@ -1,4 +1,4 @@
-//! Which running tasks use what a pending one lacks.
+//! Names the running tasks that hold the resources which a pending task needs.
 
 use std::collections::BTreeMap;
 
@@ -8,19 +8,19 @@ use crate::plan::{Plan, Reason, Service, is_running};
 use crate::scheduler::{HostPort, Lack};
 use crate::swarm::spec::{PortConfig, Reservations};
 
-/// What each task of a service uses, where it does.
+/// Returns a suffix such as ` (3 GiB each)` if a service's tasks hold a resource, otherwise `None`.
 type Held<'h> = Box<dyn Fn(&Service) -> Option<String> + 'h>;
 
 /// The most services that are named.
 const NAMED: usize = 6;
 
-/// Who uses a port of these nodes: such as `shop_web ×2`.
+/// Lists the services that use a host port on the nodes of `reason`, such as `shop_web ×2`.
 pub(super) fn port_users(plan: &Plan, reason: &Reason, port: &HostPort) -> Vec<String> {
     tasks(plan, reason, &uses(port))
 }
 
-/// A line for each kind of thing that running tasks use on the nodes: such as
-/// `memory is reserved by shop_cache ×4 (3 GiB each)`.
+/// Returns a line for each resource that is lacking because tasks hold it, such as `memory is
+/// reserved by shop_cache ×4 (3 GiB each)`.
 pub(in crate::output::plan) fn holders(plan: &Plan, reason: &Reason) -> Vec<String> {
     let lacks = reason.refusals.iter().flat_map(|it| &it.lacks);
     let mut lines = Vec::new();
@@ -51,7 +51,7 @@ pub(in crate::output::plan) fn holders(plan: &Plan, reason: &Reason) -> Vec<Stri
     lines
 }
 
-/// Whether a service publishes a port on the nodes of its tasks.
+/// Returns a test for whether a service publishes `port` in host mode.
 fn uses(port: &HostPort) -> Held<'_> {
     Box::new(|it| {
         let ports = it.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
@@ -62,7 +62,7 @@ fn uses(port: &HostPort) -> Held<'_> {
     })
 }
 
-/// What each task of a service reserves, where it does.
+/// Returns the amount that each task of a service reserves, or `None` if it reserves nothing.
 fn amount(service: &Service, of: fn(&Reservations) -> i64) -> Option<i64> {
     let resources = service.spec.task_template.resources.as_ref()?;
     Some(of(resources.reservations.as_ref()?)).filter(|it| *it > 0)

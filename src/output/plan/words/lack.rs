@@ -1,4 +1,4 @@
-//! What nodes lack for a task, in words.
+//! The wording of the reasons why nodes cannot run a task.
 
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::holder::port_users;
@@ -8,12 +8,13 @@ use crate::plural::count;
 use crate::scheduler::{HostPort, Lack};
 use crate::swarm::spec::ServiceSpec;
 
-/// What one node lacks, after its name: `has only 1 CPU free (2 CPUs needed)`.
+/// Describes one reason for a single node, such as `has only 1 CPU free (2 CPUs needed)`.
 pub(in crate::output::plan) fn lack(lack: &Lack) -> String {
     words(lack, true, &[])
 }
 
-/// `users` are those of the port that is lacking.
+/// Describes a reason, in the singular if `is_one`. `users` are the services that hold a needed
+/// port.
 fn words(lack: &Lack, is_one: bool, users: &[String]) -> String {
     let verb = |one: &'static str, many: &'static str| if is_one { one } else { many };
     let (is, has) = (verb("is", "are"), verb("has", "have"));
@@ -57,15 +58,15 @@ fn words(lack: &Lack, is_one: bool, users: &[String]) -> String {
     }
 }
 
-/// `only 0.5 CPUs`, or `no` where there is nothing.
+/// Formats a free amount, such as `only 0.5 CPUs` or `0 CPUs`.
 fn few(free: i64, words: impl Fn(i64) -> String) -> String {
     if free > 0 { format!("only {}", words(free)) } else { words(0) }
 }
 
-/// The most services that use the port which a task needs.
+/// The maximum number of services that are named as users of a port.
 const USERS: usize = 6;
 
-/// All that some nodes lack, after their names.
+/// Describes all reasons why a group of nodes is unsuitable. The result follows their names.
 pub(in crate::output::plan) fn lacks(plan: &Plan, reason: &Reason) -> String {
     joined(reason, &|port| port_users(plan, reason, port))
 }
@@ -92,7 +93,7 @@ fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
     listed(&parts)
 }
 
-/// A constraint as people write it: `node.role == worker`.
+/// Formats a constraint with spaces around its operator, such as `node.role == worker`.
 pub(in crate::output::plan) fn constraint(text: &str) -> String {
     for operator in ["==", "!="] {
         if let Some((key, value)) = text.split_once(operator) {
@@ -102,7 +103,8 @@ pub(in crate::output::plan) fn constraint(text: &str) -> String {
     text.to_owned()
 }
 
-/// What each task of a service reserves: `1 CPU and 512 MiB of memory`; none where it reserves nothing.
+/// Describes the reservations of a task, such as `1 CPU and 512 MiB of memory`. Returns `None` if
+/// there are none.
 pub(in crate::output::plan) fn needs(spec: &ServiceSpec) -> Option<String> {
     let reserved = spec.task_template.resources.as_ref()?.reservations.as_ref()?;
     let cpus = Some(reserved.nano_cpus).filter(|it| *it > 0).map(cpus_named);

@@ -1,4 +1,4 @@
-//! What follows from a failure, for its tasks and in a sentence.
+//! The wording of what happens to tasks when nodes fail.
 
 use std::collections::BTreeMap;
 
@@ -6,18 +6,19 @@ use crate::output::plan::words::{constraint, needs};
 use crate::output::text::listed;
 use crate::plan::{Failure, Lost, Move, Outcome, Plan};
 
-/// A node without tasks is worth a line only where it takes the quorum.
+/// Returns whether a failure is worth listing. A worker without tasks is not.
 pub(in crate::output::plan) fn is_telling(plan: &Plan, it: &Failure) -> bool {
     let is_single_worker =
         matches!(it.lost, Lost::Node(_)) && it.managers == plan.quorum.reachable.len();
     let is_pair = matches!(it.lost, Lost::Managers(..));
-    // Two managers matter where one alone does not.
+    // A pair of managers is listed only if losing it breaks the quorum or a service.
     let is_quiet = it.moves.is_empty() && is_single_worker;
     let is_harmless = is_pair && it.has_quorum && it.is_survived();
     !is_quiet && !is_harmless
 }
 
-/// Whether the task runs again with its data, or belonged to the node.
+/// Returns whether the task is replaced with its data, or is a global task that needs no
+/// replacement.
 pub(in crate::output::plan) fn is_harmless(it: &Move) -> bool {
     match it.outcome {
         Outcome::To(_) => it.left_behind.is_empty(),
@@ -33,8 +34,8 @@ pub(super) fn starts_with_empty_volume(task: &Move) -> bool {
         && task.left_behind.iter().any(|it| !it.starts_with(['/', '$']))
 }
 
-/// Why a task does not run again as it was: such as `its data is on w1, and no other node matches …`.
-/// None where it does, and where Swarm replaces nothing at all.
+/// Explains why a task does not fully recover, such as `its data is on w1, and no other node
+/// matches …`. Returns `None` if it recovers, or if the quorum is lost.
 pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move) -> Option<String> {
     let from = plan.node(it.from);
     let volumes: Vec<String> = it.left_behind.iter().map(|it| format!("`{it}`")).collect();
@@ -62,7 +63,7 @@ pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move) -> Option<String> 
     }
 }
 
-/// Why no other node takes the task.
+/// Explains why no other node can run the task.
 fn others(plan: &Plan, it: &Move, is_full: bool) -> String {
     let service = &plan.services[it.service];
     if is_full {
@@ -79,10 +80,10 @@ fn others(plan: &Plan, it: &Move, is_full: bool) -> String {
     format!("no other node matches {}", listed(&constraints))
 }
 
-/// From so many failures on, what goes well is not told task by task.
+/// With more failures than this, those that are survived are not described service by service.
 const MANY: usize = 24;
 
-/// What becomes of the tasks, and of the quorum.
+/// Summarizes the effect of a failure on the tasks and the quorum.
 pub(in crate::output::plan) fn summary(plan: &Plan, it: &Failure) -> String {
     let mut parts = Vec::new();
     if !it.has_quorum {
@@ -107,7 +108,8 @@ pub(in crate::output::plan) fn summary(plan: &Plan, it: &Failure) -> String {
     parts.join("; ")
 }
 
-/// Such as `replaced on other nodes: api ×2, web`, the good first.
+/// Groups the affected tasks by outcome, best first, such as
+/// `replaced on other nodes: api ×2, web`.
 fn fates(plan: &Plan, it: &Failure) -> Vec<String> {
     let mut fates: BTreeMap<(u8, &str), BTreeMap<usize, usize>> = BTreeMap::new();
     for step in &it.moves {
@@ -123,7 +125,7 @@ fn fates(plan: &Plan, it: &Failure) -> Vec<String> {
     fates.iter().map(line).collect()
 }
 
-/// What becomes of a task, and how bad it is.
+/// Returns the sort rank and the description of a task's outcome.
 fn fate(it: &Move) -> (u8, &'static str) {
     match (&it.outcome, it.left_behind.is_empty()) {
         (Outcome::To(_), true) => (0, "replaced on other nodes"),

@@ -1,4 +1,5 @@
-//! Each failure against each service: how many tasks run after it, and after the recovery.
+//! The table of how many tasks of each service run right after each failure, and after the
+//! recovery.
 
 use std::collections::BTreeSet;
 
@@ -8,22 +9,22 @@ use crate::plan::{Failure, Plan};
 
 /// A table of failures and services.
 pub(in crate::output::plan) struct Matrix {
-    /// The services' places in the plan's list: those that any of the failures hits.
+    /// The indexes of the services that at least one failure affects.
     pub(in crate::output::plan) services: Vec<usize>,
-    /// In the order of the failures given.
+    /// One row for each failure, in the order given.
     pub(in crate::output::plan) lines: Vec<Line>,
 }
 
-/// What is left after one failure.
+/// The result of one failure.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::output::plan) struct Line {
-    /// For each service of the table.
+    /// One cell for each entry of `Matrix::services`.
     pub(in crate::output::plan) cells: Vec<Cell>,
-    /// Managers that hear each other, such as `2 of 3`.
+    /// The number of managers that remain reachable, such as `2 of 3`.
     pub(in crate::output::plan) managers: Cell,
 }
 
-/// Such as `2 → 4`, and whether that is worse than a failure should be.
+/// A count such as `2 → 4`. It is bad if tasks, data or the quorum are lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::output::plan) struct Cell {
     pub(in crate::output::plan) text: String,

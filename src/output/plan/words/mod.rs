@@ -1,4 +1,4 @@
-//! What a plan's facts are called.
+//! The wording of a plan, shared by all formats.
 
 mod failure;
 mod fix;
@@ -36,7 +36,7 @@ pub(super) use why::{RULE, why};
 use crate::output::text::column;
 use crate::plan::Plan;
 
-/// Names of nodes: `w1, w2, w3 and 4 more`.
+/// Lists nodes by name, such as `w1, w2, w3 and 4 more`.
 pub(super) fn nodes(plan: &Plan, nodes: &[u32]) -> String {
     column(&nodes.iter().map(|it| plan.node(*it)).collect::<Vec<_>>())
 }

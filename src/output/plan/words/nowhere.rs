@@ -1,4 +1,4 @@
-//! Why tasks find no node, in a few words: `no node has disk=ssd`.
+//! Short reasons for pending tasks, such as `no node has disk=ssd`.
 
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{constraint, lacks, nodes};
@@ -7,7 +7,8 @@ use crate::scheduler::Lack;
 use crate::swarm::spec::Mode;
 use crate::value::constraint::{Key, Operator, read};
 
-/// What every node lacks; of a global service the nearest of its nodes.
+/// Returns the reason that all nodes have in common. For a global service, describes its first
+/// group of nodes.
 pub(in crate::output) fn nowhere(plan: &Plan, it: &Pending) -> String {
     let spec = plan.services.get(it.service).map(|it| it.spec);
     let Some(first) = it.reasons.first() else { return "no node is suitable".to_owned() };
@@ -23,7 +24,7 @@ fn all(reason: &Reason) -> impl Iterator<Item = &Lack> {
     reason.refusals.iter().flat_map(|it| &it.lacks)
 }
 
-/// Whether two nodes lack the same, though not as much of it.
+/// Returns whether two reasons are of the same kind, ignoring amounts.
 fn is_alike(a: &Lack, b: &Lack) -> bool {
     match (a, b) {
         (Lack::Generic { kind: a, .. }, Lack::Generic { kind: b, .. }) => a == b,

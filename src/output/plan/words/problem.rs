@@ -1,4 +1,4 @@
-//! Each problem of a plan: what is wrong, why, and what would help.
+//! The wording of a plan's problems, with their reasons and fixes.
 
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
@@ -9,16 +9,16 @@ use crate::rollout::DeadEndKind;
 use crate::scheduler::Lack;
 use crate::value::shell;
 
-/// A problem as people read it.
+/// The text of one problem.
 #[derive(Default)]
 pub(in crate::output::plan) struct Told {
-    /// What is wrong, in sentences. It ends with a colon where rows follow.
+    /// The sentences that state the problem. They end with a colon if `rows` follow.
     pub(in crate::output::plan) lead: String,
-    /// Such as nodes, and what each of them lacks.
+    /// Details in two columns, such as nodes and the reasons why they are unsuitable.
     pub(in crate::output::plan) rows: Vec<(String, String)>,
-    /// What follows from it.
+    /// A closing sentence about the consequence. Can be empty.
     pub(in crate::output::plan) end: String,
-    /// What would help, the best first.
+    /// The suggested fixes, best first.
     pub(in crate::output::plan) fixes: Vec<Advice>,
     waiting: Option<Waiting>,
 }
@@ -27,14 +27,15 @@ pub(in crate::output::plan) struct Told {
 struct Waiting {
     names: Vec<String>,
     tasks: usize,
-    /// Whether each belongs to a node, as those of global services do.
+    /// Whether each task is bound to one node, as in a global service.
     has_node: bool,
 }
 
-/// The most groups of nodes that are told apart.
+/// The maximum number of groups of nodes that get their own row.
 const GROUPS: usize = 8;
 
-/// The problems in full, but for nodes that the user asked about, which have their own section.
+/// Describes all problems, except those of `--down` and `--drain`, which have their own section.
+/// Pending tasks with the same reasons and fixes are merged.
 pub(in crate::output::plan) fn problems(plan: &Plan) -> Vec<Told> {
     let mut all: Vec<Told> = Vec::new();
     for mut it in plan.problems().iter().filter_map(|it| problem(plan, it)) {
@@ -157,8 +158,8 @@ fn pending(plan: &Plan, it: &Pending) -> Told {
     }
 }
 
-/// The pending tasks of a service, such as `shop_api.3` and `shop_api.4` or `5 tasks of shop_api`, and
-/// how many they are.
+/// Names and counts the pending tasks of a service: `shop_api.3` and `shop_api.4`, or
+/// `5 tasks of shop_api`.
 pub(in crate::output::plan) fn waiting(plan: &Plan, pending: &Pending) -> (Vec<String>, usize) {
     let service = &plan.services[pending.service];
     let waiting: Vec<_> = service.tasks.iter().filter(|it| is_pending(it)).collect();
@@ -173,7 +174,7 @@ pub(in crate::output::plan) fn waiting(plan: &Plan, pending: &Pending) -> (Vec<S
     (waiting.iter().map(|it| name(it.slot, it.node)).collect(), waiting.len())
 }
 
-/// Nodes and what they lack, the nearest first.
+/// Returns a row for each group of unsuitable nodes, beginning with those that lack the least.
 fn reasons(
     plan: &Plan,
     them: &[Reason],
@@ -238,7 +239,8 @@ fn stuck(plan: &Plan, it: &Update) -> Told {
     }
 }
 
-/// What the new task needs and some node does not have: `1 CPU and 512 MiB of memory`.
+/// Describes the CPUs and memory that the new task needs and a node lacks, such as
+/// `1 CPU and 512 MiB of memory`.
 fn missing(reasons: &[Reason]) -> Option<String> {
     let lacks = || reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
     let cpus = lacks().find_map(|it| match it {
@@ -253,7 +255,8 @@ fn missing(reasons: &[Reason]) -> Option<String> {
     (!parts.is_empty()).then(|| listed(&parts))
 }
 
-/// What is free on nodes that lack nothing else, after the needs are told: `0.5 CPUs free`.
+/// Returns the free amounts, such as `0.5 CPUs free`, if the nodes lack only resources. Otherwise
+/// returns all reasons.
 fn free(plan: &Plan, it: &Reason) -> String {
     let lacks = it.refusals.iter().flat_map(|it| &it.lacks);
     let part = |it: &Lack| match it {
@@ -284,7 +287,8 @@ fn addresses(it: &Addresses) -> Told {
     Told { lead, fixes, ..Told::default() }
 }
 
-/// The prefix of a subnet with twice the addresses that are needed, which leaves room for years.
+/// Returns the prefix length of the smallest subnet with twice the needed addresses, to leave room
+/// for growth.
 fn larger(it: &Addresses) -> Option<u32> {
     let needed = (it.used() + it.surge) * 2;
     (16..=28).rev().find(|prefix| (1 << (32 - prefix)) - 3 >= needed)

@@ -1,10 +1,11 @@
-//! The managers and what they share, in words.
+//! The wording of the managers' quorum.
 
 use crate::output::text::listed;
 use crate::plan::{Plan, Quorum};
 use crate::plural::count;
 
-/// Such as `3 managers, quorum 2: tolerates 1 failure`; none where no manager is known.
+/// Returns a line such as `3 managers, quorum 2: tolerates 1 failure`, or `None` if no manager is
+/// known.
 pub(in crate::output) fn quorum(it: &Quorum) -> Option<String> {
     let (all, here) = (it.managers.len(), it.reachable.len());
     let reachable = if all == here { String::new() } else { format!(", {here} reachable") };
@@ -17,8 +18,8 @@ pub(in crate::output) fn quorum(it: &Quorum) -> Option<String> {
     (all > 0).then_some(text)
 }
 
-/// Zones and machines whose failure takes the quorum, and machines with several managers: the former
-/// are bad.
+/// Describes zones and hosts with several managers. The flag is set if their failure breaks the
+/// quorum. Other zones are omitted.
 pub(in crate::output::plan) fn shared(plan: &Plan) -> Vec<(bool, String)> {
     let quorum = &plan.quorum;
     let names = |them: &[u32]| {

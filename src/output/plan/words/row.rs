@@ -1,4 +1,4 @@
-//! The row that each service of the stack has in a plan, and what it does not say.
+//! The cells of a plan's service table, and the warnings below it.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -11,21 +11,22 @@ use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::plan::{Failure, Hit, Lost, Move, Outcome, Plan, is_running};
 
-/// What there is to say of a service at a glance.
+/// The row of one service.
 pub(in crate::output::plan) struct Row {
     pub(in crate::output::plan) name: String,
-    /// Running and wanted tasks: `2/4`.
+    /// The running and the desired number of tasks, such as `2/4`.
     pub(in crate::output::plan) tasks: Cell,
-    /// Such as `w1 ×2`.
+    /// The nodes with their numbers of tasks, such as `w1 ×2`.
     pub(in crate::output::plan) nodes: Vec<String>,
-    /// How its tasks are replaced: `no downtime, ~2m45s`.
+    /// The availability and duration of an update, such as `no downtime, takes ~2m45s`.
     pub(in crate::output::plan) update: Cell,
-    /// The worst failure of a single node, and what it does: `w1`, `2/4 for 55s`.
+    /// The node whose failure is worst for the service, and the effect, such as `2/4 run for 55s`.
     pub(in crate::output::plan) failure: Option<(String, String)>,
     pub(in crate::output::plan) is_bad: bool,
 }
 
-/// Whether the deploy changes services that run: then the column is about this update.
+/// Returns whether the deploy updates running services. If so, the table shows this update instead
+/// of the next one.
 pub(in crate::output::plan) fn replaces(plan: &Plan) -> bool {
     plan.updates.iter().any(|it| it.is_deploy)
         || plan.services.iter().any(crate::plan::Service::is_refused)
@@ -53,7 +54,8 @@ fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
         Cell::from(count)
     };
     let update = update(plan, at, is_deploy);
-    // Swarm waits for the node of a job's task, and no task of a job is to run on.
+    // Jobs have no failure cell: they are not meant to keep running, and Swarm does not move their
+    // tasks.
     let failure = worst
         .filter(|_| !service.spec.mode.is_job() && service.rejected.is_none())
         .map(|(it, hit)| (name(plan, it), outcome(plan, it, hit)));
@@ -67,7 +69,7 @@ fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
     }
 }
 
-/// The nodes of its tasks: `w1 ×2`.
+/// Lists the nodes that run a service's tasks, such as `w1 ×2`.
 fn places(plan: &Plan, at: usize) -> Vec<String> {
     let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
     let service = &plan.services[at];
@@ -77,7 +79,7 @@ fn places(plan: &Plan, at: usize) -> Vec<String> {
     }
     let place = |(node, count): (u32, usize)| match count {
         1 => plan.node(node).to_owned(),
-        // What belongs together is not torn apart.
+        // The no-break space keeps the count on the same line as the name.
         more => format!("{}\u{a0}×{more}", plan.node(node)),
     };
     counts.into_iter().map(place).collect()
@@ -110,7 +112,7 @@ fn update(plan: &Plan, at: usize, is_deploy: bool) -> Cell {
     }
     let running = availability(plan, update);
     match update.course.done_at {
-        // The service is down for most of it, and the rest says nothing more.
+        // The downtime is most of the update, so the total duration adds little.
         Some(_) if update.course.min_running == 0 && update.course.initial_running > 0 => {
             Cell::from(running)
         }
@@ -119,10 +121,10 @@ fn update(plan: &Plan, at: usize, is_deploy: bool) -> Cell {
     }
 }
 
-/// The single node whose failure is the worst for a service, and what it does.
+/// The node failure that is worst for a service, and its effect on that service.
 type Worst<'p> = Option<(&'p Failure, &'p Hit)>;
 
-/// That of each service; the first of equals.
+/// Returns the worst node failure for each service. The first one wins a tie.
 fn worst<'p>(plan: &'p Plan) -> Vec<Worst<'p>> {
     let weigh = |(it, hit): (&Failure, &Hit)| {
         let keeps_data = !loses_data(it, hit.service);
@@ -139,7 +141,7 @@ fn worst<'p>(plan: &'p Plan) -> Vec<Worst<'p>> {
     all
 }
 
-/// Whether tasks start again without what the old ones wrote.
+/// Returns whether tasks of service `at` restart on a node that lacks their data.
 pub(super) fn loses_data(it: &Failure, at: usize) -> bool {
     let is_empty = |it: &Move| matches!(it.outcome, Outcome::To(_)) && !it.left_behind.is_empty();
     it.moves_of(at).iter().any(is_empty)
@@ -149,7 +151,8 @@ fn name(plan: &Plan, it: &Failure) -> String {
     it.nodes.first().map(|it| plan.node(*it).to_owned()).unwrap_or_default()
 }
 
-/// What runs until Swarm has replaced the tasks, or for good where it cannot.
+/// Describes how many tasks run until Swarm has replaced the lost ones, or permanently if it
+/// cannot.
 fn outcome(plan: &Plan, it: &Failure, hit: &Hit) -> String {
     let Hit { before, at_once, after, back_after, .. } = *hit;
     if loses_data(it, hit.service) {
@@ -164,8 +167,8 @@ fn outcome(plan: &Plan, it: &Failure, hit: &Hit) -> String {
     }
 }
 
-/// Services that a single node takes with it, or their data, and why; those of which the same is true
-/// together. Without a quorum nothing recovers, which is told of the managers.
+/// Returns warnings for services that stay down or lose their data if one node fails. Equal
+/// warnings are merged. Failures that break the quorum are reported separately.
 pub(in crate::output::plan) fn unrecovered(plan: &Plan) -> Vec<String> {
     let mut found: Vec<(String, String, String, Vec<&str>)> = Vec::new();
     let worst = worst(plan);

@@ -1,4 +1,4 @@
-//! Updates in words.
+//! The wording of rolling updates and jobs.
 
 use crate::output::plan::amount::time;
 use crate::output::text::listed;
@@ -8,7 +8,7 @@ use crate::rollout::{DeadEnd, DeadEndKind, PATIENCE, Place, UpdateState};
 use crate::swarm::spec::ServiceSpec;
 use crate::value::image;
 
-/// Such as `shop_api.2`, or `shop_agent on w1`.
+/// Names a task, such as `shop_api.2` or `shop_agent on w1`.
 pub(in crate::output::plan) fn place(plan: &Plan, update: &Update, place: Place) -> String {
     let name = plan.services[update.service].name;
     match place {
@@ -17,16 +17,16 @@ pub(in crate::output::plan) fn place(plan: &Plan, update: &Update, place: Place)
     }
 }
 
-/// Such as `start-first, 2 tasks at a time`.
+/// Describes the order and parallelism of an update, such as `start-first, 2 tasks at a time`.
 pub(in crate::output::plan) fn pace(update: &Update) -> String {
     let order = if update.start_first { "start-first" } else { "stop-first" };
     format!("{order}, {} at a time", count(update.at_once, "task"))
 }
 
-/// How many tasks run in an update: `no downtime`, `3/4 run` or `down for 12s`.
+/// Describes the lowest availability during an update: `no downtime`, `3/4 run` or `down for 12s`.
 pub(in crate::output::plan) fn availability(plan: &Plan, update: &Update) -> String {
     let (before, least) = (update.course.initial_running, update.course.min_running);
-    // A deploy may want fewer tasks than there were.
+    // Tasks that the deploy removes by scaling down do not count as downtime.
     let wanted = plan.services.get(update.service).filter(|_| update.is_deploy);
     let before = wanted.map_or(before, |it| it.wanted().min(before));
     match (least, update.below(1)) {
@@ -37,11 +37,11 @@ pub(in crate::output::plan) fn availability(plan: &Plan, update: &Update) -> Str
     }
 }
 
-/// What Swarm does where no monitor is set, in milliseconds.
+/// Swarm's default for `monitor`, in milliseconds.
 const MONITOR: u64 = 5_000;
 
-/// How long Swarm waits between tasks, and how long it watches each: longer than the delay, always.
-/// None where the settings are the usual ones.
+/// Describes the delay between tasks and the monitoring period, which Swarm extends to outlast the
+/// delay. Returns `None` for the defaults.
 pub(in crate::output::plan) fn delay(spec: &ServiceSpec) -> Option<String> {
     let config = spec.update_config.as_ref()?;
     let millis = |nanos: i64| u64::try_from(nanos).unwrap_or_default() / 1_000_000;
@@ -57,7 +57,7 @@ pub(in crate::output::plan) fn delay(spec: &ServiceSpec) -> Option<String> {
     })
 }
 
-/// From when on a new task counts, where a health check decides it.
+/// Explains when a new task counts as running, if a health check delays that.
 pub(in crate::output::plan) fn health(
     spec: &ServiceSpec,
     assumptions: Assumptions,
@@ -68,7 +68,8 @@ pub(in crate::output::plan) fn health(
         .then(|| format!("A new task runs after its first health check, {after} after its start."))
 }
 
-/// Everything that an update runs into, each thing once.
+/// Describes each distinct obstacle of an update. The flag is set if it keeps the update from
+/// finishing.
 pub(in crate::output::plan) fn dead_ends(plan: &Plan, update: &Update) -> Vec<(bool, String)> {
     let mut found: Vec<(bool, String)> = Vec::new();
     for it in &update.dead_ends {
@@ -80,7 +81,7 @@ pub(in crate::output::plan) fn dead_ends(plan: &Plan, update: &Update) -> Vec<(b
     found
 }
 
-/// What an update runs into, in one sentence.
+/// Describes one obstacle of an update.
 pub(in crate::output::plan) fn dead_end(plan: &Plan, update: &Update, it: &DeadEnd) -> String {
     let why = match it.kind {
         DeadEndKind::StartFirstHostPort => {
@@ -101,7 +102,7 @@ pub(in crate::output::plan) fn dead_end(plan: &Plan, update: &Update, it: &DeadE
     format!("cannot finish: {why}. Swarm waits forever and does not roll back")
 }
 
-/// What a grace period does that is longer than Swarm's patience.
+/// Explains that old and new tasks overlap if `stop_grace_period` is longer than Swarm waits.
 fn overlap(spec: &ServiceSpec, shared: &[String]) -> String {
     let grace = spec.task_template.container_spec.stop_grace_period.unwrap_or_default();
     let grace = u64::try_from(grace).unwrap_or_default() / 1_000_000;
@@ -119,7 +120,7 @@ fn overlap(spec: &ServiceSpec, shared: &[String]) -> String {
     )
 }
 
-/// What nobody knows before.
+/// States the assumed times for pulling, starting and stopping.
 pub(in crate::output::plan) fn assumed(it: Assumptions) -> String {
     format!(
         "Times assume {} to pull an image, {} to start and {} to stop a container.",
@@ -129,7 +130,7 @@ pub(in crate::output::plan) fn assumed(it: Assumptions) -> String {
     )
 }
 
-/// How an update ends whose tasks crash; empty where nobody knows.
+/// Describes how an update ends if the new tasks crash. Returns an empty string if that is unknown.
 pub(in crate::output::plan) fn crash(update: &Update) -> String {
     let it = &update.crash;
     let all = update.course.initial_running;
@@ -155,10 +156,10 @@ pub(in crate::output::plan) fn crash(update: &Update) -> String {
     format!("If the new version crashes, {end}.")
 }
 
-/// What a deploy changes of the tasks of a service that runs: such as `image 1.4 → 1.5`.
+/// Lists the changes that replace the tasks of a running service, such as `image 1.4 → 1.5`.
 pub(in crate::output::plan) fn change(service: &Service) -> Option<String> {
     let change = service.change.as_ref()?;
-    // How many there are replaces none.
+    // A change of `replicas` replaces no task.
     let fields = change.fields.iter().filter(|it| **it != "replicas");
     let field = |it: &&str| match *it {
         "image" => versions(&change.image, &service.spec.task_template.container_spec.image),
@@ -168,7 +169,7 @@ pub(in crate::output::plan) fn change(service: &Service) -> Option<String> {
     (!fields.is_empty()).then(|| listed(&fields))
 }
 
-/// Such as `image 1.4 → 1.5`; without the versions where something else is different.
+/// Returns `image 1.4 → 1.5` if the tag of the same image changes, and otherwise just `image`.
 fn versions(old: &str, new: &str) -> String {
     let parts = |text: &str| {
         let image = image::read(text).ok()?;
@@ -182,7 +183,7 @@ fn versions(old: &str, new: &str) -> String {
     }
 }
 
-/// Such as `3 tasks, 1 at a time, ~1m15s`.
+/// Describes the run of a job, such as `3 tasks, 1 at a time, takes ~1m15s`.
 pub(in crate::output::plan) fn job(it: &Job) -> String {
     let pace = if it.total > 1 { format!(", {} at a time", it.at_once) } else { String::new() };
     let tasks = count(it.total, "task");

@@ -1,4 +1,4 @@
-//! The verdict: what a reader needs to know first.
+//! The headline of a plan, and the notes on what it does not cover.
 
 use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::lost;
@@ -7,15 +7,15 @@ use crate::output::text::few;
 use crate::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, Problem, Service};
 use crate::plural::{count, plural};
 
-/// The answer, and what speaks against the plan, the worst first.
+/// The headline of a plan, and its problems with the worst first.
 pub(in crate::output::plan) struct Verdict {
     pub(in crate::output::plan) sign: Sign,
-    /// After the stack's name and a colon.
+    /// The headline, which follows the stack's name and a colon.
     pub(in crate::output::plan) text: String,
     pub(in crate::output::plan) causes: Vec<(Cause, String)>,
 }
 
-/// The word for machines.
+/// Returns the value of `verdict` in JSON.
 pub(in crate::output::plan) fn mark(sign: Sign) -> &'static str {
     match sign {
         Sign::Works => "good",
@@ -72,12 +72,12 @@ fn success(plan: &Plan) -> String {
     }
 }
 
-/// How many tasks the stack has. The extra task of an update is not one of them.
+/// Returns the desired number of tasks in the stack, without the extra tasks of updates.
 pub(in crate::output::plan) fn tasks(plan: &Plan) -> u64 {
     plan.services.iter().filter(|it| it.key.is_some()).map(Service::wanted).sum()
 }
 
-/// What a plan of a large cluster does not tell.
+/// Names the simulations that were skipped because the swarm is large.
 pub(in crate::output) fn left_out(plan: &Plan) -> Option<String> {
     let mut parts = Vec::new();
     if plan.is_abridged {
@@ -164,7 +164,7 @@ fn not_survived(plan: &Plan, failure: &Failure) -> String {
     format!("{} {verb} with an empty volume if {event}", few(&names))
 }
 
-/// Such as `0 of 3 tasks of shop_web run now`, and why.
+/// Describes a service that is down, such as `0 of 3 tasks of shop_web run now`, with its error.
 fn not_running(service: &Service) -> String {
     let Some(Down { running, tasks, error }) = &service.down else { return String::new() };
     let verb = if *tasks == 1 { "runs" } else { "run" };
@@ -172,7 +172,8 @@ fn not_running(service: &Service) -> String {
     format!("{running} of {} of {} {verb} now{why}", count(*tasks, "task"), service.name)
 }
 
-/// That an update which did not finish goes on, and how many tasks it replaces; all where that is unknown.
+/// Explains that the deploy continues an unfinished update. `tasks` is the number it replaces, or
+/// `None` if unknown.
 pub(in crate::output) fn resumes(service: Option<&str>, tasks: Option<usize>) -> String {
     let of = service.map(|it| format!(" of {it}")).unwrap_or_default();
     let tasks = tasks.map_or_else(|| "all tasks".to_owned(), |it| count(it, "task"));
@@ -182,7 +183,7 @@ pub(in crate::output) fn resumes(service: Option<&str>, tasks: Option<usize>) ->
     )
 }
 
-/// The updates that did not finish and that the deploy continues.
+/// Returns a sentence for each unfinished update that the deploy continues.
 pub(in crate::output::plan) fn resumed(plan: &Plan) -> Vec<String> {
     let resumed = plan.services.iter().filter_map(|it| {
         let tasks = it.resumes()?;
@@ -191,7 +192,8 @@ pub(in crate::output::plan) fn resumed(plan: &Plan) -> Vec<String> {
     resumed.collect()
 }
 
-/// That the inventory does not tell everything of services that the deploy may change.
+/// Warns about running services that seem unchanged, but whose settings the inventory has only in
+/// part.
 pub(in crate::output::plan) fn partly_known(plan: &Plan) -> Option<String> {
     let is_open = |it: &&Service| {
         let change = it.change.as_ref();

@@ -1,4 +1,4 @@
-//! Why tasks are where they are, in words.
+//! Explanations of the placement of tasks.
 
 use crate::output::plan::words;
 use crate::output::text::listed;
@@ -7,17 +7,19 @@ use crate::plural::count;
 use crate::scheduler::Lack;
 use crate::swarm::spec::Mode;
 
-/// What Swarm does among the suitable nodes; said once.
+/// Swarm's rule for choosing among suitable nodes, which is printed once per plan.
 pub(in crate::output::plan) const RULE: &str = "Among suitable nodes, Swarm prefers the one with the fewest tasks of the service, then the one with \
      the fewest tasks. If several are equal, it can choose any of them.";
 
-/// The most reasons for which nodes are full that are told one by one.
+/// The maximum number of reasons for full nodes that are listed. With more, the nodes are only
+/// counted.
 const REASONS: usize = 2;
 
 /// The most values of a label that are named.
 const VALUES: usize = 6;
 
-/// Such as "2 of 5 nodes match `node.role == worker`"; none where nothing is to be said.
+/// Explains a placement, such as "2 of 5 nodes match `node.role == worker`". Returns `None` if no
+/// task runs or the reason was not computed.
 pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<String> {
     let why = service.why.as_ref().filter(|_| service.running() > 0)?;
     let is_global = matches!(service.spec.mode, Mode::Global(_) | Mode::GlobalJob(_));
@@ -59,7 +61,7 @@ fn choice(plan: &Plan, why: &Why) -> String {
     }
 }
 
-/// What those nodes do that others do not: "accept new tasks and match
+/// Describes what sets the suitable nodes apart, such as "accept new tasks and match
 /// `node.role == worker`".
 fn conditions(why: &Why, nodes: usize) -> String {
     let mut all = Vec::new();
