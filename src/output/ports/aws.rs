@@ -1,5 +1,5 @@
-//! Security groups of AWS in Terraform's language: one for every node, one more for managers, one
-//! more for each port in host mode. Nodes name each other by their group, not by address.
+//! AWS security groups for Terraform: one for all nodes, one for managers, and one for each
+//! host-mode port. Rules between nodes refer to the group instead of addresses.
 
 use std::io::{self, Write};
 
@@ -55,7 +55,7 @@ pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> 
     Ok(())
 }
 
-/// Such as `tcp_8080`.
+/// Returns the suffix of a resource name, such as `tcp_8080`.
 fn label(row: &Row) -> String {
     match words::transport(&row.ports) {
         Some(transport) => format!("{transport}_{}", words::numbers(&row.ports, "_")),
@@ -112,7 +112,8 @@ fn outer(row: &Row, group: &str, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "}}")
 }
 
-/// Protocols without a name of their own go by number, and then without ports.
+/// Returns the protocol and port arguments. AWS takes ESP and SCTP only by protocol number, without
+/// ports.
 fn protocol(row: &Row) -> Vec<(&'static str, String)> {
     let (first, last) = match &row.ports {
         Ports::Of(_, it) => (it.start().to_string(), it.end().to_string()),

@@ -1,5 +1,5 @@
-//! The chain DOCKER-USER, which is asked before Docker's own rules: the place to close published
-//! ports. For `iptables-restore` and `ip6tables-restore`, the same for every node.
+//! Rules for the DOCKER-USER chain, which runs before Docker's own rules and can therefore restrict
+//! published ports. The script is the same for every node.
 
 use std::io::{self, Write};
 
@@ -38,7 +38,8 @@ pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> 
     Ok(())
 }
 
-/// Docker has changed the destination when packets get here; the connection remembers the first.
+/// Writes the rules for one port. They match the original port from conntrack, because Docker has
+/// already rewritten the destination.
 fn rules(row: &Row, networks: &[String], out: &mut dyn Write) -> io::Result<()> {
     let Some(transport) = words::transport(&row.ports) else { return Ok(()) };
     let ports = words::numbers(&row.ports, ":");

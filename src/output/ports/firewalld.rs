@@ -1,4 +1,4 @@
-//! A script for firewalld: the nodes as a set of addresses, and rules of the default zone for it.
+//! A firewalld script that puts the nodes in an IP set and allows that set in the default zone.
 
 use std::io::{self, Write};
 
@@ -47,7 +47,7 @@ fn rule(row: &Row, family: &str, set: &str) -> String {
     format!("--add-rich-rule='rule family=\"{family}\" source ipset=\"{set}\" {what} accept'")
 }
 
-/// One call with many options: each call takes a second.
+/// Writes one command with many options, because each run of `firewall-cmd` takes about a second.
 fn call(
     out: &mut dyn Write,
     indent: &str,

@@ -1,8 +1,8 @@
-//! Terraform's language, laid out as `terraform fmt` does.
+//! Helpers for writing HCL in the style of `terraform fmt`.
 
 use std::io::{self, Write};
 
-/// A block's arguments in lines, their equals signs below each other.
+/// Writes the arguments of a block with their equals signs aligned.
 pub(super) fn arguments(
     out: &mut dyn Write,
     indent: &str,
@@ -15,12 +15,12 @@ pub(super) fn arguments(
     Ok(())
 }
 
-/// A quoted text. The texts given have nothing in them that needs more.
+/// Quotes a string, which must not contain characters that need escaping.
 pub(super) fn text(it: &str) -> String {
     format!("\"{it}\"")
 }
 
-/// A list of quoted texts.
+/// Formats a list of quoted strings.
 pub(super) fn list(items: impl Iterator<Item = String>) -> String {
     format!("[{}]", items.map(|it| text(&it)).collect::<Vec<_>>().join(", "))
 }

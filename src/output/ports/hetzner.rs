@@ -1,5 +1,5 @@
-//! Firewalls of Hetzner Cloud in Terraform's language: one for every node, one more for managers,
-//! one more for each port in host mode.
+//! Hetzner Cloud firewalls for Terraform: one for all nodes, one for managers, and one for each
+//! host-mode port.
 
 use std::io::{self, Write};
 

@@ -1,4 +1,5 @@
-//! Who must reach whom, for a terminal: the answer, what a firewall blocks, a row for each port.
+//! The output of `ports` for a terminal: the verdict, the blocked ports, and a row for each
+//! required port.
 
 use std::io;
 
@@ -54,7 +55,7 @@ pub(super) fn write(matrix: &Matrix, view: &PortsView, out: &mut dyn WriteColor)
     if view.notes { Ok(()) } else { page.line(0, "More: --show notes") }
 }
 
-/// What the firewalls of the inventory keep out, what follows from it, and what to do.
+/// Writes each port that a firewall in the inventory blocks, with the symptom and the fix.
 fn blocked(matrix: &Matrix, groups: &[Group], page: &mut Page) -> io::Result<()> {
     for group in groups {
         let Some(it) = words::blocked(matrix, group) else { continue };

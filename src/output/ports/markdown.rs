@@ -1,4 +1,4 @@
-//! The matrix for a pull request or a wiki: what is blocked, then a row for each port.
+//! The output of `ports` as Markdown: the blocked ports, then a row for each required port.
 
 use std::io::{self, Write};
 

@@ -1,5 +1,5 @@
-//! Ports for people, machines and firewalls. A format, or a firewall's language, is one file and one
-//! arm below.
+//! The output of `ports`, as a report or as firewall rules. Each format and firewall has its own
+//! file.
 
 mod aws;
 mod docker_user;
@@ -24,7 +24,7 @@ use crate::ports::Matrix;
 
 pub use peers::{Clients, Peers};
 
-/// How a matrix is written.
+/// The format of a report on the required ports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PortsFormat {
     Human,
@@ -32,16 +32,16 @@ pub enum PortsFormat {
     Markdown,
 }
 
-/// What people see of a matrix.
+/// Display options for a report on the required ports.
 #[derive(Clone, Debug)]
 pub struct PortsView {
-    /// What the nodes are read from, such as `nodes.yml`.
+    /// The name of the source of the nodes, such as `nodes.yml`.
     pub inventory: String,
-    /// The command that writes firewall rules for it, where there is one.
+    /// A command to suggest for generating firewall rules.
     pub next: Option<String>,
-    /// Whether to show what else there is to know.
+    /// Whether to show the notes on published ports and outgoing connections.
     pub notes: bool,
-    /// How many columns a line may have.
+    /// The maximum line width.
     pub width: usize,
 }
 
@@ -52,12 +52,12 @@ impl Default for PortsView {
 }
 
 impl PortsFormat {
-    /// Writes a matrix.
+    /// Writes the required ports with the default view.
     pub fn write(self, matrix: &Matrix, out: &mut dyn WriteColor) -> io::Result<()> {
         self.write_view(matrix, &PortsView::default(), out)
     }
 
-    /// Writes a matrix; the view is for people.
+    /// Writes the required ports. `view` affects only the terminal format.
     pub fn write_view(
         self,
         matrix: &Matrix,
@@ -72,7 +72,7 @@ impl PortsFormat {
     }
 }
 
-/// A firewall whose language is known.
+/// A firewall for which rules can be generated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Firewall {
     Ufw,
@@ -84,7 +84,8 @@ pub enum Firewall {
 }
 
 impl Firewall {
-    /// Writes rules that let in what is needed, and, where the firewall can, nothing else of it.
+    /// Writes rules that allow the required traffic. If the firewall supports it, they close these
+    /// ports to everyone else.
     pub fn write(
         self,
         matrix: &Matrix,
@@ -102,7 +103,7 @@ impl Firewall {
         }
     }
 
-    /// Whether its rules name the nodes by their addresses.
+    /// Returns whether the rules contain the addresses of the nodes.
     pub fn needs_addresses(self) -> bool {
         !matches!(self, Self::DockerUser | Self::TerraformAws)
     }

@@ -1,5 +1,5 @@
-//! A table for nftables, the same for every node: it closes the swarm's own ports to all but nodes,
-//! and published ports to all but clients.
+//! An nftables table for all nodes. It restricts the swarm's ports to the nodes, and published
+//! ports to the given clients.
 
 use std::io::{self, Write};
 
@@ -68,7 +68,8 @@ pub(super) fn write(
     Ok(())
 }
 
-/// Docker has changed the destination when packets get here; the connection remembers the first.
+/// Writes the chain for published ports. It matches the original port from conntrack, because
+/// Docker has already rewritten the destination.
 fn published(matrix: &Matrix, rows: &[&Row], out: &mut dyn Write) -> io::Result<()> {
     writeln!(
         out,

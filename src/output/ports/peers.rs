@@ -1,11 +1,11 @@
-//! Addresses of nodes and of clients, as firewalls want them.
+//! The addresses of nodes and clients, normalized for firewall rules.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use crate::cluster::Cluster;
 use crate::value::constraint::Address;
 
-/// The addresses of all nodes, each once.
+/// The addresses of all nodes, sorted and without duplicates.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Peers {
     pub v4: Vec<Ipv4Addr>,
@@ -13,7 +13,8 @@ pub struct Peers {
 }
 
 impl Peers {
-    /// The names of the nodes that have no address where one of them has none.
+    /// Collects the addresses of the nodes. If some have no valid address, returns their names as
+    /// the error.
     pub fn of(cluster: &Cluster) -> Result<Self, Vec<&str>> {
         let (mut peers, mut without) = (Self::default(), Vec::new());
         for node in &cluster.nodes {
@@ -30,14 +31,14 @@ impl Peers {
         if without.is_empty() { Ok(peers) } else { Err(without) }
     }
 
-    /// All of them, IPv4 first.
+    /// Returns all addresses, IPv4 first.
     pub(super) fn all(&self) -> impl Iterator<Item = IpAddr> {
         let v4 = self.v4.iter().map(|it| IpAddr::V4(*it));
         v4.chain(self.v6.iter().map(|it| IpAddr::V6(*it)))
     }
 }
 
-/// Who may use published ports. Nobody named is everybody.
+/// The networks that may use published ports. If both lists are empty, everyone may.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clients {
     pub v4: Vec<String>,
@@ -45,7 +46,7 @@ pub struct Clients {
 }
 
 impl Clients {
-    /// Reads addresses and networks; the first that is none of both is the error.
+    /// Parses addresses and CIDR networks. Returns the first invalid entry as the error.
     pub fn read(texts: &[String]) -> Result<Self, &str> {
         let mut clients = Self::default();
         for text in texts {
@@ -63,13 +64,13 @@ impl Clients {
         Ok(clients)
     }
 
-    /// Whether nobody is kept out.
+    /// Returns whether access is unrestricted.
     pub(super) fn is_everybody(&self) -> bool {
         self.v4.is_empty() && self.v6.is_empty()
     }
 }
 
-/// The network's first address: some tools refuse others.
+/// Clears the host bits of an address, because some firewalls reject networks that have them.
 fn masked(address: IpAddr, length: u32) -> IpAddr {
     match address {
         IpAddr::V4(it) => {

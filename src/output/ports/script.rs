@@ -1,4 +1,4 @@
-//! What shell scripts have in common: a head, and a part for each kind of node.
+//! The parts that the firewall shell scripts share: a header, and a branch for each kind of node.
 
 use std::io::{self, Write};
 
@@ -9,7 +9,7 @@ use crate::output::ports::words;
 use crate::ports::{Matrix, Row};
 use crate::value::shell;
 
-/// The first lines.
+/// Writes the shebang and the introductory comment.
 pub(super) fn head(out: &mut dyn Write, tool: &str, what: &str) -> io::Result<()> {
     writeln!(
         out,
@@ -19,7 +19,7 @@ pub(super) fn head(out: &mut dyn Write, tool: &str, what: &str) -> io::Result<()
     )
 }
 
-/// Says of the published ports what is true of them.
+/// Writes a comment that lists the published ports, which `tool` cannot block.
 pub(super) fn published(matrix: &Matrix, tool: &str, out: &mut dyn Write) -> io::Result<()> {
     let outer: Vec<&Row> = matrix.rows.iter().filter(|it| !it.purpose.is_inner()).collect();
     if outer.is_empty() {
@@ -37,10 +37,11 @@ pub(super) fn published(matrix: &Matrix, tool: &str, out: &mut dyn Write) -> io:
     Ok(())
 }
 
-/// Writes what some nodes need, after an indent.
+/// Writes the commands that open some ports, with the given indentation.
 type Part<'p> = dyn Fn(&[&Row], &str, &mut dyn Write) -> io::Result<()> + 'p;
 
-/// Writes the same part for all nodes that need the same.
+/// Writes a `case` statement on the host name, with one branch for all nodes that need the same
+/// ports.
 pub(super) fn each_role(matrix: &Matrix, out: &mut dyn Write, part: &Part) -> io::Result<()> {
     let inner: Vec<&Row> = matrix.rows.iter().filter(|it| it.purpose.is_inner()).collect();
     let mut needs: Vec<Vec<usize>> = vec![Vec::new(); matrix.cluster.nodes.len()];
@@ -57,7 +58,7 @@ pub(super) fn each_role(matrix: &Matrix, out: &mut dyn Write, part: &Part) -> io
         let host = if host.is_empty() { &node.name.value } else { host };
         groups.entry(needs).or_default().push(quoted(host));
     }
-    // A host name that two nodes have is taken for the one that needs more.
+    // If two nodes share a host name, the branch with more ports must match first.
     groups.sort_by(|one, _, other, _| other.len().cmp(&one.len()));
     writeln!(out, "case \"$(hostname)\" in")?;
     for (needs, hosts) in &groups {
@@ -69,7 +70,7 @@ pub(super) fn each_role(matrix: &Matrix, out: &mut dyn Write, part: &Part) -> io
     writeln!(out, "*)\n\techo \"the inventory has no node $(hostname)\" >&2\n\texit 1\n\t;;\nesac")
 }
 
-/// A text that the shell takes as it is.
+/// Quotes a string for the shell.
 fn quoted(text: &str) -> String {
     shell::word(&escaped(text))
 }

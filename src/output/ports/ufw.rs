@@ -1,4 +1,4 @@
-//! A script for ufw. It only adds rules, and knows the node that it runs on by its host name.
+//! A ufw script that selects the rules by host name. It only adds rules.
 
 use std::io::{self, Write};
 

@@ -1,4 +1,4 @@
-//! What ports and nodes are called.
+//! The wording of the required ports and their nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,17 +9,17 @@ use crate::ports::{Matrix, Purpose, Row};
 /// The most nodes that a comment names.
 const NAMED: usize = 8;
 
-/// Rows of the matrix that differ only in how packets reach the port.
+/// Required ports that differ only in their protocol.
 pub(super) struct Group<'m> {
     pub(super) purpose: &'m Purpose<'m>,
-    /// The nodes' places in the list of nodes.
+    /// The indexes of the nodes on which the ports must be open.
     pub(super) to: &'m [u32],
-    /// Such as `7946/tcp+udp`.
+    /// The ports and protocols, such as `7946/tcp+udp`.
     pub(super) ports: String,
     rows: Vec<&'m Row<'m>>,
 }
 
-/// The rows of the matrix, in its order.
+/// Groups the rows of the matrix, keeping their order.
 pub(super) fn groups<'m>(matrix: &'m Matrix) -> Vec<Group<'m>> {
     let mut groups: Vec<Group> = Vec::new();
     for row in &matrix.rows {
@@ -45,7 +45,7 @@ pub(super) fn groups<'m>(matrix: &'m Matrix) -> Vec<Group<'m>> {
     groups
 }
 
-/// The same port of several protocols: `7946/tcp+udp`.
+/// Formats one port with several protocols, such as `7946/tcp+udp`.
 fn together(them: &[&Ports]) -> String {
     let transports: Vec<&str> = them.iter().filter_map(|it| transport(it)).collect();
     match them {
@@ -55,7 +55,7 @@ fn together(them: &[&Ports]) -> String {
     }
 }
 
-/// What a port is for.
+/// Describes the purpose of a port.
 pub(super) fn purpose(it: &Purpose) -> String {
     let names = |them: &std::collections::BTreeSet<&str>| {
         them.iter().copied().collect::<Vec<_>>().join(", ")
@@ -70,7 +70,7 @@ pub(super) fn purpose(it: &Purpose) -> String {
     }
 }
 
-/// What users see where the port is blocked.
+/// Describes what users notice if the port is blocked.
 fn symptom(it: &Purpose) -> &'static str {
     match it {
         Purpose::Control => "A node cannot join the swarm, or the managers report it as down.",
@@ -82,7 +82,7 @@ fn symptom(it: &Purpose) -> &'static str {
     }
 }
 
-/// One word for machines.
+/// Returns the value of `purpose` in JSON.
 pub(super) fn word(it: &Purpose) -> &'static str {
     match it {
         Purpose::Control => "control",
@@ -94,7 +94,7 @@ pub(super) fn word(it: &Purpose) -> &'static str {
     }
 }
 
-/// Where the ports must be open, in a column next to `nodes` and `anyone`.
+/// Returns the cell of the `TO` column: `managers`, `nodes`, or a list of names.
 pub(super) fn place(matrix: &Matrix, it: &Group) -> String {
     match it.to.len() {
         0 => "no node".to_owned(),
@@ -104,7 +104,7 @@ pub(super) fn place(matrix: &Matrix, it: &Group) -> String {
     }
 }
 
-/// The same in the comments of firewall rules.
+/// Names the nodes on which a port must be open, for comments in firewall rules.
 pub(super) fn to(matrix: &Matrix, row: &Row) -> String {
     let all = &matrix.cluster.nodes;
     if row.to.is_empty() {
@@ -119,21 +119,22 @@ pub(super) fn to(matrix: &Matrix, row: &Row) -> String {
     in_column(&row.to.iter().map(|it| matrix.node(*it)).collect::<Vec<_>>(), NAMED)
 }
 
-/// Names of nodes.
+/// Returns a shortened list of node names.
 fn named(matrix: &Matrix, nodes: &[u32]) -> String {
     few(&nodes.iter().map(|it| matrix.node(*it)).collect::<Vec<_>>())
 }
 
 /// Ports of one purpose that firewalls of the inventory block.
 pub(super) struct Blocked {
-    /// Such as `w2 blocks 4789/udp from m1, m2 and w1`.
+    /// One sentence per group of nodes, such as `w2 blocks 4789/udp from m1, m2 and w1`.
     pub(super) what: Vec<String>,
-    /// What users see.
+    /// The problem that users notice.
     pub(super) symptom: &'static str,
     pub(super) fix: String,
 }
 
-/// What the inventory's firewalls keep out, each thing once; none where they let all in.
+/// Describes how the inventory's firewalls block a group of ports, or returns `None` if they do
+/// not.
 pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
     let mut ports: BTreeMap<(&[u32], u32), Vec<&Ports>> = BTreeMap::new();
     for row in &group.rows {
@@ -170,7 +171,7 @@ pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
     })
 }
 
-/// What is easily done wrong.
+/// Returns warnings about common firewall mistakes.
 pub(super) fn warnings(matrix: &Matrix) -> Vec<String> {
     let first = |is: fn(&Purpose) -> bool| matrix.rows.iter().find(|it| is(&it.purpose));
     let mut warnings = Vec::new();
@@ -185,7 +186,7 @@ pub(super) fn warnings(matrix: &Matrix) -> Vec<String> {
     warnings
 }
 
-/// What else there is to know.
+/// Returns the text of `--show notes`.
 pub(super) fn notes(matrix: &Matrix) -> Vec<String> {
     let mut notes = Vec::new();
     let has = |is: fn(&Purpose) -> bool| matrix.rows.iter().any(|it| is(&it.purpose));
@@ -218,7 +219,7 @@ pub(super) fn notes(matrix: &Matrix) -> Vec<String> {
     notes.into_iter().map(str::to_owned).collect()
 }
 
-/// `tcp`, `udp`, `sctp`; none for what has no ports.
+/// Returns `tcp`, `udp` or `sctp`, or `None` for traffic without ports.
 pub(super) fn transport(ports: &Ports) -> Option<&'static str> {
     match ports {
         Ports::Of(Transport::Tcp, _) => Some("tcp"),
@@ -228,7 +229,7 @@ pub(super) fn transport(ports: &Ports) -> Option<&'static str> {
     }
 }
 
-/// The number, or first and last with something between.
+/// Formats a port number, or a range with the separator `between`.
 pub(super) fn numbers(ports: &Ports, between: &str) -> String {
     match ports {
         Ports::Of(_, it) if it.start() == it.end() => it.start().to_string(),
@@ -237,7 +238,7 @@ pub(super) fn numbers(ports: &Ports, between: &str) -> String {
     }
 }
 
-/// Names with nothing in them that any firewall's language could mistake.
+/// Returns a description of at most 60 characters that is safe in the syntax of every firewall.
 pub(super) fn plain(it: &Purpose) -> String {
     let text = match it {
         Purpose::Control => "swarm control".to_owned(),
