@@ -1,4 +1,5 @@
-//! Many findings at a glance: how often each rule found something, and which stacks are worst.
+//! A summary for reports with many findings: the count for each rule, and the stacks with the most
+//! findings.
 
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
@@ -12,17 +13,19 @@ use crate::output::{CheckView, Checked, escaped, place, text};
 use crate::plural;
 use crate::rules;
 
-/// More stacks with findings, or more findings, are told by cause.
+/// A report is summarized if more than `STACKS` stacks have findings, or if it has more than
+/// `FINDINGS` findings.
 const STACKS: usize = 3;
 const FINDINGS: usize = 20;
 
-/// The most causes of one severity, and the most stacks, that are listed.
+/// The maximum number of stacks, and of rules per severity, in a summary. Errors are never left
+/// out.
 const MOST: usize = 10;
 
-/// The columns of the three numbers after a stack's name.
+/// The width of the three counts after a stack's name.
 const COUNTS: usize = "  ERRORS  WARNINGS  INFO".len();
 
-/// Whether there are too many findings to show each.
+/// Returns whether the report has too many findings to show each one.
 pub(in crate::output) fn is_due(report: CheckView) -> bool {
     let (mut stacks, mut findings) = (0, 0);
     shortens(report)
@@ -33,19 +36,19 @@ pub(in crate::output) fn is_due(report: CheckView) -> bool {
         })
 }
 
-/// Only those who can ask for more are told less.
+/// Returns whether the report may be shortened. That requires a command that can show the rest.
 pub(super) fn shortens(report: CheckView) -> bool {
     report.again.is_some() && !report.whole
 }
 
-/// How many stacks have findings that are shown, and how many these are.
+/// Returns the number of stacks with visible findings, and the total number of these findings.
 pub(super) fn shown(report: CheckView) -> (usize, usize) {
     counts(report).fold((0, 0), |(stacks, all), it| (stacks + 1, all + it))
 }
 
-/// How many findings are shown of each stack that has any.
+/// Returns the number of visible findings for each stack that has any.
 fn counts(report: CheckView<'_>) -> impl Iterator<Item = usize> {
-    // Findings that are told together count once.
+    // A group of repeated findings counts as one.
     let of_stack = move |it: &Checked| {
         let groups = repeated::groups(it.diagnostics).into_iter().zip(it.diagnostics);
         groups.filter(|(group, it)| group.is_some() && it.severity >= report.least).count()
@@ -63,8 +66,8 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
     if report.stacks.len() > 1 { stacks(report, &names, out) } else { Ok(()) }
 }
 
-/// The rules that found something of one severity, those that found most first; with each finding the
-/// number of its stack.
+/// Groups the findings of one severity by rule, the largest group first. Each finding comes with
+/// the index of its stack.
 pub(in crate::output) fn of(
     report: CheckView<'_>,
     severity: Severity,
@@ -96,7 +99,7 @@ fn causes(
     };
     bold(heading, out)?;
     let width = causes[0].1.len().to_string().len().max(4);
-    // No error is hidden: each may stop a deploy.
+    // List every rule with errors, because each error can stop a deploy.
     let most = if severity == Severity::Error { causes.len() } else { MOST };
     for (rule, found) in causes.iter().take(most) {
         let title = rules::find(rule).map_or(*rule, |it| it.rule.summary);
@@ -126,7 +129,8 @@ fn locations(report: CheckView, found: &[(usize, &Diagnostic)]) -> String {
     locations.join(", ")
 }
 
-/// Where a rule found something: the names of stacks, or the lines of the only one.
+/// Returns a short list of where a rule has findings: stack names, or lines if there is only one
+/// stack.
 fn places(report: CheckView, names: &[String], found: &[(usize, &Diagnostic)]) -> String {
     let line = |stack: &Checked, it: &Diagnostic| place(stack.sources, it.span, it.span.start()).0;
     let file = found.first().map(|it| it.1.span.source);
@@ -136,7 +140,7 @@ fn places(report: CheckView, names: &[String], found: &[(usize, &Diagnostic)]) -
         [stack] => format!("{}:{}", stack.sources.get(it.span.source).name, line(stack, it)),
         _ => names[*at].clone(),
     };
-    // Findings come by stack and by line.
+    // The findings are sorted by stack and line, so duplicates are adjacent.
     let mut places: Vec<_> = found.iter().map(place).collect();
     places.dedup();
     let word = match (report.stacks, places.len()) {
@@ -147,7 +151,7 @@ fn places(report: CheckView, names: &[String], found: &[(usize, &Diagnostic)]) -
     format!("{word}{}", text::few(&places))
 }
 
-/// What each stack is called: its name, or its first file if another one has the same name.
+/// Returns a label for each stack: its name, or its first file if the name is not unique.
 pub(in crate::output) fn names(report: CheckView) -> Vec<String> {
     let mut named: FxHashMap<&str, usize> = FxHashMap::default();
     for it in report.about {
@@ -160,7 +164,7 @@ pub(in crate::output) fn names(report: CheckView) -> Vec<String> {
     (0..report.stacks.len()).map(name).collect()
 }
 
-/// How many findings each stack has, the worst first.
+/// Writes a table with the number of findings per stack, the worst stack first.
 fn stacks(report: CheckView, names: &[String], out: &mut dyn WriteColor) -> io::Result<()> {
     let found = report.stacks.iter().zip(names).filter(|(it, _)| !it.diagnostics.is_empty());
     let counts = found.map(|(it, name)| {

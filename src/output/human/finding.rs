@@ -1,4 +1,4 @@
-//! One finding for people: what is wrong, where, the underlined lines, why it matters and what to do.
+//! Prints one finding for a terminal: message, location, source excerpt, notes and help.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -20,16 +20,16 @@ use crate::plural;
 use crate::rules;
 use crate::source::{SourceId, Span};
 
-/// The fewest columns that line numbers take.
+/// The minimum width of the line numbers.
 const MARGIN: usize = 2;
 
-/// The most other places of a finding that are underlined, too.
+/// The maximum number of related spans that are underlined.
 const PLACES: usize = 3;
 
-/// The widest line of a file that is shown where no terminal limits it, in columns.
+/// The maximum width of a source line, even on a wider terminal.
 const LONGEST: usize = 160;
 
-/// Notes are left out where the report is brief.
+/// Writes a finding and the lines of its repetitions. Omits the notes if `is_brief` is set.
 pub(super) fn write(
     report: CheckView,
     told: &Told,
@@ -91,18 +91,19 @@ pub(super) fn write(
     it.advice().into_iter().try_for_each(|help| page.remark(help, "help: ", out))
 }
 
-/// What all lines of one finding share.
+/// The layout shared by all rows of one finding.
 struct Page<'a> {
     report: CheckView<'a>,
-    /// The columns of line numbers.
+    /// The width of the line numbers.
     margin: usize,
     severity: Severity,
-    /// What is underlined besides the place itself, in the order of the places.
+    /// The labels of the related spans. Span `n` has label `n - 1`, because span 0 is the finding
+    /// itself.
     labels: &'a [&'a Label],
 }
 
 impl Page<'_> {
-    /// The lines of these places, by file: that of the first place first.
+    /// Returns the source lines of the spans by file, beginning with the file of the first span.
     fn excerpts(&self, stack: &Checked, spans: &[Span]) -> Vec<(SourceId, Vec<Line>)> {
         let mut by_file: BTreeMap<(bool, SourceId), Vec<usize>> = BTreeMap::new();
         for (at, span) in spans.iter().enumerate() {
@@ -222,7 +223,7 @@ fn border() -> ColorSpec {
     ColorSpec::new().set_fg(Some(Color::Blue)).clone()
 }
 
-/// A name that a terminal opens when it is clicked.
+/// Returns `name` as a terminal hyperlink to `path`, or as plain text if `folder` is `None`.
 fn link(folder: Option<&Path>, path: &str, name: &str) -> String {
     let path = folder.map(|it| it.join(path));
     match path.as_deref().and_then(Path::to_str) {
@@ -231,7 +232,7 @@ fn link(folder: Option<&Path>, path: &str, name: &str) -> String {
     }
 }
 
-/// A text that a terminal opens an address for.
+/// Returns `text` as an OSC 8 terminal hyperlink to `address`.
 fn linked(address: &str, text: &str) -> String {
     format!("\u{1b}]8;;{address}\u{1b}\\{text}\u{1b}]8;;\u{1b}\\")
 }

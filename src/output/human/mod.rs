@@ -1,5 +1,5 @@
-//! Findings for people: each with its place underlined, or by cause where there are many; then the
-//! verdict, and what to type next.
+//! The report of `check` for a terminal: the findings or their summary, the verdict, and suggested
+//! commands.
 
 mod causes;
 mod finding;
@@ -18,7 +18,7 @@ use termcolor::WriteColor;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::output::{CheckView, Checked, escaped, place};
 
-/// The widest lines of words that are easy to read, and the narrowest.
+/// The minimum and maximum width to which prose is wrapped.
 const WIDTHS: (usize, usize) = (40, 100);
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -32,7 +32,7 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
     next::write(report, by_cause, out)
 }
 
-/// More findings have no notes, which are in their rules' pages and in the full report.
+/// With more findings than this, notes are shown only in the full report.
 const WITH_NOTES: usize = 4;
 
 /// Whether findings are shown without their notes.
@@ -40,14 +40,14 @@ fn is_brief(report: CheckView) -> bool {
     causes::shortens(report) && causes::shown(report).1 > WITH_NOTES
 }
 
-/// A finding and those that are told with it, by their numbers in the stack.
+/// A finding, and the indexes of the stack's other findings that are grouped with it.
 struct Told<'a> {
     stack: &'a Checked<'a>,
     diagnostic: &'a Diagnostic,
     others: Vec<usize>,
 }
 
-/// Every finding, the worst first, then by place.
+/// Writes every visible finding, sorted by severity and then by location.
 pub(super) fn findings(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut told = Vec::new();
     for stack in report.stacks {
@@ -72,7 +72,7 @@ pub(super) fn findings(report: CheckView, out: &mut dyn WriteColor) -> io::Resul
     Ok(())
 }
 
-/// What is only worth knowing, each kind in one line.
+/// Writes the findings below the reported severity, one line for each group.
 fn info(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut any = false;
     for stack in report.stacks {
@@ -97,24 +97,24 @@ fn info(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
 }
 
 impl CheckView<'_> {
-    /// How wide a line of words may be.
+    /// Returns the width to which prose is wrapped.
     fn text_width(self) -> usize {
         if self.width == usize::MAX { self.width } else { self.width.clamp(WIDTHS.0, WIDTHS.1) }
     }
 
-    /// Whether there is something that people are only told the number of.
+    /// Returns whether some findings are only counted because their severity is too low.
     fn leaves_out_info(self) -> bool {
         let mut all = self.stacks.iter().flat_map(|it| it.diagnostics);
         !self.show.info && all.any(|it| it.severity < self.least)
     }
 }
 
-/// How many findings there are of a severity.
+/// Counts the findings of one severity.
 fn count<'a>(all: impl IntoIterator<Item = &'a Diagnostic>, severity: Severity) -> usize {
     all.into_iter().filter(|it| it.severity == severity).count()
 }
 
-/// The files of the stack of a number, as the user sees them.
+/// Returns the display names of the files of the stack with index `number`.
 fn files(report: CheckView, number: usize) -> Vec<String> {
     let first = || report.stacks.get(number)?.sources.all().next().map(|(_, it)| it.name.clone());
     let about = report.about.get(number);

@@ -1,4 +1,4 @@
-//! What to type next: commands that run as they are pasted.
+//! The `Next:` section of a report: suggested commands that can be pasted into a shell.
 
 use std::io;
 
@@ -19,7 +19,7 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
     };
     let mut commands: Vec<(String, String)> = Vec::new();
     let mut offer = |command: String, what: &str| commands.push((command, what.to_owned()));
-    // What was read from standard input cannot be read again.
+    // A second command could not read standard input again.
     if !again.paths.iter().chain(&again.options).any(|it| it == "-") {
         if by_cause && report.stacks.len() == 1 {
             offer(again.with(&["--show", "all"]), "show every finding");
@@ -50,7 +50,7 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
     let widths = commands.iter().map(|it| it.0.chars().count());
     let width = widths.filter(|it| *it <= room).max().unwrap_or_default();
     for (command, what) in &commands {
-        // A command to copy is never broken.
+        // Never wrap a command, so that it can be copied.
         if command.chars().count() > room {
             writeln!(out, "  {command}\n      {what}")?;
         } else {
@@ -71,7 +71,7 @@ fn worst_stack(report: CheckView) -> Option<String> {
     files(report, worst).into_iter().next()
 }
 
-/// How many findings the program can resolve itself: those that keep the meaning, and the others.
+/// Counts the findings with a safe fix, and those with an unsafe one.
 fn fixable<'a>(all: impl Iterator<Item = &'a Diagnostic>) -> (usize, usize) {
     all.filter_map(|it| it.fix.as_ref()).fold((0, 0), |(safe, others), it| match it.safety {
         Safety::Safe => (safe + 1, others),
@@ -80,7 +80,7 @@ fn fixable<'a>(all: impl Iterator<Item = &'a Diagnostic>) -> (usize, usize) {
 }
 
 impl Again {
-    /// The same command with more options, quoted for a shell.
+    /// Returns the user's command with `more` options, quoted for a shell.
     fn with(&self, more: &[&str]) -> String {
         let mut command = "swarm-plan check".to_owned();
         let options = more.iter().copied().chain(self.options.iter().map(String::as_str));

@@ -1,5 +1,5 @@
-//! Findings of one kind in one text, which people are told together: the first in full, of the
-//! others where they are and what differs there.
+//! Groups similar findings in a file. The first is shown in full, and the others as a list of
+//! lines.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,8 @@ use crate::rules;
 use crate::sentence::Sentence;
 use crate::source::Span;
 
-/// For each finding those that are told with it; none where it is told with another.
+/// Returns one entry per finding: the indexes of the rest of its group if it is the first,
+/// otherwise `None`.
 pub(super) fn groups(diagnostics: &[Diagnostic]) -> Vec<Option<Vec<usize>>> {
     let mut kinds: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (at, it) in diagnostics.iter().enumerate() {
@@ -27,8 +28,8 @@ pub(super) fn groups(diagnostics: &[Diagnostic]) -> Vec<Option<Vec<usize>>> {
     groups
 }
 
-/// What to do, without the code that differs from one finding to the next: a reader sees how. Only the word
-/// that somebody meant is another answer each time, and the message does not have it.
+/// Returns the parts of the help that must be equal within a group. Code spans are ignored, except
+/// for a spelling suggestion, which the reader could not derive from the first finding.
 fn advice(it: &Diagnostic) -> Vec<&str> {
     let pieces = it.advice().into_iter().flat_map(Sentence::pieces);
     if !rules::GUESSING.contains(&it.rule) {
@@ -40,12 +41,13 @@ fn advice(it: &Diagnostic) -> Vec<&str> {
     pieces.enumerate().map(|(at, it)| if is_code(at) && is_known(it) { "" } else { it }).collect()
 }
 
-/// The most places that are told with the first one: line numbers, and lines with what differs there.
+/// The maximum number of lines listed for a group: `LINES` for bare numbers, `DIFFERING` if they
+/// have values.
 const LINES: usize = 10;
 const DIFFERING: usize = 5;
 
-/// The other lines with the same problem, of this finding and of those that are shown with it:
-/// `also in lines 27 and 42`, each with the code that differs there. None if there is no other line.
+/// Lists the other lines with the same problem, such as `also in lines 27 and 42`, each with the
+/// value that differs there. Returns `None` if there are no other lines.
 pub(super) fn also(stack: &Checked, first: &Diagnostic, others: &[usize]) -> Option<String> {
     let own = first.related.iter().filter(|it| it.text() == ALSO_HERE).map(|it| (it.span, None));
     let others = others.iter().map(|it| &stack.diagnostics[*it]);
@@ -80,7 +82,8 @@ pub(super) fn also(stack: &Checked, first: &Diagnostic, others: &[usize]) -> Opt
     Some(format!("also in {lines}{}", shortened(&shown, most, "and")))
 }
 
-/// The first code of a message that the other one does not have. The service says less than the rest.
+/// Returns the first code span in the message of `other` that `first` lacks. The service's name is
+/// used only if nothing else differs.
 fn differing<'a>(first: &Diagnostic, other: &'a Diagnostic) -> Option<&'a str> {
     let known: Vec<&str> = first.message().pieces().skip(1).step_by(2).collect();
     let codes = other.message().pieces().skip(1).step_by(2);

@@ -1,4 +1,5 @@
-//! The last sentence of a report: how much was found, and where.
+//! The last sentence of a report, with the number of findings and the files or stacks that have
+//! them.
 
 use std::io;
 
@@ -33,12 +34,13 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
     writeln!(out)
 }
 
-/// The verdict without the options of a command.
+/// Returns the verdict without hints about command-line options.
 pub(in crate::output) fn sentence(report: CheckView) -> String {
     text(report, report.stacks.len() > 1, "")
 }
 
-/// The worst severity of what is shown: what is only counted is no problem.
+/// Returns the highest severity of the visible findings. Findings that are only counted do not
+/// affect it.
 fn worst(report: CheckView) -> Option<Severity> {
     let worst = report.stacks.iter().flat_map(|it| it.diagnostics).map(|it| it.severity).max();
     worst.filter(|it| *it >= report.least || report.show.info)
@@ -62,7 +64,7 @@ fn text(report: CheckView, by_stack: bool, hint: &str) -> String {
     if more.is_empty() { text } else { format!("{text}; {}", more.join(", ")) }
 }
 
-/// `28 of 36 stacks have errors: 38 errors, 55 warnings`.
+/// Returns a verdict such as `28 of 36 stacks have errors: 38 errors, 55 warnings`.
 fn of_stacks(report: CheckView, counts: &[String]) -> String {
     let worst = report.stacks.iter().flat_map(|it| it.diagnostics).map(|it| it.severity).max();
     let with = |it: &&Checked| it.diagnostics.iter().any(|it| Some(it.severity) == worst);
@@ -76,7 +78,7 @@ fn of_stacks(report: CheckView, counts: &[String]) -> String {
     format!("{with} of {} stacks {verb} {what}: {}", report.stacks.len(), counts.join(", "))
 }
 
-/// `3 errors`, `1 warning`, `4 info`: what there is.
+/// Returns the non-zero counts by severity, such as `3 errors`, `1 warning` and `4 info`.
 fn counts<'a>(all: &(impl Iterator<Item = &'a Diagnostic> + Clone)) -> Vec<String> {
     let counts = Severity::ALL.into_iter().rev().map(|it| (it, count(all.clone(), it)));
     let words = counts.filter(|it| it.1 > 0).map(|(severity, count)| match severity {
@@ -87,7 +89,7 @@ fn counts<'a>(all: &(impl Iterator<Item = &'a Diagnostic> + Clone)) -> Vec<Strin
     words.collect()
 }
 
-/// The files of the only stack, or how many stacks there are.
+/// Names the files if there is one stack, and otherwise counts the stacks.
 fn place(report: CheckView) -> String {
     let [_] = report.stacks else {
         let found = report.stacks.iter().filter(|it| !it.diagnostics.is_empty()).count();

@@ -1,9 +1,9 @@
-//! Counts, names and lines as people read them.
+//! Shortening and wrapping of text for the terminal report.
 
 use crate::output::escaped;
 use crate::output::text::wrap_to;
 
-/// A name without its middle where it has more than so many characters.
+/// Shortens a name to `most` characters by replacing its middle with `…`.
 pub(super) fn cut(name: &str, most: usize) -> String {
     let length = name.chars().count();
     if length <= most {
@@ -15,7 +15,8 @@ pub(super) fn cut(name: &str, most: usize) -> String {
     start + "…" + &name.chars().skip(after).collect::<String>()
 }
 
-/// The text in lines of a width, later ones indented below the first.
+/// Escapes `text` and wraps it to `most` columns. `lead` begins the first line and sets the
+/// indentation of the others.
 pub(super) fn wrapped(lead: &str, text: &str, most: usize) -> String {
     let indent = lead.chars().count();
     format!("{lead}{}", wrap_to(&escaped(text), indent, indent, most))
