@@ -1,4 +1,5 @@
-//! Checkstyle's XML: a `file` for each file with findings, an `error` for each of them.
+//! The Checkstyle XML format: a `file` element for each file with findings, and an `error` element
+//! for each finding.
 
 use std::io;
 

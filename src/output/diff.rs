@@ -1,4 +1,4 @@
-//! A unified difference of two texts, coloured where there are colours.
+//! Unified diffs of text files, colored if the output supports it.
 
 use std::io;
 use std::ops::Range;
@@ -10,10 +10,10 @@ use crate::edit::lines::{lines, steps};
 use crate::output::escape;
 use crate::source::{SourceId, Sources, Span};
 
-/// How many lines are shown around what changes.
+/// The number of unchanged lines around each change.
 const CONTEXT: usize = 3;
 
-/// Writes the difference of a file's old and new text.
+/// Writes a unified diff of a file's old and new text.
 pub fn write_diff(name: &str, old: &str, new: &str, out: &mut dyn WriteColor) -> io::Result<()> {
     write_starred_diff(name, [old, new], [old, new], out)
 }
@@ -50,13 +50,13 @@ pub(crate) fn write_starred_diff(
     Ok(())
 }
 
-/// Where the lines of a hunk stand in the old text and in the new one.
+/// Returns the `@@ -1,3 +1,4 @@` line of a hunk.
 fn header(hunk: &[DiffOp]) -> String {
     let place = |lines: &dyn Fn(&DiffOp) -> Range<usize>| {
         let from = hunk.first().map_or(0, |it| lines(it).start);
         let count = hunk.last().map_or(0, |it| lines(it).end) - from;
         match count {
-            // Of no line, the place is the line before.
+            // For an empty range, the format uses the number of the preceding line.
             0 => format!("{from},0"),
             1 => format!("{}", from + 1),
             _ => format!("{},{count}", from + 1),
@@ -80,14 +80,14 @@ fn write_lines(
     Ok(())
 }
 
-/// A text with its hidden bytes starred out.
+/// Returns the text of a file with its `hidden` spans replaced by `***`.
 pub fn starred(sources: &Sources, file: SourceId, hidden: &[Span]) -> String {
     let text = &sources.get(file).text;
     let mut shown = String::with_capacity(text.len());
     let mut done = 0;
     for span in hidden.iter().filter(|it| it.source == file) {
         shown.push_str(text.get(done..span.start()).unwrap_or_default());
-        // Lines stay lines.
+        // Keep the line breaks, so that the line numbers do not change.
         let lines = text.get(span.range()).unwrap_or_default().split('\n');
         let stars: Vec<_> = lines.map(|it| if it.is_empty() { "" } else { "***" }).collect();
         shown.push_str(&stars.join("\n"));
@@ -97,8 +97,8 @@ pub fn starred(sources: &Sources, file: SourceId, hidden: &[Span]) -> String {
     shown
 }
 
-/// A line with nothing in it that a terminal obeys; tabs and line breaks of Windows stay, which
-/// `patch` needs.
+/// Escapes the control characters in a line, except tabs and a final carriage return, which `patch`
+/// needs.
 fn visible(line: &str) -> String {
     let (line, end) = match line.strip_suffix('\r') {
         Some(line) => (line, "\r"),

@@ -1,4 +1,5 @@
-//! Where a swarm differs from the files of a repository, in few lines: for a chat, or the mail of a cron job.
+//! A short report of how a swarm differs from a repository, suitable for a chat message or a cron
+//! mail.
 
 use std::io;
 
@@ -10,7 +11,7 @@ use crate::output::text::few;
 use crate::output::watch::NO_NETWORKS;
 use crate::value::shell;
 
-/// One stack, as the files say it and as it runs.
+/// The difference between a stack's files and the running stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StackDrift {
     pub name: String,
@@ -23,33 +24,33 @@ pub enum Drifted {
     No,
     /// Docker refuses the files, so there is nothing to compare.
     Refused,
-    /// The files of a stack that does not run.
+    /// The stack is not running. Holds the names of its files.
     NotDeployed(Vec<String>),
-    /// The services of a stack that no file has.
+    /// The stack is running, but has no file. Holds the names of its services.
     NoFile(Vec<String>),
     Services(Vec<ServiceDrift>),
 }
 
-/// A service that is not what the files say.
+/// A service that differs from its definition in the files.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServiceDrift {
     pub name: String,
-    /// The keys that differ; none where the service does not exist.
+    /// The keys that differ. Empty if the service does not exist in the swarm.
     pub keys: Vec<String>,
     pub origin: Origin,
 }
 
-/// Where the version that runs comes from.
+/// The source of the running version of a service.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Origin {
-    /// Git does not know the files.
+    /// The files are not tracked by Git.
     #[default]
     Unknown,
-    /// The files had it at this revision, on this day.
+    /// The service matches this revision, which was committed on `day`.
     Revision { id: String, day: String },
-    /// No revision of the files has it.
+    /// The service matches no revision of the files.
     ByHand,
-    /// None of so many revisions has it, and there are more.
+    /// The service matches none of this many recent revisions. Older ones were not searched.
     NotIn(usize),
 }
 
@@ -57,7 +58,7 @@ pub enum Origin {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drift {
     pub stacks: Vec<StackDrift>,
-    /// Whether the manager shows the networks, which are compared too.
+    /// Whether the manager allowed reading the networks, so that they were compared too.
     pub with_networks: bool,
 }
 

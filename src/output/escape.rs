@@ -1,4 +1,4 @@
-//! Characters that a terminal would obey, or that would turn a line around, are shown by number.
+//! Escapes characters that could control a terminal or reverse the direction of a line.
 
 use std::borrow::Cow;
 use std::fmt::Write;
@@ -6,7 +6,7 @@ use std::io;
 
 use serde::Serialize;
 
-/// The text in one line, with nothing in it that a terminal obeys.
+/// Replaces control and invisible characters, including line breaks, with escapes such as `\u{1b}`.
 pub fn escaped(text: &str) -> Cow<'_, str> {
     if text.chars().all(|it| !is_dangerous(it)) {
         return Cow::Borrowed(text);
@@ -18,26 +18,26 @@ pub fn escaped(text: &str) -> Cow<'_, str> {
     Cow::Owned(safe)
 }
 
-/// Appends a character, or its number where it is dangerous.
+/// Appends a character, escaped if it is dangerous.
 pub(super) fn push(text: &mut String, c: char) {
     if is_dangerous(c) {
-        // Writing to a text cannot fail.
+        // Writing to a string cannot fail.
         let _ = write!(text, "\\u{{{:x}}}", u32::from(c));
     } else {
         text.push(c);
     }
 }
 
-/// Writes JSON over several lines. Strings may hold some control characters as they are; here all
-/// of them stand by their number.
+/// Writes indented JSON in which all control characters are escaped, including those that JSON
+/// allows.
 pub(super) fn write_json(out: &mut dyn io::Write, value: &impl Serialize) -> io::Result<()> {
-    // It hands on whole pieces, so no character is cut in two.
+    // `BufWriter` never splits a write, so the inner writer only sees complete characters.
     let mut out = io::BufWriter::with_capacity(1 << 16, Numbered(out));
     serde_json::to_writer_pretty(&mut out, value)?;
     out.into_inner().map(drop).map_err(io::IntoInnerError::into_error)
 }
 
-/// Takes JSON in whole characters, and writes those from U+007F to U+009F by their number.
+/// A writer that escapes U+007F to U+009F in JSON. Each write must consist of complete characters.
 struct Numbered<'a>(&'a mut dyn io::Write);
 
 impl io::Write for Numbered<'_> {
@@ -62,7 +62,7 @@ impl io::Write for Numbered<'_> {
     }
 }
 
-/// Control characters, and those that change the direction of writing or cannot be seen.
+/// Returns whether a character is a control character, is invisible, or changes the text direction.
 pub(super) fn is_dangerous(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}')

@@ -1,5 +1,5 @@
-//! The lines around some places of a text, made fit to be shown: cut to a width, nothing in them
-//! that a terminal obeys, hidden values starred out.
+//! Prepares source lines for display: cuts them to a width, escapes control characters and masks
+//! secrets.
 
 use std::ops::Range;
 
@@ -8,26 +8,26 @@ use unicode_width::UnicodeWidthChar;
 use crate::output::{escape, redact};
 use crate::source::{Source, Span};
 
-/// One line of a text, as it is shown.
+/// A source line that is ready to be printed.
 #[derive(Debug)]
 pub(super) struct Line {
-    /// In the whole text, counted from one.
+    /// The line number, counted from one.
     pub number: usize,
     pub text: String,
-    /// The columns of the places in it, each with its number among those that were asked for: by that
-    /// number.
+    /// The spans on this line, sorted by index: the caller's index of each, and its byte range in
+    /// `text`.
     pub places: Vec<(usize, Range<usize>)>,
 }
 
-/// One place in bytes of its source. What goes on in other lines is cut off.
+/// A span in bytes of the source, cut off at the end of its first line.
 struct Shown {
     index: usize,
     line: usize,
     range: Range<usize>,
 }
 
-/// The lines of some numbered places, all of which lie in the source, in order; `hidden` lies in the
-/// source, too. No line has more than so many columns.
+/// Returns the lines on which the indexed spans in `places` start, in order and at most `most`
+/// columns wide. All spans must be in `source`, and `hidden` must be sorted.
 pub(super) fn lines(
     source: &Source,
     places: &[(usize, Span)],
@@ -51,7 +51,7 @@ pub(super) fn lines(
     by_line.map(|it| line(source, it, hidden, most)).collect()
 }
 
-/// The line that these places are in.
+/// Prepares the line that contains all spans in `shown`.
 fn line(source: &Source, shown: &[Shown], hidden: &[Span], most: usize) -> Line {
     let whole = source.line_range(shown[0].line);
     let cut = window(&source.text, &whole, shown[0].range.start, most);
@@ -78,12 +78,12 @@ fn line(source: &Source, shown: &[Shown], hidden: &[Span], most: usize) -> Line 
     Line { number: shown[0].line + 1, places: places.collect(), text }
 }
 
-/// The part of a line that is shown: all of a short one, else what surrounds a place.
+/// Returns the byte range to show of a line: all of it if it fits, otherwise the part around `at`.
 fn window(text: &str, line: &Range<usize>, at: usize, most: usize) -> Range<usize> {
     if fitting(text[line.clone()].chars(), most).0 == line.len() {
         return line.clone();
     }
-    // Both ends may be cut.
+    // Reserve a column for `…` at each end.
     let room = most.saturating_sub(2);
     let (before, after) = (&text[line.start..at], &text[at..line.end]);
     let (_, used) = fitting(after.chars(), room - room / 3);
@@ -92,7 +92,7 @@ fn window(text: &str, line: &Range<usize>, at: usize, most: usize) -> Range<usiz
     at - back..at + on
 }
 
-/// How many bytes of these characters fit in so many columns, and how many columns they take.
+/// Returns the length in bytes and the width of the longest prefix that fits in `most` columns.
 fn fitting(chars: impl Iterator<Item = char>, most: usize) -> (usize, usize) {
     let (mut bytes, mut columns, mut shown) = (0, 0, String::new());
     for c in chars {
@@ -107,7 +107,8 @@ fn fitting(chars: impl Iterator<Item = char>, most: usize) -> (usize, usize) {
     (bytes, columns)
 }
 
-/// Appends a character as it is shown. Returns how many columns it takes.
+/// Appends a character, with tabs expanded and control characters escaped. Returns its width in
+/// columns.
 fn push(text: &mut String, c: char) -> usize {
     if c == '\t' {
         text.push_str("    ");
@@ -131,7 +132,7 @@ mod tests {
     use super::lines;
     use crate::source::{Sources, Span};
 
-    /// The text of the line, and the part of it that is underlined.
+    /// Returns the displayed line and its underlined part.
     fn shown(text: &str, word: &str, most: usize) -> (String, String) {
         let mut sources = Sources::default();
         let id = sources.add("stack.yml", text);

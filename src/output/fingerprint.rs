@@ -1,5 +1,5 @@
-//! A name for each finding that stays the same when lines move and words change: from its rule, its
-//! file, its service and the keys above it.
+//! Fingerprints that identify a finding even if its line or message changes. They are computed from
+//! its rule, file, service and enclosing keys.
 
 use rustc_hash::FxHashMap;
 
@@ -8,18 +8,18 @@ use crate::output::outline::Outlines;
 use crate::output::{CheckView, Checked};
 use crate::rules;
 
-/// The names of the findings of one stack.
+/// The fingerprints of one stack's findings.
 #[derive(Debug, Default)]
 pub struct Prints {
-    /// Of what is reported, in its order.
+    /// The fingerprints of the reported findings, in the same order.
     pub diagnostics: Vec<String>,
-    /// Of what comments silence, in its order.
+    /// The fingerprints of the findings that comments suppress, in the same order.
     pub silenced: Vec<String>,
-    /// The keys of what is reported, such as `services.web.environment.TOKEN`.
+    /// The key path of each reported finding, such as `services.web.environment.TOKEN`.
     pub keys: Vec<String>,
 }
 
-/// Names every finding of a report whose words show no secret.
+/// Returns the fingerprints of each stack. The findings must already be masked.
 pub(super) fn fingerprints(report: CheckView) -> Vec<Prints> {
     let mut counts = FxHashMap::default();
     report.stacks.iter().map(|stack| of_stack(report, stack, &mut counts)).collect()
@@ -33,7 +33,8 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64
         silenced: vec![String::new(); stack.silenced.len()],
         keys,
     };
-    // Whatever keeps the first of two from being reported must not rename the second.
+    // Equal findings are numbered. Count the suppressed ones too, so that suppressing the first
+    // does not change the fingerprint of the second.
     let silenced = stack.silenced.iter().map(|it| &it.diagnostic);
     let all = stack.diagnostics.iter().chain(silenced).chain(stack.unshown);
     let mut all: Vec<(usize, &Diagnostic)> = all.enumerate().collect();
@@ -61,14 +62,14 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64
     prints
 }
 
-/// What a finding with one cause in several places is known by, whichever of them comes first: the text
-/// there, such as the name of a missing file.
+/// For rules that report one cause once for several locations, returns the source text that
+/// identifies the cause, such as the name of a missing file.
 fn cause<'a>(stack: &Checked<'a>, it: &Diagnostic) -> Option<&'a str> {
     let is_shown = rules::ONE_CAUSE.contains(&it.rule) && !stack.is_hidden(it.span);
     is_shown.then(|| stack.sources.get(it.span.source).text.get(it.span.range()))?
 }
 
-/// FNV-1a of 128 bits: the same on every machine and in every version.
+/// A 128-bit FNV-1a hash, which is stable across machines and versions.
 struct Hash(u128);
 
 impl Hash {
@@ -79,7 +80,7 @@ impl Hash {
         Self(Self::START)
     }
 
-    /// Adds a text and its end.
+    /// Hashes a string followed by a terminator.
     fn add(&mut self, text: &str) {
         for byte in text.bytes().chain([0xff]) {
             self.0 = (self.0 ^ u128::from(byte)).wrapping_mul(Self::PRIME);

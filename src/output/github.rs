@@ -1,4 +1,4 @@
-//! Annotations of GitHub Actions: a workflow command for each finding, printed to the log.
+//! GitHub Actions annotations: one workflow command per finding, printed to the log.
 
 use std::fmt::Write;
 use std::io;
@@ -30,9 +30,9 @@ fn annotation(report: CheckView, stack: &Checked, it: &Diagnostic) -> String {
     let (end_line, end_column) = place(stack.sources, it.span, it.span.end());
     let mut text =
         format!("::{command} file={},line={line},endLine={end_line}", property(&escaped(&path)));
-    // GitHub takes columns within one line only.
+    // GitHub accepts columns only if the annotation is on one line.
     if line == end_line {
-        // Writing to a text cannot fail.
+        // Writing to a string cannot fail.
         let _ = write!(text, ",col={column},endColumn={end_column}");
     }
     let mut message = escaped(it.message()).into_owned();

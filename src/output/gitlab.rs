@@ -1,4 +1,4 @@
-//! Code quality reports of GitLab: a list of issues in JSON, told apart by their fingerprints.
+//! The GitLab Code Quality format: a JSON array of issues, each identified by a fingerprint.
 
 use std::borrow::Cow;
 use std::io;
@@ -26,7 +26,7 @@ struct Issue<'a> {
     location: Location<'a>,
 }
 
-/// Markdown.
+/// The help text of an issue, in Markdown.
 #[derive(Serialize)]
 struct Content<'a> {
     body: &'a str,
@@ -38,7 +38,7 @@ struct Location<'a> {
     lines: Lines,
 }
 
-/// Counted from one, both included.
+/// An inclusive range of lines, counted from one.
 #[derive(Serialize)]
 struct Lines {
     begin: usize,

@@ -1,5 +1,5 @@
-//! The XML of `JUnit`: a suite for each file, a case for each finding. Errors and warnings are failures;
-//! what is milder passes with a word, and what a comment silences is skipped.
+//! The `JUnit` XML format: a suite for each file and a test case for each finding. Errors and
+//! warnings fail, milder findings pass with a message, and suppressed ones are skipped.
 
 use std::io;
 
@@ -13,7 +13,7 @@ use crate::output::xml::{self, Found, fit};
 use crate::output::{CheckView, Checked, place};
 use crate::suppression::Silenced;
 
-/// What a suite holds: findings, and what comments silence.
+/// The reported and the suppressed findings of one file.
 type Suite<'a> = (Found<'a>, Vec<(&'a Checked<'a>, &'a Silenced)>);
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -33,7 +33,8 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
     writeln!(out)
 }
 
-/// A suite for each stack file, even one without findings, and for each file beside it that has some.
+/// Returns a suite for each stack's first file, even without findings, and for each other file with
+/// findings.
 fn suites(report: CheckView<'_>) -> IndexMap<String, Suite<'_>> {
     let mut suites: IndexMap<String, Suite> = IndexMap::new();
     for stack in report.stacks {
@@ -52,7 +53,7 @@ fn suites(report: CheckView<'_>) -> IndexMap<String, Suite<'_>> {
     suites
 }
 
-/// A file without findings is one case that passes.
+/// Counts the test cases of a suite. A file without findings has one passing case.
 fn tests(suite: &Suite) -> usize {
     (suite.0.len() + suite.1.len()).max(1)
 }

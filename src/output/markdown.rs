@@ -1,26 +1,26 @@
-//! Markdown for the comment on a pull request. What users wrote stays text: it makes no mention, link,
-//! HTML or column. A comment has room for only so much, and says what it leaves out.
+//! Markdown for pull request comments. Text from the user's files is escaped, so that it cannot
+//! create a mention, link, HTML tag or table column. Comments are truncated to GitHub's size limit.
 
 use std::fmt::Write;
 
 use crate::output::escaped;
 
-/// The most characters of a comment. GitHub takes 65,536.
+/// The maximum length of a comment in characters. GitHub accepts 65,536.
 pub(super) const MOST: usize = 65_000;
 
-/// What is kept free for the words that say what is left out, and for closing tags.
+/// The room reserved for truncation notes and closing tags.
 const RESERVE: usize = 500;
 
-/// A comment that takes whole parts as long as there is room.
+/// A comment that accepts parts until it reaches the size limit.
 #[derive(Default)]
 pub(super) struct Comment {
     text: String,
-    /// As GitHub counts characters.
+    /// The length in UTF-16 code units, as GitHub counts it.
     length: usize,
 }
 
 impl Comment {
-    /// Adds a part whole, or not at all; says whether it was added.
+    /// Adds a part if all of it fits, and returns whether it did.
     pub(super) fn add(&mut self, part: &str) -> bool {
         let length = self.length + part.encode_utf16().count();
         let fits = length + RESERVE <= MOST;
@@ -31,7 +31,8 @@ impl Comment {
         fits
     }
 
-    /// Adds parts up to the first that does not fit. `more` words how many are left out.
+    /// Adds parts until one does not fit, then the note that `more` returns for the number left
+    /// out.
     pub(super) fn add_all(&mut self, parts: &[String], more: impl FnOnce(usize) -> String) {
         let added = parts.iter().take_while(|it| self.add(it)).count();
         if added < parts.len() {
@@ -39,7 +40,7 @@ impl Comment {
         }
     }
 
-    /// Adds a short text for which there is always room.
+    /// Adds a short text without checking the limit, using the reserved room.
     pub(super) fn close(&mut self, text: &str) {
         self.text.push_str(text);
         self.length += text.encode_utf16().count();
@@ -50,18 +51,18 @@ impl Comment {
     }
 }
 
-/// Any text outside of a code span. It gives no orders to Markdown, HTML, GitHub or GitLab.
+/// Escapes text so that Markdown, HTML, GitHub and GitLab show it literally.
 pub(super) fn plain(text: &str) -> String {
     neutral(text, "|`*_[]\\#~@$")
 }
 
-/// Any text between tags.
+/// Escapes text for use between HTML tags.
 fn html(text: &str) -> String {
     neutral(text, "")
 }
 
-/// The text with a backslash before these characters, and with nothing in it that is taken for a tag, a
-/// reference or an address.
+/// Puts a backslash before the characters in `escape`, and breaks up HTML tags, references and
+/// URLs.
 fn neutral(text: &str, escape: &str) -> String {
     let text = escaped(text);
     let mut safe = String::with_capacity(text.len());
@@ -75,7 +76,8 @@ fn neutral(text: &str, escape: &str) -> String {
             c => safe.push(c),
         }
         let next = rest.peek().copied().unwrap_or(' ');
-        // `@name`, `#12` and addresses are looked for in the finished page, where escapes are gone.
+        // Mentions, issue numbers and URLs are detected after rendering, so a backslash does not
+        // stop them.
         let is_reference = matches!(c, '@' | '#' | '!' | '$' | '%' | '~' | '&')
             && (next.is_alphanumeric() || matches!(next, '"' | '_'));
         let is_address = c == ':' && next == '/';
@@ -87,13 +89,13 @@ fn neutral(text: &str, escape: &str) -> String {
     safe
 }
 
-/// A space without width.
+/// A zero-width space.
 const NOTHING: &str = "&#8203;";
 
-/// A text as a code span in a cell of a table.
+/// Formats text as a code span that is safe in a table cell.
 pub(super) fn code(text: &str) -> String {
     let text = escaped(text);
-    // A backslash before an escaped bar would free the bar.
+    // A backslash before `|` would cancel its escape, so split the span there.
     let parts: Vec<String> = text.split("\\|").map(|it| it.replace('|', "\\|")).collect();
     let last = parts.len() - 1;
     let parts = parts.iter().enumerate().map(|(at, part)| {
@@ -103,7 +105,7 @@ pub(super) fn code(text: &str) -> String {
     parts.collect::<Vec<_>>().join("<code>&#124;</code>")
 }
 
-/// The text between so many backticks that its own do not end it.
+/// Encloses text in a run of backticks that is longer than any inside it.
 fn span(text: &str) -> String {
     if text.is_empty() {
         return String::new();
@@ -114,7 +116,7 @@ fn span(text: &str) -> String {
     format!("{fence}{pad}{text}{pad}{fence}")
 }
 
-/// Lines as they are, in a block of code.
+/// Formats text as a fenced code block.
 pub(super) fn block(text: &str) -> String {
     let fence = "`".repeat(longest_run(text).max(2) + 1);
     format!("{fence}text\n{}\n{fence}\n", text.trim_end_matches('\n'))
@@ -124,10 +126,10 @@ fn longest_run(text: &str) -> usize {
     text.split(|c| c != '`').map(str::len).max().unwrap_or(0)
 }
 
-/// A part that is folded until somebody opens it. The title is any text, the body is Markdown.
+/// Returns a collapsed `<details>` section. `title` is plain text, and `body` is Markdown.
 pub(super) fn folded(title: &str, body: &str) -> String {
     let mut text = String::with_capacity(body.len() + 80);
-    // Writing to a text cannot fail.
+    // Writing to a string cannot fail.
     let _ = write!(text, "\n<details><summary>{}</summary>\n\n", html(title));
     text + body.trim_end_matches('\n') + "\n\n</details>\n"
 }

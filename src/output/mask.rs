@@ -1,4 +1,4 @@
-//! Hidden texts starred out of the words of findings, which may repeat a value of the file.
+//! Masks secrets in the messages of findings, which can quote values from the files.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -13,26 +13,27 @@ use crate::suppression::Silenced;
 use crate::value::quote::quote;
 use crate::yaml::{self, Value};
 
-/// Shorter texts are not looked for: they stand in any sentence.
+/// The minimum length of a masked secret. Shorter strings occur in ordinary sentences.
 const SHORTEST: usize = 4;
 
-/// Of a text so much is looked for: findings may show only its beginning.
+/// The length of the prefix that is searched for, because a message can show a truncated value.
 const BEGINNING: usize = 8;
 
-/// Where there are more texts, none is told from what may be shown.
+/// With more secrets than this, all are masked without checking whether they also occur in public
+/// text.
 const MOST: usize = 10_000;
 
-/// The most bytes that are looked for where the beginning stands elsewhere, too.
+/// The length of the prefix that is searched for if the short prefix also occurs in public text.
 const LONGEST: usize = 64;
 
-/// The findings of a stack without its hidden texts.
+/// The findings of a stack with its secrets masked.
 pub(super) struct Masked {
     pub diagnostics: Vec<Diagnostic>,
     pub silenced: Vec<Silenced>,
     pub unshown: Vec<Diagnostic>,
 }
 
-/// None where the findings need no change.
+/// Returns masked copies of a stack's findings, or `None` if there is nothing to mask.
 pub(super) fn findings(stack: &Checked) -> Option<Masked> {
     if stack.diagnostics.is_empty() && stack.silenced.is_empty() {
         return None;
@@ -50,7 +51,7 @@ pub(super) fn findings(stack: &Checked) -> Option<Masked> {
     Some(masked)
 }
 
-/// A text, such as Docker's words, without the hidden texts of a stack.
+/// Masks the secrets of a stack in a message, such as Docker's error.
 pub fn masked(stack: &Checked, text: &str) -> String {
     let mut text = text.to_owned();
     if let Some(mask) = Mask::of(stack) {
@@ -79,14 +80,14 @@ pub(in crate::output) fn veil<'a>(stack: &'a Checked) -> Box<dyn Fn(&str) -> Str
     })
 }
 
-/// What is looked for.
+/// The secrets of a stack, and a searcher for their prefixes.
 struct Mask {
     texts: FxHashSet<String>,
     finder: AhoCorasick,
 }
 
 impl Mask {
-    /// None where nothing is hidden.
+    /// Returns `None` if the stack has no secrets.
     fn of(stack: &Checked) -> Option<Self> {
         let mut texts = BTreeSet::new();
         for value in &stack.hidden.values {
@@ -105,7 +106,8 @@ impl Mask {
         } else {
             let all: BTreeSet<&str> = beginnings(BEGINNING).chain(beginnings(LONGEST)).collect();
             let all: Vec<&str> = all.into_iter().collect();
-            // What can be read elsewhere in the files is no secret, and may be a service's name.
+            // A string that is visible elsewhere in the files is not secret. It could be a
+            // service's name.
             let public = public(stack, &all)?;
             let shown = |it: &str| public.contains(it);
             let wanted = texts.iter().filter_map(|it| {
@@ -126,7 +128,7 @@ impl Mask {
         for text in it.texts_mut() {
             self.text(text);
         }
-        // An edit that is starred out would destroy the value.
+        // Drop a fix that contains a secret: applying a masked edit would destroy the value.
         let shows = |fix: &crate::diagnostic::Fix| {
             let edits = fix.edits.iter().map(|it| it.replacement.clone());
             edits.chain([fix.title().to_string()]).any(|mut it| self.text(&mut it))
@@ -136,7 +138,7 @@ impl Mask {
         }
     }
 
-    /// Whether something had to be starred out.
+    /// Masks the secrets in `text`, and returns whether there were any.
     fn text(&self, text: &mut String) -> bool {
         let mut out = String::new();
         let mut done = 0;
@@ -158,8 +160,8 @@ impl Mask {
         true
     }
 
-    /// Where the hidden text ends whose beginning was found: a known one, or, where it is long or
-    /// was cut, the rest of the word.
+    /// Returns the end of the secret whose prefix was `found`. If the secret is long or truncated,
+    /// that is the end of the word.
     fn end(&self, text: &str, found: &Range<usize>) -> usize {
         let most = text.len().min(found.start + LONGEST);
         let is_known =
@@ -172,21 +174,22 @@ impl Mask {
     }
 }
 
-/// A word of letters alone, with blanks around it, is rather ours than the file's.
+/// Returns whether a match is a lowercase word between spaces, which is probably part of our own
+/// sentence.
 fn is_word_of_ours(text: &str, range: &Range<usize>) -> bool {
     text[range.clone()].bytes().all(is_plain)
         && text[..range.start].ends_with(' ')
         && text[range.end..].starts_with(' ')
 }
 
-/// Whether it is a part of the folder that every advice about secrets names.
+/// Returns whether a match is inside `/run/secrets/`, which the help for secrets mentions.
 fn is_in_folder(text: &str, range: &Range<usize>) -> bool {
     const FOLDER: &str = "/run/secrets/";
     let mut folders = text.match_indices(FOLDER);
     folders.any(|(at, _)| at <= range.start && range.end <= at + FOLDER.len())
 }
 
-/// The ways in which findings write a hidden text.
+/// Adds the forms in which a message can quote a secret: unquoted, escaped, by line and by word.
 fn variants(text: &str, found: &mut BTreeSet<String>) {
     let mut values = vec![text.to_owned()];
     if text.starts_with(['"', '\'', '|', '>']) {
@@ -200,7 +203,7 @@ fn variants(text: &str, found: &mut BTreeSet<String>) {
             let is_syntax = |c: char| c.is_whitespace() || "\"'*&@%!".contains(c);
             let line = line.trim_matches(is_syntax);
             let quoted = quote(line);
-            // A tag or an option may stand before the value itself.
+            // A YAML tag or a command-line option can precede the value.
             let is_odd = |it: &&str| it.len() >= BEGINNING && !it.bytes().all(is_plain);
             let words = line.split_whitespace().filter(is_odd);
             for it in words.chain([line, quoted.trim_matches('"')]) {
@@ -221,8 +224,8 @@ fn beginning(text: &str, most: usize) -> &str {
     &text[..end]
 }
 
-/// Those that stand in the files where nothing is hidden, be it in capitals: `password` is no secret
-/// beside `DB_PASSWORD`.
+/// Returns the `texts` that also occur outside the hidden spans, ignoring case. For example,
+/// `password` is not secret in a file that contains `DB_PASSWORD`.
 fn public<'a>(stack: &Checked, texts: &[&'a str]) -> Option<FxHashSet<&'a str>> {
     let finder = AhoCorasick::builder().ascii_case_insensitive(true).build(texts).ok()?;
     let mut found = FxHashSet::default();

@@ -48,7 +48,7 @@ use crate::stack::environment::Environment;
 /// The text of a file, with stars for its secrets.
 type Text = NamedSource<Arc<str>>;
 
-/// A finding with the text that it is about, or a place in another text that explains a finding.
+/// A finding with its source text, or a related location in another file.
 #[derive(Clone, Debug)]
 pub struct Finding {
     message: String,
@@ -60,8 +60,8 @@ pub struct Finding {
     elsewhere: Vec<Self>,
 }
 
-/// The findings of a stack, without its secrets. The sources and the variables are those that were
-/// analyzed.
+/// Returns the findings of a stack with secrets masked. `sources` and `environment` must be those
+/// of the analysis.
 pub fn findings(sources: &Sources, analysis: &Analysis, environment: &Environment) -> Vec<Finding> {
     let hidden = hidden(sources, &analysis.stack, environment);
     of(&Checked { hidden: &hidden, ..Checked::new(sources, &analysis.diagnostics) })
@@ -111,7 +111,7 @@ fn label(text: Option<String>, span: Span) -> LabeledSpan {
     LabeledSpan::new_with_span(text, span.range())
 }
 
-/// The text of a file with nothing in it that a terminal obeys. Every byte keeps its place.
+/// Returns a file's text with secrets and control characters replaced. Byte offsets do not change.
 fn visible(stack: &Checked, id: SourceId) -> Text {
     let source = stack.sources.get(id);
     let mut text = String::with_capacity(source.text.len());

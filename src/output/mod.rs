@@ -1,4 +1,4 @@
-//! Findings for people and machines. A format is one file and one arm below.
+//! The reports of all commands, for terminals and for other programs. Each format has its own file.
 
 mod changes;
 mod check;
@@ -67,7 +67,7 @@ pub use unused::UnusedReport;
 pub(crate) use watch::without_secrets as masked_task_error;
 pub use watch::{WatchEnd, WatchView};
 
-/// A path for machines: from a folder where it lies below, with `/`.
+/// Returns a path with `/` as separator, relative to `folder` if it is inside that directory.
 pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {
     let below = folder.to_str().filter(|it| !it.is_empty());
     let below = below.and_then(|it| name.strip_prefix(it)?.strip_prefix('/'));
@@ -75,36 +75,36 @@ pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {
     if cfg!(windows) { Cow::Owned(name.replace('\\', "/")) } else { Cow::Borrowed(name) }
 }
 
-/// The columns of a line that fits any terminal.
+/// The default line width, which fits any terminal.
 pub const WIDTH: usize = 80;
 
-/// One stack and what was found in it.
+/// A stack and its findings.
 #[derive(Clone, Copy, Debug)]
 pub struct Checked<'a> {
     pub sources: &'a Sources,
     pub diagnostics: &'a [Diagnostic],
-    /// What comments silence.
+    /// The findings that comments suppress.
     pub silenced: &'a [Silenced],
-    /// What is found and not shown: accepted by a baseline, or too mild.
+    /// The findings that a baseline accepts, or whose severity is too low to report.
     pub unshown: &'a [Diagnostic],
-    /// How many of these a baseline accepts.
+    /// The number of `unshown` findings that a baseline accepts.
     pub accepted: usize,
-    /// What no output may show, such as the value of a password.
+    /// The secrets that must not appear in any output.
     pub hidden: &'a Hidden,
 }
 
 static NOTHING: Hidden = Hidden { spans: Vec::new(), values: Vec::new() };
 
-/// How many bytes from a comment a secret may stand that it repeats.
+/// The distance in bytes around an ignore comment in which to look for a secret that it repeats.
 const NEAR: usize = 1000;
 
 impl<'a> Checked<'a> {
-    /// Findings, none of them silenced, in texts without secrets.
+    /// Creates a stack without suppressed findings and without secrets.
     pub fn new(sources: &'a Sources, diagnostics: &'a [Diagnostic]) -> Self {
         Self { sources, diagnostics, silenced: &[], unshown: &[], accepted: 0, hidden: &NOTHING }
     }
 
-    /// The same findings in words that show no secret; none where theirs do not.
+    /// Returns the stack with its findings replaced by the `masked` ones, if there are any.
     fn masked<'b>(&'b self, masked: Option<&'b mask::Masked>) -> Checked<'b> {
         match masked {
             Some(mask::Masked { diagnostics, silenced, unshown }) => {
@@ -114,7 +114,7 @@ impl<'a> Checked<'a> {
         }
     }
 
-    /// Whether a part of these bytes is hidden.
+    /// Returns whether a span overlaps a secret.
     fn is_hidden(&self, span: Span) -> bool {
         let spans = &self.hidden.spans;
         let first =
@@ -122,12 +122,12 @@ impl<'a> Checked<'a> {
         spans.get(first).is_some_and(|it| it.source == span.source && it.start() < span.end())
     }
 
-    /// Why a comment silences a finding, in its own words.
+    /// Returns the reason given in an ignore comment, unless it is empty or contains a secret.
     fn reason(&self, silenced: &Silenced) -> Option<&'a str> {
         let place = silenced.reason;
         let text = &self.sources.get(place.source).text;
         let reason = text.get(place.range())?.trim();
-        // Whoever writes why a secret is there may write the secret.
+        // A comment that explains a secret can repeat it.
         let (start, end) = (place.start().saturating_sub(NEAR), place.end().saturating_add(NEAR));
         let spans = &self.hidden.spans;
         let first = spans.partition_point(|it| (it.source, it.end()) < (place.source, start));
@@ -140,13 +140,13 @@ impl<'a> Checked<'a> {
     }
 }
 
-/// The findings of a stack in words that show no secret.
+/// Returns the findings of a stack with secrets masked.
 pub fn without_secrets(stack: &Checked) -> Vec<Diagnostic> {
     mask::findings(stack).map_or_else(|| stack.diagnostics.to_vec(), |it| it.diagnostics)
 }
 
-/// Names every finding of a report, by stack. No name stands twice: of findings that are alike, the
-/// second gets another one.
+/// Returns the fingerprints of a report's findings, by stack. They are unique, even for identical
+/// findings.
 pub fn fingerprints<'a>(report: impl Into<CheckView<'a>>) -> Vec<Prints> {
     let report = report.into();
     let masked: Vec<_> = report.stacks.iter().map(mask::findings).collect();
@@ -155,7 +155,7 @@ pub fn fingerprints<'a>(report: impl Into<CheckView<'a>>) -> Vec<Prints> {
     fingerprint::fingerprints(CheckView { stacks: &stacks, ..report })
 }
 
-/// `2 errors, 1 warning`; nothing where there is nothing.
+/// Counts severities, such as `2 errors, 1 warning`. Returns an empty string if there are none.
 pub fn counted(severities: impl Iterator<Item = Severity>) -> String {
     let mut counts = [0_usize; Severity::ALL.len()];
     for it in severities {
@@ -169,7 +169,7 @@ pub fn counted(severities: impl Iterator<Item = Severity>) -> String {
     words.collect::<Vec<_>>().join(", ")
 }
 
-/// Line and column of a byte, counted from one, columns in characters.
+/// Returns the line and column of byte `at`, counted from one. Columns count characters.
 pub(crate) fn place(sources: &Sources, span: Span, at: usize) -> (usize, usize) {
     let position = sources.get(span.source).position(at, Columns::Chars);
     (position.line + 1, position.column + 1)

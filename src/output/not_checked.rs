@@ -1,4 +1,4 @@
-//! The end of a report: at most three lines about what was not checked.
+//! The `Not checked` section, which ends a report and has at most three lines.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -11,7 +11,7 @@ use crate::output::plan::escaped_html;
 use crate::output::text::{few, listed, padded, wrap_to};
 use crate::plural::count;
 
-/// One line: what was not checked, and how to check it.
+/// A line of the section: the unchecked inputs, and how to check them.
 pub(super) struct Line {
     pub subject: String,
     pub remedy: &'static str,
@@ -28,7 +28,7 @@ pub(super) fn lines(not_checked: &NotChecked) -> Vec<Line> {
     all.chunk_by(|a, b| topic(a.0) == topic(b.0)).map(line).collect()
 }
 
-/// The number of the line that a kind belongs to.
+/// Returns the index of the line on which a kind is listed.
 fn topic(kind: Kind) -> u8 {
     match kind {
         Kind::ExternalNetworks

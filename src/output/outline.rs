@@ -1,4 +1,4 @@
-//! Which keys stand above a line: `services.web.ports`, read from the indentation.
+//! Derives the key path of a line, such as `services.web.ports`, from the indentation.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -6,26 +6,26 @@ use std::ops::Range;
 use crate::output::Checked;
 use crate::source::{Source, SourceId, Span};
 
-/// The most keys that are named.
+/// The maximum number of keys in a path.
 const DEEPEST: usize = 32;
 
-/// How many bytes before a place its name is looked for in a line.
+/// The number of bytes before a position that are searched for an inline key.
 const NEAR: usize = 200;
 
-/// The outlines of the texts of one stack, each made when it is asked for.
+/// The outlines of a stack's files, built on first use.
 pub(super) struct Outlines<'a> {
     stack: &'a Checked<'a>,
     known: BTreeMap<SourceId, Outline>,
 }
 
-/// For each line its key and the line of the key above.
+/// The key and the parent line of each line of a file.
 struct Outline {
     lines: Vec<Line>,
 }
 
 #[derive(Clone, Default)]
 struct Line {
-    /// The bytes of the key; none where the line has none.
+    /// The byte range of the key. Empty if the line has no key.
     key: Range<usize>,
     above: Option<usize>,
 }
@@ -35,7 +35,7 @@ impl<'a> Outlines<'a> {
         Self { stack, known: BTreeMap::new() }
     }
 
-    /// The keys above a place, and that of its line, with dots between them.
+    /// Returns the keys that enclose a span, including the key on its line, joined by dots.
     pub(super) fn path(&mut self, span: Span) -> String {
         let source = self.stack.sources.get(span.source);
         let outline = self.known.entry(span.source).or_insert_with(|| Outline::of(source));
@@ -52,8 +52,8 @@ impl<'a> Outlines<'a> {
         keys.join(".")
     }
 
-    /// The same, with the name that a place has within its line: `environment.B` in
-    /// `environment: {A: 1, B: 2}` and below `environment:` in `- B=2`.
+    /// Like `path`, but adds the inline key of the span. The result ends with `environment.B` for
+    /// both `environment: {A: 1, B: 2}` and the list item `- B=2`.
     pub(super) fn entry(&mut self, span: Span) -> String {
         let mut path = self.path(span);
         let source = self.stack.sources.get(span.source);
@@ -70,7 +70,7 @@ impl<'a> Outlines<'a> {
     }
 }
 
-/// The last name in a line that has a value and begins at a place or before it.
+/// Returns the last name on a line that is followed by `:` or `=` and starts at or before `at`.
 fn name_at(source: &Source, line: usize, at: usize) -> Option<Range<usize>> {
     let range = source.line_range(line);
     let text = source.text.get(range.clone())?;
@@ -97,7 +97,7 @@ fn name_at(source: &Source, line: usize, at: usize) -> Option<Range<usize>> {
 impl Outline {
     fn of(source: &Source) -> Self {
         let mut lines = vec![Line::default(); source.lines()];
-        // The open keys: their indentation and line.
+        // The indentation and line of each enclosing key.
         let mut open: Vec<(usize, usize)> = Vec::new();
         for (at, line) in lines.iter_mut().enumerate() {
             let range = source.line_range(at);
@@ -109,7 +109,7 @@ impl Outline {
                 continue;
             }
             let indent = text.len() - body.len();
-            // A list may stand as deep as its key.
+            // List items can have the same indentation as their parent key.
             let dash = text.trim_start_matches(' ');
             let start = if dash.starts_with("- ") { text.len() - dash.len() + 1 } else { indent };
             while open.last().is_some_and(|(deep, _)| *deep >= start) {
@@ -126,7 +126,7 @@ impl Outline {
     }
 }
 
-/// The plain or quoted key that a line begins with.
+/// Returns the byte range of the plain or quoted key at the start of a line.
 fn key(text: &str) -> Option<Range<usize>> {
     let quote = text.chars().next().filter(|it| matches!(it, '"' | '\''));
     let start = usize::from(quote.is_some());

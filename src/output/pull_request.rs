@@ -1,4 +1,5 @@
-//! Findings for the comment on a pull request: the verdict, a table of what is wrong, the rest folded.
+//! The report of `check` as a pull request comment: the verdict, a table of findings, and collapsed
+//! details.
 
 use std::cmp::Reverse;
 use std::io;
@@ -14,7 +15,7 @@ use crate::output::text::few;
 use crate::output::{CheckView, Checked, Show, WIDTH, place};
 use crate::rules;
 
-/// Of more findings, the rules that found them stand in the table.
+/// With more findings than this, the table has one row per rule.
 const MOST: usize = 20;
 
 /// A finding and its stack.
@@ -26,7 +27,7 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let all = report.stacks.iter().flat_map(|stack| {
-        // Each finding comes with the texts that it is about.
+        // The stack provides the source files for the finding's location.
         stack.diagnostics.iter().map(move |it| (stack, it))
     });
     let mut all: Vec<Found> = all.collect();
@@ -58,7 +59,7 @@ pub(super) fn write(
     write!(out, "{}", comment.into_text())
 }
 
-/// The head of every table.
+/// The header rows of every table.
 const HEAD: &str = "| | Problem | Where |\n|---|---|---|\n";
 
 fn table(rows: &[String], comment: &mut Comment) {
@@ -66,7 +67,7 @@ fn table(rows: &[String], comment: &mut Comment) {
     comment.add_all(rows, |count| format!("| | and {count} more | |\n"));
 }
 
-/// Folds a table, of which as much is there as there is room for.
+/// Adds a collapsed table, halving the number of rows until it fits in the comment.
 fn fold(title: &str, lines: &[String], comment: &mut Comment) {
     let mut shown = lines.len();
     while shown > 0 {
@@ -88,7 +89,7 @@ fn rows(report: CheckView, found: &[Found]) -> Vec<String> {
     found.iter().map(row).collect()
 }
 
-/// A row for each rule that found something.
+/// Returns a row for each rule that has findings.
 fn by_cause(report: CheckView) -> Vec<String> {
     let names = names(report);
     let severities = Severity::ALL.into_iter().rev().filter(|it| *it >= report.least);
@@ -111,7 +112,7 @@ fn line(report: CheckView, stack: &Checked, it: &Diagnostic) -> String {
     format!("{}:{line}", report.path_in_repository(stack, it.span))
 }
 
-/// Our words, with what stands between backticks as code.
+/// Escapes a message, and renders its parts between backticks as code.
 fn text(words: &str) -> String {
     let parts = words.split('`').enumerate();
     parts.map(|(at, it)| if at % 2 == 1 { code(it) } else { plain(it) }).collect()

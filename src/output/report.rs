@@ -1,4 +1,5 @@
-//! Reports as programs know them: what is given on to a [`CheckView`] and a [`CheckFormat`].
+//! Deprecated types that are kept for compatibility. They forward to [`CheckView`] and
+//! [`CheckFormat`].
 
 #![expect(deprecated, reason = "all of it is kept for programs that know it")]
 
@@ -32,7 +33,7 @@ impl<'a> From<Report<'a>> for CheckView<'a> {
     }
 }
 
-/// How findings are written.
+/// The output format of findings.
 #[deprecated(note = "see `CheckFormat`")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {

@@ -1,5 +1,5 @@
-//! SARIF 2.1.0, as code scanning services read it: rules with their pages, fixes, fingerprints, and
-//! what comments silence.
+//! The SARIF 2.1.0 format for code scanning services, with rule pages, fixes, fingerprints and
+//! suppressions.
 
 use std::io;
 
@@ -61,10 +61,10 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
     writeln!(out)
 }
 
-/// What relative paths start from.
+/// The ID of the base URI of relative paths.
 const ROOT: &str = "%SRCROOT%";
 
-/// The tag by which code scanning knows findings about security.
+/// The tag that marks a rule as a security rule in code scanning.
 const SECURITY: &str = "security";
 
 fn rule(id: &str) -> Value {
@@ -107,7 +107,7 @@ fn level(severity: Severity) -> &'static str {
     }
 }
 
-/// Where the findings of one stack are.
+/// Builds the SARIF locations of one stack's findings.
 struct Place<'a> {
     report: CheckView<'a>,
     stack: &'a Checked<'a>,

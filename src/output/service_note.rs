@@ -47,7 +47,7 @@ pub(super) fn doubt(change: &Change) -> Option<String> {
     })
 }
 
-/// `0 of 2 tasks run: no suitable node`.
+/// Returns a clause such as `0 of 2 tasks run: no suitable node`.
 pub(crate) fn missing_tasks(running: u64, desired: u64, error: Option<&str>) -> String {
     let reason = error.map(|it| format!(": {it}")).unwrap_or_default();
     if desired == 0 {

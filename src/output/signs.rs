@@ -1,18 +1,17 @@
-//! The signs at the beginning of lines, each with its word and its color, and what is written instead
-//! where a terminal cannot show them.
+//! The status signs at the start of lines, with their words, colors and ASCII replacements.
 
 use std::io::{self, Write};
 
 use termcolor::{Color, ColorSpec, WriteColor};
 
-/// What a line says before its first word. A word next to the sign says the same.
+/// A status sign. The text next to it has the same meaning, so the sign is never the only cue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Sign {
-    /// It works.
+    /// The plan or the check succeeds.
     Works,
-    /// It works, but there is a risk.
+    /// The deploy succeeds, but has a risk.
     Risk,
-    /// It does not work, or Docker refuses it.
+    /// The deploy fails, or Docker refuses it.
     Fails,
     /// A new object.
     Create,
@@ -41,7 +40,7 @@ impl Sign {
         }
     }
 
-    /// The word next to the sign where a line is about one object.
+    /// Returns the word that follows the sign in a row about one object.
     pub fn word(self) -> &'static str {
         match self {
             Self::Works => "works",
@@ -81,7 +80,7 @@ impl Sign {
     }
 }
 
-/// What stands for a character of our own where a terminal shows only ASCII.
+/// Returns the ASCII replacement for a symbol that our reports use.
 fn plain(c: char) -> Option<&'static str> {
     Some(match c {
         '✓' => "ok",
@@ -98,19 +97,20 @@ fn plain(c: char) -> Option<&'static str> {
     })
 }
 
-/// A writer that can replace our signs with their plain forms. Columns of tables stay aligned: a
-/// longer form takes its room from the next gap.
+/// A writer that can replace our symbols with ASCII. To keep tables aligned, it shortens the next
+/// run of spaces after a longer replacement.
 pub struct Signs<W> {
     out: W,
-    /// Whether to write the plain forms.
+    /// Whether to replace symbols with ASCII.
     pub plain: bool,
-    /// How many columns the line has become too long by.
+    /// The number of columns that replacements have added to the current line and that are not yet
+    /// compensated.
     excess: usize,
     last: char,
 }
 
 impl<W> Signs<W> {
-    /// A writer that changes nothing as long as `plain` is not set.
+    /// Creates a writer that passes everything through until `plain` is set.
     pub fn new(out: W) -> Self {
         Self { out, plain: false, excess: 0, last: '\n' }
     }
@@ -140,7 +140,7 @@ impl<W> Signs<W> {
 
 impl<W: Write> Write for Signs<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        // Bytes that are no text are not ours.
+        // Pass invalid UTF-8 through unchanged.
         match std::str::from_utf8(bytes) {
             Ok(text) if self.plain => {
                 let text = self.replaced(text);

@@ -1,6 +1,6 @@
-//! Lines of limited width, and lists as people read them.
+//! Line wrapping, and lists in English.
 
-/// The words of a text. Code is one word, however many it has: it may be a command to copy.
+/// Splits text at spaces. A code span counts as one word, because it can be a command to copy.
 fn words(text: &str) -> Vec<&str> {
     let (mut words, mut start, mut at) = (Vec::new(), 0, 0);
     while let Some(found) = text[at..].find([' ', '`']) {
@@ -18,8 +18,8 @@ fn words(text: &str) -> Vec<&str> {
     words
 }
 
-/// The text broken between words, the first line as wide as what is left of it, the others after
-/// `indent` spaces.
+/// Wraps text between words to `most` columns. The first line begins at `column`, and the others
+/// after `indent` spaces.
 pub(crate) fn wrap_to(text: &str, column: usize, indent: usize, most: usize) -> String {
     let mut lines = String::new();
     let mut at = column;
@@ -42,13 +42,13 @@ pub(crate) fn wrap_to(text: &str, column: usize, indent: usize, most: usize) -> 
     lines
 }
 
-/// The text and spaces up to the width.
+/// Pads text with spaces to `width` characters.
 pub(super) fn padded(text: &str, width: usize) -> String {
     let missing = width.saturating_sub(text.chars().count());
     format!("{text}{}", " ".repeat(missing))
 }
 
-/// `a`, `a and b`, `a, b and c`.
+/// Joins items as `a`, `a and b`, or `a, b and c`.
 pub(super) fn listed(items: &[impl AsRef<str>]) -> String {
     joined(items, "and")
 }
@@ -64,20 +64,20 @@ fn joined(items: &[impl AsRef<str>], word: &str) -> String {
     }
 }
 
-/// The most names that a sentence or a column has.
+/// The default number of names after which a list is shortened.
 const NAMED: usize = 3;
 
-/// At most 3 names, then how many more there are: `w1, w2, w3 and 4 more`.
+/// Lists at most three names and counts the rest, such as `w1, w2, w3 and 4 more`.
 pub(crate) fn few(names: &[impl AsRef<str>]) -> String {
     shortened(names, NAMED, "and")
 }
 
-/// The same of things of which one is enough: `w1, w2 or w3`.
+/// Like [`few`], but for alternatives, such as `w1, w2 or w3`.
 pub(super) fn either(names: &[impl AsRef<str>]) -> String {
     shortened(names, NAMED, "or")
 }
 
-/// At most so many names, then how many more there are.
+/// Lists at most `most` names and counts the rest. `word` is the conjunction.
 pub(crate) fn shortened(names: &[impl AsRef<str>], most: usize, word: &str) -> String {
     if names.len() <= most {
         return joined(names, word);
@@ -86,12 +86,12 @@ pub(crate) fn shortened(names: &[impl AsRef<str>], most: usize, word: &str) -> S
     format!("{} {word} {} more", shown.join(", "), names.len() - most)
 }
 
-/// The same in a column, where no sentence joins them: `w1, w2, w3`.
+/// Like [`few`], but for a table cell: a complete list has only commas, such as `w1, w2, w3`.
 pub(super) fn column(names: &[impl AsRef<str>]) -> String {
     in_column(names, NAMED)
 }
 
-/// The same with another number of names.
+/// Like `column`, but with at most `most` names.
 pub(super) fn in_column(names: &[impl AsRef<str>], most: usize) -> String {
     if names.len() > most {
         return shortened(names, most, "and");

@@ -1,4 +1,4 @@
-//! Paths as parts of a URI.
+//! Percent-encoding of paths.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 

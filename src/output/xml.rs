@@ -1,4 +1,4 @@
-//! What the XML formats share: the declaration, texts that XML can hold, findings by file.
+//! Helpers shared by the XML formats.
 
 use std::borrow::Cow;
 use std::io;
@@ -10,12 +10,12 @@ use quick_xml::events::{BytesDecl, Event};
 use crate::diagnostic::Diagnostic;
 use crate::output::{CheckView, Checked, escaped};
 
-/// `<?xml version="1.0" encoding="UTF-8"?>`
+/// Writes `<?xml version="1.0" encoding="UTF-8"?>`.
 pub(super) fn declaration<W: io::Write>(writer: &mut Writer<W>) -> io::Result<()> {
     writer.write_event(Event::Decl(BytesDecl::new("1.0", Some("UTF-8"), None)))
 }
 
-/// The text without the characters that no XML may hold, escaped or not.
+/// Replaces the characters that XML does not allow, not even as character references.
 pub(super) fn fit(text: &str) -> Cow<'_, str> {
     let text = escaped(text);
     let forbidden = ['\u{fffe}', '\u{ffff}'];
@@ -25,7 +25,7 @@ pub(super) fn fit(text: &str) -> Cow<'_, str> {
 /// Findings of one file, each with the stack that it was found in.
 pub(super) type Found<'a> = Vec<(&'a Checked<'a>, &'a Diagnostic)>;
 
-/// The findings by the name of their file, the files in the order in which they were read.
+/// Groups the findings by file name, in order of first occurrence.
 pub(super) fn by_file(report: CheckView<'_>) -> IndexMap<Cow<'_, str>, Found<'_>> {
     let mut files: IndexMap<Cow<str>, Found> = IndexMap::new();
     for stack in report.stacks {
