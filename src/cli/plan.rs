@@ -1,4 +1,4 @@
-//! `swarm-plan plan`: what a deploy would do with the nodes of the inventory.
+//! `swarm-plan plan`: simulates a deploy on the nodes of the inventory.
 
 use std::path::PathBuf;
 
@@ -59,7 +59,7 @@ pub(super) struct Arguments {
     pub format: args::PlanFormat,
 }
 
-/// What `--show` takes.
+/// The values of `--show`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(super) enum Section {
     /// How the tasks of each service are replaced, and how long it takes
@@ -77,7 +77,7 @@ pub(super) enum Section {
 }
 
 impl Section {
-    /// What the output calls them.
+    /// Returns the output sections that this value selects.
     fn shown(self) -> &'static [PlanSection] {
         match self {
             Self::Updates => &[PlanSection::Updates],
@@ -188,7 +188,7 @@ fn refusals(requested: &[String], together: &Together) -> Vec<String> {
     clauses
 }
 
-/// The places of nodes that the user named.
+/// Returns the indexes of the named nodes, without duplicates. Fails for an unknown name.
 fn nodes(cluster: &Cluster, names: &[String]) -> Result<Vec<u32>, Error> {
     let mut found = Vec::new();
     for name in names {
@@ -205,7 +205,7 @@ fn nodes(cluster: &Cluster, names: &[String]) -> Result<Vec<u32>, Error> {
     Ok(found)
 }
 
-/// Times such as `pull=45s`.
+/// Parses the values of `--assume`, such as `pull=45s`.
 pub(super) fn assumptions(texts: &[String]) -> Result<Assumptions, Error> {
     let mut it = Assumptions::default();
     for text in texts {
@@ -228,7 +228,7 @@ pub(super) fn assumptions(texts: &[String]) -> Result<Assumptions, Error> {
     Ok(it)
 }
 
-/// What the settings want; a word that means nothing is an error.
+/// Converts the `[plan]` settings. Fails if a `survive` entry is not a keyword, a node or a zone.
 pub(super) fn policy(wanted: &settings::Policy, cluster: &Cluster) -> Result<Policy, Error> {
     let mut policy = Policy { min_available: wanted.min_available.clone(), ..Policy::default() };
     for word in &wanted.survive {

@@ -1,4 +1,4 @@
-//! What a user types to have a running swarm looked at.
+//! Command-line options for connecting to a running swarm.
 
 use std::path::PathBuf;
 
@@ -6,7 +6,7 @@ use clap::Args;
 
 use crate::engine::{self, ClientOptions, Target};
 
-/// Which engine is asked.
+/// The options that select the Docker Engine.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Engine {
     /// The address of a manager, such as `ssh://deploy@manager`; by default `DOCKER_HOST`
@@ -27,7 +27,7 @@ impl Engine {
     }
 }
 
-/// A running swarm in the place of an inventory.
+/// The options that read a running swarm instead of an inventory.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Live {
     /// Get the nodes and services from the running swarm; it is only read, never changed
@@ -37,7 +37,7 @@ pub(super) struct Live {
     pub engine: Engine,
 }
 
-/// A running swarm that an inventory is compared with.
+/// The options that compare an inventory with a running swarm.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Compared {
     /// Also show how the running swarm differs
@@ -47,7 +47,7 @@ pub(super) struct Compared {
     pub engine: Engine,
 }
 
-/// Where the answer goes.
+/// The options for writing a snapshot or an export to a file.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Written {
     /// Write to this file instead of standard output; only you can read the file

@@ -1,10 +1,10 @@
-//! Amounts and names of nodes in words.
+//! Formats amounts and lists of nodes for the messages of rules.
 
 pub(super) use crate::plural::count;
 use crate::plural::plural;
 use crate::rules::words::code;
 
-/// `0.5 CPUs`, `1 CPU`.
+/// Formats billionths of a CPU, such as `0.5 CPUs` or `1 CPU`.
 pub(super) fn cpus(nano: i64) -> String {
     let (sign, nano) = (if nano < 0 { "-" } else { "" }, nano.unsigned_abs());
     let digits = format!("{}.{:09}", nano / 1_000_000_000, nano % 1_000_000_000);
@@ -12,7 +12,7 @@ pub(super) fn cpus(nano: i64) -> String {
     format!("{sign}{digits} {}", if digits == "1" { "CPU" } else { "CPUs" })
 }
 
-/// `512 MiB`, `1.5 GiB`.
+/// Formats bytes in a binary unit, rounded down, such as `512 MiB` or `1.5 GiB`.
 pub(super) fn bytes(bytes: i64) -> String {
     let (sign, size) = (if bytes < 0 { "-" } else { "" }, bytes.unsigned_abs());
     for (unit, shift) in [("GiB", 30), ("MiB", 20), ("KiB", 10)] {
@@ -26,7 +26,7 @@ pub(super) fn bytes(bytes: i64) -> String {
     format!("{sign}{size} bytes")
 }
 
-/// One node, or several, by their names: the first three, and how many more there are.
+/// Returns `node` or `nodes` with the first three names, and counts the rest.
 pub(super) fn nodes_named<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     named(&names.into_iter().collect::<Vec<_>>())
 }

@@ -1,4 +1,4 @@
-//! Files that cannot be read, and objects that the stack or the swarm does not have.
+//! Messages for unreadable files, and for objects that are missing from the stack or the swarm.
 
 use crate::edit::Patch;
 use crate::rule::Findings;
@@ -13,7 +13,8 @@ use crate::source::{Span, Unreadable};
 use crate::stack::problem::Object;
 use crate::value::shell;
 
-/// An env file that cannot be read. Git may ignore it, so that only some machines have it.
+/// Describes an unreadable env file. If Git ignores it, the finding is milder, because the
+/// deploying machine can have it.
 pub(super) fn env_file(
     span: Span,
     path: &str,
@@ -32,7 +33,7 @@ pub(super) fn env_file(
     words
 }
 
-/// The file of a secret or a config that cannot be read.
+/// Describes a secret or config whose file cannot be read.
 pub(super) fn content(
     span: Span,
     (object, path): (Object, &str),
@@ -54,7 +55,7 @@ pub(super) fn content(
     .mild(is_ignored)
 }
 
-/// An object that the stack does not declare.
+/// Describes a reference to an object that the stack does not declare.
 pub(super) fn undeclared(
     span: Span,
     object: Object,
@@ -64,7 +65,7 @@ pub(super) fn undeclared(
 ) -> Words {
     let (section, known) = (format!("{}s", object.word()), || known.iter().map(String::as_str));
     let fix = if found.text(span).contains('$') {
-        // The next deploy may use another name.
+        // The name comes from a variable, which can have another value in the next deploy.
         None
     } else if let Some(meant) = near(name, known()) {
         Patch::risky(found.corrected(span, name, meant), change_to(Some(meant)))
@@ -78,7 +79,7 @@ pub(super) fn undeclared(
     words(format!("{} {} is not declared in this stack", object.word(), code(name)), help).fix(fix)
 }
 
-/// An external object that the swarm does not have.
+/// Describes an external object that does not exist in the swarm.
 pub(super) fn absent(object: Object, name: &str, known: &[String]) -> Words {
     let object = object.word();
     let argument = shell::argument(name);
@@ -90,7 +91,8 @@ pub(super) fn absent(object: Object, name: &str, known: &[String]) -> Words {
     words(format!("{object} {} does not exist in the swarm", code(name)), help)
 }
 
-/// A file that is empty or larger than a secret or config may be; nothing of a usual one.
+/// Describes a secret or config file that is too large, or returns `None` if every Docker version
+/// accepts its size.
 pub(super) fn size(object: Object, size: u64) -> Option<Words> {
     let word = object.word();
     let shown = |size: u64| bytes(i64::try_from(size).unwrap_or(i64::MAX));
@@ -118,8 +120,8 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
     })
 }
 
-/// The first sizes that the manager refuses, in bytes.
+/// The smallest sizes that the manager refuses, in bytes.
 const CONFIG_LIMIT: u64 = 1_024_000;
 const SECRET_LIMIT: u64 = 512_000;
-/// The first size of a config that engines up to 20.10.14 refuse, in bytes.
+/// The smallest config size that Docker 20.10.14 and older refuse, in bytes.
 const OLD_LIMIT: u64 = 512_000;
