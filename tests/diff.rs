@@ -1,5 +1,5 @@
-//! Diffs as a user gets them. A folder of `fixtures/diff` is a story: `old.yml` and `new.yml`, or
-//! the options of `args`, give `diff.txt` and `diff.json`.
+//! End-to-end tests of `diff`. Each directory in `fixtures/diff` has the inputs `old.yml` and
+//! `new.yml`, or options in `args`, and the expected `diff.txt` and `diff.json`.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -15,7 +15,7 @@ fn stories() -> Vec<String> {
     folders("fixtures/diff")
 }
 
-/// A copy of the story, away from the other files of this project, and its arguments.
+/// Copies a fixture out of the repository, and returns the copy and its arguments.
 fn copy(story: &str) -> (TempDir, String) {
     let folder = tempfile::tempdir().unwrap();
     for file in fs::read_dir(root().join("fixtures/diff").join(story)).unwrap() {
@@ -105,7 +105,7 @@ fn diffs_follow_their_published_schema() {
     assert!(!validator.is_valid(&wrong));
 }
 
-/// What a story looks like at a terminal of so many columns.
+/// Returns the output for a fixture in a pseudo-terminal of the given width.
 #[cfg(target_os = "linux")]
 fn at_terminal(story: &str, columns: usize) -> String {
     let (folder, args) = copy(story);
@@ -155,7 +155,7 @@ fn sections_are_shown_on_request() {
     assert_eq!(shown(&["-v"]), shown(&["--show", "all"]));
 }
 
-/// What is left of a comment without its code.
+/// Removes the code blocks and code spans from Markdown.
 fn without_code(markdown: &str) -> String {
     let mut text = String::new();
     let mut fence = None;
@@ -169,7 +169,7 @@ fn without_code(markdown: &str) -> String {
         }
     }
     assert_eq!(fence, None, "{markdown}");
-    // A span ends at as many backticks as it begins with.
+    // A code span ends at a run of backticks of the same length as its opening run.
     let (mut rest, mut outside) = (text.replace("\\`", ""), String::new());
     while let Some(start) = rest.find('`') {
         outside.push_str(&rest[..start]);
@@ -322,10 +322,10 @@ fn a_saved_diff_is_refused_when_the_swarm_has_moved_on() {
     );
 }
 
-/// Nothing else looks like this.
+/// Secrets that cannot occur in the output by chance.
 const VALUES: [&str; 2] = ["Zq7-wV93kTmX-41pR", "Hn4-bY62sLdQ-90cW"];
 
-/// Where a secret may stand in a service.
+/// The keys of a service that can contain a secret.
 const PLACES: &[&str] = &[
     "environment: {DB_PASSWORD: VALUE}",
     "environment: {DATABASE_URL: \"postgres://shop:VALUE@db/shop\"}",

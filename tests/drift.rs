@@ -1,4 +1,4 @@
-//! `swarm-plan diff --live` in a repository: the whole swarm held against its files.
+//! Tests of `diff --live` without a stack, which compares the whole swarm with the repository.
 
 use std::path::Path;
 use std::process::{Command, Output};

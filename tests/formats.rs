@@ -1,4 +1,4 @@
-//! The formats for machines, each held against what its readers ask for.
+//! Tests that the machine-readable formats meet the requirements of the tools that read them.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,8 @@ use swarm_plan::source::{Sources, Span};
 
 use crate::support::{Case, Findings, expect_file, read, report, root};
 
-/// Every severity, a related place, a silenced finding with a reason, one without, wide characters.
+/// A stack with every severity, a related location, wide characters, and ignore comments with and
+/// without a reason.
 const STORY: &str = "\
 services:
   web:
@@ -56,7 +57,7 @@ fn every_format_is_written_as_recorded() {
         let mut text = without_version(&story().report(format));
         if format == CheckFormat::Sarif {
             let mut log: Value = serde_json::from_str(&text).unwrap();
-            // The pages of rules have tests of their own.
+            // The rule pages are tested elsewhere.
             for rule in log["runs"][0]["tool"]["driver"]["rules"].as_array_mut().unwrap() {
                 assert_eq!(rule["help"]["text"], rule["help"]["markdown"]);
                 rule["help"] = "…".into();
@@ -68,7 +69,7 @@ fn every_format_is_written_as_recorded() {
     }
 }
 
-/// Findings at odd places, in files with odd names, with odd words.
+/// Returns findings with unusual spans, file names and messages.
 fn odd() -> (Sources, Vec<Diagnostic>) {
     let mut sources = Sources::default();
     let mut found = Vec::new();
@@ -109,7 +110,7 @@ fn finding(span: Span, message: &str) -> Diagnostic {
     }
 }
 
-/// All reports that a test should look at: usual, odd, empty.
+/// Returns the reports for typical, unusual and empty inputs.
 fn reports(format: CheckFormat) -> Vec<String> {
     let (sources, found) = odd();
     vec![
@@ -127,7 +128,7 @@ fn reports(format: CheckFormat) -> Vec<String> {
 #[test]
 fn sarif_is_valid_by_the_published_schema() {
     let schema = read(&root().join("fixtures/output/sarif-2.1.0.schema.json"));
-    // A stray bracket, which only some grammars of patterns let pass.
+    // The schema has an unescaped bracket that only some regex dialects accept.
     let schema = schema.replace("[a-zA-Z]{2}]?$", "[a-zA-Z]{2}\\\\]?$");
     let schema: Value = serde_json::from_str(&schema).unwrap();
     let validator = jsonschema::validator_for(&schema).unwrap();
@@ -192,7 +193,7 @@ fn gitlab_issues_have_what_gitlab_requires() {
     }
 }
 
-/// Reads a document as any reader of XML would, and returns its elements.
+/// Parses an XML document strictly, and returns its elements.
 fn elements(text: &str) -> Vec<BytesStart<'static>> {
     let allowed =
         |c: char| matches!(c, '\n' | ' '..='\u{d7ff}' | '\u{e000}'..='\u{fffd}' | '\u{10000}'..);

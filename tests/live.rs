@@ -1,5 +1,6 @@
-//! Swarms that have something to say about a stack. A folder of `fixtures/live` has what the Engine
-//! answers, the stack file, and what the program shows for it; `args` has more options.
+//! Tests of `diff --live` and `plan --live` against recorded swarms. Each directory in
+//! `fixtures/live` has the Engine's responses, a stack file, the expected output, and optional
+//! `args`.
 
 use std::fs;
 use std::process::{Command, Output};
@@ -17,7 +18,7 @@ pub fn cases() -> Vec<String> {
     names
 }
 
-/// What the Engine answers, by path.
+/// Returns the recorded responses of the Engine by request path.
 pub fn swarm(case: &str) -> Value {
     let text = read(&root().join(format!("fixtures/live/{case}/engine.json")));
     let lists: Map<String, Value> = serde_json::from_str(&text).unwrap();
@@ -46,7 +47,7 @@ fn text(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).unwrap()
 }
 
-/// What is shown and the exit code of `--exit-code`.
+/// Returns the output of `diff --exit-code`, followed by its exit code.
 fn told(case: &str, options: &[&str]) -> String {
     let output = run(case, "diff", &[&["--exit-code"], options].concat());
     assert!(output.stderr.is_empty(), "{case}: {}", String::from_utf8_lossy(&output.stderr));
@@ -61,7 +62,7 @@ fn the_running_swarm_is_told_as_it_is() {
         expect_file(&format!("fixtures/live/{case}/diff.txt"), &live);
         let plan = run(&case, "plan", &["--live", "-H", &server.socket()]);
         expect_file(&format!("fixtures/live/{case}/plan.txt"), &text(&plan));
-        // A saved swarm says the same.
+        // A snapshot of the swarm must give the same output.
         let folder = tempfile::tempdir().unwrap();
         let saved = folder.path().join("swarm.json").display().to_string();
         let snapshot = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
@@ -74,7 +75,7 @@ fn the_running_swarm_is_told_as_it_is() {
     }
 }
 
-/// Snapshots of before did not hold what tasks were made from.
+/// Older snapshots do not contain the specs of tasks.
 #[test]
 fn an_old_snapshot_leaves_open_which_tasks_a_paused_update_has_left() {
     let case = "paused-update-resumes";
@@ -119,7 +120,7 @@ fn what_a_proxy_hides_is_never_a_claim() {
         }
         let web = steps[4]["changes"].as_array().unwrap();
         let fields: Vec<_> = web[0]["fields"].as_array().unwrap().iter().collect();
-        // Only the volume is another one.
+        // Only the volume has changed.
         assert_eq!(fields.len(), 1, "without {hidden:?}: {fields:#?}");
         let left = diff["left"].as_array().unwrap();
         for it in left.iter().filter(|it| it["object"] != "service") {

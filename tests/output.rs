@@ -1,4 +1,4 @@
-//! Findings as they are written.
+//! Tests of the terminal, short and JSON reports of `check`.
 
 use std::fs;
 use std::path::Path;
@@ -52,7 +52,7 @@ fn json_report() {
     expect_file("fixtures/output/check.json", &json);
 }
 
-/// Those of a kind share an excerpt; in full where that is asked for.
+/// Similar findings share one excerpt.
 #[test]
 fn repeated_findings_are_told_together() {
     let text = "services:\n  a: {image: x/a, tmpfs: /t}\n  b: {image: x/b, tmpfs: /t}\n  c: {image: x/c, tmpfs: /t}\n";
@@ -63,7 +63,8 @@ fn repeated_findings_are_told_together() {
     assert!(told.ends_with("\n\n6 warnings in stack.yml\n"), "{told}");
 }
 
-/// The same advice about other names is told once; a guess at a misspelled word is another advice each time.
+/// Findings whose help differs only in names are grouped, but different spelling suggestions are
+/// not.
 #[test]
 fn one_advice_is_told_once() {
     let text = "services:\n  a: {image: 'x/a:latest'}\n  b: {image: 'x/b:latest'}\n";
@@ -84,7 +85,7 @@ fn no_findings() {
     assert_eq!(case.check().report(CheckFormat::Short), "");
 }
 
-/// A copy of a folder of `fixtures`: what lies below it is never deployed.
+/// Copies a fixture to a temporary directory, because discovery skips stacks under `fixtures`.
 fn copied(name: &str) -> TempDir {
     let from = format!("fixtures/{name}");
     let files: Vec<_> = files(&from).into_iter().map(|it| (it.clone(), read(&it))).collect();
@@ -95,7 +96,7 @@ fn copied(name: &str) -> TempDir {
 
 const SHOP: &[&str] = &["-s", "shop", "-c", "stack.yml", "-n", "nodes.yml"];
 
-/// What people run first, and the most lines that it prints in a terminal of 80 columns.
+/// The commands that a new user runs first, each with its maximum number of lines at 80 columns.
 const LINES: &[(&str, &str, &[&str], usize)] = &[
     ("output/logs", "check", &["stack.yml"], 36),
     ("output/many", "check", &[], 44),
@@ -140,7 +141,6 @@ fn many_stacks_are_told_by_cause() {
     assert!(out(&whole).matches("  --> ").count() > 150, "{}", out(&whole));
 }
 
-/// What the last lines offer is typed as it stands there.
 #[test]
 fn the_commands_that_are_offered_run_as_pasted() {
     let text = "services:\n  web:\n    image: nginx:1.27\n    labels: {a: true}\n";

@@ -1,5 +1,5 @@
-//! Plans as a user gets them. A folder of `fixtures/plan` is a story: `stack.yml` on `nodes.yml`,
-//! with the options of `args`, gives `plan.txt` and `plan.json`.
+//! End-to-end tests of `plan`. Each directory in `fixtures/plan` has the inputs `stack.yml`,
+//! `nodes.yml` and optional `args`, and the expected `plan.txt` and `plan.json`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -14,7 +14,8 @@ fn stories() -> Vec<String> {
     folders("fixtures/plan")
 }
 
-/// A copy of a folder outside of the repository, whose other stacks need not be looked through.
+/// Copies a fixture out of the repository, so that the program does not search the repository for
+/// other stacks.
 pub(crate) fn copied(folder: &str) -> TempDir {
     let copy = tempfile::tempdir().unwrap();
     for file in fs::read_dir(root().join("fixtures").join(folder)).unwrap() {
@@ -28,14 +29,14 @@ fn run(story: &str, options: &[&str]) -> Output {
     shown_at(story, 80, options)
 }
 
-/// What a terminal of this width shows.
+/// Returns the output for a fixture at the given terminal width.
 fn shown(story: &str, columns: usize, options: &[&str]) -> String {
     text(&shown_at(story, columns, options)).to_owned()
 }
 
 fn shown_at(story: &str, columns: usize, options: &[&str]) -> Output {
     let folder = copied(&format!("plan/{story}"));
-    // Its services run already, under this name.
+    // The inventory of this fixture already has services of a stack with this name.
     let stack = if story == "running" { story } else { "shop" };
     let args = fs::read_to_string(folder.path().join("args")).unwrap_or_default();
     Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
@@ -60,7 +61,7 @@ fn json(story: &str, options: &[&str]) -> Value {
     serde_json::from_str(text(&run(story, &options))).unwrap()
 }
 
-/// How many tasks of each service every node has.
+/// Counts the tasks of a service on each node.
 fn places(plan: &Value, service: &str) -> BTreeMap<String, usize> {
     let mut counts = BTreeMap::new();
     for it in list(&plan["placement"]) {
@@ -254,9 +255,9 @@ fn a_stack_that_fits_has_a_place_for_every_task() {
     assert_eq!(places(&plan, "shop_api"), two("w1", "w2"));
     assert_eq!(places(&plan, "shop_db"), BTreeMap::from([("w1".to_owned(), 1)]));
     assert_eq!(places(&plan, "shop_agent").len(), 5);
-    // 1 CPU of the database and twice half a CPU of the API.
+    // The database reserves 1 CPU, and two API tasks reserve 0.5 each.
     assert_eq!(with(&plan["nodes"], "name", "w1")["nano_cpus"]["reserved"], 2_000_000_000_u64);
-    // 2 CPUs on w1 and 3 on w2 are free, and half a one is wanted.
+    // w1 has 2 free CPUs and w2 has 3, and each task needs 0.5.
     assert_eq!(with(&plan["capacity"], "service", "shop_api")["more"], 10);
 }
 
@@ -277,7 +278,7 @@ fn a_task_without_a_node_is_told_in_swarms_words_and_with_every_reason() {
         let filters = list(&reason["refusals"]).iter();
         filters.map(|it| it["filter"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
     };
-    // Swarm counts this node for its memory only.
+    // Swarm's message counts this node only under its first failed filter, the memory.
     assert_eq!(filters("w2"), ["resources", "constraints"]);
     assert_eq!(filters("w3"), ["ready"]);
     let remedies: Vec<_> = list(&pending["remedies"]).iter().map(|it| &it["text"]).collect();
@@ -303,7 +304,7 @@ fn remedies_do_what_they_promise() {
             "run 4 replicas instead of 5"
         ]
     );
-    // The second one, done.
+    // Apply the second fix.
     let plan = json("pending-by-memory", &["--add", "4cpu8GiB"]);
     assert_eq!(plan["summary"]["pending"], 0);
     assert!(places(&plan, "shop_cache").contains_key("new-1"));
@@ -321,11 +322,11 @@ fn a_plan_says_why_tasks_are_where_they_are() {
     let constraint = serde_json::json!({"constraint": "node.labels.storage==ssd", "nodes": 4});
     assert_eq!(list(&db["constraints"]), [constraint]);
     assert_eq!(why("fits", "shop_agent")["text"], "1 task on every node");
-    // m1 is drained, and w1 is full of others.
+    // m1 is drained, and other services fill w1.
     let jobs = why("order", "shop_jobs");
     assert_eq!(jobs["closed"], 1);
     assert_eq!(list(&jobs["full"])[0]["nodes"], serde_json::json!(["w1"]));
-    // Nodes without the label take part in the division though they may not run it.
+    // Nodes without the label get a share of the spread, although they cannot run the service.
     let api = why("shared-host", "shop_api");
     let spread = &list(&api["spread"])[0];
     assert_eq!(spread["tasks"], serde_json::json!({"a": 3, "b": 1}));
@@ -343,7 +344,7 @@ fn a_machine_under_several_managers_is_lost_as_a_whole() {
     assert_eq!((&hosts[0]["host"], &hosts[0]["decides"]), (&"pve2".into(), &true.into()));
     let lost = with(&plan["failures"], "lost", "host pve2");
     assert_eq!((&lost["quorum"], &lost["survived"]), (&false.into(), &false.into()));
-    // A host with one node on it is that node.
+    // A host with one node is not simulated separately from that node.
     assert!(list(&plan["failures"]).iter().all(|it| it["lost"] != "host pve3"));
 }
 
@@ -376,7 +377,7 @@ fn what_a_lost_node_held_moves_or_waits_or_is_gone() {
     assert_eq!(lost("m1")["survived"], true);
     let hit = with(&lost("w1")["services"], "service", "shop_api");
     assert_eq!((&hit["before"], &hit["at_once"], &hit["after"]), (&4.into(), &2.into(), &3.into()));
-    // The same as asked for by name.
+    // `--down w1` gives the same result as the simulated failure of w1.
     assert_eq!(plan["what_if"]["moves"], lost("w1")["moves"]);
     assert_eq!(plan["what_if"]["kind"], "asked");
 }
@@ -415,7 +416,7 @@ fn the_order_of_a_deploy_decides_what_fits() {
     assert_eq!(plan["order"]["worse_pending"], 1);
     assert_eq!(list(&plan["order"]["worse"]).last().unwrap(), "shop_db");
     assert_eq!(json("fits", &[])["order"], Value::Null);
-    // All six orders; the two fail in which the database comes last.
+    // Of the six orders, the two in which the database comes last fail.
     assert_eq!((&plan["order"]["tried"], &plan["order"]["failing"]), (&6.into(), &2.into()));
     assert_eq!(plan["order"]["waiting"], serde_json::json!(["shop_db"]));
     let remedies: Vec<_> = list(&plan["order"]["remedies"]).iter().collect();
@@ -428,7 +429,7 @@ fn the_order_of_a_deploy_decides_what_fits() {
     assert_eq!(changed("order", "{cpus: \"2\"}", "{cpus: \"1\"}")["order"], Value::Null);
 }
 
-/// The plan of a story in which the stack file is changed.
+/// Returns the plan of a fixture after replacing `from` with `to` in its stack file.
 fn changed(story: &str, from: &str, to: &str) -> Value {
     let folder = root().join("fixtures/plan").join(story);
     let text = read(&folder.join("stack.yml"));
@@ -460,7 +461,7 @@ fn updates_that_never_end_are_foretold() {
     assert!(update("shop_edge")["duration_ms"].is_null());
     assert_eq!(update("shop_web")["min_running"], 2);
     assert_eq!(update("shop_web")["crash"]["state"], "ROLLBACK_COMPLETED");
-    // Nothing is lost where the old tasks stay.
+    // The old tasks keep running while the update is stuck.
     assert_eq!(update("shop_api")["min_running"], 4);
 }
 
@@ -474,7 +475,7 @@ fn an_update_that_never_ends_is_told_what_lets_it_end() {
         let stop = format!(
             "set `deploy.update_config.order: stop-first`; {least} of 4 tasks keep running"
         );
-        // Before the first deploy, the old tasks can be made smaller, too.
+        // Before the first deploy, a smaller reservation also applies to the old tasks.
         let less = (story == "deadlock").then_some("reserve 0.66 CPUs for each task instead of 1");
         let rest = ["run 3 replicas instead of 4", "add 1 node like w1 (2 CPUs, 4 GiB)"];
         let all: Vec<&str> = [stop.as_str()].into_iter().chain(less).chain(rest).collect();
@@ -538,7 +539,7 @@ fn a_deploy_updates_what_runs() {
     let change = |name: &str| &with(&plan["services"], "name", name)["change"];
     assert_eq!(change("shop_api")["fields"], serde_json::json!(["image"]));
     assert_eq!(change("shop_api")["replaced"], 4);
-    // Labels of the service, and fewer replicas, replace nothing.
+    // Changing service labels or reducing the replicas replaces no task.
     assert_eq!(
         change("shop_web"),
         &serde_json::json!({
@@ -546,7 +547,7 @@ fn a_deploy_updates_what_runs() {
         })
     );
     assert_eq!(change("shop_worker")["replaced"], 0);
-    // Either node may run the job; of the API's tasks each node gets as many as before.
+    // The job can run on either node, but each node keeps its number of API tasks.
     let varies = |name: &str| with(&plan["services"], "name", name)["varies"] == true;
     assert!(varies("shop_migrate") && !varies("shop_api") && !varies("shop_web"));
     let made: Vec<_> = list(&plan["update"]).iter().filter(|it| it["deploy"] == true).collect();
@@ -566,11 +567,11 @@ fn an_update_that_never_ends_fails_the_plan_that_makes_it() {
     assert_eq!(api["dead_ends"][0]["kind"], "start-first-no-room");
     let refused = &with(&plan["services"], "name", "shop_agent")["change"]["refused"];
     assert_eq!(refused, "service mode change is not allowed");
-    // The extra task that the update waits for is not one of the stack's.
+    // The extra task that the update waits for is not counted.
     assert_eq!((&plan["summary"]["tasks"], &plan["summary"]["pending"]), (&6.into(), &0.into()));
 }
 
-/// A smaller reservation is what helps where some of it is free.
+/// A smaller reservation helps if a node has part of the resource free.
 #[test]
 fn a_blocked_update_is_told_how_much_it_can_reserve() {
     let plan = json("blocked", &[]);
@@ -582,7 +583,7 @@ fn a_blocked_update_is_told_how_much_it_can_reserve() {
     assert_eq!(less["summary"]["succeeds"], true, "{}", less["summary"]);
 }
 
-/// What `check`, `plan` and `diff` say of the same deploy.
+/// `check`, `plan` and `diff` must return the same exit code for the same deploy.
 #[test]
 fn one_fact_has_one_verdict() {
     let api = |version: &str, deploy: &str| {
@@ -596,7 +597,7 @@ fn one_fact_has_one_verdict() {
                      m3: {role: manager, state: down}\n";
     let full =
         "replicas: 4, update_config: {order: start-first}, resources: {reservations: {cpus: '1'}}";
-    // The deploy, what it is changed to, the nodes, and the exit code.
+    // The name of the case, the old and the new `deploy` section, the nodes, and the exit code.
     let situations = [
         ("fine", "replicas: 2", "replicas: 2", nodes, 0),
         (
@@ -653,7 +654,7 @@ fn one_fact_has_one_verdict() {
 fn jobs_end_and_run_again() {
     let plan = json("jobs", &[]);
     let job = with(&plan["jobs"], "service", "shop_migrate");
-    // Two find a node at once, the third when one of them has ended.
+    // Two tasks start immediately, and the third when one of them has finished.
     assert_eq!((&job["total"], &job["completed"]), (&3.into(), &3.into()));
     let (two, one) = (10_000 + 5_000 + 10_000, 25_000);
     let took = job["duration_ms"].as_u64().unwrap();
@@ -678,7 +679,7 @@ fn what_cannot_be_done_is_an_error() {
         let error = String::from_utf8(output.stderr).unwrap();
         assert!(error.contains(message), "{error}");
     }
-    // The nearest inventory counts where nobody names one, and here is none.
+    // Without `-n`, the nearest inventory is used. It is an error if there is none.
     let fits = root().join("fixtures/plan/fits");
     let alone = TempDir::new().unwrap();
     fs::create_dir(alone.path().join(".git")).unwrap();

@@ -1,6 +1,6 @@
-//! The matrix of ports and the firewalls' rules. A folder of `fixtures/ports` is a swarm, perhaps with
-//! a stack, and what is to be said of it. Rules are held against the firewalls themselves by
-//! tests that are ignored where nobody asks for them: they need root, and the firewalls.
+//! Tests of `ports` and its firewall rules. Each directory in `fixtures/ports` has an inventory, an
+//! optional stack and the expected output. The tests with real firewalls need root, so they are
+//! ignored by default.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -54,7 +54,7 @@ fn json(swarm: &str) -> Value {
     serde_json::from_str(text(&run(swarm, &["--format", "json"]))).unwrap()
 }
 
-/// The need with this protocol and port.
+/// Returns the entry of `needs` with this protocol and port.
 fn need<'v>(matrix: &'v Value, protocol: &str, port: u64) -> &'v Value {
     let mut needs = matrix["needs"].as_array().unwrap().iter();
     let found = needs.find(|it| it["protocol"] == protocol && it["first"] == port);
@@ -91,7 +91,7 @@ fn a_matrix_fits_eighty_columns() {
     assert!(text(&short).lines().count() <= 13, "{}", text(&short));
 }
 
-/// What follows `Next:` runs as it is.
+/// The command after `Next:` must work unchanged.
 #[test]
 fn the_next_command_writes_rules() {
     for swarm in swarms() {
@@ -138,7 +138,8 @@ fn each_port_is_needed_by_whom_and_where() {
     for (protocol, port) in [("tcp", 7946), ("udp", 7946), ("udp", 4789)] {
         assert_eq!(to(protocol, port), every);
     }
-    // The routing mesh is on drained nodes, too; a port in host mode only where a task runs.
+    // The routing mesh also listens on drained nodes, but a host-mode port only on nodes with a
+    // task.
     assert_eq!(to("tcp", 8080), every);
     assert_eq!(to("sctp", 3868), every);
     assert_eq!(to("udp", 53), serde_json::json!(["w1"]));
@@ -147,7 +148,7 @@ fn each_port_is_needed_by_whom_and_where() {
     let esp = needs.find(|it| it["protocol"] == "esp").unwrap();
     assert_eq!(esp["networks"], serde_json::json!(["shop_back"]));
     assert_eq!(matrix["unforeseen"], serde_json::json!(["shop_probe"]));
-    // Without an encrypted network nobody needs ESP.
+    // ESP is needed only for encrypted networks.
     let matrix = json("swarm");
     assert_eq!(matrix["needs"].as_array().unwrap().len(), 4);
     assert_eq!(json("ipv6")["needs"][3]["first"], 7789);
@@ -163,7 +164,7 @@ fn a_closed_port_between_nodes_fails_the_run() {
         *closed,
         serde_json::json!([{"node": "m1", "from": ["w1", "w2"]}, {"node": "w1", "from": ["w2"]}])
     );
-    // m1 lets anyone in there, and w2 says nothing of a firewall; w1 lets nobody in but m1.
+    // m1 allows port 80, w2 has no firewall, and w1 allows only m1.
     assert_eq!(need(&matrix, "tcp", 80)["closed"], serde_json::json!([]));
     assert_eq!(run("shop", &[]).status.code(), Some(0));
 }
@@ -214,13 +215,13 @@ fn names_give_firewalls_no_orders() {
     }
 }
 
-/// Programs that stand before the real ones in the path.
+/// A directory of stub programs that comes first in `PATH`.
 struct Tools {
     folder: TempDir,
 }
 
 impl Tools {
-    /// Programs that do nothing.
+    /// Creates stubs that do nothing and succeed.
     fn new(names: &[&str]) -> Self {
         let it = Self { folder: tempfile::tempdir().unwrap() };
         for name in names {
@@ -235,7 +236,7 @@ impl Tools {
         fs::set_permissions(&path, fs::Permissions::from_mode(0o755)).unwrap();
     }
 
-    /// Runs a script as on a node of this host name.
+    /// Runs a script with `hostname` returning `host`.
     fn run(&self, script: &str, host: &str) -> Output {
         self.add("hostname", &format!("echo {host}"));
         let path = self.folder.path().join("script");
@@ -250,7 +251,7 @@ impl Tools {
     }
 }
 
-/// The path of a program that must be there.
+/// Returns the path of an installed program, or panics.
 fn installed(name: &str) -> PathBuf {
     let folders = ["/usr/sbin", "/usr/bin", "/sbin", "/bin", "/usr/local/bin"];
     let found = folders.iter().map(|it| Path::new(it).join(name)).find(|it| it.exists());
@@ -272,7 +273,7 @@ fn the_firewall_nftables_takes_its_rules() {
     {
         let file = tempfile::NamedTempFile::new().unwrap();
         fs::write(file.path(), rules(swarm, "nftables", options)).unwrap();
-        // In a network of its own: checked, taken, taken again, and read back.
+        // In a new network namespace: check the rules, load them twice, and list them.
         let script = "set -e; \"$0\" -c -f \"$1\"; \"$0\" -f \"$1\"; \"$0\" -f \"$1\"; \
                       \"$0\" list table inet swarm_plan";
         let mut command = Command::new("unshare");
@@ -301,7 +302,7 @@ fn the_firewall_ufw_takes_its_rules() {
             assert_eq!(out.contains(&rule("esp any")), esp, "{from}: {out}");
             assert_eq!(out.contains(&rule("tcp 2377")), host == "m1", "{from}: {out}");
         }
-        // No other machine gets rules.
+        // The script refuses to run on a host that is not in the inventory.
         let other = tools.run(&rules(swarm, "ufw", &[]), "elsewhere");
         assert!(!other.status.success() && other.stdout.is_empty());
     }
@@ -328,7 +329,7 @@ fn the_firewall_firewalld_takes_its_rules() {
         let script = rules(swarm, "firewalld", &[]);
         succeeded(&tools.run(&script, host));
         if swarm == "ipv6" {
-            // Again, as after a change of the inventory.
+            // The script must work a second time, as after a change to the inventory.
             succeeded(&tools.run(&script, host));
         }
         let listed = tools.run("firewall-cmd --permanent --list-rich-rules", host);
@@ -345,7 +346,7 @@ fn the_chain_docker_user_takes_its_rules() {
         let tools = Tools::new(&[]);
         let script = rules(swarm, "docker-user", &CLIENTS);
         fs::write(tools.folder.path().join("rules"), script).unwrap();
-        // Twice, and read back.
+        // Apply the rules twice, then list them.
         let script = "exec unshare --net sh -ec 'sh rules; sh rules; iptables -S DOCKER-USER; \
                       ip6tables -S DOCKER-USER'";
         let out = succeeded(&tools.run(script, "m1"));

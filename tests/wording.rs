@@ -1,5 +1,5 @@
-//! Every kind of problem that loading can record is worded by exactly one rule, and what rules say is
-//! short and plain.
+//! Tests that exactly one rule reports each kind of loading problem, and that messages are short
+//! and plain.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -43,7 +43,7 @@ const FORBIDDEN: &[&str] = &[
     "without a word",
 ];
 
-/// What a help begins with.
+/// The verbs with which a help text can begin.
 const VERBS: &[&str] = &[
     "add",
     "advertise",
@@ -105,7 +105,8 @@ const VERBS: &[&str] = &[
     "write",
 ];
 
-/// One problem of each kind, and of each that rules tell apart. A new kind goes into `number`, too.
+/// Returns one problem of each kind and variant that rules distinguish. Add new kinds to `number`
+/// too.
 fn facts() -> Vec<Fact> {
     let text = || "x".to_owned();
     let mut facts = vec![
@@ -245,7 +246,7 @@ fn violations() -> impl Iterator<Item = Violation> {
     })
 }
 
-/// What the manager refuses of a stack that the client takes.
+/// Returns the problems that the Docker CLI accepts but the manager refuses.
 fn refusals() -> impl Iterator<Item = Fact> {
     let text = || "x".to_owned();
     let fault = template_fault();
@@ -286,7 +287,7 @@ fn refusals() -> impl Iterator<Item = Fact> {
     reasons.into_iter().map(move |reason| Fact::Refused { reason, other: other() })
 }
 
-/// What a manager says of a placeholder that there is not.
+/// Returns the manager's error for an unknown template placeholder.
 fn template_fault() -> TemplateFault {
     let mut spec = ServiceSpec::default();
     "{{.Foo}}".clone_into(&mut spec.task_template.container_spec.hostname);
@@ -298,7 +299,8 @@ fn template_fault() -> TemplateFault {
     faults.next().expect("the placeholder is refused")
 }
 
-/// The kinds in the order of their definition: the compiler says where one is missing.
+/// Numbers the kinds of problems. The match is exhaustive, so a new kind fails to compile until it
+/// is added.
 fn number(fact: &Fact) -> usize {
     match fact {
         Fact::Syntax { .. } => 0,
@@ -356,7 +358,7 @@ fn every_kind_of_problem_is_worded_by_exactly_one_rule() {
         sources.add("stack.yml", "a: 1\n");
         let problem = Problem::at(fact, Span::default()).refused(Release::default(), Step::Manager);
         let words = wording(&problem, &sources);
-        // That a number wraps is a fact, and no problem.
+        // A wrapped number is recorded, but never reported.
         let expected = usize::from(!matches!(problem.fact, Fact::Wrapped { .. }));
         assert_eq!(words.len(), expected, "{:?} is worded {:?}", problem.fact, words);
         for it in words {
@@ -366,10 +368,10 @@ fn every_kind_of_problem_is_worded_by_exactly_one_rule() {
     assert!(seen.iter().all(|it| *it), "add to `facts` the missing: {seen:?}");
 }
 
-/// Names can be long: of each, so many characters count.
+/// The maximum number of characters that a name contributes to the length of a message.
 const LONGEST_NAME: usize = 10;
 
-/// A text without what stands in backticks, which nobody can reword.
+/// Replaces code spans with `x`, because their content cannot be reworded.
 fn prose(text: &str) -> String {
     text.replace("``", "").split('`').step_by(2).collect::<Vec<_>>().join("x")
 }
@@ -385,11 +387,11 @@ fn forbidden(text: &str) -> Vec<&'static str> {
     FORBIDDEN.iter().copied().filter(|it| line.contains(&format!(" {it} "))).collect()
 }
 
-/// What is wrong with the words of a finding.
+/// Returns the style violations in a finding's message, help and notes.
 fn faults(it: &Diagnostic) -> Vec<String> {
     let mut faults = Vec::new();
     let message = &it.message;
-    // Of a long name a part counts.
+    // Long names count only up to `LONGEST_NAME`.
     let parts = message.split('`').enumerate();
     let length = |(at, part): (usize, &str)| {
         let length = part.chars().count();
@@ -407,9 +409,9 @@ fn faults(it: &Diagnostic) -> Vec<String> {
     if !VERBS.iter().any(begins) {
         faults.push("its help begins with no verb".to_owned());
     }
-    // Docker's own words are quotes.
+    // Docker's errors are quoted verbatim, so the style does not apply.
     let notes = it.notes.iter().filter(|it| !it.contains("'s error: "));
-    // What stands after a colon is a quote or a list.
+    // A note with a colon ends in a quotation or a list, and needs no period.
     for note in notes.clone().filter(|it| !it.ends_with('.') && !it.contains(": ")) {
         faults.push(format!("{note:?} is no full sentence"));
     }
@@ -459,7 +461,7 @@ fn pages_are_short_and_begin_with_the_title() {
             writeln!(wrong, "{id}: the page says {word:?}").unwrap();
         }
         let why = text.split("## ").find_map(|it| it.strip_prefix("Why\n")).unwrap();
-        // Each item of a list is about a case of its own.
+        // List items describe separate cases, and do not count toward the limit.
         let why: Vec<_> = why.split("\n\n").filter(|it| !it.starts_with("- ")).collect();
         let why = prose(&why.join(" ")).split_whitespace().collect::<Vec<_>>().join(" ") + " ";
         let sentences = why.matches(". ").count();
