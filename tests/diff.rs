@@ -11,14 +11,14 @@ use tempfile::TempDir;
 
 use crate::support::{expect_file, folders, read, root, validator};
 
-fn stories() -> Vec<String> {
+fn fixtures() -> Vec<String> {
     folders("fixtures/diff")
 }
 
 /// Copies a fixture out of the repository, and returns the copy and its arguments.
-fn copy(story: &str) -> (TempDir, String) {
+fn copy(fixture: &str) -> (TempDir, String) {
     let folder = tempfile::tempdir().unwrap();
-    for file in fs::read_dir(root().join("fixtures/diff").join(story)).unwrap() {
+    for file in fs::read_dir(root().join("fixtures/diff").join(fixture)).unwrap() {
         let file = file.unwrap();
         fs::copy(file.path(), folder.path().join(file.file_name())).unwrap();
     }
@@ -26,8 +26,8 @@ fn copy(story: &str) -> (TempDir, String) {
     (folder, args.unwrap_or_else(|_| "old.yml new.yml".to_owned()))
 }
 
-fn run(story: &str, options: &[&str]) -> Output {
-    let (folder, args) = copy(story);
+fn run(fixture: &str, options: &[&str]) -> Output {
+    let (folder, args) = copy(fixture);
     Command::new(PROGRAM)
         .current_dir(folder.path())
         .args(["diff", "-s", "shop"])
@@ -44,8 +44,8 @@ fn text(output: &Output) -> &str {
     std::str::from_utf8(&output.stdout).unwrap()
 }
 
-fn json(story: &str) -> Value {
-    serde_json::from_str(text(&run(story, &["--format", "json"]))).unwrap()
+fn json(fixture: &str) -> Value {
+    serde_json::from_str(text(&run(fixture, &["--format", "json"]))).unwrap()
 }
 
 fn list(value: &Value) -> &[Value] {
@@ -58,31 +58,31 @@ fn changes(diff: &Value) -> impl Iterator<Item = &Value> {
 }
 
 #[test]
-fn every_story_is_told_as_before() {
-    for story in stories() {
-        expect_file(&format!("fixtures/diff/{story}/diff.txt"), text(&run(&story, &[])));
-        let output = run(&story, &["--format", "json"]);
+fn fixtures_match_their_expected_output() {
+    for fixture in fixtures() {
+        expect_file(&format!("fixtures/diff/{fixture}/diff.txt"), text(&run(&fixture, &[])));
+        let output = run(&fixture, &["--format", "json"]);
         let json = text(&output).replace(env!("CARGO_PKG_VERSION"), "VERSION");
-        expect_file(&format!("fixtures/diff/{story}/diff.json"), &json);
+        expect_file(&format!("fixtures/diff/{fixture}/diff.json"), &json);
     }
 }
 
 #[test]
-fn a_pull_request_gets_a_table() {
+fn markdown_matches_the_expected_output() {
     let markdown = run("release", &["--format", "markdown"]);
     expect_file("fixtures/diff/release/diff.md", text(&markdown));
 }
 
 #[test]
-fn a_page_needs_nothing_else() {
-    for story in stories() {
-        let page = run(&story, &["--format", "html"]);
+fn html_is_self_contained() {
+    for fixture in fixtures() {
+        let page = run(&fixture, &["--format", "html"]);
         let page = text(&page);
         let outside = ["http://", "https://", " src=", "@import", "url("];
-        assert!(outside.iter().all(|it| !page.contains(it)), "{story}");
-        assert!(page.starts_with("<!doctype html>") && page.ends_with("</html>\n"), "{story}");
-        for change in changes(&json(&story)) {
-            assert!(page.contains(change["name"].as_str().unwrap()), "{story}: {change}");
+        assert!(outside.iter().all(|it| !page.contains(it)), "{fixture}");
+        assert!(page.starts_with("<!doctype html>") && page.ends_with("</html>\n"), "{fixture}");
+        for change in changes(&json(&fixture)) {
+            assert!(page.contains(change["name"].as_str().unwrap()), "{fixture}: {change}");
         }
     }
 }
@@ -92,14 +92,14 @@ fn diffs_follow_their_published_schema() {
     let validator = validator("diff");
     let plan = read(&root().join("schemas/plan.schema.json"));
     let plan = jsonschema::validator_for(&serde_json::from_str(&plan).unwrap()).unwrap();
-    for story in stories() {
-        let diff = json(&story);
+    for fixture in fixtures() {
+        let diff = json(&fixture);
         let errors: Vec<_> = validator
             .iter_errors(&diff)
             .map(|it| format!("{}: {it}", it.instance_path()))
             .collect();
-        assert!(errors.is_empty(), "{story}: {errors:#?}");
-        assert!(diff["plan"].is_null() || plan.is_valid(&diff["plan"]), "{story}");
+        assert!(errors.is_empty(), "{fixture}: {errors:#?}");
+        assert!(diff["plan"].is_null() || plan.is_valid(&diff["plan"]), "{fixture}");
     }
     let wrong: Value = serde_json::from_str(r#"{"schema": "swarm-plan/diff/1"}"#).unwrap();
     assert!(!validator.is_valid(&wrong));
@@ -107,8 +107,8 @@ fn diffs_follow_their_published_schema() {
 
 /// Returns the output for a fixture in a pseudo-terminal of the given width.
 #[cfg(target_os = "linux")]
-fn at_terminal(story: &str, columns: usize) -> String {
-    let (folder, args) = copy(story);
+fn at_terminal(fixture: &str, columns: usize) -> String {
+    let (folder, args) = copy(fixture);
     let args = args.trim();
     let command = format!("stty rows 50 cols {columns}; '{PROGRAM}' diff -s shop {args}; true");
     let mut script = Command::new("script");
@@ -120,26 +120,26 @@ fn at_terminal(story: &str, columns: usize) -> String {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_terminal_tears_nothing_apart() {
-    for story in stories() {
-        let output = run(&story, &[]);
+fn wrapping_keeps_all_words_within_the_width() {
+    for fixture in fixtures() {
+        let output = run(&fixture, &[]);
         let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
         for columns in [50, 80, 200] {
-            let shown = at_terminal(&story, columns);
+            let shown = at_terminal(&fixture, columns);
             for line in shown.lines() {
                 let is_one_word = line.trim().split(' ').count() == 1;
                 let fits = line.chars().count() <= columns.min(100);
-                assert!(fits || is_one_word, "{story} at {columns}: {line}");
+                assert!(fits || is_one_word, "{fixture} at {columns}: {line}");
             }
             if columns >= 80 {
-                assert_eq!(words(&shown), words(text(&output)), "{story} at {columns}:\n{shown}");
+                assert_eq!(words(&shown), words(text(&output)), "{fixture} at {columns}:\n{shown}");
             }
         }
     }
 }
 
 #[test]
-fn no_changes_are_told_in_two_lines() {
+fn empty_diff_has_two_lines() {
     let output = run("same", &[]);
     assert_eq!(text(&output).lines().count(), 2, "{}", text(&output));
 }
@@ -184,7 +184,7 @@ fn without_code(markdown: &str) -> String {
 }
 
 #[test]
-fn names_in_a_file_stay_text_in_a_comment() {
+fn names_cannot_inject_markdown() {
     let folder = tempfile::tempdir().unwrap();
     let stack = |value: &str| {
         let hostile = "@all #1 <img src=x> | ``` https://a.example [x](y)";
@@ -231,14 +231,14 @@ fn a_comment_is_never_too_long() {
 }
 
 #[test]
-fn the_exit_code_says_whether_a_deploy_comes_to_its_end() {
+fn exit_code_reflects_whether_the_deploy_finishes() {
     let mut codes = BTreeSet::new();
-    for story in stories() {
-        let diff = json(&story);
+    for fixture in fixtures() {
+        let diff = json(&fixture);
         let code = i32::from(diff["summary"]["succeeds"] == false);
-        assert_eq!(run(&story, &[]).status.code(), Some(code), "{story}");
+        assert_eq!(run(&fixture, &[]).status.code(), Some(code), "{fixture}");
         let strict = i32::from(code == 1 || diff["summary"]["changes"] == true);
-        assert_eq!(run(&story, &["--exit-code"]).status.code(), Some(strict), "{story}");
+        assert_eq!(run(&fixture, &["--exit-code"]).status.code(), Some(strict), "{fixture}");
         codes.insert(code);
     }
     assert_eq!(codes.len(), 2);
@@ -256,7 +256,7 @@ fn in_folder(folder: &Path, program: &str, args: &[&str]) -> Output {
 const PROGRAM: &str = env!("CARGO_BIN_EXE_swarm-plan");
 
 #[test]
-fn a_revision_is_read_with_the_files_beside_the_stack() {
+fn git_revision_includes_referenced_files() {
     let folder = tempfile::tempdir().unwrap();
     let top = folder.path();
     let stack = "services:\n  web:\n    image: nginx:1.27\n    env_file: ../web.env\n    \
@@ -294,7 +294,7 @@ fn a_revision_is_read_with_the_files_beside_the_stack() {
 }
 
 #[test]
-fn a_saved_diff_is_refused_when_the_swarm_has_moved_on() {
+fn saved_diff_is_refused_after_the_swarm_changes() {
     let folder = tempfile::tempdir().unwrap();
     for name in ["new.yml", "swarm.json", "site.conf", "key.txt"] {
         let from = root().join("fixtures/diff/swarm").join(name);
@@ -315,10 +315,10 @@ fn a_saved_diff_is_refused_when_the_swarm_has_moved_on() {
     let refused = diff(&["--check", "plan.json"]);
     assert_eq!(refused.status.code(), Some(1));
     assert!(refused.stdout.is_empty());
-    let said = String::from_utf8_lossy(&refused.stderr);
+    let printed = String::from_utf8_lossy(&refused.stderr);
     assert!(
-        said.contains("service shop_cache was updated after the changes were saved (43 → 99)"),
-        "{said}"
+        printed.contains("service shop_cache was updated after the changes were saved (43 → 99)"),
+        "{printed}"
     );
 }
 
@@ -359,14 +359,14 @@ fn no_diff_shows_a_secret() {
             for format in ["human", "json", "markdown", "html"] {
                 let args = ["diff", "-s", "shop", sides[0], sides[1], "--format", format];
                 let output = in_folder(folder.path(), PROGRAM, &args);
-                let said = format!(
+                let printed = format!(
                     "{}{}",
                     String::from_utf8_lossy(&output.stdout),
                     String::from_utf8_lossy(&output.stderr)
                 );
-                assert!(said.contains("shop"), "{at}: {said}");
+                assert!(printed.contains("shop"), "{at}: {printed}");
                 for value in VALUES {
-                    assert!(!said.contains(value), "{place}, {format}: {said}");
+                    assert!(!printed.contains(value), "{place}, {format}: {printed}");
                 }
             }
         }

@@ -28,7 +28,7 @@ fn commit(folder: &Path, image: &str) {
 }
 
 #[test]
-fn the_whole_swarm_is_held_against_the_files() {
+fn compares_the_whole_swarm_with_the_repository() {
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
     git(folder, "init -q .");
@@ -51,15 +51,15 @@ fn the_whole_swarm_is_held_against_the_files() {
         swarm["/services"] = json!([service("x1", web), service("x2", &other)]);
         let server = Server::start(engine(swarm));
         let done = run(folder, &["diff", "--live", "--exit-code", "-H", &server.socket()]);
-        let said = String::from_utf8(done.stdout).unwrap();
-        assert_eq!(done.status.code(), Some(1), "{said}");
-        said
+        let printed = String::from_utf8(done.stdout).unwrap();
+        assert_eq!(done.status.code(), Some(1), "{printed}");
+        printed
     };
-    let said = live(&web);
-    assert!(said.starts_with("! 3 of 3 stacks differ from the files\n"), "{said}");
-    assert!(said.contains("\nshop_web  image: runs revision "), "{said}");
-    assert!(said.contains("\nblog      is not deployed (blog.yml)\n"), "{said}");
-    assert!(said.contains("\nold       runs, but no file has it (old_db)\n"), "{said}");
+    let printed = live(&web);
+    assert!(printed.starts_with("! 3 of 3 stacks differ from the files\n"), "{printed}");
+    assert!(printed.contains("\nshop_web  image: runs revision "), "{printed}");
+    assert!(printed.contains("\nblog      is not deployed (blog.yml)\n"), "{printed}");
+    assert!(printed.contains("\nold       runs, but no file has it (old_db)\n"), "{printed}");
     let mut swarm = swarm();
     swarm["/services"] = json!([service("x1", &web), service("x2", &other)]);
     let server = Server::start(engine(swarm));
@@ -71,6 +71,6 @@ fn the_whole_swarm_is_held_against_the_files() {
     assert!(schema.is_valid(&found), "{found:#}");
     let mut by_hand = web.clone();
     by_hand["Mode"]["Replicated"]["Replicas"] = json!(5);
-    let said = live(&by_hand);
-    assert!(said.contains("changed by hand, as no revision has this"), "{said}");
+    let printed = live(&by_hand);
+    assert!(printed.contains("changed by hand, as no revision has this"), "{printed}");
 }

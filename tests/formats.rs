@@ -13,7 +13,7 @@ use crate::support::{Case, Findings, expect_file, read, report, root};
 
 /// A stack with every severity, a related location, wide characters, and ignore comments with and
 /// without a reason.
-const STORY: &str = "\
+const STACK: &str = "\
 services:
   web:
     image: nginx:1.27
@@ -28,8 +28,8 @@ services:
     ports: [80:8080]
 ";
 
-fn story() -> Findings {
-    Case::of(STORY).check()
+fn typical() -> Findings {
+    Case::of(STACK).check()
 }
 
 const DOCUMENTS: [CheckFormat; 5] = [
@@ -54,7 +54,7 @@ fn every_format_is_written_as_recorded() {
         (CheckFormat::Checkstyle, "checkstyle.xml"),
     ];
     for (format, name) in cases {
-        let mut text = without_version(&story().report(format));
+        let mut text = without_version(&typical().report(format));
         if format == CheckFormat::Sarif {
             let mut log: Value = serde_json::from_str(&text).unwrap();
             // The rule pages are tested elsewhere.
@@ -77,9 +77,9 @@ fn odd() -> (Sources, Vec<Diagnostic>) {
         let id = sources.add(name, "a: 東京 x\nb: \u{1f40b} y");
         for (start, end) in [(0, 0), (3, 9), (10, 20), (99, 100), (9, 3)] {
             let span = Span::new(id, start, end);
-            let mut it = finding(span, "say \"<x>\" & 'y',\n%0A\u{1b}\u{fffe}]]> done");
-            it.related(span, "here, too: <&>");
-            it.fix(Fix {
+            let mut diagnostic = finding(span, "say \"<x>\" & 'y',\n%0A\u{1b}\u{fffe}]]> done");
+            diagnostic.related(span, "here, too: <&>");
+            diagnostic.fix(Fix {
                 title: "repair".into(),
                 safety: Safety::Unsafe,
                 changes: Vec::new(),
@@ -90,7 +90,7 @@ fn odd() -> (Sources, Vec<Diagnostic>) {
                     Edit { span: Span::new(id, 2, 2), replacement: String::new() },
                 ],
             });
-            found.push(it);
+            found.push(diagnostic);
         }
     }
     (sources, found)
@@ -114,7 +114,7 @@ fn finding(span: Span, message: &str) -> Diagnostic {
 fn reports(format: CheckFormat) -> Vec<String> {
     let (sources, found) = odd();
     vec![
-        story().report(format),
+        typical().report(format),
         Case::of("services: {web: {image: 'nginx:1.27'}}\n").check().report(format),
         Case::of("services: [\n").check().report(format),
         Case::of("services: {web: {image: x, cap_add: [ALL], environment: {PASSWORD: Kx9vTq27L}}}")
@@ -158,37 +158,39 @@ fn sarif_counts_utf_16_and_escapes_paths() {
 }
 
 #[test]
-fn silenced_findings_are_told_where_a_format_has_a_place_for_them() {
-    let log: Value = serde_json::from_str(&story().report(CheckFormat::Sarif)).unwrap();
+fn suppressed_findings_appear_only_in_formats_that_support_them() {
+    let log: Value = serde_json::from_str(&typical().report(CheckFormat::Sarif)).unwrap();
     let results = log["runs"][0]["results"].as_array().unwrap().clone();
     let silenced: Vec<_> = results.iter().filter(|it| it["suppressions"].is_array()).collect();
     let reasons: Vec<_> =
         silenced.iter().map(|it| it["suppressions"][0]["justification"].as_str()).collect();
     assert_eq!(reasons, [Some("the old cluster reads it"), None]);
-    assert!(story().report(CheckFormat::Human).ends_with(" in stack.yml; 2 ignored by comments\n"));
+    assert!(
+        typical().report(CheckFormat::Human).ends_with(" in stack.yml; 2 ignored by comments\n")
+    );
     for format in
         [CheckFormat::Gitlab, CheckFormat::Github, CheckFormat::Checkstyle, CheckFormat::Short]
     {
-        assert!(!story().report(format).contains("image-latest-tag"), "{format:?}");
+        assert!(!typical().report(format).contains("image-latest-tag"), "{format:?}");
     }
 }
 
 #[test]
-fn gitlab_issues_have_what_gitlab_requires() {
+fn gitlab_issues_have_the_required_fields() {
     for text in reports(CheckFormat::Gitlab) {
         let issues: Vec<Value> = serde_json::from_str(&text).unwrap();
         let mut names = BTreeSet::new();
-        for it in &issues {
+        for issue in &issues {
             for key in ["description", "check_name", "fingerprint"] {
-                assert!(it[key].as_str().is_some_and(|it| !it.is_empty()), "{key}: {it}");
+                assert!(issue[key].as_str().is_some_and(|it| !it.is_empty()), "{key}: {issue}");
             }
             let severities = ["info", "minor", "major", "critical", "blocker"];
-            assert!(severities.contains(&it["severity"].as_str().unwrap()));
-            assert!(!it["location"]["path"].as_str().unwrap().starts_with("./"));
-            let lines = &it["location"]["lines"];
+            assert!(severities.contains(&issue["severity"].as_str().unwrap()));
+            assert!(!issue["location"]["path"].as_str().unwrap().starts_with("./"));
+            let lines = &issue["location"]["lines"];
             let (begin, end) = (lines["begin"].as_u64().unwrap(), lines["end"].as_u64().unwrap());
             assert!(0 < begin && begin <= end);
-            assert!(names.insert(it["fingerprint"].as_str().unwrap().to_owned()), "{it}");
+            assert!(names.insert(issue["fingerprint"].as_str().unwrap().to_owned()), "{issue}");
         }
     }
 }
@@ -215,13 +217,14 @@ fn elements(text: &str) -> Vec<BytesStart<'static>> {
     }
 }
 
-fn attribute(it: &BytesStart, name: &str) -> String {
-    let found = it.try_get_attribute(name).unwrap().unwrap_or_else(|| panic!("{name}: {it:?}"));
+fn attribute(element: &BytesStart, name: &str) -> String {
+    let found =
+        element.try_get_attribute(name).unwrap().unwrap_or_else(|| panic!("{name}: {element:?}"));
     found.normalized_value(quick_xml::XmlVersion::Implicit1_0).unwrap().into_owned()
 }
 
 #[test]
-fn junit_counts_what_it_holds() {
+fn junit_totals_match_its_elements() {
     for text in reports(CheckFormat::Junit) {
         let all = elements(&text);
         let named = |name: &str| all.iter().filter(|it| it.name().as_ref() == name).count();
@@ -239,7 +242,7 @@ fn junit_counts_what_it_holds() {
 }
 
 #[test]
-fn checkstyle_names_places_and_rules() {
+fn checkstyle_includes_locations_and_rules() {
     let expected = report(&odd().0, &odd().1, CheckFormat::Checkstyle);
     let errors: Vec<_> =
         elements(&expected).into_iter().filter(|it| it.name().as_ref() == "error").collect();
@@ -271,7 +274,7 @@ fn github_gets_one_command_for_each_finding() {
 }
 
 #[test]
-fn documents_end_with_a_line_break_and_hold_nothing_else() {
+fn documents_have_no_surrounding_text() {
     for format in DOCUMENTS {
         assert!(format.is_document());
         for text in reports(format) {
@@ -287,8 +290,8 @@ fn documents_end_with_a_line_break_and_hold_nothing_else() {
 }
 
 #[test]
-fn a_comment_takes_names_as_text_and_has_an_end() {
-    let text = Case::of(STORY).check().report(CheckFormat::Markdown);
+fn markdown_escapes_names_and_limits_its_length() {
+    let text = Case::of(STACK).check().report(CheckFormat::Markdown);
     expect_file("fixtures/output/comment.md", &text);
 
     let service = |it| format!("  s{it}: {{image: 'x:1', on{it}: 1}}\n");
@@ -318,7 +321,7 @@ fn prints(text: &str) -> Vec<(&'static str, String)> {
 }
 
 #[test]
-fn fingerprints_survive_what_moves_a_finding() {
+fn fingerprints_are_stable_when_lines_move() {
     let text = "services:\n  web:\n    image: nginx:1\n    imaeg: x\n    privileged: true\n    \
                 environment:\n      A: true\n  api:\n    image: nginx:1\n    imaeg: x\n";
     let known = prints(text);
@@ -335,8 +338,8 @@ fn fingerprints_survive_what_moves_a_finding() {
     let (sources, mut found) = odd();
     let before =
         fingerprints(CheckView::of(&[Checked::new(&sources, &found)])).remove(0).diagnostics;
-    for it in &mut found {
-        it.message = "in other words".into();
+    for finding in &mut found {
+        finding.message = "in other words".into();
     }
     let after =
         fingerprints(CheckView::of(&[Checked::new(&sources, &found)])).remove(0).diagnostics;
@@ -346,7 +349,7 @@ fn fingerprints_survive_what_moves_a_finding() {
 }
 
 #[test]
-fn a_finding_that_is_not_shown_keeps_its_number() {
+fn hiding_a_finding_does_not_change_other_fingerprints() {
     let mut sources = Sources::default();
     let id = sources.add("stack.yml", "a: 1\na: 1\n");
     let (one, two) = (Span::new(id, 0, 1), Span::new(id, 5, 6));

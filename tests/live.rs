@@ -48,17 +48,17 @@ fn text(output: &Output) -> String {
 }
 
 /// Returns the output of `diff --exit-code`, followed by its exit code.
-fn told(case: &str, options: &[&str]) -> String {
+fn diff_output(case: &str, options: &[&str]) -> String {
     let output = run(case, "diff", &[&["--exit-code"], options].concat());
     assert!(output.stderr.is_empty(), "{case}: {}", String::from_utf8_lossy(&output.stderr));
     format!("{}\nexit code {}\n", text(&output), output.status.code().unwrap())
 }
 
 #[test]
-fn the_running_swarm_is_told_as_it_is() {
+fn recorded_swarms_match_their_expected_output() {
     for case in cases() {
         let server = Server::start(engine(swarm(&case)));
-        let live = told(&case, &["--live", "-H", &server.socket()]);
+        let live = diff_output(&case, &["--live", "-H", &server.socket()]);
         expect_file(&format!("fixtures/live/{case}/diff.txt"), &live);
         let plan = run(&case, "plan", &["--live", "-H", &server.socket()]);
         expect_file(&format!("fixtures/live/{case}/plan.txt"), &text(&plan));
@@ -71,13 +71,13 @@ fn the_running_swarm_is_told_as_it_is() {
             .output()
             .unwrap();
         fs::write(&saved, &snapshot.stdout).unwrap();
-        assert_eq!(told(&case, &["--snapshot", &saved]), live, "{case}");
+        assert_eq!(diff_output(&case, &["--snapshot", &saved]), live, "{case}");
     }
 }
 
 /// Older snapshots do not contain the specs of tasks.
 #[test]
-fn an_old_snapshot_leaves_open_which_tasks_a_paused_update_has_left() {
+fn old_snapshot_assumes_that_a_paused_update_replaces_all_tasks() {
     let case = "paused-update-resumes";
     let server = Server::start(engine(swarm(case)));
     let snapshot = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
@@ -87,19 +87,19 @@ fn an_old_snapshot_leaves_open_which_tasks_a_paused_update_has_left() {
         .unwrap();
     let mut snapshot: Value = serde_json::from_slice(&snapshot.stdout).unwrap();
     snapshot.as_object_mut().unwrap().remove("task_specs");
-    for it in snapshot["tasks"].as_array_mut().unwrap() {
-        it.as_object_mut().unwrap().remove("Spec");
+    for task in snapshot["tasks"].as_array_mut().unwrap() {
+        task.as_object_mut().unwrap().remove("Spec");
     }
     let folder = tempfile::tempdir().unwrap();
     let saved = folder.path().join("swarm.json");
     fs::write(&saved, snapshot.to_string()).unwrap();
-    let told = told(case, &["--snapshot", saved.to_str().unwrap()]);
-    assert!(told.contains("replaces all tasks of the old version"), "{told}");
-    assert!(told.ends_with("exit code 1\n"), "{told}");
+    let output = diff_output(case, &["--snapshot", saved.to_str().unwrap()]);
+    assert!(output.contains("replaces all tasks of the old version"), "{output}");
+    assert!(output.ends_with("exit code 1\n"), "{output}");
 }
 
 #[test]
-fn what_a_proxy_hides_is_never_a_claim() {
+fn objects_hidden_by_a_proxy_are_unknown() {
     let lists = ["/info", "/nodes", "/tasks", "/networks", "/secrets", "/configs"];
     let sets = lists.iter().map(|it| vec![*it]).chain([lists.to_vec()]);
     for hidden in sets {
@@ -123,9 +123,9 @@ fn what_a_proxy_hides_is_never_a_claim() {
         // Only the volume has changed.
         assert_eq!(fields.len(), 1, "without {hidden:?}: {fields:#?}");
         let left = diff["left"].as_array().unwrap();
-        for it in left.iter().filter(|it| it["object"] != "service") {
-            let list = format!("/{}s", it["object"].as_str().unwrap());
-            assert!(!hidden.contains(&list.as_str()), "without {hidden:?}: {it:#}");
+        for object in left.iter().filter(|it| it["object"] != "service") {
+            let list = format!("/{}s", object["object"].as_str().unwrap());
+            assert!(!hidden.contains(&list.as_str()), "without {hidden:?}: {object:#}");
         }
         if ["/nodes", "/tasks"].iter().any(|it| hidden.contains(it)) {
             assert!(diff["plan"].is_null(), "without {hidden:?}");

@@ -16,7 +16,7 @@ use crate::cli::{command, folder, out, run};
 use crate::support::{Case, expect_file, files, read, report, root};
 
 /// Several labels, help, notes, all severities, tabs and wide characters.
-const STORY: &str = "\
+const STACK: &str = "\
 x-limits: &limits
   memory: 512 megs
 
@@ -37,44 +37,44 @@ services:
 
 #[test]
 fn human_report() {
-    expect_file("fixtures/output/human.txt", &Case::of(STORY).check().report(CheckFormat::Human));
+    expect_file("fixtures/output/human.txt", &Case::of(STACK).check().report(CheckFormat::Human));
 }
 
 #[test]
 fn short_report() {
-    expect_file("fixtures/output/short.txt", &Case::of(STORY).check().report(CheckFormat::Short));
+    expect_file("fixtures/output/short.txt", &Case::of(STACK).check().report(CheckFormat::Short));
 }
 
 #[test]
 fn json_report() {
-    let json = Case::of(STORY).check().report(CheckFormat::Json);
+    let json = Case::of(STACK).check().report(CheckFormat::Json);
     let json = json.replace(env!("CARGO_PKG_VERSION"), "VERSION");
     expect_file("fixtures/output/check.json", &json);
 }
 
 /// Similar findings share one excerpt.
 #[test]
-fn repeated_findings_are_told_together() {
+fn repeated_findings_are_grouped() {
     let text = "services:\n  a: {image: x/a, tmpfs: /t}\n  b: {image: x/b, tmpfs: /t}\n  c: {image: x/c, tmpfs: /t}\n";
-    let told = Case::of(text).check().report(CheckFormat::Human);
-    assert!(told.contains(" = also in lines 3 and 4\n"), "{told}");
-    assert!(told.contains(" = also in lines 3 (`x/b`) and 4 (`x/c`)\n"), "{told}");
-    assert_eq!(told.matches("warning: ").count(), 2, "{told}");
-    assert!(told.ends_with("\n\n6 warnings in stack.yml\n"), "{told}");
+    let printed = Case::of(text).check().report(CheckFormat::Human);
+    assert!(printed.contains(" = also in lines 3 and 4\n"), "{printed}");
+    assert!(printed.contains(" = also in lines 3 (`x/b`) and 4 (`x/c`)\n"), "{printed}");
+    assert_eq!(printed.matches("warning: ").count(), 2, "{printed}");
+    assert!(printed.ends_with("\n\n6 warnings in stack.yml\n"), "{printed}");
 }
 
 /// Findings whose help differs only in names are grouped, but different spelling suggestions are
 /// not.
 #[test]
-fn one_advice_is_told_once() {
+fn findings_are_grouped_only_if_their_help_matches() {
     let text = "services:\n  a: {image: 'x/a:latest'}\n  b: {image: 'x/b:latest'}\n";
-    let told = Case::of(text).check().report(CheckFormat::Human);
-    assert!(told.contains(" = also in line 3 (`x/b:latest`)\n"), "{told}");
+    let printed = Case::of(text).check().report(CheckFormat::Human);
+    assert!(printed.contains(" = also in line 3 (`x/b:latest`)\n"), "{printed}");
     let text = "services:\n  a: {image: 'x/a:1', prots: []}\n  b: {image: 'x/b:1', vloumes: []}\n";
-    let told = Case::of(text).check().report(CheckFormat::Human);
+    let printed = Case::of(text).check().report(CheckFormat::Human);
     assert!(
-        told.contains("did you mean `ports`?") && told.contains("did you mean `volumes`?"),
-        "{told}"
+        printed.contains("did you mean `ports`?") && printed.contains("did you mean `volumes`?"),
+        "{printed}"
     );
 }
 
@@ -107,46 +107,47 @@ const LINES: &[(&str, &str, &[&str], usize)] = &[
 ];
 
 #[test]
-fn the_first_answer_fits_a_screen() {
+fn default_output_fits_on_a_screen() {
     for (folder, name, args, most) in LINES {
-        let it = copied(folder);
-        let output = command(it.path(), &[name]).args(*args).env("COLUMNS", "80").output().unwrap();
+        let directory = copied(folder);
+        let output =
+            command(directory.path(), &[name]).args(*args).env("COLUMNS", "80").output().unwrap();
         let lines = crate::support::answer(out(&output)).lines().count();
         assert!((1..=*most).contains(&lines), "{lines} of {most} lines:\n{}", out(&output));
     }
 }
 
 #[test]
-fn one_file_with_nine_findings_is_told_in_short() {
-    let it = copied("output/logs");
-    let output = run(it.path(), &["check", "stack.yml"]);
+fn report_with_many_findings_omits_notes() {
+    let directory = copied("output/logs");
+    let output = run(directory.path(), &["check", "stack.yml"]);
     expect_file("fixtures/output/logs.txt", out(&output));
     assert!(out(&output).contains("\n3 errors, 2 warnings and 3 info in stack.yml (--show all)\n"));
-    let info = run(it.path(), &["check", "stack.yml", "--show", "info"]);
+    let info = run(directory.path(), &["check", "stack.yml", "--show", "info"]);
     assert!(out(&info).contains("\ninfo: "), "{}", out(&info));
-    let all = run(it.path(), &["check", "stack.yml", "--show", "all"]);
+    let all = run(directory.path(), &["check", "stack.yml", "--show", "all"]);
     assert!(!out(&output).contains(" = note: ") && out(&all).contains(" = note: "));
 }
 
 #[test]
-fn many_stacks_are_told_by_cause() {
-    let it = copied("output/many");
-    let output = run(it.path(), &["check"]);
+fn many_stacks_are_summarized_by_rule() {
+    let directory = copied("output/many");
+    let output = run(directory.path(), &["check"]);
     expect_file("fixtures/output/many.txt", out(&output));
-    let all = run(it.path(), &["check", "--format", "short"]);
+    let all = run(directory.path(), &["check", "--format", "short"]);
     assert!(out(&all).lines().count() > 150);
-    let rows = run(it.path(), &["check", "--show", "stacks"]);
+    let rows = run(directory.path(), &["check", "--show", "stacks"]);
     assert_eq!(out(&rows).lines().count(), out(&output).lines().count() + 25);
-    let whole = run(it.path(), &["check", "--show", "all"]);
+    let whole = run(directory.path(), &["check", "--show", "all"]);
     assert!(out(&whole).matches("  --> ").count() > 150, "{}", out(&whole));
 }
 
 #[test]
-fn the_commands_that_are_offered_run_as_pasted() {
+fn suggested_commands_run_as_pasted() {
     let text = "services:\n  web:\n    image: nginx:1.27\n    labels: {a: true}\n";
-    let it =
+    let directory =
         folder(&[("it's a shop/-stack.yml", text), ("nodes.yml", "nodes: {a: {role: manager}}")]);
-    let path = it.path().join("it's a shop");
+    let path = directory.path().join("it's a shop");
     for args in
         [&["check", "-n", "../nodes.yml", "--", "-stack.yml"][..], &["check", "../it's a shop"]]
     {
@@ -169,7 +170,7 @@ fn the_commands_that_are_offered_run_as_pasted() {
 
 #[test]
 fn a_report_fits_its_terminal() {
-    let findings = Case::of(STORY).check();
+    let findings = Case::of(STACK).check();
     let stacks = [Checked::new(&findings.sources, &findings.analysis.diagnostics)];
     for width in [60, 80, 200] {
         let mut out = NoColor::new(Vec::new());
@@ -190,7 +191,7 @@ fn json_follows_its_published_schema() {
     let id = sources.add("stack.yml", "a: true\n");
     let fixed = finding(Span::new(id, 3, 7));
     let reports = [
-        Case::of(STORY).check().report(CheckFormat::Json),
+        Case::of(STACK).check().report(CheckFormat::Json),
         Case::of("services: {}\n").check().report(CheckFormat::Json),
         report(&sources, &[fixed], CheckFormat::Json),
     ];
@@ -213,7 +214,7 @@ fn columns_count_characters_from_one() {
 }
 
 #[test]
-fn a_terminal_gets_no_orders_from_a_file() {
+fn control_characters_in_a_file_are_escaped() {
     let text =
         "services:\n  web:\n    \"a\u{7}\u{1b}]0;owned\u{7}\u{202e}b\": 1\r\n    image: nginx\n";
     for format in [CheckFormat::Human, CheckFormat::Short] {
@@ -224,19 +225,21 @@ fn a_terminal_gets_no_orders_from_a_file() {
 }
 
 #[test]
-fn very_long_lines_are_cut_around_the_place() {
+fn very_long_lines_are_cut_around_the_span() {
     let long = "x".repeat(1 << 20);
     let mut sources = Sources::default();
     let id = sources.add("stack.yml", format!("{long} here {long}\n{long}\n"));
-    let mut it = finding(Span::new(id, long.len() + 1, long.len() + 5));
-    it.related(Span::new(id, 3, 9), "far away").related(Span::new(id, long.len() * 2, 0), "back");
-    let human = report(&sources, &[it], CheckFormat::Human);
+    let mut diagnostic = finding(Span::new(id, long.len() + 1, long.len() + 5));
+    diagnostic
+        .related(Span::new(id, 3, 9), "far away")
+        .related(Span::new(id, long.len() * 2, 0), "back");
+    let human = report(&sources, &[diagnostic], CheckFormat::Human);
     assert!(human.contains(" here "), "{human}");
     assert!(human.len() < 2_000, "{}", human.len());
 }
 
 #[test]
-fn places_beyond_the_text_are_shown_at_its_end() {
+fn spans_beyond_the_text_are_clamped() {
     let mut sources = Sources::default();
     let id = sources.add("stack.yml", "ä");
     for (start, end) in [(0, 0), (1, 1), (1, 2), (2, 2), (0, 99), (99, 100), (2, 0)] {
@@ -251,9 +254,9 @@ fn places_beyond_the_text_are_shown_at_its_end() {
 fn lines_far_apart_are_shown_with_a_gap() {
     let mut sources = Sources::default();
     let id = sources.add("stack.yml", "a: 1\nb: 2\nc: 3\nd: 4\ne: 5\nf: 6\ng: 7\n");
-    let mut it = finding(Span::new(id, 30, 31));
-    it.related(Span::new(id, 0, 1), "first").related(Span::new(id, 10, 11), "second");
-    expect_file("fixtures/output/gap.txt", &report(&sources, &[it], CheckFormat::Human));
+    let mut diagnostic = finding(Span::new(id, 30, 31));
+    diagnostic.related(Span::new(id, 0, 1), "first").related(Span::new(id, 10, 11), "second");
+    expect_file("fixtures/output/gap.txt", &report(&sources, &[diagnostic], CheckFormat::Human));
 }
 
 fn finding(span: Span) -> Diagnostic {

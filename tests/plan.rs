@@ -10,7 +10,7 @@ use tempfile::TempDir;
 
 use crate::support::{Folder, expect_file, folders, read, root, validator};
 
-fn stories() -> Vec<String> {
+fn fixtures() -> Vec<String> {
     folders("fixtures/plan")
 }
 
@@ -25,19 +25,19 @@ pub(crate) fn copied(folder: &str) -> TempDir {
     copy
 }
 
-fn run(story: &str, options: &[&str]) -> Output {
-    shown_at(story, 80, options)
+fn run(fixture: &str, options: &[&str]) -> Output {
+    shown_at(fixture, 80, options)
 }
 
 /// Returns the output for a fixture at the given terminal width.
-fn shown(story: &str, columns: usize, options: &[&str]) -> String {
-    text(&shown_at(story, columns, options)).to_owned()
+fn shown(fixture: &str, columns: usize, options: &[&str]) -> String {
+    text(&shown_at(fixture, columns, options)).to_owned()
 }
 
-fn shown_at(story: &str, columns: usize, options: &[&str]) -> Output {
-    let folder = copied(&format!("plan/{story}"));
+fn shown_at(fixture: &str, columns: usize, options: &[&str]) -> Output {
+    let folder = copied(&format!("plan/{fixture}"));
     // The inventory of this fixture already has services of a stack with this name.
-    let stack = if story == "running" { story } else { "shop" };
+    let stack = if fixture == "running" { fixture } else { "shop" };
     let args = fs::read_to_string(folder.path().join("args")).unwrap_or_default();
     Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
         .current_dir(folder.path())
@@ -56,17 +56,17 @@ fn text(output: &Output) -> &str {
     std::str::from_utf8(&output.stdout).unwrap()
 }
 
-fn json(story: &str, options: &[&str]) -> Value {
+fn json(fixture: &str, options: &[&str]) -> Value {
     let options: Vec<_> = ["--format", "json"].iter().chain(options).copied().collect();
-    serde_json::from_str(text(&run(story, &options))).unwrap()
+    serde_json::from_str(text(&run(fixture, &options))).unwrap()
 }
 
 /// Counts the tasks of a service on each node.
 fn places(plan: &Value, service: &str) -> BTreeMap<String, usize> {
     let mut counts = BTreeMap::new();
-    for it in list(&plan["placement"]) {
-        if it["service"] == service && it["message"].is_null() {
-            *counts.entry(it["node"].as_str().unwrap().to_owned()).or_default() += 1;
+    for task in list(&plan["placement"]) {
+        if task["service"] == service && task["message"].is_null() {
+            *counts.entry(task["node"].as_str().unwrap().to_owned()).or_default() += 1;
         }
     }
     counts
@@ -83,40 +83,40 @@ fn with<'v>(list: &'v Value, field: &str, value: &str) -> &'v Value {
 }
 
 #[test]
-fn every_story_is_told_as_before() {
-    for story in stories() {
-        let output = run(&story, &[]);
-        expect_file(&format!("fixtures/plan/{story}/plan.txt"), text(&output));
-        let output = run(&story, &["--format", "json"]);
+fn fixtures_match_their_expected_output() {
+    for fixture in fixtures() {
+        let output = run(&fixture, &[]);
+        expect_file(&format!("fixtures/plan/{fixture}/plan.txt"), text(&output));
+        let output = run(&fixture, &["--format", "json"]);
         let json = text(&output).replace(env!("CARGO_PKG_VERSION"), "VERSION");
-        expect_file(&format!("fixtures/plan/{story}/plan.json"), &json);
+        expect_file(&format!("fixtures/plan/{fixture}/plan.json"), &json);
     }
 }
 
 #[test]
-fn a_pull_request_gets_drawings() {
-    for story in ["fits", "pending-by-constraint", "deadlock"] {
-        let markdown = run(story, &["--format", "markdown"]);
-        expect_file(&format!("fixtures/plan/{story}/plan.md"), text(&markdown));
+fn markdown_matches_the_expected_output() {
+    for fixture in ["fits", "pending-by-constraint", "deadlock"] {
+        let markdown = run(fixture, &["--format", "markdown"]);
+        expect_file(&format!("fixtures/plan/{fixture}/plan.md"), text(&markdown));
     }
 }
 
 #[test]
-fn a_page_needs_nothing_else_and_holds_the_plan() {
-    for story in stories() {
-        let page = run(&story, &["--format", "html"]);
+fn html_is_self_contained_and_embeds_the_plan() {
+    for fixture in fixtures() {
+        let page = run(&fixture, &["--format", "html"]);
         let page = text(&page);
         let outside = ["http://", "https://", " src=", "@import", "url("];
-        assert!(outside.iter().all(|it| !page.contains(it)), "{story}");
-        assert!(!page.contains("{{"), "{story}");
+        assert!(outside.iter().all(|it| !page.contains(it)), "{fixture}");
+        assert!(!page.contains("{{"), "{fixture}");
         let (_, data) = page.split_once("id=\"data\">").unwrap();
         let (data, _) = data.split_once("</script>").unwrap();
-        assert_eq!(serde_json::from_str::<Value>(data).unwrap(), json(&story, &[]), "{story}");
+        assert_eq!(serde_json::from_str::<Value>(data).unwrap(), json(&fixture, &[]), "{fixture}");
     }
 }
 
 #[test]
-fn a_name_cannot_end_the_pages_script() {
+fn names_cannot_close_the_script_element() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("stack.yml"), "services: {web: {image: nginx}}\n").unwrap();
     let nodes = "nodes: {'</script><b>': {zone: '\"><i>'}}\n";
@@ -132,14 +132,14 @@ fn a_name_cannot_end_the_pages_script() {
 }
 
 #[test]
-fn the_exit_code_says_whether_a_plan_succeeds() {
+fn exit_code_reflects_whether_the_plan_succeeds() {
     let mut codes = BTreeSet::new();
-    for story in stories() {
-        let output = run(&story, &["--format", "json"]);
+    for fixture in fixtures() {
+        let output = run(&fixture, &["--format", "json"]);
         let plan: Value = serde_json::from_str(text(&output)).unwrap();
         let code = i32::from(plan["summary"]["succeeds"] == false);
-        assert_eq!(output.status.code(), Some(code), "{story}");
-        assert_eq!(run(&story, &[]).status.code(), Some(code), "{story}");
+        assert_eq!(output.status.code(), Some(code), "{fixture}");
+        assert_eq!(run(&fixture, &[]).status.code(), Some(code), "{fixture}");
         codes.insert(code);
     }
     assert_eq!(codes.len(), 2);
@@ -148,13 +148,13 @@ fn the_exit_code_says_whether_a_plan_succeeds() {
 #[test]
 fn plans_follow_their_published_schema() {
     let validator = validator("plan");
-    for story in stories() {
-        let plan = json(&story, &[]);
+    for fixture in fixtures() {
+        let plan = json(&fixture, &[]);
         let errors: Vec<_> = validator
             .iter_errors(&plan)
             .map(|it| format!("{}: {it}", it.instance_path()))
             .collect();
-        assert!(errors.is_empty(), "{story}: {errors:#?}");
+        assert!(errors.is_empty(), "{fixture}: {errors:#?}");
     }
     let wrong: Value = serde_json::from_str(r#"{"schema": "swarm-plan/plan/1"}"#).unwrap();
     assert!(!validator.is_valid(&wrong));
@@ -163,14 +163,14 @@ fn plans_follow_their_published_schema() {
 /// Commands are to be copied, and are never broken.
 #[test]
 fn a_plan_fits_the_terminal() {
-    for story in stories() {
+    for fixture in fixtures() {
         for columns in [60, 80, 200] {
             for options in [&[][..], &["--show", "all"]] {
-                let plan = shown(&story, columns, options);
+                let plan = shown(&fixture, columns, options);
                 let is_command = |it: &str| it.trim_start().starts_with("docker ");
                 for line in plan.lines().filter(|it| !is_command(it)) {
-                    assert!(line.chars().count() <= columns, "{story} at {columns}: {line}");
-                    assert_eq!(line.trim_end(), line, "{story} at {columns}");
+                    assert!(line.chars().count() <= columns, "{fixture} at {columns}: {line}");
+                    assert_eq!(line.trim_end(), line, "{fixture} at {columns}");
                 }
             }
         }
@@ -178,9 +178,9 @@ fn a_plan_fits_the_terminal() {
 }
 
 #[test]
-fn colors_change_no_word() {
-    for story in stories() {
-        let colored = shown(&story, 80, &["--color", "always", "--show", "all"]);
+fn colors_do_not_change_the_text() {
+    for fixture in fixtures() {
+        let colored = shown(&fixture, 80, &["--color", "always", "--show", "all"]);
         let mut plain = String::new();
         let mut rest = colored.as_str();
         while let Some((before, after)) = rest.split_once("\u{1b}[") {
@@ -188,7 +188,7 @@ fn colors_change_no_word() {
             rest = after.split_once('m').unwrap().1;
         }
         plain.push_str(rest);
-        assert_eq!(plain, shown(&story, 80, &["--show", "all"]), "{story}");
+        assert_eq!(plain, shown(&fixture, 80, &["--show", "all"]), "{fixture}");
         assert!(colored.len() > plain.len());
     }
 }
@@ -221,7 +221,7 @@ fn sections_are_shown_on_request() {
 
 /// Of many services, only those with a problem have a row.
 #[test]
-fn many_services_have_no_rows() {
+fn large_stack_lists_only_services_with_problems() {
     let own = tempfile::tempdir().unwrap();
     let mut stack = "services:\n".to_owned();
     for at in 0..40 {
@@ -248,7 +248,7 @@ fn many_services_have_no_rows() {
 }
 
 #[test]
-fn a_stack_that_fits_has_a_place_for_every_task() {
+fn places_every_task_of_a_stack_that_fits() {
     let plan = json("fits", &[]);
     assert_eq!(plan["summary"]["succeeds"], true);
     let two = |a: &str, b: &str| BTreeMap::from([(a.to_owned(), 2), (b.to_owned(), 2)]);
@@ -262,7 +262,7 @@ fn a_stack_that_fits_has_a_place_for_every_task() {
 }
 
 #[test]
-fn a_task_without_a_node_is_told_in_swarms_words_and_with_every_reason() {
+fn pending_task_has_swarms_message_and_all_reasons() {
     let plan = json("pending-by-constraint", &[]);
     let task = with(&plan["placement"], "service", "shop_db");
     assert_eq!(
@@ -292,7 +292,7 @@ fn a_task_without_a_node_is_told_in_swarms_words_and_with_every_reason() {
 }
 
 #[test]
-fn remedies_do_what_they_promise() {
+fn suggested_fix_places_the_pending_tasks() {
     let plan = json("pending-by-memory", &[]);
     let pending = with(&plan["pending"], "service", "shop_cache");
     let remedies: Vec<_> = list(&pending["remedies"]).iter().map(|it| &it["text"]).collect();
@@ -311,9 +311,9 @@ fn remedies_do_what_they_promise() {
 }
 
 #[test]
-fn a_plan_says_why_tasks_are_where_they_are() {
-    let why = |story: &str, service: &str| {
-        let plan = json(story, &[]);
+fn explains_the_placement() {
+    let why = |fixture: &str, service: &str| {
+        let plan = json(fixture, &[]);
         with(&plan["services"], "name", service)["why"].clone()
     };
     let db = why("fits", "shop_db");
@@ -336,7 +336,7 @@ fn a_plan_says_why_tasks_are_where_they_are() {
 }
 
 #[test]
-fn a_machine_under_several_managers_is_lost_as_a_whole() {
+fn simulates_the_failure_of_a_host_with_several_managers() {
     let plan = json("shared-host", &[]);
     let hosts = list(&plan["quorum"]["shared_hosts"]);
     assert_eq!(hosts.len(), 1, "{hosts:#?}");
@@ -349,7 +349,7 @@ fn a_machine_under_several_managers_is_lost_as_a_whole() {
 }
 
 #[test]
-fn a_port_of_a_node_is_taken_once() {
+fn host_port_is_used_once_per_node() {
     let plan = json("host-ports", &[]);
     assert_eq!(places(&plan, "edge_proxy"), BTreeMap::from([("w1".to_owned(), 1)]));
     assert_eq!(places(&plan, "shop_web").into_keys().collect::<Vec<_>>(), ["m1", "w2"]);
@@ -360,7 +360,7 @@ fn a_port_of_a_node_is_taken_once() {
 }
 
 #[test]
-fn what_a_lost_node_held_moves_or_waits_or_is_gone() {
+fn tasks_of_a_failed_node_move_or_stay_down() {
     let plan = json("node-lost", &[]);
     let lost = |name: &str| with(&plan["failures"], "lost", name);
     let moves = |failure: &Value, service: &str| {
@@ -410,7 +410,7 @@ fn without_a_quorum_nothing_is_replaced() {
 }
 
 #[test]
-fn the_order_of_a_deploy_decides_what_fits() {
+fn deploy_order_can_decide_which_tasks_fit() {
     let plan = json("order", &[]);
     assert_eq!(plan["order"]["better_pending"], 0);
     assert_eq!(plan["order"]["worse_pending"], 1);
@@ -430,8 +430,8 @@ fn the_order_of_a_deploy_decides_what_fits() {
 }
 
 /// Returns the plan of a fixture after replacing `from` with `to` in its stack file.
-fn changed(story: &str, from: &str, to: &str) -> Value {
-    let folder = root().join("fixtures/plan").join(story);
+fn changed(fixture: &str, from: &str, to: &str) -> Value {
+    let folder = root().join("fixtures/plan").join(fixture);
     let text = read(&folder.join("stack.yml"));
     assert!(text.contains(from), "{text}");
     let own = tempfile::tempdir().unwrap();
@@ -447,7 +447,7 @@ fn changed(story: &str, from: &str, to: &str) -> Value {
 }
 
 #[test]
-fn updates_that_never_end_are_foretold() {
+fn predicts_updates_that_cannot_finish() {
     let plan = json("deadlock", &[]);
     assert_eq!(plan["summary"]["succeeds"], false);
     let update = |service: &str| with(&plan["update"], "service", service);
@@ -466,32 +466,33 @@ fn updates_that_never_end_are_foretold() {
 }
 
 #[test]
-fn an_update_that_never_ends_is_told_what_lets_it_end() {
-    for story in ["deadlock", "update-stuck"] {
-        let plan = json(story, &[]);
+fn stuck_update_gets_fixes_that_work() {
+    for fixture in ["deadlock", "update-stuck"] {
+        let plan = json(fixture, &[]);
         let update = with(&plan["update"], "service", "shop_api");
         let remedies: Vec<_> = list(&update["remedies"]).iter().collect();
-        let least = if story == "deadlock" { 2 } else { 3 };
+        let least = if fixture == "deadlock" { 2 } else { 3 };
         let stop = format!(
             "set `deploy.update_config.order: stop-first`; {least} of 4 tasks keep running"
         );
         // Before the first deploy, a smaller reservation also applies to the old tasks.
-        let less = (story == "deadlock").then_some("reserve 0.66 CPUs for each task instead of 1");
+        let less =
+            (fixture == "deadlock").then_some("reserve 0.66 CPUs for each task instead of 1");
         let rest = ["run 3 replicas instead of 4", "add 1 node like w1 (2 CPUs, 4 GiB)"];
         let all: Vec<&str> = [stop.as_str()].into_iter().chain(less).chain(rest).collect();
-        assert_eq!(remedies, all, "{story}");
-        assert_eq!(update["less_is_no_help"], less.is_none(), "{story}");
+        assert_eq!(remedies, all, "{fixture}");
+        assert_eq!(update["less_is_no_help"], less.is_none(), "{fixture}");
         let changes = [("order: start-first", "order: stop-first"), ("replicas: 4", "replicas: 3")];
         for (from, to) in changes {
-            let plan = changed(story, from, to);
+            let plan = changed(fixture, from, to);
             let update = with(&plan["update"], "service", "shop_api");
-            assert!(update["duration_ms"].is_u64(), "{story}: {to}");
+            assert!(update["duration_ms"].is_u64(), "{fixture}: {to}");
         }
     }
 }
 
 #[test]
-fn addresses_are_counted_with_those_that_an_update_needs() {
+fn address_counts_include_updates() {
     let plan = json("addresses", &[]);
     let network = |name: &str| with(&plan["addresses"], "network", name);
     // 12 tasks, 1 service, 2 nodes in the 13 addresses of a /28.
@@ -508,7 +509,7 @@ fn addresses_are_counted_with_those_that_an_update_needs() {
 }
 
 #[test]
-fn a_policy_that_does_not_hold_fails_the_plan() {
+fn violated_policy_fails_the_plan() {
     let plan = json("policy", &[]);
     assert_eq!(plan["summary"]["pending"], 0);
     assert_eq!(plan["summary"]["succeeds"], false);
@@ -534,7 +535,7 @@ fn services_that_run_are_part_of_the_plan() {
 }
 
 #[test]
-fn a_deploy_updates_what_runs() {
+fn deploy_updates_running_services() {
     let plan = json("update", &[]);
     let change = |name: &str| &with(&plan["services"], "name", name)["change"];
     assert_eq!(change("shop_api")["fields"], serde_json::json!(["image"]));
@@ -559,7 +560,7 @@ fn a_deploy_updates_what_runs() {
 }
 
 #[test]
-fn an_update_that_never_ends_fails_the_plan_that_makes_it() {
+fn stuck_update_fails_the_plan() {
     let plan = json("update-stuck", &[]);
     assert_eq!(plan["summary"]["succeeds"], false);
     let api = with(&plan["update"], "service", "shop_api");
@@ -573,7 +574,7 @@ fn an_update_that_never_ends_fails_the_plan_that_makes_it() {
 
 /// A smaller reservation helps if a node has part of the resource free.
 #[test]
-fn a_blocked_update_is_told_how_much_it_can_reserve() {
+fn blocked_update_suggests_a_smaller_reservation() {
     let plan = json("blocked", &[]);
     let update = with(&plan["update"], "service", "shop_api");
     let remedies: Vec<_> = list(&update["remedies"]).iter().collect();
@@ -585,7 +586,7 @@ fn a_blocked_update_is_told_how_much_it_can_reserve() {
 
 /// `check`, `plan` and `diff` must return the same exit code for the same deploy.
 #[test]
-fn one_fact_has_one_verdict() {
+fn check_plan_and_diff_agree() {
     let api = |version: &str, deploy: &str| {
         format!(
             "services: {{api: {{image: 'registry.example.com/api:1.{version}', deploy: {{{deploy}}}}}}}\n"
@@ -651,7 +652,7 @@ fn one_fact_has_one_verdict() {
 }
 
 #[test]
-fn jobs_end_and_run_again() {
+fn simulates_jobs() {
     let plan = json("jobs", &[]);
     let job = with(&plan["jobs"], "service", "shop_migrate");
     // Two tasks start immediately, and the third when one of them has finished.
@@ -667,7 +668,7 @@ fn jobs_end_and_run_again() {
 }
 
 #[test]
-fn what_cannot_be_done_is_an_error() {
+fn invalid_options_are_usage_errors() {
     let cases: &[(&[&str], &str)] = &[
         (&["--down", "w9"], "the inventory has no node `w9`; did you mean `w1`?"),
         (&["--add", "4"], "--add `4`: write it as `2x4cpu8GiB`"),

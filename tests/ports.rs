@@ -62,7 +62,7 @@ fn need<'v>(matrix: &'v Value, protocol: &str, port: u64) -> &'v Value {
 }
 
 #[test]
-fn every_swarm_is_told_as_before() {
+fn fixtures_match_their_expected_output() {
     for swarm in swarms() {
         let path = |name: &str| format!("fixtures/ports/{swarm}/{name}");
         expect_file(&path("ports.txt"), text(&run(&swarm, &[])));
@@ -129,7 +129,7 @@ fn matrices_follow_their_published_schema() {
 }
 
 #[test]
-fn each_port_is_needed_by_whom_and_where() {
+fn each_port_has_its_sources_and_destinations() {
     let matrix = json("shop");
     let to = |protocol: &str, port: u64| need(&matrix, protocol, port)["to"].clone();
     let every = serde_json::json!(["m1", "m2", "m3", "w1", "w2"]);
@@ -170,7 +170,7 @@ fn a_closed_port_between_nodes_fails_the_run() {
 }
 
 #[test]
-fn what_cannot_be_written_is_an_error() {
+fn rules_need_valid_addresses() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(
         folder.path().join("nodes.yml"),
@@ -193,7 +193,7 @@ fn what_cannot_be_written_is_an_error() {
 }
 
 #[test]
-fn names_give_firewalls_no_orders() {
+fn names_cannot_inject_commands() {
     let folder = tempfile::tempdir().unwrap();
     let nodes = "nodes:\n  \"a'; touch owned; '$(touch owned)`touch owned`\\n touch owned\": \
                  {role: manager, address: 10.0.0.1}\n  '${file(\"x\")}\"': {address: 10.0.0.2}\n";
@@ -223,11 +223,11 @@ struct Tools {
 impl Tools {
     /// Creates stubs that do nothing and succeed.
     fn new(names: &[&str]) -> Self {
-        let it = Self { folder: tempfile::tempdir().unwrap() };
+        let tools = Self { folder: tempfile::tempdir().unwrap() };
         for name in names {
-            it.add(name, "exit 0");
+            tools.add(name, "exit 0");
         }
-        it
+        tools
     }
 
     fn add(&self, name: &str, body: &str) {
@@ -266,7 +266,7 @@ fn succeeded(output: &Output) -> String {
 
 #[test]
 #[ignore = "needs root and the firewall; the gate runs it"]
-fn the_firewall_nftables_takes_its_rules() {
+fn nftables_accepts_the_rules() {
     let nft = installed("nft");
     for (swarm, options) in
         [("shop", &CLIENTS[..]), ("ipv6", &CLIENTS[..]), ("shop", &[]), ("swarm", &[])]
@@ -287,7 +287,7 @@ fn the_firewall_nftables_takes_its_rules() {
 
 #[test]
 #[ignore = "needs root and the firewall; the gate runs it"]
-fn the_firewall_ufw_takes_its_rules() {
+fn ufw_accepts_the_rules() {
     let ufw = installed("ufw");
     for (swarm, host, esp) in [("shop", "m1", true), ("ipv6", "w2", true), ("swarm", "w1", false)] {
         let tools = Tools::new(&[]);
@@ -310,7 +310,7 @@ fn the_firewall_ufw_takes_its_rules() {
 
 #[test]
 #[ignore = "needs root and the firewall; the gate runs it"]
-fn the_firewall_firewalld_takes_its_rules() {
+fn firewalld_accepts_the_rules() {
     let offline = installed("firewall-offline-cmd");
     for (swarm, host, count) in [("shop", "m1", 5), ("ipv6", "m1", 10), ("swarm", "w1", 3)] {
         let tools = Tools::new(&[]);
@@ -340,7 +340,7 @@ fn the_firewall_firewalld_takes_its_rules() {
 
 #[test]
 #[ignore = "needs root and the firewall; the gate runs it"]
-fn the_chain_docker_user_takes_its_rules() {
+fn iptables_accepts_the_docker_user_rules() {
     installed("iptables-restore");
     for swarm in ["shop", "ipv6"] {
         let tools = Tools::new(&[]);
@@ -367,7 +367,7 @@ fn the_chain_docker_user_takes_its_rules() {
 
 #[test]
 #[ignore = "needs terraform; the gate runs it"]
-fn terraform_reads_its_rules_as_they_are_laid_out() {
+fn terraform_fmt_accepts_the_rules() {
     let terraform = installed("terraform");
     for swarm in ["shop", "ipv6", "swarm"] {
         for firewall in ["terraform-aws", "terraform-hetzner"] {

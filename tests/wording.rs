@@ -350,7 +350,7 @@ fn number(fact: &Fact) -> usize {
 }
 
 #[test]
-fn every_kind_of_problem_is_worded_by_exactly_one_rule() {
+fn every_kind_of_problem_is_reported_by_exactly_one_rule() {
     let mut seen = [false; 43];
     for fact in facts() {
         seen[number(&fact)] = true;
@@ -361,8 +361,13 @@ fn every_kind_of_problem_is_worded_by_exactly_one_rule() {
         // A wrapped number is recorded, but never reported.
         let expected = usize::from(!matches!(problem.fact, Fact::Wrapped { .. }));
         assert_eq!(words.len(), expected, "{:?} is worded {:?}", problem.fact, words);
-        for it in words {
-            assert!(it.help.is_some(), "{}: say what to do: {}", it.rule, it.message);
+        for finding in words {
+            assert!(
+                finding.help.is_some(),
+                "{}: say what to do: {}",
+                finding.rule,
+                finding.message
+            );
         }
     }
     assert!(seen.iter().all(|it| *it), "add to `facts` the missing: {seen:?}");
@@ -388,9 +393,9 @@ fn forbidden(text: &str) -> Vec<&'static str> {
 }
 
 /// Returns the style violations in a finding's message, help and notes.
-fn faults(it: &Diagnostic) -> Vec<String> {
+fn faults(finding: &Diagnostic) -> Vec<String> {
     let mut faults = Vec::new();
-    let message = &it.message;
+    let message = &finding.message;
     // Long names count only up to `LONGEST_NAME`.
     let parts = message.split('`').enumerate();
     let length = |(at, part): (usize, &str)| {
@@ -404,13 +409,13 @@ fn faults(it: &Diagnostic) -> Vec<String> {
     if message.ends_with('.') || message.contains('\n') {
         faults.push("is no clause in one line without a period".to_owned());
     }
-    let help = it.help.as_deref().unwrap_or_default();
+    let help = finding.help.as_deref().unwrap_or_default();
     let begins = |verb: &&str| help.strip_prefix(*verb).is_some_and(|it| it.starts_with(' '));
     if !VERBS.iter().any(begins) {
         faults.push("its help begins with no verb".to_owned());
     }
     // Docker's errors are quoted verbatim, so the style does not apply.
-    let notes = it.notes.iter().filter(|it| !it.contains("'s error: "));
+    let notes = finding.notes.iter().filter(|it| !it.contains("'s error: "));
     // A note with a colon ends in a quotation or a list, and needs no period.
     for note in notes.clone().filter(|it| !it.ends_with('.') && !it.contains(": ")) {
         faults.push(format!("{note:?} is no full sentence"));
@@ -435,10 +440,10 @@ fn findings_are_worded_plainly() {
         findings.extend(case.all_rules().check().analysis.diagnostics);
     }
     let mut wrong = BTreeSet::new();
-    for it in findings {
-        let help = it.help.as_deref().unwrap_or_default();
-        let told = format!("{}: {}\n  help: {help}", it.rule, it.message);
-        wrong.extend(faults(&it).into_iter().map(|fault| format!("{told}\n  {fault}\n")));
+    for finding in findings {
+        let help = finding.help.as_deref().unwrap_or_default();
+        let printed = format!("{}: {}\n  help: {help}", finding.rule, finding.message);
+        wrong.extend(faults(&finding).into_iter().map(|fault| format!("{printed}\n  {fault}\n")));
     }
     assert!(wrong.is_empty(), "{}", Vec::from_iter(wrong).join("\n"));
 }

@@ -207,7 +207,7 @@ fn nodes(cluster: &Cluster, names: &[String]) -> Result<Vec<u32>, Error> {
 
 /// Parses the values of `--assume`, such as `pull=45s`.
 pub(super) fn assumptions(texts: &[String]) -> Result<Assumptions, Error> {
-    let mut it = Assumptions::default();
+    let mut assumptions = Assumptions::default();
     for text in texts {
         let usage = || {
             Error::usage(format!(
@@ -218,14 +218,14 @@ pub(super) fn assumptions(texts: &[String]) -> Result<Assumptions, Error> {
         let nanoseconds = duration::read(value).map_err(|_| usage())?;
         let milliseconds = u64::try_from(nanoseconds / 1_000_000).map_err(|_| usage())?;
         match name {
-            "pull" => it.pull = milliseconds,
-            "start" => it.start = milliseconds,
-            "stop" => it.stop = milliseconds,
-            "work" => it.work = milliseconds,
+            "pull" => assumptions.pull = milliseconds,
+            "start" => assumptions.start = milliseconds,
+            "stop" => assumptions.stop = milliseconds,
+            "work" => assumptions.work = milliseconds,
             _ => return Err(usage()),
         }
     }
-    Ok(it)
+    Ok(assumptions)
 }
 
 /// Converts the `[plan]` settings. Fails if a `survive` entry is not a keyword, a node or a zone.

@@ -105,8 +105,8 @@ impl Drift {
     }
 }
 
-fn lines(it: &StackDrift) -> Vec<(String, String)> {
-    let text = match &it.state {
+fn lines(stack: &StackDrift) -> Vec<(String, String)> {
+    let text = match &stack.state {
         Drifted::No => return Vec::new(),
         Drifted::Refused => "Docker refuses the files; see `swarm-plan check`".to_owned(),
         Drifted::NotDeployed(files) => format!("is not deployed ({})", few(files)),
@@ -115,15 +115,15 @@ fn lines(it: &StackDrift) -> Vec<(String, String)> {
             return them.iter().map(|it| (it.name.clone(), service(it))).collect();
         }
     };
-    vec![(it.name.clone(), text)]
+    vec![(stack.name.clone(), text)]
 }
 
-fn service(it: &ServiceDrift) -> String {
-    if it.keys.is_empty() {
+fn service(service: &ServiceDrift) -> String {
+    if service.keys.is_empty() {
         return "does not exist".to_owned();
     }
-    let keys = few(&it.keys);
-    match &it.origin {
+    let keys = few(&service.keys);
+    match &service.origin {
         Origin::Unknown => keys,
         Origin::Revision { id, day } => format!("{keys}: runs revision {id} of {day}"),
         Origin::ByHand => format!("{keys}: changed by hand, as no revision has this"),

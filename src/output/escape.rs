@@ -32,15 +32,15 @@ pub(super) fn push(text: &mut String, c: char) {
 /// allows.
 pub(super) fn write_json(out: &mut dyn io::Write, value: &impl Serialize) -> io::Result<()> {
     // `BufWriter` never splits a write, so the inner writer only sees complete characters.
-    let mut out = io::BufWriter::with_capacity(1 << 16, Numbered(out));
+    let mut out = io::BufWriter::with_capacity(1 << 16, ControlEscaper(out));
     serde_json::to_writer_pretty(&mut out, value)?;
     out.into_inner().map(drop).map_err(io::IntoInnerError::into_error)
 }
 
 /// A writer that escapes U+007F to U+009F in JSON. Each write must consist of complete characters.
-struct Numbered<'a>(&'a mut dyn io::Write);
+struct ControlEscaper<'a>(&'a mut dyn io::Write);
 
-impl io::Write for Numbered<'_> {
+impl io::Write for ControlEscaper<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let mut done = 0;
         for at in memchr::memchr2_iter(0x7f, 0xc2, bytes) {
@@ -74,14 +74,14 @@ mod tests {
     use super::{escaped, write_json};
 
     #[test]
-    fn a_terminal_gets_no_orders() {
+    fn escapes_control_characters() {
         assert_eq!(escaped("a\u{1b}[2Jb"), "a\\u{1b}[2Jb");
         assert_eq!(escaped("a\u{202e}b\u{9b}c\rd"), "a\\u{202e}b\\u{9b}c\\u{d}d");
         assert_eq!(escaped("größe → 東京"), "größe → 東京");
     }
 
     #[test]
-    fn json_holds_no_control_characters() {
+    fn json_escapes_all_control_characters() {
         let text = "a\u{7f}b\u{9b}2J\u{1b}é\u{a0}";
         let mut out = Vec::new();
         write_json(&mut out, &text).expect("a list takes everything");
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn nor_does_a_long_one() {
+    fn json_escapes_characters_across_buffer_boundaries() {
         let texts: Vec<String> = (0..700).chain([70_000]).map(|it| "\u{9b}".repeat(it)).collect();
         let mut out = Vec::new();
         write_json(&mut out, &texts).expect("a list takes everything");

@@ -20,7 +20,7 @@ pub(super) struct Line {
 }
 
 /// A span in bytes of the source, cut off at the end of its first line.
-struct Shown {
+struct LineSpan {
     index: usize,
     line: usize,
     range: Range<usize>,
@@ -39,7 +39,7 @@ pub(super) fn lines(
         let range = source.line_range(line);
         let start = floor(&source.text, span.start().clamp(range.start, range.end));
         let end = floor(&source.text, span.end().clamp(start, range.end));
-        Shown { index: *index, line, range: start..end }
+        LineSpan { index: *index, line, range: start..end }
     });
     let mut shown: Vec<_> = shown.collect();
     shown.sort_by_key(|it| (it.line, it.index));
@@ -52,7 +52,7 @@ pub(super) fn lines(
 }
 
 /// Prepares the line that contains all spans in `shown`.
-fn line(source: &Source, shown: &[Shown], hidden: &[Span], most: usize) -> Line {
+fn line(source: &Source, shown: &[LineSpan], hidden: &[Span], most: usize) -> Line {
     let whole = source.line_range(shown[0].line);
     let cut = window(&source.text, &whole, shown[0].range.start, most);
     let first = hidden.partition_point(|it| it.end() <= cut.start);
@@ -62,7 +62,7 @@ fn line(source: &Source, shown: &[Shown], hidden: &[Span], most: usize) -> Line 
     if cut.start > whole.start {
         text.push('…');
     }
-    // Where each character begins, in bytes of the source and of `text`.
+    // Maps the byte offset of each character in the source to its offset in `text`.
     let mut marks: Vec<(usize, usize)> = vec![(cut.start, text.len())];
     for (at, c) in source.text[cut.clone()].char_indices() {
         let at = cut.start + at;
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_line_is_cut_with_a_sign_around_the_place() {
+    fn long_line_is_cut_around_the_span() {
         let long = format!("{} here {}", "x".repeat(100), "y".repeat(100));
         let (text, under) = shown(&long, "here", 40);
         assert_eq!(under, "here");

@@ -64,9 +64,9 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64
 
 /// For rules that report one cause once for several locations, returns the source text that
 /// identifies the cause, such as the name of a missing file.
-fn cause<'a>(stack: &Checked<'a>, it: &Diagnostic) -> Option<&'a str> {
-    let is_shown = rules::ONE_CAUSE.contains(&it.rule) && !stack.is_hidden(it.span);
-    is_shown.then(|| stack.sources.get(it.span.source).text.get(it.span.range()))?
+fn cause<'a>(stack: &Checked<'a>, finding: &Diagnostic) -> Option<&'a str> {
+    let is_shown = rules::ONE_CAUSE.contains(&finding.rule) && !stack.is_hidden(finding.span);
+    is_shown.then(|| stack.sources.get(finding.span.source).text.get(finding.span.range()))?
 }
 
 /// A 128-bit FNV-1a hash, which is stable across machines and versions.
@@ -93,7 +93,7 @@ mod tests {
     use super::Hash;
 
     #[test]
-    fn the_hash_is_the_published_one() {
+    fn hash_matches_the_fnv_test_vector() {
         let mut hash = Hash::new();
         for byte in *b"foobar" {
             hash.0 = (hash.0 ^ u128::from(byte)).wrapping_mul(Hash::PRIME);

@@ -10,8 +10,8 @@ use crate::output::{CheckView, Checked, escaped, place, redact};
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     for stack in report.stacks {
-        for it in stack.diagnostics {
-            let command = annotation(report, stack, it);
+        for finding in stack.diagnostics {
+            let command = annotation(report, stack, finding);
             redact::allow_command(&command);
             writeln!(out, "{command}")?;
         }
@@ -19,15 +19,15 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
     Ok(())
 }
 
-fn annotation(report: CheckView, stack: &Checked, it: &Diagnostic) -> String {
-    let command = match it.severity {
+fn annotation(report: CheckView, stack: &Checked, finding: &Diagnostic) -> String {
+    let command = match finding.severity {
         Severity::Error => "error",
         Severity::Warning => "warning",
         Severity::Info | Severity::Hint => "notice",
     };
-    let path = report.path_in_repository(stack, it.span);
-    let (line, column) = place(stack.sources, it.span, it.span.start());
-    let (end_line, end_column) = place(stack.sources, it.span, it.span.end());
+    let path = report.path_in_repository(stack, finding.span);
+    let (line, column) = place(stack.sources, finding.span, finding.span.start());
+    let (end_line, end_column) = place(stack.sources, finding.span, finding.span.end());
     let mut text =
         format!("::{command} file={},line={line},endLine={end_line}", property(&escaped(&path)));
     // GitHub accepts columns only if the annotation is on one line.
@@ -35,12 +35,12 @@ fn annotation(report: CheckView, stack: &Checked, it: &Diagnostic) -> String {
         // Writing to a string cannot fail.
         let _ = write!(text, ",col={column},endColumn={end_column}");
     }
-    let mut message = escaped(it.message()).into_owned();
-    if let Some(help) = it.advice() {
+    let mut message = escaped(finding.message()).into_owned();
+    if let Some(help) = finding.advice() {
         message.push_str("\nhelp: ");
         message.push_str(&escaped(help));
     }
-    let _ = write!(text, ",title={}::{}", property(it.rule), data(&message));
+    let _ = write!(text, ",title={}::{}", property(finding.rule), data(&message));
     text
 }
 
@@ -57,7 +57,7 @@ mod tests {
     use super::{data, property};
 
     #[test]
-    fn what_ends_a_property_is_escaped() {
+    fn escapes_property_delimiters() {
         assert_eq!(property("a,b:c%\r\n"), "a%2Cb%3Ac%25%0D%0A");
         assert_eq!(data("a,b:c%0A\n"), "a,b:c%250A%0A");
     }

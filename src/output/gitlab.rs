@@ -59,33 +59,33 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
 fn issue<'a>(
     report: CheckView<'a>,
     stack: &'a Checked,
-    it: &'a Diagnostic,
+    finding: &'a Diagnostic,
     fingerprint: String,
 ) -> Issue<'a> {
-    let severity = match it.severity {
+    let severity = match finding.severity {
         Severity::Error => "critical",
         Severity::Warning => "major",
         Severity::Info => "minor",
         Severity::Hint => "info",
     };
-    let group = rules::find(it.rule).map(|it| it.rule.group);
+    let group = rules::find(finding.rule).map(|it| it.rule.group);
     let category = match group {
         Some(Group::Secrets | Group::Security) => "Security",
         Some(Group::Style) => "Style",
         _ => "Bug Risk",
     };
-    let begin = place(stack.sources, it.span, it.span.start()).0;
-    let end = place(stack.sources, it.span, it.span.end()).0;
+    let begin = place(stack.sources, finding.span, finding.span.start()).0;
+    let end = place(stack.sources, finding.span, finding.span.end()).0;
     Issue {
         r#type: "issue",
-        check_name: it.rule,
+        check_name: finding.rule,
         categories: [category],
-        description: it.message(),
-        content: it.advice().map(|body| Content { body }),
+        description: finding.message(),
+        content: finding.advice().map(|body| Content { body }),
         fingerprint,
         severity,
         location: Location {
-            path: report.path_in_repository(stack, it.span),
+            path: report.path_in_repository(stack, finding.span),
             lines: Lines { begin, end: end.max(begin) },
         },
     }

@@ -9,12 +9,12 @@ use quick_xml::events::BytesText;
 use termcolor::WriteColor;
 
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::output::xml::{self, Found, fit};
+use crate::output::xml::{self, FileFindings, fit};
 use crate::output::{CheckView, Checked, place};
 use crate::suppression::Silenced;
 
 /// The reported and the suppressed findings of one file.
-type Suite<'a> = (Found<'a>, Vec<(&'a Checked<'a>, &'a Silenced)>);
+type Suite<'a> = (FileFindings<'a>, Vec<(&'a Checked<'a>, &'a Silenced)>);
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     let suites = suites(report);
@@ -41,13 +41,13 @@ fn suites(report: CheckView<'_>) -> IndexMap<String, Suite<'_>> {
         if let Some((first, _)) = stack.sources.all().next() {
             suites.entry(report.name(stack, first).into_owned()).or_default();
         }
-        for it in stack.diagnostics {
-            let name = report.path(stack, it.span).into_owned();
-            suites.entry(name).or_default().0.push((stack, it));
+        for finding in stack.diagnostics {
+            let name = report.path(stack, finding.span).into_owned();
+            suites.entry(name).or_default().0.push((stack, finding));
         }
-        for it in stack.silenced {
-            let name = report.path(stack, it.diagnostic.span).into_owned();
-            suites.entry(name).or_default().1.push((stack, it));
+        for silenced in stack.silenced {
+            let name = report.path(stack, silenced.diagnostic.span).into_owned();
+            suites.entry(name).or_default().1.push((stack, silenced));
         }
     }
     suites
@@ -62,8 +62,8 @@ fn failures(suite: &Suite) -> usize {
     suite.0.iter().filter(|(_, it)| fails(it)).count()
 }
 
-fn fails(it: &Diagnostic) -> bool {
-    it.severity >= Severity::Warning
+fn fails(finding: &Diagnostic) -> bool {
+    finding.severity >= Severity::Warning
 }
 
 fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io::Result<()> {
@@ -94,23 +94,25 @@ fn found<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,
     stack: &Checked,
-    it: &Diagnostic,
+    finding: &Diagnostic,
 ) -> io::Result<()> {
-    let (line, column) = place(stack.sources, it.span, it.span.start());
+    let (line, column) = place(stack.sources, finding.span, finding.span.start());
     let case = writer
         .create_element("testcase")
-        .with_attributes([("name", &*format!("{}:{line}", it.rule)), ("classname", file)]);
-    let mut text = format!("{file}:{line}:{column}: {}: {}", it.severity, fit(it.message()));
-    let help = it.advice().into_iter().map(|help| ("help", help));
-    for (lead, more) in help.chain(it.remarks().map(|note| ("note", note))) {
+        .with_attributes([("name", &*format!("{}:{line}", finding.rule)), ("classname", file)]);
+    let mut text =
+        format!("{file}:{line}:{column}: {}: {}", finding.severity, fit(finding.message()));
+    let help = finding.advice().into_iter().map(|help| ("help", help));
+    for (lead, more) in help.chain(finding.remarks().map(|note| ("note", note))) {
         text.extend(["\n", lead, ": ", &*fit(more)]);
     }
     case.write_inner_content(|writer| {
         let text = BytesText::new(&text);
-        if fails(it) {
-            let failure = writer
-                .create_element("failure")
-                .with_attributes([("type", it.severity.word()), ("message", &*fit(it.message()))]);
+        if fails(finding) {
+            let failure = writer.create_element("failure").with_attributes([
+                ("type", finding.severity.word()),
+                ("message", &*fit(finding.message())),
+            ]);
             failure.write_text_content(text)?;
         } else {
             writer.create_element("system-out").write_text_content(text)?;
@@ -124,13 +126,14 @@ fn skipped<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,
     stack: &Checked,
-    it: &Silenced,
+    silenced: &Silenced,
 ) -> io::Result<()> {
-    let (line, _) = place(stack.sources, it.diagnostic.span, it.diagnostic.span.start());
-    let name = format!("{}:{line}", it.diagnostic.rule);
+    let (line, _) =
+        place(stack.sources, silenced.diagnostic.span, silenced.diagnostic.span.start());
+    let name = format!("{}:{line}", silenced.diagnostic.rule);
     let case = writer.create_element("testcase");
     let case = case.with_attributes([("name", &*name), ("classname", file)]);
-    let reason = stack.reason(it).map_or("silenced by a comment".into(), fit);
+    let reason = stack.reason(silenced).map_or("silenced by a comment".into(), fit);
     case.write_inner_content(|writer| {
         writer.create_element("skipped").with_attribute(("message", &*reason)).write_empty()?;
         Ok(())

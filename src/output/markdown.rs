@@ -139,7 +139,7 @@ mod tests {
     use super::{Comment, MOST, block, code, folded, plain};
 
     #[test]
-    fn names_give_no_orders() {
+    fn names_cannot_inject_markdown() {
         assert_eq!(plain("a|b <img> *x* 5 @ 6"), "a\\|b &lt;img&gt; \\*x\\* 5 \\@ 6");
         assert_eq!(plain("@all #12"), "\\@&#8203;all \\#&#8203;12");
         assert_eq!(plain("https://a.b"), "https:&#8203;//a.b");
@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn a_code_span_ends_where_its_text_ends() {
+    fn text_cannot_close_its_code_span() {
         assert_eq!(code("a@b"), "`a@b`");
         assert_eq!(code("Host(`a`)"), "``Host(`a`)``");
         assert_eq!(code("`a`"), "`` `a` ``");
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn a_block_ends_where_its_text_ends() {
+    fn text_cannot_close_its_code_block() {
         assert_eq!(block("a\n```\nb\n"), "````text\na\n```\nb\n````\n");
         assert_eq!(
             folded("<b>", "x\n"),
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn a_full_comment_says_what_is_missing() {
+    fn full_comment_counts_the_omitted_rows() {
         let mut comment = Comment::default();
         let rows = vec!["→ row\n".repeat(100); 200];
         comment.add_all(&rows, |count| format!("and {count} more\n"));

@@ -45,8 +45,8 @@ pub(super) fn findings(stack: &Checked) -> Option<Masked> {
         unshown: stack.unshown.to_vec(),
     };
     let silenced = masked.silenced.iter_mut().map(|it| &mut it.diagnostic);
-    for it in masked.diagnostics.iter_mut().chain(silenced).chain(&mut masked.unshown) {
-        mask.diagnostic(it);
+    for finding in masked.diagnostics.iter_mut().chain(silenced).chain(&mut masked.unshown) {
+        mask.diagnostic(finding);
     }
     Some(masked)
 }
@@ -121,11 +121,11 @@ impl Mask {
         Some(Self { texts: texts.into_iter().collect(), finder })
     }
 
-    fn diagnostic(&self, it: &mut Diagnostic) {
-        if let Some(service) = &mut it.service {
+    fn diagnostic(&self, finding: &mut Diagnostic) {
+        if let Some(service) = &mut finding.service {
             self.text(service);
         }
-        for text in it.texts_mut() {
+        for text in finding.texts_mut() {
             self.text(text);
         }
         // Drop a fix that contains a secret: applying a masked edit would destroy the value.
@@ -133,8 +133,8 @@ impl Mask {
             let edits = fix.edits.iter().map(|it| it.replacement.clone());
             edits.chain([fix.title().to_string()]).any(|mut it| self.text(&mut it))
         };
-        if it.fix.as_ref().is_some_and(shows) {
-            it.fix = None;
+        if finding.fix.as_ref().is_some_and(shows) {
+            finding.fix = None;
         }
     }
 
@@ -144,7 +144,10 @@ impl Mask {
         let mut done = 0;
         for found in self.finder.find_iter(text.as_str()) {
             let range = found.range();
-            if range.start < done || is_word_of_ours(text, &range) || is_in_folder(text, &range) {
+            if range.start < done
+                || is_plain_word(text, &range)
+                || is_in_secrets_directory(text, &range)
+            {
                 continue;
             }
             let end = self.end(text, &range);
@@ -176,14 +179,14 @@ impl Mask {
 
 /// Returns whether a match is a lowercase word between spaces, which is probably part of our own
 /// sentence.
-fn is_word_of_ours(text: &str, range: &Range<usize>) -> bool {
+fn is_plain_word(text: &str, range: &Range<usize>) -> bool {
     text[range.clone()].bytes().all(is_plain)
         && text[..range.start].ends_with(' ')
         && text[range.end..].starts_with(' ')
 }
 
 /// Returns whether a match is inside `/run/secrets/`, which the help for secrets mentions.
-fn is_in_folder(text: &str, range: &Range<usize>) -> bool {
+fn is_in_secrets_directory(text: &str, range: &Range<usize>) -> bool {
     const FOLDER: &str = "/run/secrets/";
     let mut folders = text.match_indices(FOLDER);
     folders.any(|(at, _)| at <= range.start && range.end <= at + FOLDER.len())
@@ -206,9 +209,9 @@ fn variants(text: &str, found: &mut BTreeSet<String>) {
             // A YAML tag or a command-line option can precede the value.
             let is_odd = |it: &&str| it.len() >= BEGINNING && !it.bytes().all(is_plain);
             let words = line.split_whitespace().filter(is_odd);
-            for it in words.chain([line, quoted.trim_matches('"')]) {
-                if it.len() >= SHORTEST {
-                    found.insert(it.to_owned());
+            for variant in words.chain([line, quoted.trim_matches('"')]) {
+                if variant.len() >= SHORTEST {
+                    found.insert(variant.to_owned());
                 }
             }
         }
@@ -230,8 +233,8 @@ fn public<'a>(stack: &Checked, texts: &[&'a str]) -> Option<FxHashSet<&'a str>> 
     let finder = AhoCorasick::builder().ascii_case_insensitive(true).build(texts).ok()?;
     let mut found = FxHashSet::default();
     for (id, source) in stack.sources.all() {
-        for it in finder.find_overlapping_iter(&source.text) {
-            let span = Span::new(id, it.start(), it.end());
+        for occurrence in finder.find_overlapping_iter(&source.text) {
+            let span = Span::new(id, occurrence.start(), occurrence.end());
             let at = stack
                 .hidden
                 .spans
@@ -241,7 +244,7 @@ fn public<'a>(stack: &Checked, texts: &[&'a str]) -> Option<FxHashSet<&'a str>> 
                 it.source == id && it.start() <= span.start() && span.end() <= it.end()
             });
             if !is_hidden {
-                found.insert(texts[it.pattern().as_usize()]);
+                found.insert(texts[occurrence.pattern().as_usize()]);
             }
         }
     }

@@ -75,10 +75,10 @@ fn of(stack: &Checked) -> Vec<Finding> {
 }
 
 impl Finding {
-    fn of(it: &diagnostic::Diagnostic, text: &mut impl FnMut(SourceId) -> Text) -> Self {
+    fn of(finding: &diagnostic::Diagnostic, text: &mut impl FnMut(SourceId) -> Text) -> Self {
         let (here, others): (Vec<_>, Vec<_>) =
-            it.related.iter().partition(|other| other.span.source == it.span.source);
-        let main = LabeledSpan::new_primary_with_span(None, it.span.range());
+            finding.related.iter().partition(|other| other.span.source == finding.span.source);
+        let main = LabeledSpan::new_primary_with_span(None, finding.span.range());
         let here = here.into_iter().map(|it| label(Some(escaped(it.text()).into()), it.span));
         let elsewhere = others.into_iter().map(|other| Self {
             message: escaped(other.text()).into(),
@@ -90,18 +90,18 @@ impl Finding {
             elsewhere: Vec::new(),
         });
         let advice: Vec<_> =
-            it.advice().into_iter().chain(it.remarks()).map(|it| escaped(it)).collect();
+            finding.advice().into_iter().chain(finding.remarks()).map(|it| escaped(it)).collect();
         Self {
-            message: escaped(it.message()).into(),
-            severity: match it.severity {
+            message: escaped(finding.message()).into(),
+            severity: match finding.severity {
                 diagnostic::Severity::Error => Severity::Error,
                 diagnostic::Severity::Warning => Severity::Warning,
                 _ => Severity::Advice,
             },
-            rule: Some(it.rule),
+            rule: Some(finding.rule),
             help: (!advice.is_empty()).then(|| advice.join("\n")),
             elsewhere: elsewhere.collect(),
-            text: text(it.span.source),
+            text: text(finding.span.source),
             labels: std::iter::once(main).chain(here).collect(),
         }
     }
@@ -181,7 +181,7 @@ mod tests {
     use crate::source::{Sources, Span};
 
     #[test]
-    fn miette_prints_a_finding_with_its_places_and_no_secret() {
+    fn miette_prints_all_spans_and_masks_secrets() {
         let mut sources = Sources::default();
         let stack = sources.add("stack.yml", "image: nginx\nkey: \u{1b}é hunter2-hunter2\r\n");
         let other = sources.add("prod.yml", "a: b\nimage: httpd");
@@ -195,9 +195,9 @@ mod tests {
         let checked = Checked { hidden: &hidden, ..Checked::new(&sources, &found) };
 
         let mut printed = String::new();
-        for it in of(&checked) {
+        for finding in of(&checked) {
             let handler = NarratableReportHandler::new();
-            handler.render_report(&mut printed, &it).expect("every place lies in its text");
+            handler.render_report(&mut printed, &finding).expect("every place lies in its text");
         }
         assert_eq!(printed, EXPECTED);
     }

@@ -158,8 +158,8 @@ pub fn fingerprints<'a>(report: impl Into<CheckView<'a>>) -> Vec<Prints> {
 /// Counts severities, such as `2 errors, 1 warning`. Returns an empty string if there are none.
 pub fn counted(severities: impl Iterator<Item = Severity>) -> String {
     let mut counts = [0_usize; Severity::ALL.len()];
-    for it in severities {
-        counts[it as usize] += 1;
+    for severity in severities {
+        counts[severity as usize] += 1;
     }
     let words = Severity::ALL.into_iter().rev().filter(|it| counts[*it as usize] > 0).map(|it| {
         let count = counts[it as usize];

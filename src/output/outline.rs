@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn an_entry_has_the_name_within_its_line() {
+    fn entry_includes_the_inline_key() {
         let text = "services:\n  web:\n    image: nginx:1\n    environment: {A: x, \"B\": y}\n  \
                     api:\n    environment:\n      - C=z\n      - \"D=1 2\"\n    ports: [80:80]\n";
         let mut sources = Sources::default();

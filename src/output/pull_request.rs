@@ -19,7 +19,7 @@ use crate::rules;
 const MOST: usize = 20;
 
 /// A finding and its stack.
-type Found<'a> = (&'a Checked<'a>, &'a Diagnostic);
+type StackFinding<'a> = (&'a Checked<'a>, &'a Diagnostic);
 
 pub(super) fn write(
     report: CheckView,
@@ -30,23 +30,23 @@ pub(super) fn write(
         // The stack provides the source files for the finding's location.
         stack.diagnostics.iter().map(move |it| (stack, it))
     });
-    let mut all: Vec<Found> = all.collect();
+    let mut all: Vec<StackFinding> = all.collect();
     all.sort_by_key(|(_, it)| Reverse(it.severity));
-    let (loud, mild) = all.split_at(all.partition_point(|it| it.1.severity >= report.least));
-    let sign = match loud.first().map(|it| it.1.severity) {
+    let (reported, mild) = all.split_at(all.partition_point(|it| it.1.severity >= report.least));
+    let sign = match reported.first().map(|it| it.1.severity) {
         Some(Severity::Error) => "❌",
         Some(_) => "⚠️",
         None => "✅",
     };
     let mut comment = Comment::default();
     comment.close(&format!("### {sign} {}\n", text(&sentence(report))));
-    if loud.len() > MOST {
+    if reported.len() > MOST {
         table(&by_cause(report), &mut comment);
-        fold("All errors and warnings", &rows(report, loud), &mut comment);
-    } else if !loud.is_empty() {
-        table(&rows(report, loud), &mut comment);
+        fold("All errors and warnings", &rows(report, reported), &mut comment);
+    } else if !reported.is_empty() {
+        table(&rows(report, reported), &mut comment);
     }
-    if !loud.is_empty() {
+    if !reported.is_empty() {
         let mut page = NoColor::new(Vec::new());
         findings(CheckView { show: Show::default(), width: WIDTH, ..report }, &mut page)?;
         let page = String::from_utf8_lossy(page.get_ref()).into_owned();
@@ -81,8 +81,8 @@ fn fold(title: &str, lines: &[String], comment: &mut Comment) {
 }
 
 /// A row for each finding.
-fn rows(report: CheckView, found: &[Found]) -> Vec<String> {
-    let row = |(stack, it): &Found| {
+fn rows(report: CheckView, found: &[StackFinding]) -> Vec<String> {
+    let row = |(stack, it): &StackFinding| {
         let (severity, message) = (it.severity, text(it.message()));
         format!("| {severity} | {message} | {} |\n", code(&line(report, stack, it)))
     };
@@ -107,9 +107,9 @@ fn by_cause(report: CheckView) -> Vec<String> {
 }
 
 /// The file and the line of a finding, from the top of the repository.
-fn line(report: CheckView, stack: &Checked, it: &Diagnostic) -> String {
-    let line = place(stack.sources, it.span, it.span.start()).0;
-    format!("{}:{line}", report.path_in_repository(stack, it.span))
+fn line(report: CheckView, stack: &Checked, finding: &Diagnostic) -> String {
+    let line = place(stack.sources, finding.span, finding.span.start()).0;
+    format!("{}:{line}", report.path_in_repository(stack, finding.span))
 }
 
 /// Escapes a message, and renders its parts between backticks as code.

@@ -48,8 +48,8 @@ pub enum Format {
 }
 
 impl From<Format> for CheckFormat {
-    fn from(it: Format) -> Self {
-        match it {
+    fn from(format: Format) -> Self {
+        match format {
             Format::Human => Self::Human,
             Format::Short => Self::Short,
             Format::Json => Self::Json,

@@ -24,7 +24,7 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
     let mut rules = IndexSet::new();
     let mut results = Vec::new();
     for (stack, prints) in report.stacks.iter().zip(fingerprints(report)) {
-        let mut place = Place { report, stack, outlines: Outlines::of(stack) };
+        let mut place = Locator { report, stack, outlines: Outlines::of(stack) };
         for (it, print) in stack.diagnostics.iter().zip(prints.diagnostics) {
             let rule = rules.insert_full(it.rule).0;
             results.push(Value::Object(result(&mut place, it, rule, &print)));
@@ -108,34 +108,39 @@ fn level(severity: Severity) -> &'static str {
 }
 
 /// Builds the SARIF locations of one stack's findings.
-struct Place<'a> {
+struct Locator<'a> {
     report: CheckView<'a>,
     stack: &'a Checked<'a>,
     outlines: Outlines<'a>,
 }
 
-fn result(place: &mut Place, it: &Diagnostic, rule: usize, print: &str) -> Map<String, Value> {
-    let mut text = escaped(it.message()).into_owned();
-    for (lead, more) in
-        (it.advice().into_iter().map(|it| ("help", it))).chain(it.remarks().map(|it| ("note", it)))
+fn result(
+    place: &mut Locator,
+    finding: &Diagnostic,
+    rule: usize,
+    print: &str,
+) -> Map<String, Value> {
+    let mut text = escaped(finding.message()).into_owned();
+    for (lead, more) in (finding.advice().into_iter().map(|it| ("help", it)))
+        .chain(finding.remarks().map(|it| ("note", it)))
     {
         text.extend(["\n", lead, ": ", &*escaped(more)]);
     }
-    let mut location = place.location(it.span);
-    let path = place.outlines.path(it.span);
+    let mut location = place.location(finding.span);
+    let path = place.outlines.path(finding.span);
     if !path.is_empty() {
         let name = path.rsplit('.').next().unwrap_or_default();
         location["logicalLocations"] = json!([{ "name": name, "fullyQualifiedName": path }]);
     }
     let mut result = Map::new();
     let mut set = |key: &str, value| result.insert(key.to_owned(), value);
-    set("ruleId", json!(it.rule));
+    set("ruleId", json!(finding.rule));
     set("ruleIndex", json!(rule));
-    set("level", json!(level(it.severity)));
+    set("level", json!(level(finding.severity)));
     set("message", json!({ "text": text }));
     set("locations", json!([location]));
     set("partialFingerprints", json!({ "swarmPlan/v1": print }));
-    let related = it.related.iter().enumerate().map(|(at, label)| {
+    let related = finding.related.iter().enumerate().map(|(at, label)| {
         let mut location = place.location(label.span);
         location["id"] = json!(at + 1);
         location["message"] = json!({ "text": escaped(label.text()) });
@@ -145,21 +150,21 @@ fn result(place: &mut Place, it: &Diagnostic, rule: usize, print: &str) -> Map<S
     if !related.is_empty() {
         set("relatedLocations", Value::Array(related));
     }
-    if let Some(fix) = &it.fix {
+    if let Some(fix) = &finding.fix {
         set("fixes", json!([place.fix(fix)]));
     }
     result
 }
 
-fn suppressions(stack: &Checked, it: &Silenced) -> Value {
+fn suppressions(stack: &Checked, silenced: &Silenced) -> Value {
     let mut suppression = json!({ "kind": "inSource", "status": "accepted" });
-    if let Some(reason) = stack.reason(it) {
+    if let Some(reason) = stack.reason(silenced) {
         suppression["justification"] = json!(escaped(reason));
     }
     json!([suppression])
 }
 
-impl Place<'_> {
+impl Locator<'_> {
     fn location(&self, span: Span) -> Value {
         json!({
             "physicalLocation": {

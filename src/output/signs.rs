@@ -185,8 +185,8 @@ mod tests {
     fn shown(plain: bool, parts: &[&str]) -> String {
         let mut out = Signs::new(NoColor::new(Vec::new()));
         out.plain = plain;
-        for it in parts {
-            write!(out, "{it}").expect("a list takes everything");
+        for part in parts {
+            write!(out, "{part}").expect("a list takes everything");
         }
         String::from_utf8(out.out.into_inner()).expect("texts stay texts")
     }

@@ -16,7 +16,7 @@ mod tests {
     use super::encoded;
 
     #[test]
-    fn only_plain_characters_stand_for_themselves() {
+    fn encodes_reserved_and_non_ascii_characters() {
         assert_eq!(encoded("a-b/ö c#d?.yml"), "a-b/%C3%B6%20c%23d%3F.yml");
     }
 }

@@ -23,14 +23,14 @@ pub(super) fn fit(text: &str) -> Cow<'_, str> {
 }
 
 /// Findings of one file, each with the stack that it was found in.
-pub(super) type Found<'a> = Vec<(&'a Checked<'a>, &'a Diagnostic)>;
+pub(super) type FileFindings<'a> = Vec<(&'a Checked<'a>, &'a Diagnostic)>;
 
 /// Groups the findings by file name, in order of first occurrence.
-pub(super) fn by_file(report: CheckView<'_>) -> IndexMap<Cow<'_, str>, Found<'_>> {
-    let mut files: IndexMap<Cow<str>, Found> = IndexMap::new();
+pub(super) fn by_file(report: CheckView<'_>) -> IndexMap<Cow<'_, str>, FileFindings<'_>> {
+    let mut files: IndexMap<Cow<str>, FileFindings> = IndexMap::new();
     for stack in report.stacks {
-        for it in stack.diagnostics {
-            files.entry(report.path(stack, it.span)).or_default().push((stack, it));
+        for finding in stack.diagnostics {
+            files.entry(report.path(stack, finding.span)).or_default().push((stack, finding));
         }
     }
     files

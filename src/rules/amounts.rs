@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn amounts_read_well() {
+    fn formats_cpus_and_bytes() {
         for (nano, text) in [
             (0, "0 CPUs"),
             (500_000_000, "0.5 CPUs"),

@@ -44,14 +44,14 @@ fn free_ports(diff: &Diff, change: &Change) -> Option<String> {
         });
         commands.extend(command);
     };
-    for it in &change.remarks {
-        match it {
+    for remark in &change.remarks {
+        match remark {
             Remark::PortFreed { port, by } => free(by, port),
             Remark::PortSwapped { port, by } => {
                 free(by, port);
                 let other = diff.changes().find(|it| it.name == *by)?;
-                for it in &other.remarks {
-                    if let Remark::PortSwapped { port, by } = it {
+                for other_remark in &other.remarks {
+                    if let Remark::PortSwapped { port, by } = other_remark {
                         free(by, port);
                     }
                 }
@@ -87,7 +87,7 @@ mod tests {
     use super::next_name;
 
     #[test]
-    fn a_new_name_is_free() {
+    fn suggested_name_is_unused() {
         let exists = |name: &str| name == "shop_site_v2";
         assert_eq!(next_name("shop_site", &exists), "shop_site_v3");
         assert_eq!(next_name("site-7", &exists), "site-8");

@@ -60,9 +60,9 @@ pub(super) struct Entry {
 }
 
 impl Answer {
-    pub(super) fn of(it: &Reviewed, document: &Document) -> Self {
-        let diff = it.diff;
-        let work = Work { comparison: it, has_files: has_files(document) };
+    pub(super) fn of(reviewed: &Reviewed, document: &Document) -> Self {
+        let diff = reviewed.diff;
+        let builder = RowBuilder { comparison: reviewed, has_files: has_files(document) };
         let mut answer = Self {
             sign: match document.summary.verdict {
                 "good" => Sign::Works,
@@ -71,9 +71,9 @@ impl Answer {
             },
             stack: diff.name.to_owned(),
             verdict: document.summary.text.clone(),
-            remark: remark(it),
+            remark: remark(reviewed),
             findings: document.findings.iter().filter(|it| !it.is_repeated).cloned().collect(),
-            not_checked: it.review.not_checked.clone(),
+            not_checked: reviewed.review.not_checked.clone(),
             changes: Vec::new(),
             halt: document
                 .steps
@@ -94,7 +94,7 @@ impl Answer {
                     answer.add_unchanged(change);
                     continue;
                 }
-                let row = work.row(change, shown);
+                let row = builder.row(change, shown);
                 let stops = diff.halt.is_some_and(|it| it.stage == step.stage);
                 match reach {
                     _ if stops && change.outcome == Outcome::Fails => answer.changes.push(row),
@@ -107,10 +107,10 @@ impl Answer {
         answer
     }
 
-    fn add_unchanged(&mut self, it: &diff::Change) {
-        match self.unchanged.iter_mut().find(|known| known.0 == it.object) {
-            Some((_, names)) => names.push(it.name.clone()),
-            None => self.unchanged.push((it.object, vec![it.name.clone()])),
+    fn add_unchanged(&mut self, change: &diff::Change) {
+        match self.unchanged.iter_mut().find(|known| known.0 == change.object) {
+            Some((_, names)) => names.push(change.name.clone()),
+            None => self.unchanged.push((change.object, vec![change.name.clone()])),
         }
         self.unchanged.sort_by_key(|it| it.0);
     }
@@ -131,18 +131,22 @@ impl Answer {
     }
 }
 
-fn remark(it: &Reviewed) -> Option<&'static str> {
-    if it.review.is_old_refused {
+fn remark(reviewed: &Reviewed) -> Option<&'static str> {
+    if reviewed.review.is_old_refused {
         return Some(
             "Docker refuses the old version, so it never ran and all services count as new.",
         );
     }
-    let mut running =
-        it.diff.specs.services.values().filter_map(|spec| it.diff.running.services.get(&spec.name));
+    let mut running = reviewed
+        .diff
+        .specs
+        .services
+        .values()
+        .filter_map(|spec| reviewed.diff.running.services.get(&spec.name));
     let lacks_digest = running.any(|old| {
         !old.id.is_empty() && !old.spec.task_template.container_spec.image.contains('@')
     });
-    (it.diff.is_empty() && it.diff.succeeds() && it.diff.tags > 0).then_some(if lacks_digest {
+    (reviewed.diff.is_empty() && reviewed.diff.succeeds() && reviewed.diff.tags > 0).then_some(if lacks_digest {
         "Services without a digest still restart if the registry answers, because the deploy adds it."
     } else {
         "Services still restart if the registry has a new image for the same tag."
@@ -167,12 +171,12 @@ fn has_files(document: &Document) -> bool {
     files.any(|it| Some(it) != first)
 }
 
-struct Work<'w, 'a> {
+struct RowBuilder<'w, 'a> {
     comparison: &'w Reviewed<'a>,
     has_files: bool,
 }
 
-impl Work<'_, '_> {
+impl RowBuilder<'_, '_> {
     fn row(&self, change: &diff::Change, shown: &document::Change) -> Row {
         let (sign, word) = words::sign(change);
         let mut text = self.text(change);
@@ -223,19 +227,24 @@ impl Work<'_, '_> {
             return text;
         }
         let plan = self.comparison.plan;
-        if let Some((plan, update)) = plan.and_then(|it| Some((it, made(it, &change.name)?))) {
+        if let Some((plan, update)) =
+            plan.and_then(|it| Some((it, planned_update(it, &change.name)?)))
+        {
             // The plan assumes that all tasks run the service's current spec. Use its times only if
             // it replaces as many tasks as the diff does.
             let planned =
                 plan.services[update.service].change.as_ref().map(|it| it.replaced as u64);
             if planned.is_none() || planned == change.replaced() {
-                return course(plan, update);
+                return simulated_update(plan, update);
             }
         }
         let key = change.key.as_ref();
         let spec = key.and_then(|key| self.comparison.diff.specs.services.get(key));
         let spec = spec.filter(|_| change.replaced() != Some(0));
-        format!("{text}{}", spec.map(|it| pace(it, change.replaced())).unwrap_or_default())
+        format!(
+            "{text}{}",
+            spec.map(|it| configured_update(it, change.replaced())).unwrap_or_default()
+        )
     }
 
     fn entries(&self, shown: &document::Change) -> Vec<Entry> {
@@ -267,12 +276,12 @@ fn mount_option<'f>(field: &'f document::Field) -> Option<(&'f str, &'f str)> {
 }
 
 /// Returns the simulated update of a service, if this deploy causes it.
-fn made<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
+fn planned_update<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
     plan.update_of(plan.place_of(service)?).filter(|it| it.is_deploy)
 }
 
-/// How an update goes on the nodes that there are: `4 tasks, 1 at a time, no downtime, takes ~2m45s`.
-fn course(plan: &Plan, update: &Update) -> String {
+/// Describes a simulated update, such as `4 tasks, 1 at a time, no downtime, takes ~2m45s`.
+fn simulated_update(plan: &Plan, update: &Update) -> String {
     let service = &plan.services[update.service];
     let before = update.course.initial_running;
     let replaced = service.change.as_ref().map_or(before, |it| it.replaced as u64);
@@ -296,13 +305,13 @@ fn course(plan: &Plan, update: &Update) -> String {
 }
 
 /// Describes an update from its `update_config` alone, for a diff without a plan.
-fn pace(spec: &ServiceSpec, tasks: Option<u64>) -> String {
+fn configured_update(spec: &ServiceSpec, tasks: Option<u64>) -> String {
     let config = spec.update_config.as_ref();
     let parallelism =
         config.map_or(UpdateConfig { parallelism: 1, ..Default::default() }, Clone::clone);
     let text = at_once(parallelism.parallelism, tasks);
-    let is_whole = tasks == Some(1) || text == ALL;
-    match (parallelism.order == "start-first", is_whole) {
+    let is_all_at_once = tasks == Some(1) || text == ALL;
+    match (parallelism.order == "start-first", is_all_at_once) {
         (true, true) => format!("{text}, the new one starts first"),
         (true, false) => format!("{text}, new ones start first"),
         (false, true) => format!("{text}, with downtime"),
@@ -328,31 +337,31 @@ fn time(millis: u64) -> String {
 }
 
 /// Describes the change of a field, such as `info → debug`.
-fn value(it: &document::Field) -> String {
-    if it.unit == Unit::Content {
-        return format!("changed{}", sizes(it));
+fn value(field: &document::Field) -> String {
+    if field.unit == Unit::Content {
+        return format!("changed{}", sizes(field));
     }
-    if it.path == "TaskTemplate.ContainerSpec.Image"
-        && let (Some(Value::String(old)), Some(Value::String(new))) = (&it.old, &it.new)
+    if field.path == "TaskTemplate.ContainerSpec.Image"
+        && let (Some(Value::String(old)), Some(Value::String(new))) = (&field.old, &field.new)
         && let Some(text) = tags(old, new)
     {
         return text;
     }
-    match (&it.old, &it.new) {
+    match (&field.old, &field.new) {
         (Some(old), Some(new)) => {
-            let (old, new) = pair(old, new, it.unit);
-            match (old == new, it.order) {
+            let (old, new) = pair(old, new, field.unit);
+            match (old == new, field.order) {
                 (true, _) if is_starred(&old) => "changed (hidden)".to_owned(),
                 (true, _) => format!("{old} (what changed is hidden)"),
                 (false, true) => format!("new order: {old} → {new}"),
-                (false, false) if it.hidden && is_starred(&old) && is_starred(&new) => {
+                (false, false) if field.hidden && is_starred(&old) && is_starred(&new) => {
                     "changed (hidden)".to_owned()
                 }
                 (false, false) => format!("{old} → {new}"),
             }
         }
-        (None, Some(new)) => part("added", new, it.unit),
-        (Some(old), None) => part("removed", old, it.unit),
+        (None, Some(new)) => part("added", new, field.unit),
+        (Some(old), None) => part("removed", old, field.unit),
         (None, None) => "changed".to_owned(),
     }
 }
@@ -372,9 +381,9 @@ fn is_starred(text: &str) -> bool {
 
 /// Returns the change of size, such as ` (27 → 37 bytes)`, or an empty string if it is equal or
 /// unknown.
-fn sizes(it: &document::Field) -> String {
+fn sizes(field: &document::Field) -> String {
     let bytes = |it: &Option<Value>| it.as_ref().and_then(|it| it.get("bytes")?.as_u64());
-    match (bytes(&it.old), bytes(&it.new)) {
+    match (bytes(&field.old), bytes(&field.new)) {
         (Some(old), Some(new)) if old != new => format!(" ({old} → {new} bytes)"),
         _ => String::new(),
     }

@@ -22,11 +22,15 @@ const HEAD: &str = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\
     'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'\">\n\
     <link rel=\"icon\" href=\"data:,\">\n";
 
-pub(super) fn write(it: &Comparison, answer: &Answer, out: &mut dyn WriteColor) -> io::Result<()> {
-    let body = body(it, answer);
+pub(super) fn write(
+    comparison: &Comparison,
+    answer: &Answer,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let body = body(comparison, answer);
     let gaps = not_checked::html(&answer.not_checked);
-    let Some(plan) = it.plan else {
-        let name = shown(it.diff.name);
+    let Some(plan) = comparison.plan else {
+        let name = shown(comparison.diff.name);
         writeln!(out, "{HEAD}<title>Changes: {name}</title>\n<style>{STYLE}{OWN}</style>")?;
         return writeln!(out, "</head>\n<body>\n{body}{gaps}</body>\n</html>");
     };
@@ -39,14 +43,14 @@ pub(super) fn write(it: &Comparison, answer: &Answer, out: &mut dyn WriteColor) 
     write!(out, "{head}{OWN}</style>{between}<body>\n{body}{plan}{gaps}<svg hidden>{rest}")
 }
 
-fn shown(it: &str) -> String {
-    text(&escaped(it))
+fn shown(value: &str) -> String {
+    text(&escaped(value))
 }
 
-fn body(it: &Comparison, answer: &Answer) -> String {
+fn body(comparison: &Comparison, answer: &Answer) -> String {
     let mut page = String::new();
     // Writing to a string cannot fail.
-    let _ = fill(it, answer, &mut page);
+    let _ = fill(comparison, answer, &mut page);
     page
 }
 
@@ -78,8 +82,8 @@ fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result
     answer.findings.iter().try_for_each(|it| finding(it, page))?;
     if !answer.left.is_empty() {
         writeln!(page, "<h2>Not removed</h2>\n<ul>")?;
-        for it in &answer.left {
-            writeln!(page, "<li>{}</li>", shown(&left::sentence(it, true)))?;
+        for group in &answer.left {
+            writeln!(page, "<li>{}</li>", shown(&left::sentence(group, true)))?;
         }
         writeln!(page, "</ul>")?;
     }
@@ -108,20 +112,20 @@ fn finding(finding: &Introduced, page: &mut String) -> std::fmt::Result {
     writeln!(page, "</p>")
 }
 
-fn row(it: &Row, page: &mut String) -> std::fmt::Result {
-    let (class, sign, word) = (class(it.sign), it.sign.sign(), it.word);
-    let (name, what) = (shown(&it.name), shown(&it.text));
-    let place = it.place.as_deref().map(shown).unwrap_or_default();
+fn row(row: &Row, page: &mut String) -> std::fmt::Result {
+    let (class, sign, word) = (class(row.sign), row.sign.sign(), row.word);
+    let (name, what) = (shown(&row.name), shown(&row.text));
+    let place = row.place.as_deref().map(shown).unwrap_or_default();
     let head = format!(
         "<b class=\"{class}\">{sign} {word}</b> <b>{name}</b> {what} <span class=\"soft\">{place}</span>"
     );
-    if it.fields.is_empty() && it.notes.is_empty() {
+    if row.fields.is_empty() && row.notes.is_empty() {
         return writeln!(page, "<p class=\"card change\">{head}</p>");
     }
     writeln!(page, "<details class=\"card change\" open><summary>{head}</summary>")?;
-    if !it.fields.is_empty() {
+    if !row.fields.is_empty() {
         writeln!(page, "<div class=\"scroll\"><table><tbody>")?;
-        for field in &it.fields {
+        for field in &row.fields {
             let (name, value) = (shown(&field.name), shown(&field.text));
             let place = field.place.as_deref().map(shown).unwrap_or_default();
             writeln!(page, "<tr><th scope=\"row\">{name}</th><td>{value}</td>")?;
@@ -129,7 +133,7 @@ fn row(it: &Row, page: &mut String) -> std::fmt::Result {
         }
         writeln!(page, "</tbody></table></div>")?;
     }
-    it.notes.iter().try_for_each(|it| writeln!(page, "<p>{}</p>", shown(it)))?;
+    row.notes.iter().try_for_each(|it| writeln!(page, "<p>{}</p>", shown(it)))?;
     writeln!(page, "</details>")
 }
 

@@ -101,8 +101,8 @@ pub(super) fn body(answer: &Answer, view: View, out: &mut dyn WriteColor) -> io:
     if !answer.left.is_empty() {
         writeln!(out, "\nNot removed:")?;
     }
-    for it in &answer.left {
-        let text = left::sentence(it, view.unchanged);
+    for group in &answer.left {
+        let text = left::sentence(group, view.unchanged);
         writeln!(out, "  {}", wrap(&escaped(&text), 2, 4, width))?;
     }
     let counted = answer.unchanged_counted();
@@ -181,27 +181,27 @@ impl Table {
         Self { width, texts, places: ends.max().unwrap_or(last) }
     }
 
-    fn row(&self, it: &Row, out: &mut dyn WriteColor) -> io::Result<()> {
+    fn row(&self, row: &Row, out: &mut dyn WriteColor) -> io::Result<()> {
         let is_block = self.width.is_some_and(|it| it < TABLE);
-        let name = escaped(&it.name);
-        let sign = format!("{} {}", it.sign.sign(), it.word);
-        it.sign.color_text(&sign, out)?;
+        let name = escaped(&row.name);
+        let sign = format!("{} {}", row.sign.sign(), row.word);
+        row.sign.color_text(&sign, out)?;
         if is_block {
             writeln!(out, " {name}")?;
-            self.block(&it.text, it.place.as_deref(), out)?;
-            for Entry { name, text, place } in &it.fields {
+            self.block(&row.text, row.place.as_deref(), out)?;
+            for Entry { name, text, place } in &row.fields {
                 self.block(&format!("{name}: {text}"), place.as_deref(), out)?;
             }
-            return it.notes.iter().try_for_each(|it| self.block(it, None, out));
+            return row.notes.iter().try_for_each(|it| self.block(it, None, out));
         }
         write!(out, "{}{name}", " ".repeat(NAMES.saturating_sub(columns(&sign))))?;
-        self.cells(NAMES + columns(&name), &it.text, it.place.as_deref(), out)?;
-        for Entry { name, text, place } in &it.fields {
+        self.cells(NAMES + columns(&name), &row.text, row.place.as_deref(), out)?;
+        for Entry { name, text, place } in &row.fields {
             let name = escaped(name);
             write!(out, "{}{name}", " ".repeat(FIELDS))?;
             self.cells(FIELDS + columns(&name), text, place.as_deref(), out)?;
         }
-        for note in &it.notes {
+        for note in &row.notes {
             let text = wrap(&escaped(note), FIELDS, FIELDS + 2, self.width);
             writeln!(out, "{}{text}", " ".repeat(FIELDS))?;
         }
@@ -266,7 +266,7 @@ mod tests {
     use super::wrap;
 
     #[test]
-    fn a_pipe_gets_whole_lines() {
+    fn lines_are_not_wrapped_without_a_width() {
         let text = "word ".repeat(30);
         assert_eq!(wrap(&text, 10, 4, None), text);
         assert!(wrap(&text, 10, 4, Some(40)).lines().all(|it| it.len() <= 40));

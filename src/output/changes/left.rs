@@ -19,13 +19,18 @@ const KINDS: [Object; 4] = [Object::Service, Object::Network, Object::Secret, Ob
 /// Groups the objects that stay in the swarm, sorted by kind.
 pub(super) fn groups(diff: &Diff) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
-    for it in &diff.left {
-        let users = diff.users(it);
-        let is_same = |group: &&mut Group| group.object == Some(it.object) && group.users == users;
+    for leftover in &diff.left {
+        let users = diff.users(leftover);
+        let is_same =
+            |group: &&mut Group| group.object == Some(leftover.object) && group.users == users;
         if let Some(same) = groups.iter_mut().find(is_same) {
-            same.names.push(it.name.clone());
+            same.names.push(leftover.name.clone());
         } else {
-            groups.push(Group { object: Some(it.object), names: vec![it.name.clone()], users });
+            groups.push(Group {
+                object: Some(leftover.object),
+                names: vec![leftover.name.clone()],
+                users,
+            });
         }
     }
     groups.sort_by_key(|group| KINDS.iter().position(|it| Some(*it) == group.object));
@@ -37,20 +42,20 @@ pub(super) fn groups(diff: &Diff) -> Vec<Group> {
 }
 
 /// Describes a group in one sentence. The list of names is shortened unless `all` is set.
-pub(super) fn sentence(it: &Group, all: bool) -> String {
-    let noun = plural(it.names.len(), it.object.map_or("volume", Object::word));
-    let names = if all { it.names.join(", ") } else { few(&it.names) };
-    let Some(object) = it.object else {
-        let keeps = if it.names.len() == 1 { "keeps its" } else { "keep their" };
+pub(super) fn sentence(group: &Group, all: bool) -> String {
+    let noun = plural(group.names.len(), group.object.map_or("volume", Object::word));
+    let names = if all { group.names.join(", ") } else { few(&group.names) };
+    let Some(object) = group.object else {
+        let keeps = if group.names.len() == 1 { "keeps its" } else { "keep their" };
         return format!("{noun} {names} {keeps} data on the nodes");
     };
-    let fate = fate(object, &it.names, it.users.as_deref());
+    let fate = fate(object, &group.names, group.users.as_deref());
     format!("{noun} {names} {fate}")
 }
 
 /// Explains why one object stays and how to remove it. The result follows the object's name.
-pub(super) fn note(diff: &Diff, it: &Left) -> String {
-    fate(it.object, std::slice::from_ref(&it.name), diff.users(it).as_deref())
+pub(super) fn note(diff: &Diff, object: &Left) -> String {
+    fate(object.object, std::slice::from_ref(&object.name), diff.users(object).as_deref())
 }
 
 fn fate(object: Object, names: &[String], users: Option<&[String]>) -> String {
@@ -70,6 +75,6 @@ fn fate(object: Object, names: &[String], users: Option<&[String]>) -> String {
 }
 
 /// Explains that the data of a volume stays on the nodes.
-pub(super) fn volume(it: &KeptVolume) -> String {
-    format!("no service uses it after {}; its data stays on the nodes", it.service)
+pub(super) fn volume(volume: &KeptVolume) -> String {
+    format!("no service uses it after {}; its data stays on the nodes", volume.service)
 }

@@ -1,4 +1,5 @@
-//! What a deploy does to each service, in one line: `restarts 3 tasks, takes ~51s: image changed`.
+//! One-line summaries of a deploy for each service, such as
+//! `restarts 3 tasks, takes ~51s: image changed`.
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -58,8 +59,8 @@ fn first_line(text: &str) -> &str {
 }
 
 fn line(change: &Change, plan: Option<&Plan>, shown: &dyn Fn(&str) -> String) -> String {
-    if let Some(it) = plan.and_then(|it| pending(it, change)) {
-        return it;
+    if let Some(summary) = plan.and_then(|it| pending(it, change)) {
+        return summary;
     }
     let what = what(change);
     let (time, why) = (plan.and_then(|it| duration(it, change)), why(change));
@@ -72,8 +73,8 @@ fn pending(plan: &Plan, change: &Change) -> Option<String> {
     let at = place(plan, change)?;
     let service = &plan.services[at];
     let waiting = service.missing();
-    let it = plan.pending_of(at).filter(|_| waiting > 0)?;
-    let why = nowhere(plan, it);
+    let pending = plan.pending_of(at).filter(|_| waiting > 0)?;
+    let why = nowhere(plan, pending);
     let all = service.wanted();
     if waiting as u64 == all {
         return Some(format!("will stay pending: {why}"));

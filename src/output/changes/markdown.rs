@@ -88,15 +88,15 @@ fn table(title: Option<&str>, rows: &[Row], comment: &mut Comment) {
     comment.add_all(&rows, |count| format!("| | | and {count} more |\n"));
 }
 
-fn row(it: &Row) -> String {
-    let texts = [&it.text].into_iter().chain(&it.notes).map(|it| plain(it));
+fn row(row: &Row) -> String {
+    let texts = [&row.text].into_iter().chain(&row.notes).map(|it| plain(it));
     let texts = texts.collect::<Vec<_>>().join("<br>");
-    format!("| {} {} | {} | {texts} |\n", plain(it.sign.sign()), it.word, code(&it.name))
+    format!("| {} {} | {} | {texts} |\n", plain(row.sign.sign()), row.word, code(&row.name))
 }
 
 /// Returns the emoji for a verdict.
-pub(super) fn sign(it: Sign) -> &'static str {
-    match it {
+pub(super) fn sign(sign: Sign) -> &'static str {
+    match sign {
         Sign::Fails => "❌",
         Sign::Risk | Sign::Unknown => "⚠️",
         _ => "✅",

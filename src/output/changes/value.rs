@@ -236,7 +236,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn values_are_as_a_stack_file_has_them() {
+    fn values_use_stack_file_syntax() {
         assert_eq!(duration(90_000_000_000), "1m30s");
         assert_eq!(written(&json!(536_870_912), Unit::Bytes), "512M");
         assert_eq!(written(&json!(500_000_000), Unit::Cpus), "0.5");
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn what_may_be_secret_is_starred() {
+    fn possible_secrets_are_masked() {
         let veil = SecretFilter::of(Some(&[]));
         let path = "TaskTemplate.ContainerSpec.Env[DB_PASSWORD]";
         assert_eq!(veil.value(path, "DB_PASSWORD", &json!("hunter22")), json!("********"));

@@ -34,8 +34,8 @@ pub(super) fn verdict(diff: &Diff, plan: Option<&Plan>) -> String {
     if let Some(waiting) = plan.map(Plan::waiting).filter(|it| *it > 0) {
         parts.push(format!("{} cannot run", count(waiting, "task")));
     }
-    if let Some(it) = diff.may_stop().next() {
-        parts.push(format!("the deploy might stop at {} {}", it.object.word(), it.name));
+    if let Some(risky) = diff.may_stop().next() {
+        parts.push(format!("the deploy might stop at {} {}", risky.object.word(), risky.name));
     }
     parts.extend(diff.changes().find_map(service_note::doubt));
     parts.join(", ") + &not_running(diff) + &unless(diff)
@@ -153,11 +153,11 @@ pub(super) fn outcome(diff: &Diff, change: &Change) -> String {
 
 /// Returns the note on a changed field, if it has one or if its effect differs from that of the
 /// `whole` object.
-pub(super) fn field(it: &Field, whole: Outcome) -> Option<String> {
-    if let Some(note) = &it.note {
+pub(super) fn field(field: &Field, whole: Outcome) -> Option<String> {
+    if let Some(note) = &field.note {
         return Some(field_note(*note));
     }
-    match it.outcome {
+    match field.outcome {
         Outcome::InPlace if whole == Outcome::Restart => Some("no restart".to_owned()),
         Outcome::Scale if whole != Outcome::Scale => Some("running tasks stay".to_owned()),
         Outcome::Restart if whole != Outcome::Restart => Some("restarts tasks".to_owned()),
@@ -304,7 +304,7 @@ mod tests {
     use super::docker;
 
     #[test]
-    fn an_error_of_docker_is_said_without_its_frame() {
+    fn strips_the_prefixes_of_docker_errors() {
         let words = "failed to update config a: Error response from daemon: rpc error: code = \
                      InvalidArgument desc = only updates to Labels are allowed";
         assert_eq!(docker(words), "only updates to Labels are allowed");

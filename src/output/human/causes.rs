@@ -26,7 +26,7 @@ const MOST: usize = 10;
 const COUNTS: usize = "  ERRORS  WARNINGS  INFO".len();
 
 /// Returns whether the report has too many findings to show each one.
-pub(in crate::output) fn is_due(report: CheckView) -> bool {
+pub(in crate::output) fn needs_summary(report: CheckView) -> bool {
     let (mut stacks, mut findings) = (0, 0);
     shortens(report)
         && counts(report).any(|it| {
@@ -74,8 +74,8 @@ pub(in crate::output) fn of(
 ) -> Vec<(&'static str, Vec<(usize, &Diagnostic)>)> {
     let mut causes: BTreeMap<&str, Vec<(usize, &Diagnostic)>> = BTreeMap::new();
     for (at, stack) in report.stacks.iter().enumerate() {
-        for it in stack.diagnostics.iter().filter(|it| it.severity == severity) {
-            causes.entry(it.rule).or_default().push((at, it));
+        for finding in stack.diagnostics.iter().filter(|it| it.severity == severity) {
+            causes.entry(finding.rule).or_default().push((at, finding));
         }
     }
     let mut causes: Vec<_> = causes.into_iter().collect();
@@ -154,8 +154,8 @@ fn places(report: CheckView, names: &[String], found: &[(usize, &Diagnostic)]) -
 /// Returns a label for each stack: its name, or its first file if the name is not unique.
 pub(in crate::output) fn names(report: CheckView) -> Vec<String> {
     let mut named: FxHashMap<&str, usize> = FxHashMap::default();
-    for it in report.about {
-        *named.entry(&it.name).or_default() += 1;
+    for about in report.about {
+        *named.entry(&about.name).or_default() += 1;
     }
     let name = |it: usize| match report.about.get(it) {
         Some(about) if named.get(about.name.as_str()) == Some(&1) => about.name.clone(),

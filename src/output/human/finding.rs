@@ -13,7 +13,7 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use crate::diagnostic::{ALSO_HERE, Label, Severity};
 use crate::output::excerpt::{self, Line};
-use crate::output::human::{Told, repeated, words};
+use crate::output::human::{FindingGroup, repeated, words};
 use crate::output::uri::encoded;
 use crate::output::{CheckView, Checked, escaped, place};
 use crate::plural;
@@ -32,11 +32,11 @@ const LONGEST: usize = 160;
 /// Writes a finding and the lines of its repetitions. Omits the notes if `is_brief` is set.
 pub(super) fn write(
     report: CheckView,
-    told: &Told,
+    group: &FindingGroup,
     is_brief: bool,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let Told { stack, diagnostic: it, others } = told;
+    let FindingGroup { stack, diagnostic: it, others } = group;
     let links = Some(report.folder).filter(|_| out.supports_hyperlinks());
     let labels: Vec<&Label> =
         it.related.iter().filter(|it| it.text() != ALSO_HERE).take(PLACES).collect();
@@ -55,8 +55,8 @@ pub(super) fn write(
         std::iter::once(it.span).chain(labels.iter().map(|it| it.span)).collect();
     let numbers = spans.iter().map(|it| stack.sources.get(it.source).line_of(it.start()) + 1);
     let margin = numbers.max().unwrap_or_default().to_string().len().max(MARGIN);
-    let page = Page { report, margin, severity: it.severity, labels: &labels };
-    for (id, lines) in page.excerpts(stack, &spans) {
+    let layout = Layout { report, margin, severity: it.severity, labels: &labels };
+    for (id, lines) in layout.excerpts(stack, &spans) {
         let (at, arrow) = if id == it.span.source {
             (it.span, "-->")
         } else {
@@ -76,23 +76,23 @@ pub(super) fn write(
             write!(out, "{gap}{}", rule.as_deref().unwrap_or(it.rule))?;
         }
         writeln!(out)?;
-        lines.iter().try_for_each(|it| page.line(it, out))?;
+        lines.iter().try_for_each(|it| layout.line(it, out))?;
     }
 
     if let Some(lines) = repeated::also(stack, it, others) {
-        page.remark(&lines, "", out)?;
+        layout.remark(&lines, "", out)?;
     }
     if rest > 0 {
-        page.remark(&format!("and {}", plural::count(rest, "more place")), "", out)?;
+        layout.remark(&format!("and {}", plural::count(rest, "more place")), "", out)?;
     }
     for note in it.remarks().filter(|_| !is_brief) {
-        page.remark(note, "note: ", out)?;
+        layout.remark(note, "note: ", out)?;
     }
-    it.advice().into_iter().try_for_each(|help| page.remark(help, "help: ", out))
+    it.advice().into_iter().try_for_each(|help| layout.remark(help, "help: ", out))
 }
 
 /// The layout shared by all rows of one finding.
-struct Page<'a> {
+struct Layout<'a> {
     report: CheckView<'a>,
     /// The width of the line numbers.
     margin: usize,
@@ -102,7 +102,7 @@ struct Page<'a> {
     labels: &'a [&'a Label],
 }
 
-impl Page<'_> {
+impl Layout<'_> {
     /// Returns the source lines of the spans by file, beginning with the file of the first span.
     fn excerpts(&self, stack: &Checked, spans: &[Span]) -> Vec<(SourceId, Vec<Line>)> {
         let mut by_file: BTreeMap<(bool, SourceId), Vec<usize>> = BTreeMap::new();

@@ -8,7 +8,7 @@ mod repeated;
 mod verdict;
 mod words;
 
-pub(super) use causes::{is_due as sums_up, names, of as causes};
+pub(super) use causes::{names, needs_summary as sums_up, of as causes};
 pub(super) use verdict::sentence;
 
 use std::io;
@@ -22,7 +22,7 @@ use crate::output::{CheckView, Checked, escaped, place};
 const WIDTHS: (usize, usize) = (40, 100);
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
-    let by_cause = causes::is_due(report);
+    let by_cause = causes::needs_summary(report);
     if by_cause {
         causes::write(report, out)?;
     } else {
@@ -41,7 +41,7 @@ fn is_brief(report: CheckView) -> bool {
 }
 
 /// A finding, and the indexes of the stack's other findings that are grouped with it.
-struct Told<'a> {
+struct FindingGroup<'a> {
     stack: &'a Checked<'a>,
     diagnostic: &'a Diagnostic,
     others: Vec<usize>,
@@ -49,21 +49,25 @@ struct Told<'a> {
 
 /// Writes every visible finding, sorted by severity and then by location.
 pub(super) fn findings(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
-    let mut told = Vec::new();
+    let mut finding_groups = Vec::new();
     for stack in report.stacks {
         let all = stack.diagnostics;
         let groups =
             if report.whole { vec![Some(Vec::new()); all.len()] } else { repeated::groups(all) };
         for (diagnostic, others) in all.iter().zip(groups) {
             if diagnostic.severity >= report.least {
-                told.extend(others.map(|others| Told { stack, diagnostic, others }));
+                finding_groups.extend(others.map(|others| FindingGroup {
+                    stack,
+                    diagnostic,
+                    others,
+                }));
             }
         }
     }
-    told.sort_by_key(|it| std::cmp::Reverse(it.diagnostic.severity));
+    finding_groups.sort_by_key(|it| std::cmp::Reverse(it.diagnostic.severity));
     let is_brief = is_brief(report);
-    for it in &told {
-        finding::write(report, it, is_brief, out)?;
+    for group in &finding_groups {
+        finding::write(report, group, is_brief, out)?;
         writeln!(out)?;
     }
     if report.show.info {

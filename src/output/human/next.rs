@@ -84,9 +84,9 @@ impl Again {
     fn with(&self, more: &[&str]) -> String {
         let mut command = "swarm-plan check".to_owned();
         let options = more.iter().copied().chain(self.options.iter().map(String::as_str));
-        for it in options {
+        for option in options {
             command.push(' ');
-            command.push_str(&shell::word(it));
+            command.push_str(&shell::word(option));
         }
         for (at, it) in self.paths.iter().enumerate() {
             command.push(' ');

@@ -20,8 +20,8 @@ pub(super) fn groups(diagnostics: &[Diagnostic]) -> Vec<Option<Vec<usize>>> {
     let mut groups = vec![Some(Vec::new()); diagnostics.len()];
     for mut kind in kinds.into_values() {
         let others = kind.split_off(1);
-        for it in &others {
-            groups[*it] = None;
+        for index in &others {
+            groups[*index] = None;
         }
         groups[kind[0]] = Some(others);
     }
@@ -30,12 +30,12 @@ pub(super) fn groups(diagnostics: &[Diagnostic]) -> Vec<Option<Vec<usize>>> {
 
 /// Returns the parts of the help that must be equal within a group. Code spans are ignored, except
 /// for a spelling suggestion, which the reader could not derive from the first finding.
-fn advice(it: &Diagnostic) -> Vec<&str> {
-    let pieces = it.advice().into_iter().flat_map(Sentence::pieces);
-    if !rules::GUESSING.contains(&it.rule) {
+fn advice(finding: &Diagnostic) -> Vec<&str> {
+    let pieces = finding.advice().into_iter().flat_map(Sentence::pieces);
+    if !rules::GUESSING.contains(&finding.rule) {
         return pieces.step_by(2).collect();
     }
-    let known: Vec<&str> = it.message().pieces().skip(1).step_by(2).collect();
+    let known: Vec<&str> = finding.message().pieces().skip(1).step_by(2).collect();
     let is_known = |code: &str| known.iter().any(|it| !it.is_empty() && code.contains(it));
     let is_code = |at: usize| at % 2 == 1;
     pieces.enumerate().map(|(at, it)| if is_code(at) && is_known(it) { "" } else { it }).collect()

@@ -27,13 +27,13 @@ mod tests {
     use super::{cut, wrapped};
 
     #[test]
-    fn a_long_name_lacks_its_middle() {
+    fn long_name_is_shortened_in_the_middle() {
         assert_eq!(cut("monitoring", 10), "monitoring");
         assert_eq!(cut("monitoring", 7), "mon…ing");
     }
 
     #[test]
-    fn later_lines_stand_below_the_text() {
+    fn continuation_lines_align_with_the_text() {
         assert_eq!(wrapped("help: ", "use a b", 11), "help: use a\n      b");
         assert_eq!(wrapped("help: ", "use a b", usize::MAX), "help: use a b");
     }

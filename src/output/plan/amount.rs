@@ -67,7 +67,7 @@ mod tests {
     use super::{cpus, cpus_named, memory, memory_written, time};
 
     #[test]
-    fn amounts_are_short_and_true() {
+    fn formats_amounts_and_durations() {
         assert_eq!(cpus(1_500_000_000), "1.5");
         assert_eq!(cpus(-4_000_000_000), "-4");
         assert_eq!(cpus(1), "0.000000001");

@@ -51,14 +51,14 @@ fn table(cluster: &Cluster) -> Table {
     let cpus_at = heads.len();
     heads.extend(["CPUS", "MEMORY", "LABELS"]);
     let mut table = Table::new(&heads, &[cpus_at]);
-    for it in cluster.nodes.iter().take(MOST) {
-        let role = if it.role.value == Role::Manager { "manager" } else { "worker" };
-        let mut cells = vec![it.name.value.clone(), role.to_owned(), availability(it)];
-        let zone = it.zone.as_ref().map(|it| it.value.clone()).unwrap_or_default();
+    for node in cluster.nodes.iter().take(MOST) {
+        let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
+        let mut cells = vec![node.name.value.clone(), role.to_owned(), availability(node)];
+        let zone = node.zone.as_ref().map(|it| it.value.clone()).unwrap_or_default();
         cells.extend(has_zones.then_some(zone));
-        cells.push(it.nano_cpus.as_ref().map(|it| cpus(it.value)).unwrap_or_default());
-        cells.push(it.memory_bytes.as_ref().map(|it| memory(it.value)).unwrap_or_default());
-        let labels = it.labels.iter().map(|(name, value)| label(name, value));
+        cells.push(node.nano_cpus.as_ref().map(|it| cpus(it.value)).unwrap_or_default());
+        cells.push(node.memory_bytes.as_ref().map(|it| memory(it.value)).unwrap_or_default());
+        let labels = node.labels.iter().map(|(name, value)| label(name, value));
         cells.push(shortened(&labels.collect::<Vec<_>>(), LABELS, "and"));
         table.rows.push(cells.into_iter().map(Cell::from).collect());
     }
@@ -76,9 +76,9 @@ fn label(name: &str, value: &str) -> String {
 
 /// Returns the availability as `docker node update` spells it, plus the state if the node is not
 /// ready.
-fn availability(it: &Node) -> String {
-    let word = it.availability.value.as_str();
-    match it.state.value {
+fn availability(node: &Node) -> String {
+    let word = node.availability.value.as_str();
+    match node.state.value {
         NodeStatus::Ready => word.to_owned(),
         state => format!("{word}, {}", state.as_str()),
     }

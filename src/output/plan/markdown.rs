@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use crate::output::escaped;
 use crate::output::markdown::plain;
 use crate::output::plan::page::Table;
-use crate::output::plan::words::{self, Advice, Told};
+use crate::output::plan::words::{self, Advice, ProblemText};
 use crate::output::plan::{human, mermaid};
 use crate::output::signs::Sign;
 use crate::plan::Plan;
@@ -15,10 +15,10 @@ pub(super) fn write(plan: &Plan, blockers: &[String], out: &mut dyn Write) -> io
     let verdict = words::verdict_with(plan, blockers);
     writeln!(out, "### {} `{}`: {}", sign(verdict.sign), code(plan.stack), rich(&verdict.text))?;
     words::problems(plan).iter().try_for_each(|it| problem(it, out))?;
-    if let Some(it) = &plan.what_if {
-        writeln!(out, "\nIf {}:\n", plain(&words::lost(plan, &it.lost)))?;
-        for hit in &it.hits {
-            let (name, text) = (plan.services[hit.service].name, words::hit(plan, it, hit));
+    if let Some(failure) = &plan.what_if {
+        writeln!(out, "\nIf {}:\n", plain(&words::lost(plan, &failure.lost)))?;
+        for hit in &failure.hits {
+            let (name, text) = (plan.services[hit.service].name, words::hit(plan, failure, hit));
             writeln!(out, "- {}: {}", plain(name), rich(&text))?;
         }
         if let Some(text) = words::chance(plan) {
@@ -52,8 +52,8 @@ pub(super) fn write(plan: &Plan, blockers: &[String], out: &mut dyn Write) -> io
     if !plan.updates.is_empty() {
         details(out, "Updates", |out| updates(plan, out))?;
     }
-    if let Some(it) = human::failures(plan) {
-        details(out, "Failures", |out| table(&it, out))?;
+    if let Some(failures) = human::failures(plan) {
+        details(out, "Failures", |out| table(&failures, out))?;
     }
     details(out, "Nodes", |out| {
         mermaid::nodes(plan, out)?;
@@ -77,21 +77,21 @@ fn sign(sign: Sign) -> &'static str {
     }
 }
 
-fn problem(it: &Told, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "\n{}", rich(&it.lead))?;
-    for (at, (name, text)) in it.rows.iter().enumerate() {
+fn problem(description: &ProblemText, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "\n{}", rich(&description.lead))?;
+    for (at, (name, text)) in description.rows.iter().enumerate() {
         let gap = if at == 0 { "\n" } else { "" };
         writeln!(out, "{gap}- {}: {}", plain(name), rich(text))?;
     }
-    if !it.end.is_empty() {
-        writeln!(out, "\n{}", rich(&it.end))?;
+    if !description.end.is_empty() {
+        writeln!(out, "\n{}", rich(&description.end))?;
     }
-    match it.fixes.len() {
+    match description.fixes.len() {
         0 => return Ok(()),
         1 => writeln!(out, "\nFix:\n")?,
         _ => writeln!(out, "\nFix one of these:\n")?,
     }
-    for Advice { text, commands } in &it.fixes {
+    for Advice { text, commands } in &description.fixes {
         let colon = if commands.is_empty() || text.is_empty() { "" } else { ": " };
         let commands: Vec<String> =
             commands.iter().map(|it| format!("<code>{}</code>", plain(it))).collect();
@@ -101,24 +101,24 @@ fn problem(it: &Told, out: &mut dyn Write) -> io::Result<()> {
 }
 
 fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
-    for it in &plan.updates {
-        let name = plain(plan.services[it.service].name);
-        let crash = match words::crash(it) {
+    for update in &plan.updates {
+        let name = plain(plan.services[update.service].name);
+        let crash = match words::crash(update) {
             none if none.is_empty() => String::new(),
             crash => format!(" {}", rich(&crash)),
         };
-        writeln!(out, "- {name}: {}.{crash}", words::pace(it))?;
-        for (_, text) in words::dead_ends(plan, it).into_iter().filter(|it| !it.0) {
+        writeln!(out, "- {name}: {}.{crash}", words::pace(update))?;
+        for (_, text) in words::dead_ends(plan, update).into_iter().filter(|it| !it.0) {
             writeln!(out, "  - {} {}", sign(Sign::Risk), rich(&text))?;
         }
     }
     mermaid::updates(plan, out)
 }
 
-fn table(it: &Table, out: &mut dyn Write) -> io::Result<()> {
-    let heads: Vec<String> = it.heads.iter().map(|it| plain(&it.to_lowercase())).collect();
+fn table(table: &Table, out: &mut dyn Write) -> io::Result<()> {
+    let heads: Vec<String> = table.heads.iter().map(|it| plain(&it.to_lowercase())).collect();
     writeln!(out, "| {} |\n|{}", heads.join(" | "), "---|".repeat(heads.len()))?;
-    for row in &it.rows {
+    for row in &table.rows {
         let cells: Vec<String> = row.iter().map(|it| plain(&it.text)).collect();
         writeln!(out, "| {} |", cells.join(" | "))?;
     }
@@ -160,7 +160,7 @@ mod tests {
     use super::code;
 
     #[test]
-    fn names_give_no_orders() {
+    fn names_cannot_inject_markdown() {
         assert_eq!(code("a`b"), "a'b");
     }
 }

@@ -84,22 +84,22 @@ pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
         "\n```mermaid\ngantt\n  dateFormat YYYY-MM-DD HH:mm:ss.SSS\n  axisFormat {axis}"
     )?;
     let mut room = MOST;
-    for it in drawn {
-        writeln!(out, "  section {}", label(plan.services[it.service].name))?;
-        for track in it.tracks.iter().take(room) {
-            let name = label(&words::place(plan, it, track.place));
+    for update in drawn {
+        writeln!(out, "  section {}", label(plan.services[update.service].name))?;
+        for track in update.tracks.iter().take(room) {
+            let name = label(&words::place(plan, update, track.place));
             let mut gap = None;
             for &(from, until, is_new) in &track.runs {
                 if let Some(since) = gap.filter(|since| *since < from) {
                     writeln!(out, "  {name} away :crit, {}, {}", clock(since), clock(from))?;
                 }
                 let kind = if is_new { "new :active" } else { "old :done" };
-                let until = until.min(it.course.done_at.unwrap_or(until)).max(from + 1);
+                let until = until.min(update.course.done_at.unwrap_or(until)).max(from + 1);
                 writeln!(out, "  {name} {kind}, {}, {}", clock(from), clock(until))?;
                 gap = Some(until);
             }
         }
-        room = room.saturating_sub(it.tracks.len());
+        room = room.saturating_sub(update.tracks.len());
     }
     writeln!(out, "```")
 }

@@ -36,13 +36,13 @@ use crate::plan::{Cause, Plan};
 pub(in crate::output) fn causes(plan: &Plan) -> Vec<(Color, &'static str, String)> {
     let causes = words::verdict(plan).causes.into_iter();
     // The headline of a diff already covers refusals, failing tasks and pending tasks.
-    let told = [Cause::Refused, Cause::NotRunning, Cause::Pending];
-    let causes = causes.filter(|it| !told.contains(&it.0));
-    let told = |(cause, text): (Cause, String)| {
+    let covered = [Cause::Refused, Cause::NotRunning, Cause::Pending];
+    let causes = causes.filter(|it| !covered.contains(&it.0));
+    let with_sign = |(cause, text): (Cause, String)| {
         let sign = if cause.is_fatal() { Sign::Fails } else { Sign::Risk };
         (sign.color(), sign.sign(), text)
     };
-    causes.map(told).collect()
+    causes.map(with_sign).collect()
 }
 
 /// The output format of a plan.

@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_has_no_blanks_at_the_end_of_a_line() {
+    fn table_has_no_trailing_spaces() {
         let expected =
             "SERVICE   TASKS  NEXT UPDATE\nshop_api      4  no downtime\ndb           10\n";
         assert_eq!(shown(80), expected);

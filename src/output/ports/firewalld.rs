@@ -55,8 +55,8 @@ fn call(
     options: impl Iterator<Item = String>,
 ) -> io::Result<()> {
     write!(out, "{indent}{command}")?;
-    for it in options {
-        write!(out, " \\\n{indent}\t{it}")?;
+    for option in options {
+        write!(out, " \\\n{indent}\t{option}")?;
     }
     writeln!(out)
 }

@@ -16,8 +16,8 @@ pub(super) fn arguments(
 }
 
 /// Quotes a string, which must not contain characters that need escaping.
-pub(super) fn text(it: &str) -> String {
-    format!("\"{it}\"")
+pub(super) fn text(value: &str) -> String {
+    format!("\"{value}\"")
 }
 
 /// Formats a list of quoted strings.

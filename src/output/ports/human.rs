@@ -32,13 +32,13 @@ pub(super) fn write(matrix: &Matrix, view: &PortsView, out: &mut dyn WriteColor)
     page.blank()?;
     page.table(&table(matrix, &groups))?;
     page.blank()?;
-    for it in words::warnings(matrix) {
-        page.marked(0, Sign::Risk, &it)?;
+    for warning in words::warnings(matrix) {
+        page.marked(0, Sign::Risk, &warning)?;
     }
     if view.notes {
         page.blank()?;
-        for it in words::notes(matrix) {
-            page.entry(0, &it)?;
+        for note in words::notes(matrix) {
+            page.entry(0, &note)?;
         }
     }
     if view.next.is_some() || !view.notes {
@@ -58,22 +58,22 @@ pub(super) fn write(matrix: &Matrix, view: &PortsView, out: &mut dyn WriteColor)
 /// Writes each port that a firewall in the inventory blocks, with the symptom and the fix.
 fn blocked(matrix: &Matrix, groups: &[Group], page: &mut Page) -> io::Result<()> {
     for group in groups {
-        let Some(it) = words::blocked(matrix, group) else { continue };
+        let Some(blocked) = words::blocked(matrix, group) else { continue };
         page.blank()?;
         let sign = if group.purpose.is_inner() { Sign::Fails } else { Sign::Risk };
-        it.what.iter().try_for_each(|what| page.marked(0, sign, what))?;
-        page.line(2, it.symptom)?;
-        page.entry(2, &format!("Fix: {}", it.fix))?;
+        blocked.what.iter().try_for_each(|what| page.marked(0, sign, what))?;
+        page.line(2, blocked.symptom)?;
+        page.entry(2, &format!("Fix: {}", blocked.fix))?;
     }
     Ok(())
 }
 
 fn table(matrix: &Matrix, groups: &[Group]) -> Table {
     let mut table = Table::new(&["FROM", "TO", "PORT", "USED FOR"], &[]);
-    for it in groups {
-        let from = if it.purpose.is_inner() { "nodes" } else { "anyone" };
-        let to = words::place(matrix, it);
-        let cells = [from.to_owned(), to, it.ports.clone(), words::purpose(it.purpose)];
+    for group in groups {
+        let from = if group.purpose.is_inner() { "nodes" } else { "anyone" };
+        let to = words::place(matrix, group);
+        let cells = [from.to_owned(), to, group.ports.clone(), words::purpose(group.purpose)];
         table.rows.push(cells.into_iter().map(Cell::from).collect());
     }
     if !matrix.unforeseen.is_empty() {

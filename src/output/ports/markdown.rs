@@ -12,10 +12,10 @@ pub(super) fn write(matrix: &Matrix, out: &mut dyn Write) -> io::Result<()> {
     let groups = words::groups(matrix);
     let mut blocked = false;
     for group in &groups {
-        let Some(it) = words::blocked(matrix, group) else { continue };
+        let Some(problem) = words::blocked(matrix, group) else { continue };
         let sign = if group.purpose.is_inner() { "⛔" } else { "⚠️" };
-        let what = plain(&it.what.join(", "));
-        writeln!(out, "- {sign} {what}. {} Fix: {}", it.symptom, plain(&it.fix))?;
+        let what = plain(&problem.what.join(", "));
+        writeln!(out, "- {sign} {what}. {} Fix: {}", problem.symptom, plain(&problem.fix))?;
         blocked = true;
     }
     writeln!(
@@ -23,14 +23,19 @@ pub(super) fn write(matrix: &Matrix, out: &mut dyn Write) -> io::Result<()> {
         "{}| from | to | port | used for |\n|---|---|---|---|",
         if blocked { "\n" } else { "" }
     )?;
-    for it in &groups {
-        let from = if it.purpose.is_inner() { "nodes" } else { "anyone" };
-        let to = plain(&words::place(matrix, it));
-        writeln!(out, "| {from} | {to} | {} | {} |", it.ports, plain(&words::purpose(it.purpose)))?;
+    for group in &groups {
+        let from = if group.purpose.is_inner() { "nodes" } else { "anyone" };
+        let to = plain(&words::place(matrix, group));
+        writeln!(
+            out,
+            "| {from} | {to} | {} | {} |",
+            group.ports,
+            plain(&words::purpose(group.purpose))
+        )?;
     }
     writeln!(out)?;
-    for it in words::warnings(matrix).into_iter().chain(words::notes(matrix)) {
-        writeln!(out, "- {}", plain(&it))?;
+    for note in words::warnings(matrix).into_iter().chain(words::notes(matrix)) {
+        writeln!(out, "- {}", plain(&note))?;
     }
     Ok(())
 }

@@ -89,7 +89,7 @@ mod tests {
     use super::Clients;
 
     #[test]
-    fn clients_are_networks_from_their_first_address_on() {
+    fn clients_are_normalized_to_networks() {
         let read = |texts: &[&str]| {
             let texts: Vec<String> = texts.iter().map(|it| (*it).to_owned()).collect();
             Clients::read(&texts).map_err(str::to_owned)

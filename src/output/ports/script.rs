@@ -47,8 +47,8 @@ pub(super) fn each_role(matrix: &Matrix, out: &mut dyn Write, part: &Part) -> io
     let mut needs: Vec<Vec<usize>> = vec![Vec::new(); matrix.cluster.nodes.len()];
     for (index, row) in inner.iter().enumerate() {
         for &node in &row.to {
-            if let Some(it) = needs.get_mut(node as usize) {
-                it.push(index);
+            if let Some(ports) = needs.get_mut(node as usize) {
+                ports.push(index);
             }
         }
     }
@@ -80,7 +80,7 @@ mod tests {
     use super::quoted;
 
     #[test]
-    fn the_shell_obeys_no_name() {
+    fn names_are_quoted_for_the_shell() {
         assert_eq!(quoted("node-1.lan"), "node-1.lan");
         assert_eq!(quoted("a'; reboot; '"), "'a'\\''; reboot; '\\'''");
         assert_eq!(quoted("a\nb"), "'a\\u{a}b'");

@@ -39,8 +39,8 @@ pub(super) fn groups<'m>(matrix: &'m Matrix) -> Vec<Group<'m>> {
             }),
         }
     }
-    for it in &mut groups {
-        it.ports = together(&it.rows.iter().map(|it| &it.ports).collect::<Vec<_>>());
+    for group in &mut groups {
+        group.ports = together(&group.rows.iter().map(|it| &it.ports).collect::<Vec<_>>());
     }
     groups
 }
@@ -56,11 +56,11 @@ fn together(them: &[&Ports]) -> String {
 }
 
 /// Describes the purpose of a port.
-pub(super) fn purpose(it: &Purpose) -> String {
+pub(super) fn purpose(purpose: &Purpose) -> String {
     let names = |them: &std::collections::BTreeSet<&str>| {
         them.iter().copied().collect::<Vec<_>>().join(", ")
     };
-    match it {
+    match purpose {
         Purpose::Control => "cluster management".to_owned(),
         Purpose::Gossip => "node discovery".to_owned(),
         Purpose::DataPath => "overlay network traffic".to_owned(),
@@ -71,8 +71,8 @@ pub(super) fn purpose(it: &Purpose) -> String {
 }
 
 /// Describes what users notice if the port is blocked.
-fn symptom(it: &Purpose) -> &'static str {
-    match it {
+fn symptom(purpose: &Purpose) -> &'static str {
+    match purpose {
         Purpose::Control => "A node cannot join the swarm, or the managers report it as down.",
         Purpose::Gossip => "Containers do not find services on other nodes by their names.",
         Purpose::DataPath => "Containers find each other by name, but their connections hang.",
@@ -83,8 +83,8 @@ fn symptom(it: &Purpose) -> &'static str {
 }
 
 /// Returns the value of `purpose` in JSON.
-pub(super) fn word(it: &Purpose) -> &'static str {
-    match it {
+pub(super) fn word(purpose: &Purpose) -> &'static str {
+    match purpose {
         Purpose::Control => "control",
         Purpose::Gossip => "gossip",
         Purpose::DataPath => "data-path",
@@ -95,12 +95,12 @@ pub(super) fn word(it: &Purpose) -> &'static str {
 }
 
 /// Returns the cell of the `TO` column: `managers`, `nodes`, or a list of names.
-pub(super) fn place(matrix: &Matrix, it: &Group) -> String {
-    match it.to.len() {
+pub(super) fn place(matrix: &Matrix, group: &Group) -> String {
+    match group.to.len() {
         0 => "no node".to_owned(),
-        _ if *it.purpose == Purpose::Control => "managers".to_owned(),
+        _ if *group.purpose == Purpose::Control => "managers".to_owned(),
         all if all == matrix.cluster.nodes.len() => "nodes".to_owned(),
-        _ => named(matrix, it.to),
+        _ => named(matrix, group.to),
     }
 }
 
@@ -138,8 +138,8 @@ pub(super) struct Blocked {
 pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
     let mut ports: BTreeMap<(&[u32], u32), Vec<&Ports>> = BTreeMap::new();
     for row in &group.rows {
-        for it in &row.closed {
-            ports.entry((&it.from, it.node)).or_default().push(&row.ports);
+        for blocker in &row.closed {
+            ports.entry((&blocker.from, blocker.node)).or_default().push(&row.ports);
         }
     }
     let mut nodes: Vec<(&[u32], String, Vec<u32>)> = Vec::new();
@@ -175,12 +175,12 @@ pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
 pub(super) fn warnings(matrix: &Matrix) -> Vec<String> {
     let first = |is: fn(&Purpose) -> bool| matrix.rows.iter().find(|it| is(&it.purpose));
     let mut warnings = Vec::new();
-    if let Some(it) = first(|it| matches!(it, Purpose::DataPath)) {
-        let ports = &it.ports;
+    if let Some(data_path) = first(|it| matches!(it, Purpose::DataPath)) {
+        let ports = &data_path.ports;
         warnings.push(format!("Allow {ports} only between nodes: it has no authentication."));
     }
-    if let Some(it) = first(|it| !it.is_inner()) {
-        let ports = &it.ports;
+    if let Some(published) = first(|it| !it.is_inner()) {
+        let ports = &published.ports;
         warnings.push(format!("ufw and firewalld do not block published ports such as {ports}."));
     }
     warnings
@@ -239,8 +239,8 @@ pub(super) fn numbers(ports: &Ports, between: &str) -> String {
 }
 
 /// Returns a description of at most 60 characters that is safe in the syntax of every firewall.
-pub(super) fn plain(it: &Purpose) -> String {
-    let text = match it {
+pub(super) fn plain(purpose: &Purpose) -> String {
+    let text = match purpose {
         Purpose::Control => "swarm control".to_owned(),
         Purpose::Gossip => "swarm gossip".to_owned(),
         Purpose::DataPath => "swarm data path".to_owned(),

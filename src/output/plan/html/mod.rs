@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use termcolor::{NoColor, WriteColor};
 
 use crate::output::not_checked;
-use crate::output::plan::words::{self, Advice, Told};
+use crate::output::plan::words::{self, Advice, ProblemText};
 use crate::output::plan::{Cell, PlanExtras, PlanView, human, json};
 use crate::output::signs::Sign;
 use crate::plan::Plan;
@@ -52,16 +52,16 @@ pub(super) fn write(
 /// Returns the problems and the service table for the page's script, worded as in the terminal.
 fn answer(plan: &Plan) -> Value {
     let fix = |it: &Advice| json!({ "text": it.text, "commands": it.commands });
-    let problem = |it: Told| {
+    let problem = |it: ProblemText| {
         let fixes: Vec<Value> = it.fixes.iter().map(fix).collect();
         json!({ "lead": it.lead, "rows": it.rows, "end": it.end, "fixes": fixes })
     };
-    let told = words::problems(plan).into_iter();
+    let described = words::problems(plan).into_iter();
     let services = human::services(plan);
     let cell = |it: &Cell| json!({ "text": it.text, "bad": it.sign == Some(Sign::Fails) });
     let row = |it: &Vec<Cell>| it.iter().map(cell).collect::<Value>();
     json!({
-        "problems": told.map(problem).collect::<Value>(),
+        "problems": described.map(problem).collect::<Value>(),
         "heads": services.heads,
         "rows": services.rows.iter().map(row).collect::<Value>(),
         "risks": if plan.succeeds() { words::unrecovered(plan) } else { Vec::new() },

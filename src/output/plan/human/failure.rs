@@ -18,27 +18,28 @@ const MOST: usize = 40;
 /// Writes the effect of `--down` and `--drain` on each service.
 pub(super) fn write_asked(plan: &Plan, page: &mut Page) -> io::Result<()> {
     let is_affected = |it: &&Failure| !it.has_quorum || !it.hits.is_empty();
-    let Some(it) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
+    let Some(failure) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
     page.blank()?;
-    let lost = words::lost(plan, &it.lost);
+    let lost = words::lost(plan, &failure.lost);
     let all = plan.quorum.managers.len();
-    let end = if it.hits.is_empty() { "." } else { ":" };
-    let what = if it.has_quorum {
+    let end = if failure.hits.is_empty() { "." } else { ":" };
+    let what = if failure.has_quorum {
         end.to_owned()
     } else {
-        format!(", the managers have no quorum ({} of {all}){end}", it.managers)
+        format!(", the managers have no quorum ({} of {all}){end}", failure.managers)
     };
     page.title(&format!("If {lost}{what}"))?;
-    let row = |hit: &Hit| (plan.services[hit.service].name.to_owned(), words::hit(plan, it, hit));
-    let rows: Vec<(String, String)> = it.hits.iter().take(MOST).map(row).collect();
+    let row =
+        |hit: &Hit| (plan.services[hit.service].name.to_owned(), words::hit(plan, failure, hit));
+    let rows: Vec<(String, String)> = failure.hits.iter().take(MOST).map(row).collect();
     page.items(2, &rows, 30)?;
-    if it.hits.len() > MOST {
-        page.line(2, &format!("and {} more services", it.hits.len() - MOST))?;
+    if failure.hits.len() > MOST {
+        page.line(2, &format!("and {} more services", failure.hits.len() - MOST))?;
     }
     if let Some(text) = words::chance(plan) {
         page.line(0, &text)?;
     }
-    rebalance(plan, &[it], page)
+    rebalance(plan, &[failure], page)
 }
 
 /// Suggests a command that spreads the replaced tasks again after the node returns.
@@ -60,12 +61,12 @@ fn rebalance(plan: &Plan, failures: &[&Failure], page: &mut Page) -> io::Result<
 
 /// Writes the table of failures and services, split into several if it is too wide.
 pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
-    let telling = telling(plan);
-    if telling.is_empty() || plan.services.is_empty() {
+    let listed_failures = listed_failures(plan);
+    if listed_failures.is_empty() || plan.services.is_empty() {
         return Ok(());
     }
-    let matrix = words::matrix(plan, &telling);
-    let rows = rows(plan, &telling, &matrix.lines);
+    let matrix = words::matrix(plan, &listed_failures);
+    let rows = rows(plan, &listed_failures, &matrix.lines);
     let mut services = &matrix.services[..matrix.services.len().min(MOST)];
     let mut done = 0;
     loop {
@@ -93,8 +94,8 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
         page.line(0, &format!("and {} (--format json)", count(more, "more failure")))?;
     }
     page.blank()?;
-    explain(&telling, page)?;
-    rebalance(plan, &telling, page)?;
+    explain(&listed_failures, page)?;
+    rebalance(plan, &listed_failures, page)?;
     zone_hint(plan).map_or(Ok(()), |hint| page.line(0, &hint))
 }
 
@@ -116,24 +117,25 @@ fn zone_hint(plan: &Plan) -> Option<String> {
 }
 
 /// Returns the failures that deserve a row in the table.
-fn telling<'p>(plan: &'p Plan) -> Vec<&'p Failure> {
-    let telling = plan.failures.iter().filter(|it| words::is_telling(plan, it));
-    telling.filter(|it| is_worse(plan, it)).collect()
+fn listed_failures<'p>(plan: &'p Plan) -> Vec<&'p Failure> {
+    let listed_failures = plan.failures.iter().filter(|it| words::is_worth_listing(plan, it));
+    listed_failures.filter(|it| is_worse(plan, it)).collect()
 }
 
 /// Returns the failures as one table of unlimited width, or `None` if it would have no rows.
 pub(in crate::output::plan) fn failures(plan: &Plan) -> Option<Table> {
-    let telling = telling(plan);
-    let matrix = words::matrix(plan, &telling);
-    let rows = rows(plan, &telling, &matrix.lines);
+    let listed_failures = listed_failures(plan);
+    let matrix = words::matrix(plan, &listed_failures);
+    let rows = rows(plan, &listed_failures, &matrix.lines);
     let services = &matrix.services[..matrix.services.len().min(MOST)];
     let has_managers = !plan.quorum.managers.is_empty();
     (!rows.is_empty()).then(|| part(plan, &rows, 0, services, has_managers))
 }
 
 /// Explains the arrows in the table, using one of its cells as the example.
-fn explain(telling: &[&Failure], page: &mut Page) -> io::Result<()> {
-    let mut hits = telling.iter().flat_map(|it| &it.hits).filter(|it| it.at_once != it.after);
+fn explain(listed_failures: &[&Failure], page: &mut Page) -> io::Result<()> {
+    let mut hits =
+        listed_failures.iter().flat_map(|it| &it.hits).filter(|it| it.at_once != it.after);
     let Some((hit, back)) = hits.find_map(|it| Some((it, it.back_after?))) else {
         return Ok(());
     };
@@ -148,12 +150,12 @@ fn explain(telling: &[&Failure], page: &mut Page) -> io::Result<()> {
 }
 
 /// Returns `false` for a zone or host whose failure is no worse than that of one of its nodes.
-fn is_worse(plan: &Plan, it: &Failure) -> bool {
-    if !matches!(it.lost, Lost::Zone(_) | Lost::Host(_)) {
+fn is_worse(plan: &Plan, failure: &Failure) -> bool {
+    if !matches!(failure.lost, Lost::Zone(_) | Lost::Host(_)) {
         return true;
     }
     let singles = plan.failures.iter().filter(|one| matches!(one.lost, Lost::Node(_)));
-    let own: Vec<&Failure> = singles.filter(|one| it.nodes.contains(&one.nodes[0])).collect();
+    let own: Vec<&Failure> = singles.filter(|one| failure.nodes.contains(&one.nodes[0])).collect();
     let left = |it: &Failure, service: usize| it.hit_of(service).map(|it| (it.at_once, it.after));
     let is_worse = |hit: &Hit| {
         let of_nodes = own.iter().filter_map(|it| left(it, hit.service));
@@ -161,7 +163,7 @@ fn is_worse(plan: &Plan, it: &Failure) -> bool {
         at_once.iter().min().is_none_or(|least| hit.at_once < *least)
             || after.iter().min().is_none_or(|least| hit.after < *least)
     };
-    (!it.has_quorum && own.iter().all(|it| it.has_quorum)) || it.hits.iter().any(is_worse)
+    (!failure.has_quorum && own.iter().all(|it| it.has_quorum)) || failure.hits.iter().any(is_worse)
 }
 
 /// Merges failures with the same result into one row, and returns the label and the cells of each

@@ -21,19 +21,23 @@ pub(super) fn write_addresses(plan: &Plan, page: &mut Page) -> io::Result<()> {
 /// Returns the table of the addresses that each network uses.
 pub(in crate::output::plan) fn addresses(plan: &Plan) -> Table {
     let mut table = Table::new(&["NETWORK", "ADDRESSES USED", "DURING AN UPDATE"], &[]);
-    for it in &plan.addresses {
-        let of = |used: u64| match it.size {
+    for network in &plan.addresses {
+        let of = |used: u64| match network.size {
             Some(size) => format!("{used} of {size}"),
             None => used.to_string(),
         };
-        let cell = |used: u64| match it.size {
+        let cell = |used: u64| match network.size {
             Some(size) if used > size => Cell::signed(&format!("{} ✗", of(used)), Sign::Fails),
             Some(size) if used * 100 > size * NEARLY => {
                 Cell::signed(&format!("{} ! nearly full", of(used)), Sign::Risk)
             }
             _ => Cell::from(of(used)),
         };
-        let row = vec![Cell::from(it.name.as_str()), cell(it.used()), cell(it.used() + it.surge)];
+        let row = vec![
+            Cell::from(network.name.as_str()),
+            cell(network.used()),
+            cell(network.used() + network.surge),
+        ];
         table.rows.push(row);
     }
     table
@@ -50,11 +54,11 @@ pub(super) fn write_capacities(plan: &Plan, page: &mut Page) -> io::Result<()> {
 /// Returns the table of how many more tasks each replicated service can run.
 pub(in crate::output::plan) fn capacities(plan: &Plan) -> Table {
     let mut table = Table::new(&["SERVICE", "MORE TASKS", "LIMIT"], &[]);
-    for it in &plan.capacities {
-        let more = it.more.map_or_else(|| "no limit".to_owned(), |it| it.to_string());
-        let limits: Vec<String> = it.limits.iter().map(words::limit).collect();
+    for capacity in &plan.capacities {
+        let more = capacity.more.map_or_else(|| "no limit".to_owned(), |it| it.to_string());
+        let limits: Vec<String> = capacity.limits.iter().map(words::limit).collect();
         let limits = if limits.is_empty() { "-".to_owned() } else { limits.join(", ") };
-        let name = plan.services[it.service].name;
+        let name = plan.services[capacity.service].name;
         table.rows.push(vec![Cell::from(name), Cell::from(more), Cell::from(limits)]);
     }
     table

@@ -68,13 +68,13 @@ const RISKS: usize = 3;
 fn risks(plan: &Plan, view: &PlanView, page: &mut Page) -> io::Result<()> {
     let shared = words::shared(plan).into_iter().filter(|it| it.0).map(|it| it.1);
     let mut risks: Vec<String> = words::unrecovered(plan);
-    risks.extend(shared.map(|it| format!("{}.", capital(&it))));
+    risks.extend(shared.map(|it| format!("{}.", capitalized(&it))));
     let most = if view.shows(PlanSection::Failures) { risks.len() } else { RISKS };
     if !risks.is_empty() {
         page.blank()?;
     }
-    for it in risks.iter().take(most) {
-        page.marked(0, Sign::Risk, it)?;
+    for risk in risks.iter().take(most) {
+        page.marked(0, Sign::Risk, risk)?;
     }
     if risks.len() > most {
         page.line(2, &format!("and {} more (--show failures)", risks.len() - most))?;
@@ -83,7 +83,7 @@ fn risks(plan: &Plan, view: &PlanView, page: &mut Page) -> io::Result<()> {
 }
 
 /// Capitalizes the first letter.
-fn capital(text: &str) -> String {
+fn capitalized(text: &str) -> String {
     let mut chars = text.chars();
     chars.next().map(|it| it.to_uppercase().chain(chars).collect()).unwrap_or_default()
 }

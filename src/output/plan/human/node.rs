@@ -89,9 +89,13 @@ fn write_limits(plan: &Plan, page: &mut Page) -> io::Result<()> {
             Some(format!("{}{what}, but it has {}", words(it.limit), words(total)))
         };
         let parts = [over(" CPUs", load.cpus, cpus), over(" of memory", load.memory, memory)];
-        for it in parts.into_iter().flatten() {
+        for excess in parts.into_iter().flatten() {
             let name = &node.name.value;
-            page.marked(0, Sign::Risk, &format!("The limits of the tasks on {name} allow {it}."))?;
+            page.marked(
+                0,
+                Sign::Risk,
+                &format!("The limits of the tasks on {name} allow {excess}."),
+            )?;
         }
     }
     let managers = &plan.quorum.managers;
@@ -111,9 +115,9 @@ fn write_limits(plan: &Plan, page: &mut Page) -> io::Result<()> {
 /// Explains the placement of each service.
 fn write_reasons(plan: &Plan, page: &mut Page) -> io::Result<()> {
     let mut rows = Vec::new();
-    for it in &plan.services {
-        let Some(why) = words::why(plan, it) else { continue };
-        rows.push((it.name.to_owned(), why));
+    for service in &plan.services {
+        let Some(why) = words::why(plan, service) else { continue };
+        rows.push((service.name.to_owned(), why));
     }
     if rows.is_empty() {
         return Ok(());
@@ -127,13 +131,13 @@ fn write_reasons(plan: &Plan, page: &mut Page) -> io::Result<()> {
 /// Writes the error that `docker service ps` shows for pending tasks, and the services that hold
 /// the resources they need.
 fn write_messages(plan: &Plan, page: &mut Page) -> io::Result<()> {
-    for it in &plan.pending {
+    for pending in &plan.pending {
         page.blank()?;
-        let who = few(&words::waiting(plan, it).0);
-        for (message, _) in it.messages() {
+        let who = few(&words::waiting(plan, pending).0);
+        for (message, _) in pending.messages() {
             page.entry(0, &format!("Docker reports for {who}: {message}"))?;
         }
-        for reason in &it.reasons {
+        for reason in &pending.reasons {
             for line in words::holders(plan, reason) {
                 page.entry(2, &format!("{}: {line}", words::nodes(plan, &reason.nodes)))?;
             }

@@ -3,7 +3,7 @@
 use std::io;
 
 use crate::output::plan::page::Page;
-use crate::output::plan::words::{self, Advice, Told};
+use crate::output::plan::words::{self, Advice, ProblemText};
 use crate::plan::Plan;
 
 pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
@@ -13,14 +13,14 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
 /// The maximum width of the column of node names.
 const NAMES: usize = 26;
 
-fn one(it: &Told, page: &mut Page) -> io::Result<()> {
+fn one(description: &ProblemText, page: &mut Page) -> io::Result<()> {
     page.blank()?;
-    page.line(0, &it.lead)?;
-    page.items(2, &it.rows, NAMES)?;
-    if !it.end.is_empty() {
-        page.line(0, &it.end)?;
+    page.line(0, &description.lead)?;
+    page.items(2, &description.rows, NAMES)?;
+    if !description.end.is_empty() {
+        page.line(0, &description.end)?;
     }
-    fixes(&it.fixes, page)
+    fixes(&description.fixes, page)
 }
 
 /// The most fixes that are shown.

@@ -68,11 +68,14 @@ fn column(plan: &Plan) -> &'static str {
 fn table(rows: &[Row], update: &str, nodes: usize) -> Table {
     let heads = vec!["SERVICE", "TASKS", "NODES", update, "IF ONE NODE FAILS"];
     let mut table = Table::new(&heads, &[]);
-    for it in rows {
-        let failure = it.failure.as_ref().map(|(node, what)| format!("{node}: {what}"));
-        let mut row = vec![Cell::from(it.name.as_str()), it.tasks.clone()];
-        row.push(Cell::from(names(&it.nodes, nodes)));
-        row.extend([it.update.clone(), Cell::from(failure.unwrap_or_else(|| "-".to_owned()))]);
+    for service_row in rows {
+        let failure = service_row.failure.as_ref().map(|(node, what)| format!("{node}: {what}"));
+        let mut row = vec![Cell::from(service_row.name.as_str()), service_row.tasks.clone()];
+        row.push(Cell::from(names(&service_row.nodes, nodes)));
+        row.extend([
+            service_row.update.clone(),
+            Cell::from(failure.unwrap_or_else(|| "-".to_owned())),
+        ]);
         table.rows.push(row);
     }
     table
@@ -99,16 +102,16 @@ fn names(them: &[String], most: usize) -> String {
 }
 
 fn blocks(rows: &[Row], update: &str, page: &mut Page) -> io::Result<()> {
-    for it in rows {
-        let nodes = match names(&it.nodes, NODES) {
+    for service_row in rows {
+        let nodes = match names(&service_row.nodes, NODES) {
             none if none == "-" => String::new(),
             some => format!(" on {some}"),
         };
-        page.entry(0, &format!("{}  {}{nodes}", it.name, it.tasks.text))?;
-        if it.update.text != "-" {
-            page.entry(2, &format!("{}: {}", update.to_lowercase(), it.update.text))?;
+        page.entry(0, &format!("{}  {}{nodes}", service_row.name, service_row.tasks.text))?;
+        if service_row.update.text != "-" {
+            page.entry(2, &format!("{}: {}", update.to_lowercase(), service_row.update.text))?;
         }
-        if let Some((node, what)) = &it.failure {
+        if let Some((node, what)) = &service_row.failure {
             page.entry(2, &format!("if {node} fails: {what}"))?;
         }
     }

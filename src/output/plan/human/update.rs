@@ -20,9 +20,9 @@ const MOST: usize = 6;
 const TRACKS: usize = 6;
 
 pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
-    for it in &plan.jobs {
+    for job in &plan.jobs {
         page.blank()?;
-        page.title(&format!("{}: job, {}", plan.services[it.service].name, words::job(it)))?;
+        page.title(&format!("{}: job, {}", plan.services[job.service].name, words::job(job)))?;
     }
     for (at, it) in plan.updates.iter().enumerate() {
         if at <= MOST {
@@ -62,8 +62,8 @@ fn one(plan: &Plan, it: &Update, is_drawn: bool, page: &mut Page) -> io::Result<
         page.marked(2, Sign::Risk, &text)?;
     }
     let notes = [words::delay(service.spec), words::health(service.spec, plan.assumptions)];
-    for it in notes.into_iter().flatten() {
-        page.line(2, &it)?;
+    for note in notes.into_iter().flatten() {
+        page.line(2, &note)?;
     }
     match words::crash(it) {
         crash if crash.is_empty() => Ok(()),
@@ -72,12 +72,12 @@ fn one(plan: &Plan, it: &Update, is_drawn: bool, page: &mut Page) -> io::Result<
 }
 
 /// Draws a line for each task, showing when the old task, no task and the new task run.
-fn draw(plan: &Plan, it: &Update, done: u64, page: &mut Page) -> io::Result<()> {
+fn draw(plan: &Plan, update: &Update, done: u64, page: &mut Page) -> io::Result<()> {
     // Skip the tasks that are removed by scaling down, because nothing replaces them.
     let stays = |it: &&Track| it.runs.iter().any(|it| it.2 || it.1 >= done);
-    let tracks: Vec<&Track> = it.tracks.iter().filter(stays).collect();
+    let tracks: Vec<&Track> = update.tracks.iter().filter(stays).collect();
     let shown = &tracks[..tracks.len().min(TRACKS)];
-    let names = shown.iter().map(|track| words::place(plan, it, track.place));
+    let names = shown.iter().map(|track| words::place(plan, update, track.place));
     let names: Vec<String> = names.map(|it| escaped(&it).into_owned()).collect();
     let width = names.iter().map(|it| it.chars().count()).max().unwrap_or_default();
     let room = page.width.saturating_sub(width + 4).clamp(10, DRAWN);

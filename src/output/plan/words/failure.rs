@@ -81,16 +81,16 @@ pub(in crate::output::plan) fn chance(plan: &Plan) -> Option<String> {
 }
 
 /// Describes a violated setting in one sentence.
-pub(in crate::output::plan) fn breach(plan: &Plan, it: &Breach) -> String {
-    let (rule, text, when) = parts(plan, it);
+pub(in crate::output::plan) fn breach(plan: &Plan, breach: &Breach) -> String {
+    let (rule, text, when) = parts(plan, breach);
     format!("{rule}: {}", sentence(&text, &when.into_iter().collect::<Vec<_>>()))
 }
 
 /// Returns each violated setting with a description. Failures with the same result share an entry.
 pub(in crate::output::plan) fn breaches(plan: &Plan) -> Vec<(String, String)> {
     let mut found: Vec<(String, [String; 2], Vec<String>)> = Vec::new();
-    for it in &plan.breaches {
-        let (rule, text, when) = parts(plan, it);
+    for breach in &plan.breaches {
+        let (rule, text, when) = parts(plan, breach);
         match found.iter_mut().find(|it| it.0 == rule && it.1 == text && when.is_some()) {
             Some(same) => same.2.extend(when),
             None => found.push((rule, text, when.into_iter().collect())),
@@ -110,7 +110,7 @@ fn sentence([what, lasts]: &[String; 2], when: &[String]) -> String {
 
 /// Splits a violation into the setting, the result with its duration, and the failure that causes
 /// it.
-fn parts(plan: &Plan, it: &Breach) -> (String, [String; 2], Option<String>) {
+fn parts(plan: &Plan, breach: &Breach) -> (String, [String; 2], Option<String>) {
     let what = |it: usize| plan.failures.get(it).map(|it| lost_short(plan, &it.lost));
     let lasts = |it: &Option<u64>| it.map(|it| format!(", for about {}", time(it)));
     let rule = |service: usize, wanted: u64| {
@@ -121,7 +121,7 @@ fn parts(plan: &Plan, it: &Breach) -> (String, [String; 2], Option<String>) {
         1 => "only 1 task runs".to_owned(),
         more => format!("only {more} tasks run"),
     };
-    match it {
+    match breach {
         Breach::Failure { policy, failure } => {
             let text = ["not all tasks recover".to_owned(), String::new()];
             (format!("survive {policy}"), text, what(*failure))

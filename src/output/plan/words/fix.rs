@@ -13,8 +13,8 @@ pub(in crate::output::plan) struct Advice {
 }
 
 /// Describes a fix in one line.
-pub(in crate::output::plan) fn remedy(plan: &Plan, it: &Remedy) -> String {
-    let Advice { text, commands } = advice(plan, it);
+pub(in crate::output::plan) fn remedy(plan: &Plan, remedy: &Remedy) -> String {
+    let Advice { text, commands } = advice(plan, remedy);
     let commands = commands.join(" && ");
     match (text.is_empty(), commands.is_empty()) {
         (true, _) => commands,
@@ -24,10 +24,10 @@ pub(in crate::output::plan) fn remedy(plan: &Plan, it: &Remedy) -> String {
 }
 
 /// Describes a fix, including the number of tasks that would still be pending.
-pub(in crate::output::plan) fn advice(plan: &Plan, it: &Remedy) -> Advice {
-    let mut advice = of(plan, &it.fix);
-    if it.leaves > 0 {
-        let tasks = count(it.leaves, "task");
+pub(in crate::output::plan) fn advice(plan: &Plan, remedy: &Remedy) -> Advice {
+    let mut advice = of(plan, &remedy.fix);
+    if remedy.leaves > 0 {
+        let tasks = count(remedy.leaves, "task");
         advice.text = match advice.text.as_str() {
             "" => format!("only {tasks} cannot run after this"),
             text => format!("{text}; {tasks} still cannot run"),
@@ -36,8 +36,8 @@ pub(in crate::output::plan) fn advice(plan: &Plan, it: &Remedy) -> Advice {
     advice
 }
 
-fn of(plan: &Plan, it: &Fix) -> Advice {
-    let text = match it {
+fn of(plan: &Plan, fix: &Fix) -> Advice {
+    let text = match fix {
         Fix::Activate { nodes } => return commands(plan, nodes, "--availability active"),
         Fix::Label { nodes, labels } => {
             let add = |(name, value): &(_, _)| {

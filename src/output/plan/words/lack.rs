@@ -75,10 +75,10 @@ fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
     let is_one = reason.nodes.len() == 1;
     let mut parts: Vec<String> = Vec::new();
     let mut constraints: Vec<String> = Vec::new();
-    for it in reason.refusals.iter().flat_map(|it| &it.lacks) {
-        match it {
+    for lack in reason.refusals.iter().flat_map(|it| &it.lacks) {
+        match lack {
             Lack::Constraint { text } => constraints.push(format!("`{}`", constraint(text))),
-            Lack::HostPort(port) => parts.push(words(it, is_one, &users(port))),
+            Lack::HostPort(port) => parts.push(words(lack, is_one, &users(port))),
             other => parts.push(words(other, is_one, &[])),
         }
     }
@@ -121,7 +121,7 @@ mod tests {
     use crate::scheduler::{Lack, Refusal};
 
     #[test]
-    fn nodes_that_lack_several_things_have_one_sentence() {
+    fn several_reasons_form_one_sentence() {
         let constraint = |text: &str| Lack::Constraint { text: text.to_owned() };
         let refusal = |lacks| Refusal { filter: 0, lacks };
         let refusals = vec![
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_free_is_told_with_its_name() {
+    fn free_amounts_name_their_resource() {
         let none = Lack::Cpus { wanted: 1_000_000_000, free: 0 };
         assert_eq!(lack(&none), "has 0 CPUs free (1 CPU needed)");
         let some = Lack::Memory { wanted: 4 << 30, free: 2 << 30 };

@@ -7,21 +7,21 @@ use crate::output::text::listed;
 use crate::plan::{Failure, Lost, Move, Outcome, Plan};
 
 /// Returns whether a failure is worth listing. A worker without tasks is not.
-pub(in crate::output::plan) fn is_telling(plan: &Plan, it: &Failure) -> bool {
+pub(in crate::output::plan) fn is_worth_listing(plan: &Plan, failure: &Failure) -> bool {
     let is_single_worker =
-        matches!(it.lost, Lost::Node(_)) && it.managers == plan.quorum.reachable.len();
-    let is_pair = matches!(it.lost, Lost::Managers(..));
+        matches!(failure.lost, Lost::Node(_)) && failure.managers == plan.quorum.reachable.len();
+    let is_pair = matches!(failure.lost, Lost::Managers(..));
     // A pair of managers is listed only if losing it breaks the quorum or a service.
-    let is_quiet = it.moves.is_empty() && is_single_worker;
-    let is_harmless = is_pair && it.has_quorum && it.is_survived();
+    let is_quiet = failure.moves.is_empty() && is_single_worker;
+    let is_harmless = is_pair && failure.has_quorum && failure.is_survived();
     !is_quiet && !is_harmless
 }
 
 /// Returns whether the task is replaced with its data, or is a global task that needs no
 /// replacement.
-pub(in crate::output::plan) fn is_harmless(it: &Move) -> bool {
-    match it.outcome {
-        Outcome::To(_) => it.left_behind.is_empty(),
+pub(in crate::output::plan) fn is_harmless(task: &Move) -> bool {
+    match task.outcome {
+        Outcome::To(_) => task.left_behind.is_empty(),
         Outcome::Gone => true,
         _ => false,
     }
@@ -64,8 +64,8 @@ pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move) -> Option<String> 
 }
 
 /// Explains why no other node can run the task.
-fn others(plan: &Plan, it: &Move, is_full: bool) -> String {
-    let service = &plan.services[it.service];
+fn others(plan: &Plan, task: &Move, is_full: bool) -> String {
+    let service = &plan.services[task.service];
     if is_full {
         let needs = needs(service.spec).map(|it| format!("{it} free"));
         let needs = needs.unwrap_or_else(|| "room for it".to_owned());
@@ -84,35 +84,39 @@ fn others(plan: &Plan, it: &Move, is_full: bool) -> String {
 const MANY: usize = 24;
 
 /// Summarizes the effect of a failure on the tasks and the quorum.
-pub(in crate::output::plan) fn summary(plan: &Plan, it: &Failure) -> String {
+pub(in crate::output::plan) fn summary(plan: &Plan, failure: &Failure) -> String {
     let mut parts = Vec::new();
-    if !it.has_quorum {
+    if !failure.has_quorum {
         let all = plan.quorum.managers.len();
         parts.push(format!(
             "no quorum ({} of {all} managers), so Swarm replaces no task",
-            it.managers
+            failure.managers
         ));
     }
-    let is_brief = plan.failures.len() > MANY && !matches!(it.lost, Lost::Asked { .. });
-    if is_brief && it.is_survived() && !it.moves.is_empty() {
+    let is_brief = plan.failures.len() > MANY && !matches!(failure.lost, Lost::Asked { .. });
+    if is_brief && failure.is_survived() && !failure.moves.is_empty() {
         parts.push("all tasks are replaced on other nodes".to_owned());
     } else {
-        parts.extend(fates(plan, it));
+        parts.extend(fates(plan, failure));
     }
     if parts.is_empty() {
         parts.push("no task is affected".to_owned());
     }
-    if it.has_quorum && it.managers < plan.quorum.reachable.len() {
-        parts.push(format!("{} of {} managers remain", it.managers, plan.quorum.managers.len()));
+    if failure.has_quorum && failure.managers < plan.quorum.reachable.len() {
+        parts.push(format!(
+            "{} of {} managers remain",
+            failure.managers,
+            plan.quorum.managers.len()
+        ));
     }
     parts.join("; ")
 }
 
 /// Groups the affected tasks by outcome, best first, such as
 /// `replaced on other nodes: api ×2, web`.
-fn fates(plan: &Plan, it: &Failure) -> Vec<String> {
+fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
     let mut fates: BTreeMap<(u8, &str), BTreeMap<usize, usize>> = BTreeMap::new();
-    for step in &it.moves {
+    for step in &failure.moves {
         *fates.entry(fate(step)).or_default().entry(step.service).or_default() += 1;
     }
     let name = |(service, tasks): (&usize, &usize)| {
@@ -126,8 +130,8 @@ fn fates(plan: &Plan, it: &Failure) -> Vec<String> {
 }
 
 /// Returns the sort rank and the description of a task's outcome.
-fn fate(it: &Move) -> (u8, &'static str) {
-    match (&it.outcome, it.left_behind.is_empty()) {
+fn fate(task: &Move) -> (u8, &'static str) {
+    match (&task.outcome, task.left_behind.is_empty()) {
         (Outcome::To(_), true) => (0, "replaced on other nodes"),
         (Outcome::To(_), false) => (1, "replaced on other nodes without the data"),
         (Outcome::Pending(.., true), true) => (2, "pending, because the other nodes are full"),

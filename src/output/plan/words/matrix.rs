@@ -47,12 +47,12 @@ pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure]) -> Mat
     Matrix { lines: failures.iter().map(line).collect(), services }
 }
 
-fn cell(plan: &Plan, it: &Failure, service: usize) -> Cell {
-    let Some(hit) = it.hit_of(service) else {
+fn cell(plan: &Plan, failure: &Failure, service: usize) -> Cell {
+    let Some(hit) = failure.hit_of(service) else {
         return Cell { text: plan.services[service].running().to_string(), is_bad: false };
     };
-    let is_bad = !it.moves_of(service).iter().all(is_harmless);
-    let sign = match (is_bad, loses_data(it, service)) {
+    let is_bad = !failure.moves_of(service).iter().all(is_harmless);
+    let sign = match (is_bad, loses_data(failure, service)) {
         (_, true) => " ✗ without data",
         (true, false) => " ✗",
         (false, false) => "",

@@ -19,11 +19,11 @@ pub(super) use failure::{breach, breaches, chance, hit, limit, lost, lost_short}
 pub(super) use fix::{Advice, advice, remedy};
 pub(super) use holder::holders;
 pub(super) use lack::{constraint, lack, lacks, needs};
-pub(super) use loss::{is_harmless, is_telling, summary};
+pub(super) use loss::{is_harmless, is_worth_listing, summary};
 pub(super) use matrix::{Cell, Line, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::{example, near, order};
-pub(super) use problem::{Told, problems, waiting};
+pub(super) use problem::{ProblemText, problems, waiting};
 pub(super) use quorum::{quorum, shared};
 pub(super) use row::{Row, replaces, rows, unrecovered};
 pub(super) use update::{

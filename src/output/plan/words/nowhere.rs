@@ -9,14 +9,14 @@ use crate::value::constraint::{Key, Operator, read};
 
 /// Returns the reason that all nodes have in common. For a global service, describes its first
 /// group of nodes.
-pub(in crate::output) fn nowhere(plan: &Plan, it: &Pending) -> String {
-    let spec = plan.services.get(it.service).map(|it| it.spec);
-    let Some(first) = it.reasons.first() else { return "no node is suitable".to_owned() };
+pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
+    let spec = plan.services.get(pending.service).map(|it| it.spec);
+    let Some(first) = pending.reasons.first() else { return "no node is suitable".to_owned() };
     if spec.is_some_and(|it| matches!(it.mode, Mode::Global(_) | Mode::GlobalJob(_))) {
         return format!("{} {}", nodes(plan, &first.nodes), lacks(plan, first));
     }
     let of = |it: &Reason, lack: &Lack| all(it).any(|other| is_alike(other, lack));
-    let common = all(first).find(|lack| it.reasons.iter().all(|it| of(it, lack)));
+    let common = all(first).find(|lack| pending.reasons.iter().all(|it| of(it, lack)));
     common.map_or_else(|| "no node is suitable".to_owned(), none_has)
 }
 
@@ -78,9 +78,9 @@ mod tests {
     use crate::scheduler::Lack;
 
     #[test]
-    fn a_label_is_written_as_docker_node_update_takes_it() {
-        let told = |text: &str| none_has(&Lack::Constraint { text: text.to_owned() });
-        assert_eq!(told("node.labels.disk == ssd"), "no node has disk=ssd");
-        assert_eq!(told("node.role==worker"), "no node matches `node.role == worker`");
+    fn labels_use_the_syntax_of_docker_node_update() {
+        let described = |text: &str| none_has(&Lack::Constraint { text: text.to_owned() });
+        assert_eq!(described("node.labels.disk == ssd"), "no node has disk=ssd");
+        assert_eq!(described("node.role==worker"), "no node matches `node.role == worker`");
     }
 }

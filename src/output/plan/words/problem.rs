@@ -11,7 +11,7 @@ use crate::value::shell;
 
 /// The text of one problem.
 #[derive(Default)]
-pub(in crate::output::plan) struct Told {
+pub(in crate::output::plan) struct ProblemText {
     /// The sentences that state the problem. They end with a colon if `rows` follow.
     pub(in crate::output::plan) lead: String,
     /// Details in two columns, such as nodes and the reasons why they are unsuitable.
@@ -36,54 +36,54 @@ const GROUPS: usize = 8;
 
 /// Describes all problems, except those of `--down` and `--drain`, which have their own section.
 /// Pending tasks with the same reasons and fixes are merged.
-pub(in crate::output::plan) fn problems(plan: &Plan) -> Vec<Told> {
-    let mut all: Vec<Told> = Vec::new();
-    for mut it in plan.problems().iter().filter_map(|it| problem(plan, it)) {
-        let is_same = |other: &&mut Told| {
-            let has_node = |it: &Told| it.waiting.as_ref().map(|it| it.has_node);
-            it.waiting.is_some()
-                && has_node(other) == has_node(&it)
-                && (&other.rows, &other.fixes) == (&it.rows, &it.fixes)
+pub(in crate::output::plan) fn problems(plan: &Plan) -> Vec<ProblemText> {
+    let mut all: Vec<ProblemText> = Vec::new();
+    for mut description in plan.problems().iter().filter_map(|it| problem(plan, it)) {
+        let is_same = |other: &&mut ProblemText| {
+            let has_node = |it: &ProblemText| it.waiting.as_ref().map(|it| it.has_node);
+            description.waiting.is_some()
+                && has_node(other) == has_node(&description)
+                && (&other.rows, &other.fixes) == (&description.rows, &description.fixes)
         };
         match all.iter_mut().find(is_same).and_then(|it| it.waiting.as_mut()) {
             Some(same) => {
-                let more = it.waiting.take();
+                let more = description.waiting.take();
                 same.tasks += more.as_ref().map_or(0, |it| it.tasks);
                 same.names.extend(more.into_iter().flat_map(|it| it.names));
             }
-            None => all.push(it),
+            None => all.push(description),
         }
     }
-    for it in &mut all {
-        if let Some(waiting) = &it.waiting {
-            it.lead = lead(waiting);
+    for description in &mut all {
+        if let Some(waiting) = &description.waiting {
+            description.lead = lead(waiting);
         }
     }
     all
 }
 
-fn lead(it: &Waiting) -> String {
-    let verb = if it.tasks == 1 { "is" } else { "are" };
-    let why = match (it.has_node, it.tasks) {
+fn lead(waiting: &Waiting) -> String {
+    let verb = if waiting.tasks == 1 { "is" } else { "are" };
+    let why = match (waiting.has_node, waiting.tasks) {
         (true, 1) => "its node is not suitable",
         (true, _) => "their nodes are not suitable",
         (false, _) => "no node is suitable",
     };
-    format!("{} {verb} pending, because {why}:", few(&it.names))
+    format!("{} {verb} pending, because {why}:", few(&waiting.names))
 }
 
-fn problem(plan: &Plan, it: &Problem) -> Option<Told> {
-    Some(match it.cause {
+fn problem(plan: &Plan, issue: &Problem) -> Option<ProblemText> {
+    Some(match issue.cause {
         Cause::NoQuorum => no_quorum(plan),
-        Cause::Refused => refused(plan, it.at),
-        Cause::Rejected => rejected(&plan.services[it.at])?,
-        Cause::Pending | Cause::OthersPending => pending(plan, plan.pending_of(it.at)?),
-        Cause::UpdateStuck | Cause::NextUpdateStuck => stuck(plan, &plan.updates[it.at]),
-        Cause::NoAddresses | Cause::AddressesInUpdate => addresses(&plan.addresses[it.at]),
-        Cause::Policy => Told {
+        Cause::Refused => refused(plan, issue.at),
+        Cause::Rejected => rejected(&plan.services[issue.at])?,
+        Cause::Pending | Cause::OthersPending => pending(plan, plan.pending_of(issue.at)?),
+        Cause::UpdateStuck | Cause::NextUpdateStuck => stuck(plan, &plan.updates[issue.at]),
+        Cause::NoAddresses | Cause::AddressesInUpdate => addresses(&plan.addresses[issue.at]),
+        Cause::Policy => ProblemText {
             lead: "Broken rules, from `[plan]` in the settings:".to_owned(),
             rows: breaches(plan),
-            ..Told::default()
+            ..ProblemText::default()
         },
         Cause::NotSurvived | Cause::NotRunning => return None,
         Cause::OrderMatters => self::order_matters(plan)?,
@@ -94,14 +94,14 @@ fn text(text: String) -> Advice {
     Advice { text, commands: Vec::new() }
 }
 
-fn no_quorum(plan: &Plan) -> Told {
+fn no_quorum(plan: &Plan) -> ProblemText {
     let quorum = &plan.quorum;
     let (all, here) = (quorum.managers.len(), quorum.reachable.len());
     let away = quorum.managers.iter().filter(|it| !quorum.reachable.contains(it));
     let away: Vec<&str> = away.map(|it| plan.node(*it)).collect();
     let missing = quorum.needed() - here;
     let verb = if here == 1 { "is" } else { "are" };
-    Told {
+    ProblemText {
         lead: format!(
             "Only {here} of {} {verb} reachable, and the quorum is {}. Swarm refuses every change \
              until {missing} more can be reached.",
@@ -109,15 +109,15 @@ fn no_quorum(plan: &Plan) -> Told {
             quorum.needed()
         ),
         fixes: vec![text(format!("start {missing} of these managers: {}", few(&away)))],
-        ..Told::default()
+        ..ProblemText::default()
     }
 }
 
-fn refused(plan: &Plan, at: usize) -> Told {
+fn refused(plan: &Plan, at: usize) -> ProblemText {
     let service = &plan.services[at];
     let message = service.change.as_ref().and_then(|it| it.refused).unwrap_or_default();
     let name = service.name;
-    Told {
+    ProblemText {
         lead: format!(
             "Swarm refuses the change of {name}, and the deploy stops there. Docker's error: {message}"
         ),
@@ -125,36 +125,36 @@ fn refused(plan: &Plan, at: usize) -> Told {
             text: format!("remove {name} before the deploy, which then creates it again"),
             commands: vec![format!("docker service rm {}", shell::argument(name))],
         }],
-        ..Told::default()
+        ..ProblemText::default()
     }
 }
 
-fn rejected(service: &Service) -> Option<Told> {
+fn rejected(service: &Service) -> Option<ProblemText> {
     let reason = service.rejected.as_ref()?;
-    Some(Told {
+    Some(ProblemText {
         lead: format!(
             "The nodes reject each task of {}, and Swarm tries again forever. Docker's error: {reason}",
             service.name
         ),
         fixes: vec![text("correct the value; `swarm-plan check` shows its line".to_owned())],
-        ..Told::default()
+        ..ProblemText::default()
     })
 }
 
-fn pending(plan: &Plan, it: &Pending) -> Told {
-    let (names, tasks) = waiting(plan, it);
-    let mut own = plan.services[it.service].tasks.iter().filter(|it| is_pending(it));
+fn pending(plan: &Plan, pending: &Pending) -> ProblemText {
+    let (names, tasks) = waiting(plan, pending);
+    let mut own = plan.services[pending.service].tasks.iter().filter(|it| is_pending(it));
     let has_node = own.next().is_some_and(|it| it.node.is_some());
-    let mut fixes: Vec<Advice> = it.remedies.iter().map(|it| advice(plan, it)).collect();
-    let mut lacks = it.reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
+    let mut fixes: Vec<Advice> = pending.remedies.iter().map(|it| advice(plan, it)).collect();
+    let mut lacks = pending.reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
     if fixes.is_empty() && lacks.any(|it| matches!(it, Lack::Constraint { .. })) {
         fixes.push(text("correct the placement constraint".to_owned()));
     }
-    Told {
-        rows: reasons(plan, &it.reasons, self::lacks),
+    ProblemText {
+        rows: reasons(plan, &pending.reasons, self::lacks),
         fixes,
         waiting: Some(Waiting { names, tasks, has_node }),
-        ..Told::default()
+        ..ProblemText::default()
     }
 }
 
@@ -190,19 +190,19 @@ fn reasons(
     rows
 }
 
-fn stuck(plan: &Plan, it: &Update) -> Told {
-    let service = &plan.services[it.service];
+fn stuck(plan: &Plan, update: &Update) -> ProblemText {
+    let service = &plan.services[update.service];
     let name = service.name;
-    let kind = it.dead_ends.iter().map(|it| it.kind).find(|it| *it != DeadEndKind::Overlap);
+    let kind = update.dead_ends.iter().map(|it| it.kind).find(|it| *it != DeadEndKind::Overlap);
     let first = format!(
         "{name} uses `order: start-first`, so Swarm starts a new task before it stops an old one."
     );
-    let all = || reasons(plan, &it.reasons, lacks);
+    let all = || reasons(plan, &update.reasons, lacks);
     let (lead, rows) = match kind {
         Some(DeadEndKind::StartFirstNoRoom) => {
-            let needs = missing(&it.reasons).unwrap_or_else(|| "more resources".to_owned());
+            let needs = missing(&update.reasons).unwrap_or_else(|| "more resources".to_owned());
             let lead = format!("{first} The new task needs {needs}, and no node has it:");
-            (lead, reasons(plan, &it.reasons, free))
+            (lead, reasons(plan, &update.reasons, free))
         }
         Some(DeadEndKind::StartFirstHostPort) => {
             let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
@@ -226,16 +226,18 @@ fn stuck(plan: &Plan, it: &Update) -> Told {
         Some(DeadEndKind::Silent) => {
             (format!("The new task of {name} neither starts nor fails."), Vec::new())
         }
-        _ if it.start_first => (format!("{first} No node is suitable for the new task:"), all()),
+        _ if update.start_first => {
+            (format!("{first} No node is suitable for the new task:"), all())
+        }
         _ => (format!("No node is suitable for the new task of {name}:"), all()),
     };
-    let next = if it.is_deploy { "Swarm" } else { "In the next update, Swarm" };
-    Told {
+    let next = if update.is_deploy { "Swarm" } else { "In the next update, Swarm" };
+    ProblemText {
         lead,
         rows,
         end: format!("{next} waits forever and does not roll back."),
-        fixes: it.remedies.iter().map(|it| advice(plan, it)).collect(),
-        ..Told::default()
+        fixes: update.remedies.iter().map(|it| advice(plan, it)).collect(),
+        ..ProblemText::default()
     }
 }
 
@@ -257,20 +259,20 @@ fn missing(reasons: &[Reason]) -> Option<String> {
 
 /// Returns the free amounts, such as `0.5 CPUs free`, if the nodes lack only resources. Otherwise
 /// returns all reasons.
-fn free(plan: &Plan, it: &Reason) -> String {
-    let lacks = it.refusals.iter().flat_map(|it| &it.lacks);
+fn free(plan: &Plan, reason: &Reason) -> String {
+    let lacks = reason.refusals.iter().flat_map(|it| &it.lacks);
     let part = |it: &Lack| match it {
         Lack::Cpus { free, .. } => Some(format!("{} free", cpus_named(*free))),
         Lack::Memory { free, .. } => Some(format!("{} of memory free", memory(*free))),
         _ => None,
     };
     let parts: Option<Vec<String>> = lacks.map(part).collect();
-    parts.filter(|it| !it.is_empty()).map_or_else(|| self::lacks(plan, it), |it| it.join(", "))
+    parts.filter(|it| !it.is_empty()).map_or_else(|| self::lacks(plan, reason), |it| it.join(", "))
 }
 
-fn addresses(it: &Addresses) -> Told {
-    let (name, size, used) = (&it.name, it.size.unwrap_or_default(), it.used());
-    let lead = if it.is_exhausted() {
+fn addresses(network: &Addresses) -> ProblemText {
+    let (name, size, used) = (&network.name, network.size.unwrap_or_default(), network.used());
+    let lead = if network.is_exhausted() {
         format!(
             "Network {name} has {size} addresses and needs {used}. Tasks without an address stay in \
              the state `New`, and Swarm reports no error."
@@ -279,32 +281,32 @@ fn addresses(it: &Addresses) -> Told {
         format!(
             "Network {name} has {size} addresses and uses {used}. An update of all services needs {} \
              more, so it waits for free addresses.",
-            it.surge
+            network.surge
         )
     };
-    let subnet = larger(it).map(|it| format!(", such as a `/{it}`")).unwrap_or_default();
+    let subnet = larger(network).map(|it| format!(", such as a `/{it}`")).unwrap_or_default();
     let fixes = vec![text(format!("create the network with a larger subnet{subnet}"))];
-    Told { lead, fixes, ..Told::default() }
+    ProblemText { lead, fixes, ..ProblemText::default() }
 }
 
 /// Returns the prefix length of the smallest subnet with twice the needed addresses, to leave room
 /// for growth.
-fn larger(it: &Addresses) -> Option<u32> {
-    let needed = (it.used() + it.surge) * 2;
+fn larger(network: &Addresses) -> Option<u32> {
+    let needed = (network.used() + network.surge) * 2;
     (16..=28).rev().find(|prefix| (1 << (32 - prefix)) - 3 >= needed)
 }
 
-fn order_matters(plan: &Plan) -> Option<Told> {
-    let it = plan.order.as_ref()?;
+fn order_matters(plan: &Plan) -> Option<ProblemText> {
+    let matters = plan.order.as_ref()?;
     let rows: Vec<_> = plan.order_waits.iter().flat_map(|it| near(plan, it)).collect();
-    let example = example(plan, it).map(|it| match rows.as_slice() {
+    let example = example(plan, matters).map(|it| match rows.as_slice() {
         [] => format!(" This can happen if {it}."),
         _ => format!(" If {it}:"),
     });
-    Some(Told {
-        lead: format!("{}{}", order(plan, it), example.unwrap_or_default()),
+    Some(ProblemText {
+        lead: format!("{}{}", order(plan, matters), example.unwrap_or_default()),
         rows,
         fixes: plan.order_remedies.iter().map(|it| advice(plan, it)).collect(),
-        ..Told::default()
+        ..ProblemText::default()
     })
 }

@@ -6,15 +6,16 @@ use crate::plural::count;
 
 /// Returns a line such as `3 managers, quorum 2: tolerates 1 failure`, or `None` if no manager is
 /// known.
-pub(in crate::output) fn quorum(it: &Quorum) -> Option<String> {
-    let (all, here) = (it.managers.len(), it.reachable.len());
+pub(in crate::output) fn quorum(quorum: &Quorum) -> Option<String> {
+    let (all, here) = (quorum.managers.len(), quorum.reachable.len());
     let reachable = if all == here { String::new() } else { format!(", {here} reachable") };
-    let tolerates = match it.spare() {
-        _ if !it.is_kept() => "Swarm refuses every change".to_owned(),
+    let tolerates = match quorum.spare() {
+        _ if !quorum.is_kept() => "Swarm refuses every change".to_owned(),
         0 => "tolerates no failure".to_owned(),
         spare => format!("tolerates {}", count(spare, "failure")),
     };
-    let text = format!("{}{reachable}, quorum {}: {tolerates}", count(all, "manager"), it.needed());
+    let text =
+        format!("{}{reachable}, quorum {}: {tolerates}", count(all, "manager"), quorum.needed());
     (all > 0).then_some(text)
 }
 

@@ -90,8 +90,8 @@ fn update(plan: &Plan, at: usize, is_deploy: bool) -> Cell {
     if service.is_refused() {
         return Cell::signed("✗ refused", Sign::Fails);
     }
-    if let Some(it) = plan.job_of(at) {
-        return Cell::from(format!("job: {}", job(it)));
+    if let Some(simulated) = plan.job_of(at) {
+        return Cell::from(format!("job: {}", job(simulated)));
     }
     if service.missing() > 0 || service.rejected.is_some() {
         return Cell::from("-");
@@ -131,10 +131,10 @@ fn worst<'p>(plan: &'p Plan) -> Vec<Worst<'p>> {
         (keeps_data, hit.after, hit.at_once, Reverse(hit.back_after))
     };
     let mut all: Vec<Worst> = vec![None; plan.services.len()];
-    for it in plan.failures.iter().filter(|it| matches!(it.lost, Lost::Node(_))) {
-        for hit in &it.hits {
-            if all[hit.service].is_none_or(|worst| weigh((it, hit)) < weigh(worst)) {
-                all[hit.service] = Some((it, hit));
+    for failure in plan.failures.iter().filter(|it| matches!(it.lost, Lost::Node(_))) {
+        for hit in &failure.hits {
+            if all[hit.service].is_none_or(|worst| weigh((failure, hit)) < weigh(worst)) {
+                all[hit.service] = Some((failure, hit));
             }
         }
     }
@@ -142,20 +142,20 @@ fn worst<'p>(plan: &'p Plan) -> Vec<Worst<'p>> {
 }
 
 /// Returns whether tasks of service `at` restart on a node that lacks their data.
-pub(super) fn loses_data(it: &Failure, at: usize) -> bool {
+pub(super) fn loses_data(failure: &Failure, at: usize) -> bool {
     let is_empty = |it: &Move| matches!(it.outcome, Outcome::To(_)) && !it.left_behind.is_empty();
-    it.moves_of(at).iter().any(is_empty)
+    failure.moves_of(at).iter().any(is_empty)
 }
 
-fn name(plan: &Plan, it: &Failure) -> String {
-    it.nodes.first().map(|it| plan.node(*it).to_owned()).unwrap_or_default()
+fn name(plan: &Plan, failure: &Failure) -> String {
+    failure.nodes.first().map(|it| plan.node(*it).to_owned()).unwrap_or_default()
 }
 
 /// Describes how many tasks run until Swarm has replaced the lost ones, or permanently if it
 /// cannot.
-fn outcome(plan: &Plan, it: &Failure, hit: &Hit) -> String {
+fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
     let Hit { before, at_once, after, back_after, .. } = *hit;
-    if loses_data(it, hit.service) {
+    if loses_data(failure, hit.service) {
         return "starts without data".to_owned();
     }
     let wanted = plan.services[hit.service].wanted().max(before as u64);

@@ -72,18 +72,22 @@ pub(in crate::output::plan) fn health(
 /// finishing.
 pub(in crate::output::plan) fn dead_ends(plan: &Plan, update: &Update) -> Vec<(bool, String)> {
     let mut found: Vec<(bool, String)> = Vec::new();
-    for it in &update.dead_ends {
-        let it = (it.kind != DeadEndKind::Overlap, dead_end(plan, update, it));
-        if !found.contains(&it) {
-            found.push(it);
+    for obstacle in &update.dead_ends {
+        let entry = (obstacle.kind != DeadEndKind::Overlap, dead_end(plan, update, obstacle));
+        if !found.contains(&entry) {
+            found.push(entry);
         }
     }
     found
 }
 
 /// Describes one obstacle of an update.
-pub(in crate::output::plan) fn dead_end(plan: &Plan, update: &Update, it: &DeadEnd) -> String {
-    let why = match it.kind {
+pub(in crate::output::plan) fn dead_end(
+    plan: &Plan,
+    update: &Update,
+    dead_end: &DeadEnd,
+) -> String {
+    let why = match dead_end.kind {
         DeadEndKind::StartFirstHostPort => {
             "with `order: start-first`, the old and the new task need the same port of the node"
         }
@@ -121,34 +125,34 @@ fn overlap(spec: &ServiceSpec, shared: &[String]) -> String {
 }
 
 /// States the assumed times for pulling, starting and stopping.
-pub(in crate::output::plan) fn assumed(it: Assumptions) -> String {
+pub(in crate::output::plan) fn assumed(assumptions: Assumptions) -> String {
     format!(
         "Times assume {} to pull an image, {} to start and {} to stop a container.",
-        time(it.pull),
-        time(it.start),
-        time(it.stop)
+        time(assumptions.pull),
+        time(assumptions.start),
+        time(assumptions.stop)
     )
 }
 
 /// Describes how an update ends if the new tasks crash. Returns an empty string if that is unknown.
 pub(in crate::output::plan) fn crash(update: &Update) -> String {
-    let it = &update.crash;
+    let crash = &update.crash;
     let all = update.course.initial_running;
     let run = |tasks: u64| match tasks {
         0 => "the service is down".to_owned(),
         1 => format!("1 of {all} tasks runs the old version"),
         more => format!("{more} of {all} tasks run the old version"),
     };
-    let end = match it.state {
-        UpdateState::Paused => format!("the update pauses, and {}", run(it.old_running)),
-        UpdateState::RollbackCompleted | UpdateState::RollbackStarted if it.min_running == 0 => {
+    let end = match crash.state {
+        UpdateState::Paused => format!("the update pauses, and {}", run(crash.old_running)),
+        UpdateState::RollbackCompleted | UpdateState::RollbackStarted if crash.min_running == 0 => {
             "Swarm rolls back, and the service can be down meanwhile".to_owned()
         }
         UpdateState::RollbackCompleted | UpdateState::RollbackStarted => {
-            format!("Swarm rolls back, with at least {} of {all} tasks running", it.min_running)
+            format!("Swarm rolls back, with at least {} of {all} tasks running", crash.min_running)
         }
         UpdateState::RollbackPaused => "the rollback fails too, and pauses".to_owned(),
-        UpdateState::Completed => format!("the update continues, and {}", run(it.old_running)),
+        UpdateState::Completed => format!("the update continues, and {}", run(crash.old_running)),
         UpdateState::Updating if update.never_ends() => return String::new(),
         UpdateState::Updating => "the update never finishes".to_owned(),
         UpdateState::None => return String::new(),
@@ -184,11 +188,11 @@ fn versions(old: &str, new: &str) -> String {
 }
 
 /// Describes the run of a job, such as `3 tasks, 1 at a time, takes ~1m15s`.
-pub(in crate::output::plan) fn job(it: &Job) -> String {
-    let pace = if it.total > 1 { format!(", {} at a time", it.at_once) } else { String::new() };
-    let tasks = count(it.total, "task");
-    match it.done_at {
+pub(in crate::output::plan) fn job(job: &Job) -> String {
+    let pace = if job.total > 1 { format!(", {} at a time", job.at_once) } else { String::new() };
+    let tasks = count(job.total, "task");
+    match job.done_at {
         Some(done) => format!("{tasks}{pace}, takes ~{}", time(done)),
-        None => format!("{tasks}{pace}, only {} can finish", it.completed),
+        None => format!("{tasks}{pace}, only {} can finish", job.completed),
     }
 }

@@ -34,8 +34,8 @@ pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<Str
         parts.push(format!("{} are full", count(nodes, "node")));
         return Some(parts.join("; "));
     }
-    for it in &why.full {
-        parts.push(format!("{} {}", words::nodes(plan, &it.nodes), words::lacks(plan, it)));
+    for reason in &why.full {
+        parts.push(format!("{} {}", words::nodes(plan, &reason.nodes), words::lacks(plan, reason)));
     }
     Some(parts.join("; "))
 }
@@ -87,29 +87,29 @@ fn conditions(why: &Why, nodes: usize) -> String {
     listed(&all)
 }
 
-fn spread(it: &Spread) -> String {
+fn spread(spread: &Spread) -> String {
     let value = |(value, tasks): (&String, &usize)| {
         if value.is_empty() {
             return format!("{tasks} without the label");
         }
         format!("{tasks} in {value}")
     };
-    if it.values.len() == 1 {
-        return format!("spread over `{}`, which is the same on all of them", it.label);
+    if spread.values.len() == 1 {
+        return format!("spread over `{}`, which is the same on all of them", spread.label);
     }
-    let mut values: Vec<String> = it.values.iter().take(VALUES).map(value).collect();
-    if it.values.len() > VALUES {
-        values.push(format!("{} more", it.values.len() - VALUES));
+    let mut values: Vec<String> = spread.values.iter().take(VALUES).map(value).collect();
+    if spread.values.len() > VALUES {
+        values.push(format!("{} more", spread.values.len() - VALUES));
     }
-    let least = it.values.values().min().copied().unwrap_or_default();
-    let most = it.values.values().max().copied().unwrap_or_default();
-    let why = match it.idle.as_slice() {
+    let least = spread.values.values().min().copied().unwrap_or_default();
+    let most = spread.values.values().max().copied().unwrap_or_default();
+    let why = match spread.idle.as_slice() {
         [_, ..] if most > least + 1 => {
             let group = |value: &String| match value.as_str() {
                 "" => "without the label".to_owned(),
                 value => format!("in {value}"),
             };
-            let idle: Vec<String> = it.idle.iter().map(group).collect();
+            let idle: Vec<String> = spread.idle.iter().map(group).collect();
             format!(
                 " (uneven: when Swarm divides the tasks, it also counts the nodes {}, although \
                  they cannot run any)",
@@ -118,5 +118,5 @@ fn spread(it: &Spread) -> String {
         }
         _ => String::new(),
     };
-    format!("spread over `{}`: {}{why}", it.label, values.join(", "))
+    format!("spread over `{}`: {}{why}", spread.label, values.join(", "))
 }
