@@ -5,10 +5,11 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::output::plan::{Page, count};
+use crate::output::plan::Page;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::output::watch::NO_NETWORKS;
+use crate::plural::count;
 use crate::value::shell;
 
 /// The difference between a stack's files and the running stack.

@@ -130,6 +130,16 @@ fn refused(plan: &Plan, at: usize) -> ProblemText {
 }
 
 fn rejected(service: &Service) -> Option<ProblemText> {
+    if service.lacks_image() {
+        let name = service.name;
+        return Some(ProblemText {
+            lead: format!(
+                "The nodes reject each new task of {name}, because the registry does not have its image."
+            ),
+            fixes: vec![text("correct the tag, or push the image before the deploy".to_owned())],
+            ..ProblemText::default()
+        });
+    }
     let reason = service.rejected.as_ref()?;
     Some(ProblemText {
         lead: format!(

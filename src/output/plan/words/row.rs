@@ -45,10 +45,10 @@ fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
     let service = &plan.services[at];
     let down = service.down.as_ref().map_or(0, |it| it.tasks.saturating_sub(it.running) as usize);
     let running = service.running().saturating_sub(down);
-    let running = if service.rejected.is_some() { 0 } else { running };
+    let running = if service.is_rejected() { 0 } else { running };
     let count = format!("{running}/{}", service.wanted());
     let waits = plan.job_of(at).is_some_and(|it| it.done_at.is_some());
-    let tasks = if (service.missing() > 0 || service.rejected.is_some()) && !waits {
+    let tasks = if (service.missing() > 0 || service.is_rejected()) && !waits {
         Cell::signed(&format!("{count} ✗"), Sign::Fails)
     } else {
         Cell::from(count)
@@ -57,7 +57,7 @@ fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
     // Jobs have no failure cell: they are not meant to keep running, and Swarm does not move their
     // tasks.
     let failure = worst
-        .filter(|_| !service.spec.mode.is_job() && service.rejected.is_none())
+        .filter(|_| !service.spec.mode.is_job() && !service.is_rejected())
         .map(|(it, hit)| (name(plan, it), outcome(plan, it, hit)));
     Row {
         name: service.name.to_owned(),
@@ -73,7 +73,7 @@ fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
 fn places(plan: &Plan, at: usize) -> Vec<String> {
     let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
     let service = &plan.services[at];
-    let running = service.tasks.iter().filter(|it| is_running(it) && service.rejected.is_none());
+    let running = service.tasks.iter().filter(|it| is_running(it) && !service.is_rejected());
     for node in running.filter_map(|it| it.node) {
         *counts.entry(node).or_default() += 1;
     }
@@ -93,7 +93,7 @@ fn update(plan: &Plan, at: usize, is_deploy: bool) -> Cell {
     if let Some(simulated) = plan.job_of(at) {
         return Cell::from(format!("job: {}", job(simulated)));
     }
-    if service.missing() > 0 || service.rejected.is_some() {
+    if service.missing() > 0 || service.is_rejected() {
         return Cell::from("-");
     }
     let Some(update) = plan.update_of(at) else {
