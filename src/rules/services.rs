@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::image::{self, Known};
-use crate::rules::constraints::each;
+use crate::rules::constraints::parsed_constraints;
 use crate::rules::words::code;
 use crate::source::{Named, Place};
 use crate::stack::model::{Port, Text, UpdateConfig, text};
@@ -72,7 +72,7 @@ pub(super) fn start_first(service: &Service) -> Option<&Text> {
 
 /// Whether a constraint names the one node that may run the service.
 pub(super) fn has_one_node(service: &Named<Service>) -> bool {
-    each(service).iter().any(|it| {
+    parsed_constraints(service).iter().any(|it| {
         it.constraint.operator == Operator::Equal
             && matches!(it.constraint.key, Key::Id | Key::Hostname | Key::Ip)
     })

@@ -33,7 +33,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::constraints::each;
+use crate::rules::constraints::parsed_constraints;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in each(service) {
+    for it in parsed_constraints(service) {
         let one = matches!(it.constraint.key, Key::Id | Key::Hostname);
         if one && it.constraint.operator == Operator::Equal {
             found

@@ -41,7 +41,7 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::amounts::{cpus, nodes_named};
-use crate::rules::placement::placing::{cause, eligible};
+use crate::rules::placement::placing::{eligible, first_obstacle};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
@@ -63,7 +63,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let Some(limit) = resources.and_then(|it| it.limits.as_ref()).map(|it| it.nano_cpus) else {
         return;
     };
-    if cause(service, deployment).is_some() {
+    if first_obstacle(service, deployment).is_some() {
         return;
     }
     let reserved = resources.and_then(|it| it.reservations.as_ref()).map_or(0, |it| it.nano_cpus);

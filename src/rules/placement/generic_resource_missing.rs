@@ -45,7 +45,9 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::placement::placing::{Cause, eligible, has_cause, missing_kinds};
+use crate::rules::placement::placing::{
+    Obstacle, eligible, is_blocked_by, missing_generic_resources,
+};
 use crate::rules::words::{code, guess, nearest};
 use crate::source::Named;
 use crate::stack::Service;
@@ -61,12 +63,12 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    if !has_cause(service, deployment, Cause::Generic) {
+    if !is_blocked_by(service, deployment, Obstacle::MissingGenericResource) {
         return;
     }
     let nodes = eligible(service, deployment.cluster);
     let known = || nodes.iter().flat_map(|it| &it.generic_resources).map(|it| it.kind.as_str());
-    for it in missing_kinds(service, &nodes) {
+    for it in missing_generic_resources(service, &nodes) {
         let Some(kind) = &it.kind else { continue };
         let finding = found.report(
             kind,

@@ -47,7 +47,7 @@ use crate::diagnostic::Severity;
 use crate::image::repository;
 use crate::rule::Deployment;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::constraints::each;
+use crate::rules::constraints::parsed_constraints;
 use crate::rules::placement::placing::eligible;
 use crate::rules::reach::Peer;
 use crate::rules::services::{image, mode, named, replicas};
@@ -75,7 +75,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let is_proxy =
         |it: &Service| image(it).is_some_and(|it| IMAGES.contains(&repository(&it.value)));
     let has_unknown_constraint = |service: &Named<Service>| {
-        each(service).len() < service.deploy.iter().flat_map(|it| &it.placement.constraints).count()
+        parsed_constraints(service).len()
+            < service.deploy.iter().flat_map(|it| &it.placement.constraints).count()
     };
     let [proxy] = Peer::find(deployment.stack, &is_proxy)[..] else { return };
     let proxy = proxy.service();

@@ -1,248 +1,307 @@
-//! Which nodes a service can use, and which rule reports why it cannot use the others: each cause is
-//! reported once.
+//! Finds the nodes that can run a service, and the first obstacle that keeps its tasks pending.
+//!
+//! One mistake often fails several placement checks. For example, a constraint that matches no node
+//! also leaves no room for any replica. The placement rules therefore share [`first_obstacle`],
+//! and a rule that asks for one obstacle is silent if an earlier one applies.
 
 use crate::cluster::{Amount, Cluster, Node};
 use crate::rule::Deployment;
 use crate::rules::amounts::{bytes, cpus};
-use crate::rules::constraints::{Written, each};
+use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
 use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
-use crate::rules::placement::constraint_unsatisfiable::{ALIASES, contradict};
+use crate::rules::placement::constraint_unsatisfiable::has_static_error;
 use crate::rules::words::code;
-use crate::scheduler::{Fate, Preference, Scheduled};
+use crate::scheduler::{Fate, Scheduled};
 use crate::source::{Named, Place};
 use crate::stack::Service;
-use crate::stack::model::GenericResource;
-use crate::swarm::spec::{Mode, Reservations};
+use crate::stack::model::{GenericResource, Resource};
+use crate::swarm::spec::Mode;
 use crate::value::constraint::{Key, Operator};
 
-/// What keeps tasks of a service from every node, or from too many.
+/// A reason why tasks of a service cannot be placed, or why their placement cannot be checked.
+///
+/// The variants are in the order in which [`first_obstacle`] tests them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Cause {
-    /// No node takes any task.
-    NoNode,
-    /// Something of the service is not known, or is wrong by itself: other rules say so.
-    Told,
+pub(super) enum Obstacle {
+    /// No node accepts new tasks.
+    NoReadyNode,
+    /// A constraint cannot be parsed or uses an unset variable, so the eligible nodes are unknown.
+    UnparsedConstraint,
+    /// A constraint tests a node ID or address that the inventory does not record.
+    IncompleteInventory,
+    /// No node is eligible, and the constraints have an error that shows without an inventory.
+    InvalidConstraint,
+    /// No node is eligible, and a required label exists only in a different case.
     LabelCase,
-    Constraints,
-    /// A resource that no node has.
-    Generic,
-    Reservation,
-    MaxReplicas,
+    /// The constraints are valid, but no ready node matches all of them.
+    UnmatchedConstraints,
+    /// The image supports the platform of none of the eligible nodes.
+    ImagePlatform,
+    /// No eligible node has a generic resource that the service reserves.
+    MissingGenericResource,
+    /// A reservation is larger than the total capacity of every eligible node.
+    OversizedReservation,
+    /// `max_replicas_per_node` allows fewer tasks on the eligible nodes than there are replicas.
+    ReplicaLimit,
 }
 
-/// The first cause that can be told without placing anything.
-pub(super) fn cause(service: &Named<Service>, deployment: &Deployment) -> Option<Cause> {
+/// Returns the first obstacle for a service, or `None` if there is none.
+///
+/// Other tasks are ignored. They can only take capacity away, so an obstacle holds in any order of
+/// scheduling. `None` does not mean that the tasks fit: `unplaceable-task` checks that.
+pub(super) fn first_obstacle(
+    service: &Named<Service>,
+    deployment: &Deployment,
+) -> Option<Obstacle> {
     let cluster = deployment.cluster;
-    if ready(cluster).next().is_none() {
-        return Some(Cause::NoNode);
+    if ready_nodes(cluster).next().is_none() {
+        return Some(Obstacle::NoReadyNode);
     }
-    let written = each(service);
+    let constraints = parsed_constraints(service);
     let declared = service.deploy.iter().flat_map(|it| &it.placement.constraints).count();
-    if written.len() < declared {
-        return Some(Cause::Told);
+    if constraints.len() < declared {
+        return Some(Obstacle::UnparsedConstraint);
     }
-    // An inventory need not say which ids and addresses the nodes have.
-    let is_unknown = |it: &Written, node: &Named<Node>| match it.constraint.key {
-        Key::Ip => node.address.value.is_empty(),
-        Key::Id => node.id.place.span == node.name.place.span,
-        _ => false,
-    };
-    if !written.is_empty()
-        && ready(cluster).any(|node| written.iter().any(|it| is_unknown(it, node)))
-    {
-        return Some(Cause::Told);
+    if constraints.iter().any(|it| is_missing_from_inventory(&it.constraint.key, cluster)) {
+        return Some(Obstacle::IncompleteInventory);
     }
-    let eligible = eligible(service, cluster);
-    if eligible.is_empty() {
-        return Some(if is_told(&written) {
-            Cause::Told
-        } else if written.iter().any(|it| other_case(it, cluster).is_some() && is_equal(it)) {
-            Cause::LabelCase
-        } else {
-            Cause::Constraints
-        });
+    let nodes = eligible(service, cluster);
+    if nodes.is_empty() {
+        return Some(constraint_obstacle(&constraints, cluster));
     }
     if excludes_all_nodes(service, deployment) {
-        return Some(Cause::Told);
+        return Some(Obstacle::ImagePlatform);
     }
-    if !missing_kinds(service, &eligible).is_empty() {
-        return Some(Cause::Generic);
+    if !missing_generic_resources(service, &nodes).is_empty() {
+        return Some(Obstacle::MissingGenericResource);
     }
-    if exceeded(service, deployment, &eligible).is_some() {
-        return Some(Cause::Reservation);
+    if oversized_reservation(service, deployment, &nodes).is_some() {
+        return Some(Obstacle::OversizedReservation);
     }
-    let most = most_replicas(service, deployment, &eligible);
-    most.is_some_and(|(most, replicas)| replicas > most).then_some(Cause::MaxReplicas)
+    let ReplicaLimit { allowed, desired } = replica_limit(service, deployment, &nodes)?;
+    (desired > allowed).then_some(Obstacle::ReplicaLimit)
 }
 
-/// Whether that is this cause, which is not [`Cause::Told`]. Where all tasks have just found a node, the nodes
-/// need not be asked.
-pub(super) fn has_cause(service: &Named<Service>, deployment: &Deployment, which: Cause) -> bool {
-    let is_placed = |it: &Scheduled| {
-        it.beyond == 0 && !it.tasks.is_empty() && it.tasks.iter().all(|it| it.fate == Fate::Placed)
-    };
-    !deployment.scheduled(service).is_some_and(is_placed)
-        && cause(service, deployment) == Some(which)
+/// Returns whether `obstacle` is the first obstacle for a service.
+///
+/// Use this only for obstacles that leave a task pending. If the scheduler has just placed every
+/// task, no such obstacle can exist, so the nodes are not examined. Tasks that were already running
+/// prove nothing, because they did not pass the scheduler's filters in this deploy.
+pub(super) fn is_blocked_by(
+    service: &Named<Service>,
+    deployment: &Deployment,
+    obstacle: Obstacle,
+) -> bool {
+    !deployment.scheduled(service).is_some_and(is_fully_placed)
+        && first_obstacle(service, deployment) == Some(obstacle)
 }
 
-/// The nodes that take new tasks.
-pub(super) fn ready(cluster: &Cluster) -> impl Iterator<Item = &Named<Node>> {
-    cluster.nodes.iter().filter(|it| it.is_ready())
+fn is_fully_placed(scheduled: &Scheduled) -> bool {
+    scheduled.beyond == 0
+        && !scheduled.tasks.is_empty()
+        && scheduled.tasks.iter().all(|task| task.fate == Fate::Placed)
 }
 
-/// Those of them that meet every constraint of the service.
+/// Returns the nodes that accept new tasks.
+pub(super) fn ready_nodes(cluster: &Cluster) -> impl Iterator<Item = &Named<Node>> {
+    cluster.nodes.iter().filter(|node| node.is_ready())
+}
+
+/// Returns the ready nodes that match every parsed constraint of a service.
 pub(in crate::rules) fn eligible<'a>(
     service: &Named<Service>,
     cluster: &'a Cluster,
 ) -> Vec<&'a Named<Node>> {
-    let written = each(service);
-    if written.is_empty() {
-        return ready(cluster).collect();
+    let constraints = parsed_constraints(service);
+    if constraints.is_empty() {
+        return ready_nodes(cluster).collect();
     }
-    let meets = |node: &&Named<Node>| {
+    let matches_all = |node: &&Named<Node>| {
         let facts = node.facts();
-        written.iter().all(|it| it.constraint.matches(&facts))
+        constraints.iter().all(|it| it.constraint.matches(&facts))
     };
-    ready(cluster).filter(meets).collect()
+    ready_nodes(cluster).filter(matches_all).collect()
 }
 
-/// Whether a rule about the text alone says that the constraints cannot be met.
-fn is_told(written: &[Written]) -> bool {
-    let is_wrong = |it: &Written| {
-        let (key, value) = (&it.constraint.key, it.constraint.value.text.to_ascii_lowercase());
-        match key {
-            Key::Role => !matches!(value.as_str(), "manager" | "worker"),
-            Key::Arch => ALIASES.iter().any(|it| it.0 == value),
-            _ => it.constraint.is_hopeless() || value.contains(['*', '?']),
-        }
+/// Returns whether the inventory omits the value of `key` for a ready node.
+fn is_missing_from_inventory(key: &Key, cluster: &Cluster) -> bool {
+    match key {
+        Key::Ip => ready_nodes(cluster).any(|node| node.address.value.is_empty()),
+        // A node without an ID uses its name as the ID, so both have the same span.
+        Key::Id => ready_nodes(cluster).any(|node| node.id.place.span == node.name.place.span),
+        _ => false,
+    }
+}
+
+/// Returns the most specific reason why no ready node matches the constraints.
+fn constraint_obstacle(constraints: &[ParsedConstraint], cluster: &Cluster) -> Obstacle {
+    // With `!=`, a misspelled label matches every node, so it cannot be the reason.
+    let has_wrong_case = |parsed: &ParsedConstraint| {
+        parsed.constraint.operator == Operator::Equal
+            && key_label_in_other_case(&parsed.constraint.key, cluster).is_some()
     };
-    let has_opponent =
-        |(at, it): (usize, &Written)| written[..at].iter().any(|first| contradict(first, it));
-    written.iter().any(is_wrong) || written.iter().enumerate().any(has_opponent)
+    if has_static_error(constraints) {
+        Obstacle::InvalidConstraint
+    } else if constraints.iter().any(has_wrong_case) {
+        Obstacle::LabelCase
+    } else {
+        Obstacle::UnmatchedConstraints
+    }
 }
 
-fn is_equal(it: &Written) -> bool {
-    it.constraint.operator == Operator::Equal
+/// Like [`label_in_other_case`], for the label that the key of a constraint names.
+pub(super) fn key_label_in_other_case(key: &Key, cluster: &Cluster) -> Option<String> {
+    match key {
+        Key::NodeLabel(name) => label_in_other_case(name, false, cluster),
+        Key::EngineLabel(name) => label_in_other_case(name, true, cluster),
+        _ => None,
+    }
 }
 
-/// The label that a constraint most likely meant: no node has the one it names, but this one, which
-/// differs in case only.
-pub(super) fn other_case(it: &Written, cluster: &Cluster) -> Option<String> {
-    let (name, is_engine) = match &it.constraint.key {
-        Key::NodeLabel(name) => (name, false),
-        Key::EngineLabel(name) => (name, true),
-        _ => return None,
-    };
-    same_but_case(name, is_engine, cluster)
-}
-
-/// The same for any label.
-pub(super) fn same_but_case(name: &str, is_engine: bool, cluster: &Cluster) -> Option<String> {
-    let mut found = None;
+/// Returns a label of the cluster that differs from `name` only in case, or `None` if some node has
+/// `name` itself. Searches engine labels if `is_engine` is set, and node labels otherwise.
+pub(super) fn label_in_other_case(
+    name: &str,
+    is_engine: bool,
+    cluster: &Cluster,
+) -> Option<String> {
+    let lowercase = name.to_lowercase();
+    let mut similar = None;
     for node in &cluster.nodes {
         let labels = if is_engine { &node.engine_labels } else { &node.labels };
         for label in labels.keys() {
             if label == name {
                 return None;
             }
-            if label.to_lowercase() == name.to_lowercase() {
-                found = Some(label.clone());
+            if label.to_lowercase() == lowercase {
+                similar = Some(label);
             }
         }
     }
-    found
+    similar.cloned()
 }
 
-/// The label that a preference spreads over, if it is one.
-pub(super) fn has_label(preference: Preference, node: &Node) -> bool {
-    match preference {
-        Preference::NodeLabel(name) => node.labels.contains_key(name),
-        Preference::EngineLabel(name) => node.engine_labels.contains_key(name),
-    }
+/// Returns the `reservations` of a service as they appear in the stack file.
+fn declared_reservations(service: &Service) -> Option<&Resource> {
+    service.deploy.as_ref()?.resources.reservations.as_ref()
 }
 
-/// Reserved kinds that none of the nodes has.
-pub(super) fn missing_kinds<'s>(
+/// Returns the generic resources that a service reserves and none of `nodes` has.
+pub(super) fn missing_generic_resources<'s>(
     service: &'s Named<Service>,
     nodes: &[&Named<Node>],
 ) -> Vec<&'s GenericResource> {
-    let reserved = service.deploy.iter().filter_map(|it| it.resources.reservations.as_ref());
-    let is_missing = |it: &&GenericResource| {
-        let Some(kind) = &it.kind else { return false };
-        !nodes.iter().any(|node| amount(node, kind) > 0)
-            && it.value.as_ref().is_some_and(|it| it.value > 0)
+    let is_missing = |resource: &&GenericResource| {
+        let (Some(kind), Some(amount)) = (&resource.kind, &resource.value) else { return false };
+        amount.value > 0 && !nodes.iter().any(|node| generic_capacity(node, kind) > 0)
     };
-    reserved.flat_map(|it| &it.generic).filter(is_missing).collect()
+    let reserved = declared_reservations(service).into_iter().flat_map(|it| &it.generic);
+    reserved.filter(is_missing).collect()
 }
 
-/// How much of a kind a node has.
-fn amount(node: &Node, kind: &str) -> i64 {
-    let own = node.generic_resources.iter().filter(|it| it.kind == kind);
-    let counts = own.map(|it| match &it.amount {
+/// Returns the number of units of a generic resource on a node.
+fn generic_capacity(node: &Node, kind: &str) -> i64 {
+    let resources = node.generic_resources.iter().filter(|it| it.kind == kind);
+    let counts = resources.map(|resource| match &resource.amount {
         Amount::Count(count) => *count,
         Amount::Named(names) => names.len() as i64,
     });
     counts.fold(0, i64::saturating_add)
 }
 
-/// A reservation that is more than the largest node has.
-pub(super) struct Exceeded {
+/// A reservation that does not fit on the largest node, even if that node is empty.
+pub(super) struct OversizedReservation<'a> {
+    /// The location of the reservation in the stack file.
     pub place: Option<Place>,
-    /// What is reserved, and the most that a node has.
-    pub wanted: String,
-    pub most: String,
-    pub node: String,
+    /// The reserved amount, formatted with its unit.
+    pub reserved: String,
+    /// The capacity of the largest node, formatted with its unit.
+    pub capacity: String,
+    /// The name of the largest node.
+    pub node: &'a str,
 }
 
-/// The first reservation that is more than every one of the nodes has in all.
-pub(super) fn exceeded(
+/// Returns the first reservation that exceeds the total capacity of each of `nodes`. CPUs are
+/// checked first, then memory, then generic resources.
+pub(super) fn oversized_reservation<'a>(
+    service: &Named<Service>,
+    deployment: &Deployment,
+    nodes: &[&'a Named<Node>],
+) -> Option<OversizedReservation<'a>> {
+    let task = &deployment.spec(service)?.task_template;
+    let reserved = task.resources.as_ref()?.reservations.as_ref()?;
+    let declared = declared_reservations(service);
+
+    // A node of unknown size counts as unlimited, so that it never causes a false error.
+    let cpu_capacity = |node: &Node| node.nano_cpus.as_ref().map_or(i64::MAX, |it| it.value);
+    let memory_capacity = |node: &Node| node.memory_bytes.as_ref().map_or(i64::MAX, |it| it.value);
+
+    if let Some((capacity, node)) = largest_if_too_small(nodes, reserved.nano_cpus, cpu_capacity) {
+        return Some(OversizedReservation {
+            place: declared.and_then(|it| it.cpus.as_ref()).map(|it| it.place),
+            reserved: cpus(reserved.nano_cpus),
+            capacity: cpus(capacity),
+            node,
+        });
+    }
+    if let Some((capacity, node)) =
+        largest_if_too_small(nodes, reserved.memory_bytes, memory_capacity)
+    {
+        return Some(OversizedReservation {
+            place: declared.and_then(|it| it.memory.as_ref()).map(|it| it.place),
+            reserved: bytes(reserved.memory_bytes),
+            capacity: bytes(capacity),
+            node,
+        });
+    }
+    declared?.generic.iter().find_map(|resource| {
+        let (kind, amount) = (resource.kind.as_ref()?, resource.value.as_ref()?);
+        let (capacity, node) =
+            largest_if_too_small(nodes, amount.value, |node| generic_capacity(node, kind))?;
+        let with_unit = |count: i64| format!("{count} of {}", code(&kind.value));
+        Some(OversizedReservation {
+            place: Some(amount.place),
+            reserved: with_unit(amount.value),
+            capacity: with_unit(capacity),
+            node,
+        })
+    })
+}
+
+/// Returns the capacity and name of the largest node, or `None` if some node has at least `needed`.
+fn largest_if_too_small<'a>(
+    nodes: &[&'a Named<Node>],
+    needed: i64,
+    capacity_of: impl Fn(&Node) -> i64,
+) -> Option<(i64, &'a str)> {
+    // The first node is usually large enough, so this rarely visits all of them.
+    if nodes.iter().any(|node| capacity_of(node) >= needed) {
+        return None;
+    }
+    let capacities = nodes.iter().map(|&node| (capacity_of(node), node.name.value.as_str()));
+    capacities.max_by_key(|&(capacity, _)| capacity)
+}
+
+/// The effect of `max_replicas_per_node` on a replicated service.
+pub(super) struct ReplicaLimit {
+    /// The number of replicas that all the nodes together may run.
+    pub allowed: u64,
+    /// The number of replicas that the service specifies.
+    pub desired: u64,
+}
+
+/// Returns the limit on `nodes`, or `None` if the service is not replicated or has no
+/// `max_replicas_per_node`.
+pub(super) fn replica_limit(
     service: &Named<Service>,
     deployment: &Deployment,
     nodes: &[&Named<Node>],
-) -> Option<Exceeded> {
-    let spec = &deployment.spec(service)?.task_template;
-    let reserved: &Reservations = spec.resources.as_ref()?.reservations.as_ref()?;
-    let written = service.deploy.as_ref().and_then(|it| it.resources.reservations.as_ref());
-    // What the largest node has, where that is not enough: mostly the first one has.
-    let largest = |wanted: i64, of: &dyn Fn(&Node) -> i64| {
-        let is_enough = nodes.iter().any(|it| of(it) >= wanted);
-        let all = nodes.iter().filter(|_| !is_enough);
-        all.map(|it| (of(it), it.name.value.as_str())).max_by_key(|it| it.0)
-    };
-    let unknown = i64::MAX;
-    let own = |it: &Node| it.nano_cpus.as_ref().map_or(unknown, |it| it.value);
-    if let Some((most, node)) = largest(reserved.nano_cpus, &own) {
-        let place = written.and_then(|it| it.cpus.as_ref()).map(|it| it.place);
-        let (wanted, most) = (cpus(reserved.nano_cpus), cpus(most));
-        return Some(Exceeded { place, wanted, most, node: node.to_owned() });
-    }
-    let own = |it: &Node| it.memory_bytes.as_ref().map_or(unknown, |it| it.value);
-    if let Some((most, node)) = largest(reserved.memory_bytes, &own) {
-        let place = written.and_then(|it| it.memory.as_ref()).map(|it| it.place);
-        let (wanted, most) = (bytes(reserved.memory_bytes), bytes(most));
-        return Some(Exceeded { place, wanted, most, node: node.to_owned() });
-    }
-    for it in written.iter().flat_map(|it| &it.generic) {
-        let (Some(kind), Some(value)) = (&it.kind, &it.value) else { continue };
-        if let Some((most, node)) = largest(value.value, &|it| amount(it, kind)) {
-            let text = |count: i64| format!("{count} of {}", code(&kind.value));
-            let (wanted, most) = (text(value.value), text(most));
-            let place = Some(value.place);
-            return Some(Exceeded { place, wanted, most, node: node.to_owned() });
-        }
-    }
-    None
-}
-
-/// How many replicas the nodes may run, and how many are asked for; none where nothing limits them.
-pub(super) fn most_replicas(
-    service: &Named<Service>,
-    deployment: &Deployment,
-    nodes: &[&Named<Node>],
-) -> Option<(u64, u64)> {
+) -> Option<ReplicaLimit> {
     let spec = deployment.spec(service)?;
-    let limit = spec.task_template.placement.as_ref()?.max_replicas;
+    let per_node = spec.task_template.placement.as_ref()?.max_replicas;
     let Mode::Replicated(mode) = &spec.mode else { return None };
-    let most = limit.saturating_mul(nodes.len() as u64);
-    (limit > 0).then_some((most, mode.replicas.unwrap_or(1)))
+    (per_node > 0).then_some(ReplicaLimit {
+        allowed: per_node.saturating_mul(nodes.len() as u64),
+        desired: mode.replicas.unwrap_or(1),
+    })
 }

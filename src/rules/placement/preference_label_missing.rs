@@ -42,7 +42,7 @@
 use crate::cluster::Node;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::placement::placing::{has_label, same_but_case};
+use crate::rules::placement::placing::label_in_other_case;
 use crate::rules::words::{code, did_you_mean};
 use crate::scheduler::Preference;
 use crate::source::Named;
@@ -75,7 +75,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         let keys =
             |it: &'_ Node| if is_engine { it.engine_labels.clone() } else { it.labels.clone() };
         let known: Vec<String> = nodes.iter().flat_map(|it| keys(it).into_keys()).collect();
-        let help = match same_but_case(name, is_engine, deployment.cluster) {
+        let help = match label_in_other_case(name, is_engine, deployment.cluster) {
             Some(label) => {
                 let whose = text.value.strip_suffix(name).unwrap_or_default();
                 let label = code(&format!("{whose}{label}"));
@@ -91,5 +91,13 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
             .report(text, format!("no node has the label {}", code(name)))
             .note("Without this label the preference has no effect.")
             .help(help);
+    }
+}
+
+/// Returns whether a node has the label that a preference spreads over.
+fn has_label(preference: Preference, node: &Node) -> bool {
+    match preference {
+        Preference::NodeLabel(name) => node.labels.contains_key(name),
+        Preference::EngineLabel(name) => node.engine_labels.contains_key(name),
     }
 }

@@ -40,7 +40,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::placement::placing::{Cause, eligible, exceeded, has_cause};
+use crate::rules::placement::placing::{Obstacle, eligible, is_blocked_by, oversized_reservation};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
@@ -56,19 +56,19 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    if !has_cause(service, deployment, Cause::Reservation) {
+    if !is_blocked_by(service, deployment, Obstacle::OversizedReservation) {
         return;
     }
     let nodes = eligible(service, deployment.cluster);
-    let Some(it) = exceeded(service, deployment, &nodes) else { return };
+    let Some(oversized) = oversized_reservation(service, deployment, &nodes) else { return };
     let message = format!(
         "a task of {} needs {}, but the largest node, {}, has only {}",
         code(&service.name.value),
-        it.wanted,
-        code(&it.node),
-        it.most
+        oversized.reserved,
+        code(oversized.node),
+        oversized.capacity
     );
     found
-        .report(it.place.unwrap_or(service.name.place), message)
+        .report(oversized.place.unwrap_or(service.name.place), message)
         .help("reserve less, or let the service run on a larger node");
 }

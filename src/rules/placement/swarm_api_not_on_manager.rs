@@ -34,7 +34,7 @@ use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
 use crate::image::repository;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::constraints::each;
+use crate::rules::constraints::parsed_constraints;
 use crate::rules::services::{head, image};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -84,7 +84,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if !mounted || !(asks_own || asks_swarm || passes_questions(name, service)) {
         return;
     }
-    let excludes_managers = each(service).into_iter().find(|written| {
+    let excludes_managers = parsed_constraints(service).into_iter().find(|written| {
         let Constraint { key, operator, value, .. } = written.constraint;
         let role = if *operator == Operator::Equal { "worker" } else { "manager" };
         *key == Key::Role && value.text.eq_ignore_ascii_case(role)

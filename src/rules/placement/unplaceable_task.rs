@@ -45,7 +45,7 @@ use crate::diagnostic::Severity;
 use crate::plan::{Cause, Reason, grouped};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::amounts::{bytes, count, cpus, nodes_named};
-use crate::rules::placement::placing::cause;
+use crate::rules::placement::placing::first_obstacle;
 use crate::rules::words::{code, listed};
 use crate::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled};
 use crate::source::{Named, Place};
@@ -71,7 +71,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         return;
     };
     let pending = scheduled.pending();
-    if pending == 0 || cause(service, deployment).is_some() {
+    if pending == 0 || first_obstacle(service, deployment).is_some() {
         return;
     }
     let is_wanted = |it: &Fate| matches!(it, Fate::Kept | Fate::Placed | Fate::Pending(..));

@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use crate::edit::Patch;
 use crate::rollout::{Containers, DeadEnd, DeadEndKind, Settled, dead_ends};
 use crate::rule::{Deployment, Findings};
-use crate::rules::placement::placing::cause;
+use crate::rules::placement::placing::first_obstacle;
 use crate::rules::words::code;
 use crate::scheduler::{Choice, Fate, Schedule, Scheduled};
 use crate::source::Named;
@@ -48,7 +48,7 @@ fn report<'a>(
     if order.value != "start-first" || scheduled.pending() > 0 || scheduled.spec.mode.is_job() {
         return;
     }
-    if !is_blocked(schedule, scheduled) || cause(service, deployment).is_some() {
+    if !is_blocked(schedule, scheduled) || first_obstacle(service, deployment).is_some() {
         return;
     }
     let settled = settled.get_or_init(|| {

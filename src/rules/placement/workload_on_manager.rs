@@ -33,7 +33,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::constraints::each;
+use crate::rules::constraints::parsed_constraints;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -55,7 +55,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if sources.any(|it| it.value.contains("docker")) {
         return;
     }
-    for it in each(service) {
+    for it in parsed_constraints(service) {
         let role = it.constraint.key == Key::Role && it.constraint.operator == Operator::Equal;
         if role && it.constraint.value.text.eq_ignore_ascii_case("manager") {
             found

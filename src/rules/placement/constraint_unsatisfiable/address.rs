@@ -1,17 +1,18 @@
 //! A placement constraint compares `node.ip` with a value that is not an address.
 
 use crate::rule::Findings;
-use crate::rules::constraints::each;
+use crate::rules::constraints::parsed_constraints;
+use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 use crate::value::constraint::Key;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in each(service) {
+    for it in parsed_constraints(service) {
         let value = &it.constraint.value;
         // Wildcards are told as such.
-        let is_pattern = value.text.contains(['*', '?']);
+        let is_pattern = has_wildcard(&value.text);
         if it.constraint.key != Key::Ip || !it.constraint.is_hopeless() || is_pattern {
             continue;
         }

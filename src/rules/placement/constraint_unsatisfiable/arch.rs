@@ -2,24 +2,23 @@
 
 use crate::edit::Patch;
 use crate::rule::Findings;
-use crate::rules::constraints::each;
+use crate::rules::constraints::parsed_constraints;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 use crate::value::constraint::Key;
 
 /// Names of architectures, and what nodes report instead.
-pub(crate) const ALIASES: &[(&str, &str)] =
+const ALIASES: &[(&str, &str)] =
     &[("amd64", "x86_64"), ("x64", "x86_64"), ("x86-64", "x86_64"), ("arm64", "aarch64")];
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in each(service) {
+    for it in parsed_constraints(service) {
         if it.constraint.key != Key::Arch {
             continue;
         }
         let value = &it.constraint.value;
-        let lower = value.text.to_ascii_lowercase();
-        let Some((_, reported)) = ALIASES.iter().find(|it| it.0 == lower) else { continue };
+        let Some(reported) = reported_name(&value.text) else { continue };
         let at = it.part(value);
         let finding = found.report(
             at,
@@ -29,4 +28,10 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let patch = Patch::part(it.text.place, &value.range, reported);
         finding.fix(Patch::safe(patch, format!("replace it with {}", code(reported))));
     }
+}
+
+/// Returns the name that nodes report for an architecture, or `None` if `name` is not an alias.
+pub(super) fn reported_name(name: &str) -> Option<&'static str> {
+    let entry = ALIASES.iter().find(|(alias, _)| alias.eq_ignore_ascii_case(name));
+    entry.map(|&(_, reported)| reported)
 }

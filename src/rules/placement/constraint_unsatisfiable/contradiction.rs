@@ -1,7 +1,7 @@
 //! No node can match two placement constraints of a service at the same time.
 
 use crate::rule::Findings;
-use crate::rules::constraints::{Written, each};
+use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -11,7 +11,7 @@ use crate::value::constraint::{Key, Operator};
 const MOST: usize = 500;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let all = each(service);
+    let all = parsed_constraints(service);
     for (at, it) in all.iter().enumerate() {
         let earlier = &all[..at.min(MOST)];
         let Some(first) = earlier.iter().find(|first| contradict(first, it)) else { continue };
@@ -27,7 +27,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-pub(crate) fn contradict(a: &Written, b: &Written) -> bool {
+/// Returns whether no node can match both constraints.
+pub(super) fn contradict(a: &ParsedConstraint, b: &ParsedConstraint) -> bool {
     let (a, b) = (&a.constraint, &b.constraint);
     // Networks may hold one another.
     if a.key != b.key || matches!(a.key, Key::Ip | Key::Unknown) {

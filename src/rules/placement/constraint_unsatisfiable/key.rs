@@ -2,14 +2,14 @@
 
 use crate::edit::Patch;
 use crate::rule::Findings;
-use crate::rules::constraints::each;
+use crate::rules::constraints::parsed_constraints;
 use crate::rules::words::{change_to, code, guess};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 use crate::value::constraint::{KEYS, Key};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in each(service) {
+    for it in parsed_constraints(service) {
         if it.constraint.key != Key::Unknown {
             continue;
         }

@@ -3,16 +3,18 @@
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::{Deployment, Findings};
-use crate::rules::constraints::each;
-use crate::rules::placement::placing::other_case;
+use crate::rules::constraints::parsed_constraints;
+use crate::rules::placement::placing::key_label_in_other_case;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
 use crate::value::constraint::Operator;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    for it in each(service) {
-        let Some(label) = other_case(&it, deployment.cluster) else { continue };
+    for it in parsed_constraints(service) {
+        let Some(label) = key_label_in_other_case(&it.constraint.key, deployment.cluster) else {
+            continue;
+        };
         let key = &it.constraint.key_part;
         let length = label.len().min(key.text.len());
         let meant = format!("{}{label}", &key.text[..key.text.len() - length]);

@@ -86,9 +86,8 @@ mod role;
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Group, Preset, Rule};
-
-pub(crate) use arch::ALIASES;
-pub(crate) use contradiction::contradict;
+use crate::rules::constraints::ParsedConstraint;
+use crate::value::constraint::Key;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-unsatisfiable",
@@ -117,3 +116,16 @@ pub(crate) const RULE: Rule = Rule {
     ],
     ..Rule::USUAL
 };
+
+/// Returns whether one of the checks that need no inventory reports these constraints.
+pub(super) fn has_static_error(constraints: &[ParsedConstraint]) -> bool {
+    constraints.iter().enumerate().any(|(index, parsed)| {
+        let value = &parsed.constraint.value.text;
+        let is_invalid = match parsed.constraint.key {
+            Key::Role => !role::is_role(value),
+            Key::Arch => arch::reported_name(value).is_some(),
+            _ => parsed.constraint.is_hopeless() || pattern::has_wildcard(value),
+        };
+        is_invalid || constraints[..index].iter().any(|it| contradiction::contradict(it, parsed))
+    })
+}

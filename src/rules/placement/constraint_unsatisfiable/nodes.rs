@@ -5,8 +5,8 @@ use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::{Deployment, Findings};
 use crate::rules::amounts::nodes_named;
-use crate::rules::constraints::{Written, each};
-use crate::rules::placement::placing::{Cause, has_cause, ready};
+use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
+use crate::rules::placement::placing::{Obstacle, is_blocked_by, ready_nodes};
 use crate::rules::words::{change_to, code, guess, listed, nearest};
 use crate::source::Named;
 use crate::stack::Service;
@@ -15,16 +15,17 @@ use crate::value::shell;
 use std::collections::BTreeSet;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    if !has_cause(service, deployment, Cause::Constraints) {
+    if !is_blocked_by(service, deployment, Obstacle::UnmatchedConstraints) {
         return;
     }
     let cluster = deployment.cluster;
-    let all = each(service);
-    let meets = |it: &Written, node: &Node| it.constraint.matches(&node.facts());
-    let alone = all.iter().find(|it| !ready(cluster).any(|node| meets(it, node)));
+    let all = parsed_constraints(service);
+    let meets = |it: &ParsedConstraint, node: &Node| it.constraint.matches(&node.facts());
+    let alone = all.iter().find(|it| !ready_nodes(cluster).any(|node| meets(it, node)));
     // Else it is the first that leaves no node.
-    let together = (1..=all.len())
-        .find(|&count| !ready(cluster).any(|node| all[..count].iter().all(|it| meets(it, node))));
+    let together = (1..=all.len()).find(|&count| {
+        !ready_nodes(cluster).any(|node| all[..count].iter().all(|it| meets(it, node)))
+    });
     let Some(blamed) = alone.or_else(|| all.get(together? - 1)) else { return };
     let text = code(&blamed.text.value);
     let message = if alone.is_some() {
@@ -71,7 +72,7 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
     finding.fix(Patch::risky(patch, change_to(meant)));
 }
 
-fn advice(it: &Written) -> String {
+fn advice(it: &ParsedConstraint) -> String {
     match (&it.constraint.key, it.constraint.operator) {
         (Key::NodeLabel(name), Operator::Equal) => {
             let label = shell::word(&format!("{name}={}", it.constraint.value.text));
@@ -82,7 +83,7 @@ fn advice(it: &Written) -> String {
 }
 
 /// What the nodes have where the constraint looks.
-fn values(it: &Written, cluster: &Cluster) -> BTreeSet<String> {
+fn values(it: &ParsedConstraint, cluster: &Cluster) -> BTreeSet<String> {
     let value = |node: &Named<Node>| {
         let facts = node.facts();
         let text = match &it.constraint.key {

@@ -1,16 +1,16 @@
 //! A placement constraint compares with a pattern.
 
 use crate::rule::Findings;
-use crate::rules::constraints::each;
+use crate::rules::constraints::parsed_constraints;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 use crate::value::constraint::Key;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in each(service) {
+    for it in parsed_constraints(service) {
         let value = &it.constraint.value;
-        if value.text.contains(['*', '?']) {
+        if has_wildcard(&value.text) {
             let at = it.part(value);
             let help = match it.constraint.key {
                 Key::Ip => network(&value.text).map_or_else(
@@ -34,4 +34,9 @@ fn network(pattern: &str) -> Option<String> {
     let is_network =
         (1..4).contains(&known) && parts.len() <= 4 && rest.iter().all(|it| *it == "*");
     is_network.then(|| format!("{}{}/{}", start.join("."), ".0".repeat(4 - known), known * 8))
+}
+
+/// Returns whether a value looks like a glob pattern. Swarm compares it literally.
+pub(super) fn has_wildcard(value: &str) -> bool {
+    value.contains(['*', '?'])
 }

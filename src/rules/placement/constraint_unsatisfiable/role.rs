@@ -2,17 +2,16 @@
 
 use crate::edit::Patch;
 use crate::rule::Findings;
-use crate::rules::constraints::each;
+use crate::rules::constraints::parsed_constraints;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 use crate::value::constraint::Key;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in each(service) {
+    for it in parsed_constraints(service) {
         let value = &it.constraint.value;
-        let known = ["manager", "worker"].iter().any(|role| value.text.eq_ignore_ascii_case(role));
-        if it.constraint.key != Key::Role || known {
+        if it.constraint.key != Key::Role || is_role(&value.text) {
             continue;
         }
         let at = it.part(value);
@@ -30,4 +29,9 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 fn near(word: &str, role: &str) -> bool {
     let leads = ["master", "leader"].contains(&word) && role == "manager";
     leads || word.strip_suffix('s') == Some(role)
+}
+
+/// Returns whether a node can have this role. Swarm ignores case.
+pub(super) fn is_role(value: &str) -> bool {
+    ["manager", "worker"].iter().any(|role| value.eq_ignore_ascii_case(role))
 }
