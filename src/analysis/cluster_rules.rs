@@ -1,11 +1,11 @@
-//! What the nodes that there are, and what runs on them, say to a stack.
+//! Runs the rules that need an inventory or the running state of the cluster.
 
 use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
 use crate::analysis::Request;
-use crate::analysis::doubt::Doubt;
+use crate::analysis::unparsed::UnparsedLines;
 use crate::cluster::Cluster;
 use crate::cluster::running::Running;
 use crate::found::Found;
@@ -19,11 +19,12 @@ use crate::stack::Stack;
 use crate::swarm::spec::Specs;
 use crate::swarm::{convert, images};
 
-/// Runs the rules about the stack on the nodes that there are.
-pub(super) fn deploy(
+/// Schedules the stack on the cluster and runs the placement rules, then the rules about changes if
+/// the running state is known.
+pub(super) fn run(
     stack: &Stack,
     all: &Specs,
-    doubt: &Doubt,
+    unparsed: &UnparsedLines,
     cluster: &Cluster,
     sources: &Sources,
     request: &Request,
@@ -31,27 +32,27 @@ pub(super) fn deploy(
 ) {
     let networks = scheduler::network_drivers(all, cluster);
     let options = Options { networks: networks.clone(), ..Options::default() };
-    // Of a service that Docker refuses, or of which a value is not known, nobody can say where its
-    // tasks go. What has no room without it has none with it.
+    // Services that Docker refuses or that have unknown values cannot be scheduled. Omitting them
+    // causes no false errors: a task that does not fit without them does not fit with them either.
     let problems = stack.problems.iter().chain(&stack.incomplete);
     let refused = problems.filter(|it| it.refusal.is_some() || it.lacks_variable);
     let refused: FxHashSet<&str> = refused.filter_map(|it| it.service.as_deref()).collect();
-    let is_left_out = |name: &str| refused.contains(name) || doubt.is_in(name);
-    let mut known = Cow::Borrowed(all);
+    let is_left_out = |name: &str| refused.contains(name) || unparsed.affects_service(name);
+    let mut schedulable = Cow::Borrowed(all);
     if all.services.keys().any(|it| is_left_out(it)) {
-        known.to_mut().services.retain(|name, _| !is_left_out(name));
+        schedulable.to_mut().services.retain(|name, _| !is_left_out(name));
     }
     if !stack.images.deploy.images.is_empty() {
-        images::add_facts(stack, known.to_mut());
+        images::add_facts(stack, schedulable.to_mut());
     }
-    let specs = known.as_ref();
+    let specs = schedulable.as_ref();
     let services: Vec<_> = specs.services.values().collect();
     let schedule =
         (!cluster.nodes.is_empty()).then(|| scheduler::schedule(&services, cluster, &options));
-    let wanted = request.levels.policy();
+    let configured = request.levels.policy();
     let policy = Policy {
-        survive: wanted.survive.iter().filter_map(|it| Survive::read(it, cluster)).collect(),
-        min_available: wanted.min_available.clone(),
+        survive: configured.survive.iter().filter_map(|it| Survive::read(it, cluster)).collect(),
+        min_available: configured.min_available.clone(),
     };
     let deployment = Deployment {
         cluster,
@@ -69,22 +70,24 @@ pub(super) fn deploy(
         rule.run_on(&deployment, sources, levels.options(rule.id), found);
     }
     if let Some(running) = &cluster.running {
-        compare(&deployment, running, doubt, &is_left_out, sources, request, found);
+        run_change_rules(&deployment, running, unparsed, &is_left_out, sources, request, found);
     }
 }
 
-/// Runs the rules about what a deploy changes, without the services that are left out.
-fn compare(
+/// Runs the rules about the changes that a deploy makes, ignoring services for which `is_left_out`
+/// returns true.
+fn run_change_rules(
     deployment: &Deployment,
     running: &Running,
-    doubt: &Doubt,
+    unparsed: &UnparsedLines,
     is_left_out: &dyn Fn(&str) -> bool,
     sources: &Sources,
     request: &Request,
     found: &mut Found,
 ) {
     let stack = deployment.stack;
-    // A name may be another one then, and what is called so may run.
+    // An unset variable outside a service can change the name of an object, so the stack cannot be
+    // matched with the running objects.
     if stack
         .problems
         .iter()
@@ -108,11 +111,11 @@ fn compare(
         prune: false,
         cluster: Some(deployment.cluster),
     });
-    // What Docker refuses, or what could not be read, is in the file all the same.
+    // A service that is refused or unparsed is still in the file, so do not report it as left over.
     let prefix = format!("{}_", request.stack_name);
     diff.left.retain(|left| {
         let key = left.name.strip_prefix(&prefix).unwrap_or(&left.name);
-        stack.service(key).is_none() && !doubt.may_name(key)
+        stack.service(key).is_none() && !unparsed.might_mention(key)
     });
     for step in &mut diff.steps {
         step.changes.retain(|it| {

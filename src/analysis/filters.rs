@@ -1,4 +1,4 @@
-//! Which findings are told, and how loudly.
+//! Post-processes findings: limits syntax errors, drops redundant findings and applies severities.
 
 use rustc_hash::FxHashMap;
 
@@ -11,62 +11,68 @@ use crate::settings::Levels;
 use crate::source::{SourceId, Sources};
 use crate::stack::Stack;
 
-/// The most syntax errors of one text that are told: the first ones cause the others.
-const SYNTAX_ERRORS: usize = 10;
+/// The maximum number of YAML errors that are listed per file and rule. Later errors are usually
+/// caused by the first ones.
+const MAX_SYNTAX_ERRORS: usize = 10;
 
-/// Of the errors of a text that could only be read in part, the first are told.
-pub(super) fn keep_the_first(found: &mut Found, stack: &Stack) {
+/// Lists only the first YAML errors of each file, and counts the rest.
+pub(super) fn limit_syntax_errors(found: &mut Found, stack: &Stack) {
     found.listed_mut().sort_by_key(|it| it.span);
     let mut counts: FxHashMap<(SourceId, &str), usize> = FxHashMap::default();
-    let rest = found.listed_mut().extract_if(.., |it| {
-        if rules::find(it.rule).is_none_or(|it| it.rule.group != Group::Yaml) {
+    let rest = found.listed_mut().extract_if(.., |finding| {
+        if rules::find(finding.rule).is_none_or(|it| it.rule.group != Group::Yaml) {
             return false;
         }
-        let count = counts.entry((it.span.source, it.rule)).or_default();
+        let count = counts.entry((finding.span.source, finding.rule)).or_default();
         *count += 1;
-        *count > SYNTAX_ERRORS
+        *count > MAX_SYNTAX_ERRORS
     });
     let rest: Vec<Unlisted> = rest.map(|it| Unlisted::from(&it)).collect();
     found.unlisted_mut().extend(rest);
     let uncounted = stack.files.iter().filter_map(|it| it.document.more_errors);
-    let Some(rule) = rules::find(UNREADABLE).map(|it| it.rule) else { return };
+    let Some(rule) = rules::find(SYNTAX_RULE).map(|it| it.rule) else { return };
     let more = uncounted.map(|(first, count)| Unlisted::of(rule.id, first, rule.severity, count));
     found.unlisted_mut().extend(more);
 }
 
-/// The rule about what cannot be read.
-const UNREADABLE: &str = "yaml-syntax";
+/// The ID of the rule that reports YAML syntax errors.
+const SYNTAX_RULE: &str = "yaml-syntax";
 
-/// Names the invisible characters because of which Docker refuses a stack, or an inventory cannot be read.
+/// Points out invisible characters that make Docker refuse a stack or make an inventory invalid.
 pub(super) fn explain_invisible(found: &mut Found, sources: &Sources) {
-    for it in found.listed_mut().iter_mut().filter(|it| !sources.get(it.span.source).is_ascii()) {
-        let is_about_spelling = rules::find(it.rule).is_some_and(|of| match of.rule.group {
-            Group::Yaml | Group::Compose | Group::References | Group::Swarm => {
-                it.severity == Severity::Error
-            }
-            group => group == Group::Inventory,
-        });
+    for finding in
+        found.listed_mut().iter_mut().filter(|it| !sources.get(it.span.source).is_ascii())
+    {
+        let is_about_spelling =
+            rules::find(finding.rule).is_some_and(|entry| match entry.rule.group {
+                Group::Yaml | Group::Compose | Group::References | Group::Swarm => {
+                    finding.severity == Severity::Error
+                }
+                group => group == Group::Inventory,
+            });
         if is_about_spelling {
-            invisible::explain(it, sources);
+            invisible::explain(finding, sources);
         }
     }
 }
 
-/// Drops what another finding says about the same place already.
+/// Drops a finding if a rule that covers it reports the same span with at least the same severity.
 pub(super) fn drop_covered(found: &mut Found) {
     let is_first = |it: &&Diagnostic| rules::COVERED.iter().any(|(first, _)| *first == it.rule);
     let first = found.listed().iter().filter(is_first);
-    let told: FxHashMap<_, _> = first.map(|it| ((it.rule, it.span), it.severity)).collect();
-    found.listed_mut().retain(|it| {
-        let mut covering = rules::COVERED.iter().filter(|(_, second)| *second == it.rule);
+    let reported: FxHashMap<_, _> = first.map(|it| ((it.rule, it.span), it.severity)).collect();
+    found.listed_mut().retain(|finding| {
+        let mut covering = rules::COVERED.iter().filter(|(_, second)| *second == finding.rule);
         !covering.any(|(first, _)| {
-            told.get(&(*first, it.span)).is_some_and(|severity| *severity >= it.severity)
+            reported
+                .get(&(*first, finding.span))
+                .is_some_and(|severity| *severity >= finding.severity)
         })
     });
 }
 
-/// Gives a finding the severity that the settings want; false where they want none of it.
-pub(super) fn adjust(rule: &str, severity: &mut Severity, levels: &Levels) -> bool {
+/// Applies the configured severity to a finding. Returns `false` if the settings disable it.
+pub(super) fn apply_severity(rule: &str, severity: &mut Severity, levels: &Levels) -> bool {
     let default = rules::find(rule).map_or(*severity, |it| it.rule.severity);
     match levels.severity(rule, default, *severity) {
         Some(wanted) => {

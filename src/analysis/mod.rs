@@ -1,18 +1,18 @@
-//! From files to findings in one call: the one entry point.
+//! The entry point for analysis: loads the files of a stack and runs all rules on it.
 
 mod certainty;
-mod comments;
-mod deploy;
-mod doubt;
-mod known;
+mod cluster_rules;
+mod filters;
 pub(crate) mod object_names;
+mod pipeline;
 mod problems;
-mod sift;
+mod suppressions;
+mod unparsed;
 
 use std::path::Path;
 use std::sync::Arc;
 
-use self::known::Known;
+use self::pipeline::Pipeline;
 use crate::cluster::{self, Cluster};
 use crate::diagnostic::Diagnostic;
 use crate::found::Unlisted;
@@ -27,41 +27,41 @@ use crate::suppression::Silenced;
 use crate::swarm::convert::Existing;
 use crate::swarm::spec::Specs;
 
-/// What to analyze.
+/// The inputs for analyzing one stack.
 #[derive(Clone, Copy)]
 pub struct Request<'a> {
     /// The files of one stack, in the order in which they are merged.
     pub files: &'a [SourceId],
-    /// The folder of the first file: absolute.
+    /// The absolute path of the directory that contains the first file.
     pub working_dir: &'a Path,
     /// The variables that Docker would see.
     pub environment: &'a Environment,
     pub disk: &'a dyn Files,
     pub levels: &'a Levels,
-    /// What comes before the `_` in the name of everything that is created.
+    /// The stack name, which prefixes the names of the objects that the deploy creates.
     pub stack_name: &'a str,
-    /// What is in the swarm already.
+    /// The objects that already exist in the swarm.
     pub existing: &'a Existing,
     /// The inventory.
     pub cluster: Option<&'a Cluster>,
-    /// What cannot be used of the inventory.
+    /// The problems that were found while reading the inventory.
     pub inventory: &'a [cluster::Problem],
 }
 
-/// Everything known about a stack.
+/// The result of analyzing a stack.
 #[derive(Debug, Default)]
 pub struct Analysis {
     pub stack: Stack,
-    /// What a deploy would send, as far as it can be known.
+    /// The specs that a deploy would send, as far as they can be determined.
     pub specs: Specs,
-    /// In the order of the texts.
+    /// The findings, sorted by file and position.
     pub diagnostics: Vec<Diagnostic>,
-    /// What is found but not listed, save in a finding of each rule that counts its own.
+    /// The findings beyond each rule's limit. `diagnostics` has only a summary that counts them.
     pub unlisted: Vec<Unlisted>,
-    /// The name that `unlisted` had.
+    /// The former name of `unlisted`.
     #[deprecated(note = "use `unlisted`")]
     pub untold: Vec<Unlisted>,
-    /// What comments silence, in the same order.
+    /// The findings that suppression comments silence, sorted like `diagnostics`.
     pub silenced: Vec<Silenced>,
 }
 
@@ -73,8 +73,8 @@ pub struct Subject<'a> {
     pub neighbors: &'a Arc<Neighbors>,
 }
 
-/// Merges the files of a stack as its deploy does, with the names that the deploy tool gives to
-/// configs and secrets. Texts of env files are added to the sources.
+/// Merges the files of a stack as a deploy does, and applies the `object-names` setting to its
+/// configs and secrets. Env files are added to `sources`.
 pub(crate) fn load(sources: &mut Sources, request: &Request, interpolate: bool) -> Stack {
     let Request { files, working_dir, environment, disk, .. } = *request;
     let mut stack =
@@ -85,13 +85,13 @@ pub(crate) fn load(sources: &mut Sources, request: &Request, interpolate: bool) 
     stack
 }
 
-/// Analyzes a stack. Never fails: what is wrong is in the result. Texts of env files are added to
-/// the sources.
+/// Analyzes a stack. This never fails, because all problems are returned as findings. Env files are
+/// added to `sources`.
 pub fn analyze(sources: &mut Sources, request: &Request) -> Analysis {
     analyze_among(sources, request, &Arc::default())
 }
 
-/// The same for a stack whose neighbors in the swarm are known.
+/// Like [`analyze`], but also checks the stack against the other stacks in its swarm.
 pub fn analyze_among(
     sources: &mut Sources,
     request: &Request,
@@ -101,17 +101,18 @@ pub fn analyze_among(
     analyses.pop().unwrap_or_default()
 }
 
-/// The same for several stacks, each by itself. They take each step together: its code stays at hand in the
-/// processor, which would otherwise fetch all of it for each small stack.
+/// Like [`analyze_among`] for several independent stacks. Each phase runs for all stacks before the
+/// next starts, to keep its code in the instruction cache.
 pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<Analysis> {
-    let mut all: Vec<_> = subjects.into_iter().map(Known::read).collect();
-    all.iter_mut().for_each(Known::convert);
-    all.iter_mut().for_each(Known::look_beside);
-    let there = all.iter().map(Known::subjects).fold(Subjects::default(), Subjects::and);
-    for rule in rules::about(there) {
-        for it in &mut all {
-            it.judge(rule);
+    let mut pipelines: Vec<_> = subjects.into_iter().map(Pipeline::load).collect();
+    pipelines.iter_mut().for_each(Pipeline::convert);
+    pipelines.iter_mut().for_each(Pipeline::read_related_files);
+    let available =
+        pipelines.iter().map(Pipeline::subjects).fold(Subjects::default(), Subjects::and);
+    for rule in rules::about(available) {
+        for pipeline in &mut pipelines {
+            pipeline.run_rule(rule);
         }
     }
-    all.into_iter().map(Known::conclude).collect()
+    pipelines.into_iter().map(Pipeline::finish).collect()
 }

@@ -1,5 +1,5 @@
-//! Configs and secrets that are named by what they hold, as tools such as doco-cd and swarm-cd name them
-//! before they deploy a stack.
+//! Names configs and secrets after a hash of their content, as tools such as doco-cd and swarm-cd
+//! do before they deploy a stack.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -10,11 +10,12 @@ use crate::source::{Files, Spanned};
 use crate::stack::Stack;
 use crate::value::sha256::sha256;
 
-/// How many digits of a hash these tools take.
-const DIGITS: usize = 8;
+/// The number of hexadecimal digits of the hash in a name.
+const HASH_DIGITS: usize = 8;
 
-/// Gives each object of a file the name that a pattern such as `{stack}_{name}_{sha256}` makes. What
-/// cannot be read keeps its name, and Docker refuses it.
+/// Renames each config and secret that has a `file`, using a pattern such as
+/// `{stack}_{name}_{sha256}`. An object whose file cannot be read keeps its name; Docker refuses it
+/// anyway.
 pub fn give(stack: &mut Stack, pattern: &str, namespace: &str, folder: &Path, files: &dyn Files) {
     for object in stack.secrets.iter_mut().chain(&mut stack.configs) {
         let Some(file) = &object.value.file else { continue };
@@ -22,8 +23,8 @@ pub fn give(stack: &mut Stack, pattern: &str, namespace: &str, folder: &Path, fi
         let name = pattern
             .replace("{stack}", namespace)
             .replace("{name}", &object.name.value)
-            .replace("{sha256}", &sha256(&content)[..DIGITS])
-            .replace("{md5}", &md5(&content)[..DIGITS]);
+            .replace("{sha256}", &sha256(&content)[..HASH_DIGITS])
+            .replace("{md5}", &md5(&content)[..HASH_DIGITS]);
         object.value.name = Some(Spanned::new(name, file.place));
     }
 }
@@ -31,7 +32,7 @@ pub fn give(stack: &mut Stack, pattern: &str, namespace: &str, folder: &Path, fi
 fn md5(bytes: &[u8]) -> String {
     let mut text = String::new();
     for byte in Md5::digest(bytes) {
-        // Nothing can go wrong when a text is written to.
+        // Writing to a `String` cannot fail.
         let _ = write!(text, "{byte:02x}");
     }
     text

@@ -1,4 +1,4 @@
-//! Which of the problems that the loader and the converter report Docker would get to see.
+//! Filters the problems from the loader and the converter down to those that Docker would reach.
 
 use std::collections::BTreeSet;
 
@@ -9,8 +9,9 @@ use crate::stack::check::ViolationKind;
 use crate::stack::problem::{FileStep, Step};
 use crate::stack::{Fact, Problem};
 
-/// Whether a problem is one whatever value a variable beside it gets.
-pub(super) fn is_known(fact: &Fact) -> bool {
+/// Returns whether a problem exists regardless of the value of an unset variable in the same
+/// string.
+pub(super) fn is_independent_of_variables(fact: &Fact) -> bool {
     match fact {
         Fact::Cast { .. } => true,
         Fact::IgnoredOption { option } => option.starts_with('/'),
@@ -18,8 +19,8 @@ pub(super) fn is_known(fact: &Fact) -> bool {
     }
 }
 
-/// Drops what Docker would not get to see: what it refuses in a value that it refused before, and
-/// in a value that lacks a variable's part.
+/// Drops problems that only follow from another one: those in a value that an earlier step has
+/// already refused, and syntax errors in a value whose interpolation failed.
 pub(super) fn drop_consequences(problems: &mut Vec<Problem>) {
     let mut earliest: FxHashMap<Span, Step> = FxHashMap::default();
     let mut incomplete = BTreeSet::new();
@@ -31,38 +32,42 @@ pub(super) fn drop_consequences(problems: &mut Vec<Problem>) {
         if matches!(refusal.step, Step::File(_, FileStep::Interpolate)) {
             incomplete.insert(problem.span);
         }
-        if is_misread_text(&problem.fact) {
+        if is_schema_syntax_error(&problem.fact) {
             refused.insert(problem.span);
         }
     }
-    problems.retain(|it| {
-        let Some(refusal) = &it.refusal else { return true };
-        if earliest.get(&it.span).is_some_and(|first| *first < refusal.step) {
+    problems.retain(|problem| {
+        let Some(refusal) = &problem.refusal else { return true };
+        if earliest.get(&problem.span).is_some_and(|first| *first < refusal.step) {
             return false;
         }
-        let from_start = Span::new(it.span.source, it.span.start(), it.span.start());
+        let from_start = Span::new(problem.span.source, problem.span.start(), problem.span.start());
         let part = incomplete.range(from_start..).next();
-        let lacks_a_part = part.is_some_and(|part| *part != it.span && holds(it.span, *part));
-        if lacks_a_part && (is_misread_text(&it.fact) || is_misread_value(&it.fact)) {
+        let lacks_a_part =
+            part.is_some_and(|part| *part != problem.span && contains(problem.span, *part));
+        if lacks_a_part
+            && (is_schema_syntax_error(&problem.fact) || is_value_syntax_error(&problem.fact))
+        {
             return false;
         }
-        let whole = refused.range(..it.span).next_back();
-        let is_part = whole.is_some_and(|whole| *whole != it.span && holds(*whole, it.span));
-        !(is_part && is_misread_value(&it.fact))
+        let whole = refused.range(..problem.span).next_back();
+        let is_part =
+            whole.is_some_and(|whole| *whole != problem.span && contains(*whole, problem.span));
+        !(is_part && is_value_syntax_error(&problem.fact))
     });
 }
 
-fn holds(outer: Span, inner: Span) -> bool {
+fn contains(outer: Span, inner: Span) -> bool {
     outer.source == inner.source && outer.start() <= inner.start() && inner.end() <= outer.end()
 }
 
-/// Whether the schema refuses a text for its grammar.
-fn is_misread_text(fact: &Fact) -> bool {
+/// Returns whether the schema rejects the syntax of a string.
+fn is_schema_syntax_error(fact: &Fact) -> bool {
     let Fact::Shape(violation) = fact else { return false };
     matches!(violation.kind, ViolationKind::InvalidDuration | ViolationKind::InvalidPort)
 }
 
-/// Whether a later step refuses a text for its grammar.
-fn is_misread_value(fact: &Fact) -> bool {
+/// Returns whether a step after the schema rejects the syntax of a string.
+fn is_value_syntax_error(fact: &Fact) -> bool {
     matches!(fact, Fact::Value { .. } | Fact::ImageInvalid { .. })
 }

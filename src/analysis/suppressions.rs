@@ -1,4 +1,4 @@
-//! The comments that silence rules: where they are, and why some of them silence nothing.
+//! Finds the suppression comments of a stack, and determines why some of them have no effect.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,8 @@ use crate::stack::Stack;
 use crate::suppression::{self, Directive, Standing};
 use crate::yaml::Comment;
 
-/// The directives in the comments of all texts: stack files and env files.
+/// Returns the suppression comments in all stack files and env files, with former rule IDs replaced
+/// by current ones.
 pub(super) fn directives(sources: &Sources, stack: &Stack) -> Vec<Directive> {
     let mut found = Vec::new();
     for (id, source) in sources.all() {
@@ -28,7 +29,7 @@ pub(super) fn directives(sources: &Sources, stack: &Stack) -> Vec<Directive> {
     found
 }
 
-/// The lines of an env file that begin with `#`.
+/// Returns the lines of an env file that begin with `#`.
 fn env_file_comments(id: SourceId, source: &Source) -> Vec<Comment> {
     let lines = (0..source.lines()).map(|line| source.line_range(line));
     let comments = lines.filter_map(|range| {
@@ -40,7 +41,7 @@ fn env_file_comments(id: SourceId, source: &Source) -> Vec<Comment> {
     comments.collect()
 }
 
-/// Takes out what Docker refuses: no comment can silence it.
+/// Removes and returns the findings that Docker refuses, because comments cannot silence them.
 pub(super) fn take_refused(found: &mut Found) -> Found {
     let listed =
         found.listed_mut().extract_if(.., |it| rules::is_refusal(it.rule, it.severity)).collect();
@@ -49,21 +50,23 @@ pub(super) fn take_refused(found: &mut Found) -> Found {
     Found::new(listed, unlisted)
 }
 
-/// Marks why a rule name silenced nothing, `refused` being what no comment can silence. A comment that
-/// `is_in_doubt` is not judged: its lines could not be read.
-pub(super) fn judge(
+/// Records for each unused rule name in the directives why it silenced nothing.
+///
+/// `refused` holds the findings that cannot be silenced. A directive for which `is_uncertain`
+/// returns true is not marked as unused, because it may apply to unparsed lines or unknown values.
+pub(super) fn classify_unused(
     directives: &mut [Directive],
     levels: &Levels,
     refused: &Found,
     line_of: impl Fn(Span) -> usize,
-    is_in_doubt: impl Fn(&Directive) -> bool,
+    is_uncertain: impl Fn(&Directive) -> bool,
 ) {
     let listed = refused.listed().iter().map(|it| (it.rule, it.span));
     let places = listed.chain(refused.unlisted().iter().map(|it| (it.rule, it.span)));
     let places: BTreeSet<_> = places.map(|(rule, at)| (at.source, rule, line_of(at))).collect();
     for directive in directives {
         let readable = directive.malformed.is_none();
-        let in_doubt = is_in_doubt(directive);
+        let uncertain = is_uncertain(directive);
         let (source, lines) = (directive.span.source, &directive.lines);
         for name in &mut directive.names {
             if name.standing == Standing::Used || !readable {
@@ -79,13 +82,13 @@ pub(super) fn judge(
                 _ if is_refused => Standing::Powerless,
                 None if rules::is_gone(&name.id) => Standing::Unjudged,
                 None if levels.active_policies().iter().any(|it| it.declaration.id == id)
-                    && !in_doubt =>
+                    && !uncertain =>
                 {
                     Standing::Unused
                 }
                 None if levels.policy_ids().any(|it| it == id) => Standing::Unjudged,
                 None => Standing::Unknown,
-                Some(it) if in_doubt || levels.is_off(it.rule) => Standing::Unjudged,
+                Some(it) if uncertain || levels.is_off(it.rule) => Standing::Unjudged,
                 Some(_) => Standing::Unused,
             };
         }
