@@ -1,4 +1,4 @@
-//! The right word in place of a misspelled one.
+//! Builds fixes for misspelled words.
 
 use crate::edit::{Patch, Site};
 use crate::rule::Findings;
@@ -6,8 +6,9 @@ use crate::source::Span;
 use crate::yaml::Node;
 
 impl Findings<'_> {
-    /// Puts the right word in place of a misspelled one in a key or a value; none where the file does not have
-    /// the word as it is, or where the right one would stand twice.
+    /// Returns a patch that replaces the misspelled word `written` with `meant` in a key or value.
+    /// Returns `None` if the word does not appear literally in the file, or if the fix would create
+    /// a duplicate.
     pub fn corrected(&self, span: Span, written: &str, meant: &str) -> Option<Patch> {
         let site = self.top(span.source)?.find(span);
         if let Some(site) = &site {
@@ -22,33 +23,35 @@ impl Findings<'_> {
             }
         }
         let text = self.text(span);
-        let is_plain = |it: &str| !it.is_empty() && it.chars().all(is_part);
-        let at = only(text, written).filter(|_| is_plain(written) && is_plain(meant))?;
+        let is_plain = |it: &str| !it.is_empty() && it.chars().all(is_name_char);
+        let at = find_word(text, written).filter(|_| is_plain(written) && is_plain(meant))?;
         Some(Patch::raw(span.part(at, at + written.len()), meant))
     }
 }
 
-/// Whether the list around an item, or around the `source` of one, has a name already.
+/// Returns whether the list that contains `site` already has an item called `name`. The site is an
+/// item or its `source`.
 fn is_listed(site: &Site, name: &str) -> bool {
     let around = [site.up(), site.up().and_then(|it| it.up())];
     let lists = around.iter().flatten().filter_map(|it| it.node().as_list());
-    let name_of = |it: &Node| {
-        let text = it.as_text().or_else(|| it.get("source")?.as_text())?;
+    let name_of = |item: &Node| {
+        let text = item.as_text().or_else(|| item.get("source")?.as_text())?;
         Some(text.split(':').next().unwrap_or(text) == name)
     };
     lists.take(1).flatten().filter_map(name_of).any(|it| it)
 }
 
-/// Whether a character belongs to a name, in quotes or not.
-fn is_part(c: char) -> bool {
+/// Returns whether a character can be part of a name without needing quotes.
+fn is_name_char(c: char) -> bool {
     c.is_alphanumeric() || matches!(c, '_' | '-' | '.')
 }
 
-/// Where a word stands in a text: its only place, or the beginning.
-fn only(text: &str, word: &str) -> Option<usize> {
+/// Returns the offset of `word` as a whole word in `text`. If it occurs more than once, only an
+/// occurrence at the start counts, such as the source in `data:/data`.
+fn find_word(text: &str, word: &str) -> Option<usize> {
     let is_whole = |at: &usize| {
         let (before, after) = (&text[..*at], &text[at + word.len()..]);
-        !before.ends_with(is_part) && !after.starts_with(is_part)
+        !before.ends_with(is_name_char) && !after.starts_with(is_name_char)
     };
     let mut places = text.match_indices(word).map(|it| it.0).filter(is_whole);
     let first = places.next()?;
@@ -58,10 +61,10 @@ fn only(text: &str, word: &str) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
-    use super::only;
+    use super::find_word;
 
     #[test]
-    fn a_word_is_found_where_it_is_meant() {
+    fn finds_a_whole_word_unless_it_is_ambiguous() {
         for (text, word, at) in [
             ("dta:/data", "dta", Some(0)),
             ("\"data1:/data1\"", "data1", Some(1)),
@@ -70,7 +73,7 @@ mod tests {
             ("x a a", "a", None),
             ("database", "data", None),
         ] {
-            assert_eq!(only(text, word), at, "{text}");
+            assert_eq!(find_word(text, word), at, "{text}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What rules about a stack on the nodes of an inventory look at.
+//! The input of rules that check a stack against an inventory.
 
 use crate::cluster::Cluster;
 use crate::plan::Policy;
@@ -8,37 +8,38 @@ use crate::source::Named;
 use crate::stack::{Service, Stack};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
-/// A stack and the swarm that it is to run in.
+/// A stack and the swarm that it is deployed to.
 #[derive(Clone, Copy, Debug)]
 pub struct Deployment<'a> {
     pub cluster: &'a Cluster,
     pub stack: &'a Stack,
-    /// What comes before the `_` in the name of everything that is created.
+    /// The stack name, which prefixes the names of the objects that the deploy creates.
     pub name: &'a str,
-    /// What the manager is sent, without the services that Docker refuses or that are not known
-    /// well enough.
+    /// The specs that the deploy sends, without services that Docker refuses or that have unknown
+    /// values.
     pub specs: &'a Specs,
-    /// The same with those services.
+    /// Like `specs`, but with all services.
     pub all: &'a Specs,
     pub networks: &'a NetworkDrivers,
-    /// What the settings want a plan to hold.
+    /// The availability requirements from the settings.
     pub policy: &'a Policy,
-    /// Where the tasks go; none where there are no nodes.
+    /// The simulated placement of the tasks, or `None` if the inventory has no nodes.
     pub schedule: Option<&'a Schedule<'a>>,
-    /// What it changes of what runs.
+    /// The changes to the running stack. Set only while [`Check::Change`](super::Check::Change)
+    /// runs.
     pub diff: Option<&'a Diff<'a>>,
 }
 
 impl<'a> Deployment<'a> {
-    /// What the manager is sent for a service.
+    /// Returns the spec that the deploy sends for a service.
     pub fn spec(&self, service: &Named<Service>) -> Option<&'a ServiceSpec> {
         self.all.services.get(&service.name.value)
     }
 
-    /// Where the tasks of a service go.
+    /// Returns the simulated placement of a service's tasks, or `None` if it was not scheduled.
     pub fn scheduled(&self, service: &Named<Service>) -> Option<&'a Scheduled<'a>> {
         let name = self.spec(service)?.name.as_str();
-        // The deployed services come first, by name.
+        // The schedule lists the services of this stack first, sorted by name.
         let services = &self.schedule?.services;
         let deployed = services.get(..self.specs.services.len())?;
         deployed.binary_search_by(|it| it.name.cmp(name)).ok().and_then(|at| deployed.get(at))

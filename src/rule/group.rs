@@ -1,22 +1,22 @@
-//! How rules are sorted: by the trouble that they prevent, and by who wants to be told.
+//! Classifies rules by topic and by the preset that enables them.
 
-/// The smallest set of rules that a rule belongs to: each holds those before it.
+/// A set of rules that are enabled together. Each preset includes the ones before it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Preset {
-    /// What an expert would want to be told of any stack.
+    /// Rules that are useful for every stack.
     #[default]
     Default,
-    /// Good practice that many stacks do without for good reasons.
+    /// Adds good practices that many stacks have valid reasons to skip.
     Pedantic,
-    /// Guesses and matters of taste as well.
+    /// Adds heuristics and matters of taste.
     All,
 }
 
 impl Preset {
-    /// Every preset, the smallest first.
+    /// All presets, smallest first.
     pub const ALL: [Self; 3] = [Self::Default, Self::Pedantic, Self::All];
 
-    /// `default`, `pedantic`, `all`.
+    /// Returns `default`, `pedantic` or `all`.
     pub fn word(self) -> &'static str {
         match self {
             Self::Default => "default",
@@ -25,51 +25,51 @@ impl Preset {
         }
     }
 
-    /// The preset that a word names.
+    /// Parses the name of a preset.
     pub fn parse(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|it| it.word() == word)
     }
 }
 
-/// What kind of trouble a rule prevents.
+/// The topic of a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Group {
-    /// The text is not what Docker's YAML library reads.
+    /// Problems with the YAML itself, as Docker's parser reads it.
     Yaml,
     /// Docker refuses the file, or drops or changes a part of it.
     Compose,
-    /// Variables and what they become.
+    /// Variables and their interpolation.
     Variables,
-    /// Something names what is not there.
+    /// References to undefined objects, and definitions that are unused.
     References,
-    /// The swarm refuses what it is sent.
+    /// Specs that the swarm manager refuses.
     Swarm,
     /// Secrets in plain text.
     Secrets,
-    /// Who can reach what, on which ports.
+    /// Networks, ports and connections between services.
     Network,
-    /// Where data is kept, and whether it is there tomorrow.
+    /// Volumes, mounts and the risk of losing data.
     Storage,
     /// Updates, health and restarts.
     Rollout,
-    /// Memory, processors, logs.
+    /// Memory, CPUs and logs.
     Resources,
-    /// Which image runs.
+    /// Image references and tags.
     Image,
-    /// What a break-in could reach.
+    /// Privileges that an attacker could use from a compromised container.
     Security,
     /// The inventory of nodes.
     Inventory,
-    /// Where tasks may run, on the nodes that there are.
+    /// Placement of tasks on the nodes of the inventory.
     Placement,
     /// Comments that silence rules.
     Suppressions,
-    /// What a team agreed on, and how a file reads.
+    /// Team conventions and readability.
     Style,
 }
 
 impl Group {
-    /// The group's name in listings.
+    /// Returns the group's name as it appears in listings.
     pub fn word(self) -> &'static str {
         match self {
             Self::Yaml => "yaml",

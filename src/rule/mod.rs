@@ -1,4 +1,4 @@
-//! What a rule is: a constant that says when it applies and which function decides.
+//! Defines [`Rule`], a constant with a rule's metadata and check function, and runs rules.
 
 mod correction;
 mod deployment;
@@ -19,7 +19,7 @@ use crate::diagnostic::{Diagnostic, Severity, Spot};
 use crate::edit::Site;
 use crate::found::{Found, MOST};
 use crate::plan::diff::Diff;
-use crate::rule::refusal::docker_says;
+use crate::rule::refusal::docker_note;
 use crate::sentence::Sentence;
 use crate::source::{Named, Place, SourceId, Sources, Span};
 use crate::stack::exposure::Exposure;
@@ -27,30 +27,31 @@ use crate::stack::problem::Problem;
 use crate::stack::{File, Search, Service, Stack};
 use crate::suppression::Directive;
 
-/// One rule. Its documentation is the header of its file.
+/// A lint rule. Its documentation is the module comment of its file.
 #[derive(Debug)]
 pub struct Rule {
-    /// Stable name, as in settings and suppressions; the file has the same name.
+    /// The stable ID that settings and suppression comments use. The rule's file is named after it.
     pub id: &'static str,
-    /// One line for listings.
+    /// A one-line description for listings.
     pub summary: &'static str,
     pub group: Group,
     pub severity: Severity,
     pub preset: Preset,
     pub check: Check,
-    /// Ids of rules that this one has taken in. They go on working wherever people name rules.
+    /// The IDs of rules that were merged into this one. They remain valid as aliases.
     pub formerly: &'static [&'static str],
-    /// Rules that say more of the same place: where one of them speaks as loudly, this one is silent.
+    /// The IDs of more specific rules. A finding of this rule is dropped if one of them reports the
+    /// same span with at least the same severity.
     pub covered_by: &'static [&'static str],
-    /// How an editor shows what it finds.
+    /// The style in which an editor shows the findings.
     pub mark: Mark,
-    /// Whether it is about what most short examples leave out, so that in the tests only the fixtures
-    /// that mark a finding of it have any.
+    /// Whether the rule reports something that is missing, such as a health check. Most short
+    /// examples trigger such a rule, so tests ignore it unless a fixture expects it.
     pub is_of_absence: bool,
 }
 
 impl Rule {
-    /// What most rules have to say about themselves beyond their check.
+    /// Default values for struct update syntax: `Rule { id, check, ..Rule::USUAL }`.
     pub const USUAL: Self = Self {
         id: "",
         summary: "",
@@ -68,64 +69,65 @@ impl Rule {
 /// How an editor shows the text that a finding is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// As any other text.
+    /// No special style.
     Plain,
-    /// Faded: it could as well not be there.
+    /// Faded, because the text can be removed.
     Unnecessary,
-    /// Struck out: something else has taken its place.
+    /// Struck through, because the text has a modern replacement.
     Deprecated,
 }
 
-/// What a rule looks at. The runner does the walking, so a rule handles one thing at a time.
+/// A rule's check function. The variant determines its input, and the runner calls it once for each
+/// item.
 #[derive(Debug)]
 pub enum Check {
-    /// Something that could not be loaded as written.
+    /// Runs for each problem from loading or converting the stack.
     Problem(fn(&Problem, &mut Findings)),
-    /// Each service.
+    /// Runs for each service.
     Service(fn(&Named<Service>, &Stack, &mut Findings)),
-    /// Each place where a secret is given away.
+    /// Runs for each location that exposes a secret.
     Exposure(fn(&Exposure, &Stack, &mut Findings)),
-    /// The whole stack.
+    /// Runs once for the whole stack.
     Stack(fn(&Stack, &mut Findings)),
-    /// What cannot be used of the inventory.
+    /// Runs for each problem in the inventory.
     Inventory(fn(&cluster::Problem, &mut Findings)),
-    /// The inventory, and the stack that is to run on it; not without an inventory.
+    /// Runs once for the stack on its cluster. Requires an inventory.
     Cluster(fn(&Deployment, &mut Findings)),
-    /// Each service on the nodes of the inventory; not without an inventory.
+    /// Runs for each service on the cluster. Requires an inventory.
     Placement(fn(&Named<Service>, &Deployment, &mut Findings)),
-    /// What a deploy changes of what runs; not where nobody knows what runs.
+    /// Runs once for the changes that the deploy makes. Requires the running state of the cluster.
     Change(fn(&Diff, &Deployment, &mut Findings)),
-    /// Each comment that silences rules, after all other rules have spoken.
+    /// Runs for each suppression comment, after all other rules.
     Suppression(fn(&Directive, &mut Findings)),
-    /// Several things, each by itself.
+    /// Runs several independent checks.
     Several(&'static [Check]),
 }
 
-/// What the settings say to a rule beyond its level.
+/// The settings of a rule other than its level.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// Names that the rule lets pass.
+    /// Patterns for names that the rule does not report.
     pub allow: GlobSet,
-    /// Names that the rule wants to see.
+    /// Names that the rule requires.
     pub require: Vec<String>,
 }
 
-/// Where a rule reports. It knows which rule is speaking.
+/// Collects the findings of one rule, and gives it access to its options and the source files.
 #[derive(Debug)]
 pub struct Findings<'a> {
     rule: &'static Rule,
     sources: &'a Sources,
-    /// The stack's files; none where a rule looks at something else.
+    /// The stack files. Empty if the rule checks the inventory or suppression comments.
     files: &'a [File],
     options: &'a Options,
-    /// The service at hand.
+    /// The service that is being checked.
     service: Option<&'a str>,
-    /// The problem at hand, on which Docker has words of its own.
+    /// The problem that is being checked. Docker's error for it is added to each finding as a note.
     problem: Option<&'a Problem>,
     out: &'a mut Found,
-    /// How many findings of other rules are told.
+    /// The number of findings that `out` listed before this rule started.
     before: usize,
-    /// Whether there are more than will be told.
+    /// Whether the rule has reached its limit of listed findings.
     is_full: bool,
 }
 
@@ -141,41 +143,43 @@ impl<'a> Findings<'a> {
         Self { rule, sources, files, options, service, problem, out, before, is_full: false }
     }
 
-    /// The id of the rule that is speaking.
+    /// Returns the ID of the running rule.
     pub fn rule(&self) -> &'static str {
         self.rule.id
     }
 
-    /// With the trees of a stack's files, which fixes need.
-    fn with(mut self, stack: &'a Stack) -> Self {
+    /// Attaches the parsed stack files, which are needed to build fixes.
+    fn with_files(mut self, stack: &'a Stack) -> Self {
         self.files = &stack.files;
         self
     }
 
-    /// The entry or item that a place belongs to, to be edited: see [`crate::edit`]. The place is
-    /// a key's, or a whole value's.
+    /// Returns the mapping entry or list item at `span` for building a fix with [`crate::edit`].
+    /// The span must be that of a key or of a whole value.
     pub fn site(&self, span: Span) -> Option<Site<'a>> {
         self.top(span.source)?.find(span)
     }
 
-    /// The top of a file, to be edited; none where there is more to mend than anyone is told of.
+    /// Returns the file's root node for building a fix, or `None` if the rule has reached its limit
+    /// of findings or the file has YAML errors.
     pub fn top(&self, source: SourceId) -> Option<Site<'a>> {
         if self.is_full {
             return None;
         }
         let file = self.files.iter().find(|it| it.source == source)?;
-        let sound = file.document.errors.is_empty() && file.document.duplicates.is_empty();
-        sound.then(|| Site::top(source, &self.sources.get(source).text, &file.document.root))
+        let is_valid = file.document.errors.is_empty() && file.document.duplicates.is_empty();
+        is_valid.then(|| Site::top(source, &self.sources.get(source).text, &file.document.root))
     }
 
-    /// The same as [`Self::site`] to look at, not to edit: also of a text that could be read only in part.
+    /// Like [`Self::site`], but also works in files with YAML errors. Do not use the result for a
+    /// fix.
     pub fn seen(&self, span: Span) -> Option<Site<'a>> {
         let file = self.files.iter().find(|it| it.source == span.source)?;
         let text = &self.sources.get(span.source).text;
         Site::top(span.source, text, &file.document.root).find(span)
     }
 
-    /// Reports a finding; chain to add help, places and a fix.
+    /// Reports a finding, and returns it so that help, related locations and a fix can be added.
     pub fn report(&mut self, at: impl Into<Spot>, message: impl Into<String>) -> &mut Diagnostic {
         self.add(at.into(), Sentence::new(message))
     }
@@ -189,8 +193,8 @@ impl<'a> Findings<'a> {
         let Rule { id, severity, .. } = *self.rule;
         let mut finding = Diagnostic::new(id, severity, at.span, message.shortened());
         finding.service = self.service.map(str::to_owned);
-        if let Some(it) = self.problem.and_then(docker_says) {
-            finding.note(it);
+        if let Some(note) = self.problem.and_then(docker_note) {
+            finding.note(note);
         }
         self.out.listed_mut().push(finding);
         let diagnostic = &mut self.out.listed_mut()[index];
@@ -200,50 +204,50 @@ impl<'a> Findings<'a> {
         diagnostic
     }
 
-    /// The top of each file, to be edited; of those that can be read as a whole.
+    /// Returns the root node of each file for which [`Self::top`] has one.
     pub fn tops(&self) -> impl Iterator<Item = Site<'a>> {
         self.files.iter().filter_map(|it| self.top(it.source))
     }
 
-    /// The text that a span lies in.
+    /// Returns the whole text of the file that contains `span`.
     pub fn whole_text(&self, span: Span) -> &'a str {
         &self.sources.get(span.source).text
     }
 
-    /// Looks at each of the things.
-    fn each<T>(&mut self, things: impl IntoIterator<Item = T>, look: impl Fn(T, &mut Self)) {
-        things.into_iter().for_each(|it| look(it, self));
+    /// Calls `check` on each item, then applies the limit of findings.
+    fn each<T>(&mut self, items: impl IntoIterator<Item = T>, check: impl Fn(T, &mut Self)) {
+        items.into_iter().for_each(|it| check(it, self));
         self.out.settle(self.before);
     }
 
-    /// The place of a part of a value's text: see [`Search::place`].
+    /// Returns the span of a byte range within a value. See [`Search::place`].
     pub fn part(&self, value: &str, part: &Range<usize>, at: Place) -> Span {
         Search::default().place(value, part, at, self.whole_text(at.span))
     }
 
-    /// The text of a span, as written: variables are not put in.
+    /// Returns the source text of a span, without interpolating variables.
     pub fn text(&self, span: Span) -> &'a str {
         self.sources.get(span.source).text.get(span.range()).unwrap_or_default()
     }
 
-    /// Whether the settings name anything that the rule lets pass.
+    /// Returns whether the rule's `allow` option has any patterns.
     pub fn has_allowed(&self) -> bool {
         !self.options.allow.is_empty()
     }
 
-    /// The names that the settings want the rule to see.
+    /// Returns the names in the rule's `require` option.
     pub fn required(&self) -> &'a [String] {
         &self.options.require
     }
 
-    /// Whether the settings let the rule pass over a name.
+    /// Returns whether a name matches the rule's `allow` option.
     pub fn allows(&self, name: &str) -> bool {
         self.options.allow.is_match(name)
     }
 }
 
 impl Rule {
-    /// What the rule looks at, one after the other.
+    /// Returns the rule's checks in the order in which they run.
     pub fn checks(&self) -> &[Check] {
         match &self.check {
             Check::Several(checks) => checks,
@@ -251,7 +255,7 @@ impl Rule {
         }
     }
 
-    /// Runs the rule over everything in a stack that it looks at.
+    /// Runs the rule's checks for a stack, its services, its problems and its exposed secrets.
     pub fn run(
         &'static self,
         stack: &Stack,
@@ -259,7 +263,7 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
-        let found = &mut Findings::of(self, sources, options, out).with(stack);
+        let found = &mut Findings::of(self, sources, options, out).with_files(stack);
         for check in self.checks() {
             match check {
                 Check::Problem(check) => {
@@ -292,7 +296,7 @@ impl Rule {
         }
     }
 
-    /// Runs the rule over what cannot be used of an inventory.
+    /// Runs the rule's checks for problems in the inventory.
     pub fn run_over_inventory(
         &'static self,
         problems: &[cluster::Problem],
@@ -308,7 +312,8 @@ impl Rule {
         }
     }
 
-    /// Runs the rule over a stack on an inventory, or over what a deploy changes of what runs there.
+    /// Runs the rule's checks for changes if `deployment` has a diff, and its checks for the
+    /// cluster and for placement otherwise.
     pub fn run_on(
         &'static self,
         deployment: &Deployment,
@@ -316,7 +321,7 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
-        let found = &mut Findings::of(self, sources, options, out).with(deployment.stack);
+        let found = &mut Findings::of(self, sources, options, out).with_files(deployment.stack);
         for check in self.checks() {
             match check {
                 Check::Cluster(check) if deployment.diff.is_none() => {
@@ -337,7 +342,7 @@ impl Rule {
         }
     }
 
-    /// Runs the rule over comments that silence rules.
+    /// Runs the rule's checks for suppression comments.
     pub fn run_over(
         &'static self,
         directives: &[Directive],

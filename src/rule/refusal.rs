@@ -1,4 +1,4 @@
-//! What findings add in Docker's own words.
+//! Builds the note that quotes Docker's own error in a finding.
 
 use crate::sentence::Sentence;
 use crate::stack::fact::Fact;
@@ -6,10 +6,11 @@ use crate::stack::problem::{Problem, Step};
 use crate::stack::refused::Refused;
 use crate::value::release::Release;
 
-/// What a refusal does to the deploy, and Docker's own error in one line.
-pub(super) fn docker_says(problem: &Problem) -> Option<Sentence> {
+/// Returns a one-line note with the effect of a problem on the deploy and Docker's error, or `None`
+/// if Docker does not refuse it.
+pub(super) fn docker_note(problem: &Problem) -> Option<Sentence> {
     let refusal = problem.refusal.as_ref()?;
-    // The newest release needs no name.
+    // The message names the release only if it is not the newest.
     let newest = refusal.release == Release::V29;
     let stops = if newest {
         "The deploy stops here.".to_owned()
@@ -34,8 +35,8 @@ pub(super) fn docker_says(problem: &Problem) -> Option<Sentence> {
     Some((effect + &error.unwrap_or_default()).into())
 }
 
-/// Docker's own error, unless it repeats what may be a secret: a value that went through
-/// interpolation, a line of an env file, or a value that could not be converted.
+/// Returns Docker's error, or `None` if it might repeat a secret: an interpolated value, a line of
+/// an env file, or a value that could not be converted.
 fn error(problem: &Problem) -> Option<Sentence> {
     match problem.fact {
         Fact::Interpolation { .. }
@@ -44,7 +45,8 @@ fn error(problem: &Problem) -> Option<Sentence> {
         | Fact::Undecodable { .. }
         | Fact::Syntax { repeats_value: true, .. }
         | Fact::Refused { reason: Refused::Template { .. }, .. } => None,
-        // Parts of an answer, such as one of several duplicate keys, say nothing by themselves.
+        // A fragment of a combined error, such as one of several duplicate keys, is meaningless
+        // alone.
         _ if problem.is_told_with_others() => None,
         _ => {
             let error = problem.answer()?.in_one_line().shortened();

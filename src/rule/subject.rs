@@ -1,28 +1,29 @@
-//! What there is to look at: most stacks have nothing of what half of the rules are about.
+//! Tracks which kinds of input exist, so that rules without input are skipped. For most stacks,
+//! that is half of the rules.
 
 use crate::rule::Check;
 
-/// Kinds of things that rules look at.
+/// A set of the kinds of input that rules check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Subjects(u8);
 
 impl Subjects {
-    /// A stack and its services, which are always there.
+    /// The stack and its services, which always exist.
     pub const STACK: Self = Self(1);
-    /// What could not be loaded as written.
+    /// Problems from loading or converting the stack.
     pub const PROBLEMS: Self = Self(1 << 1);
-    /// Places where a secret is given away.
+    /// Locations that expose a secret.
     pub const EXPOSURES: Self = Self(1 << 2);
-    /// What cannot be used of an inventory.
+    /// Problems in the inventory.
     pub const INVENTORY: Self = Self(1 << 3);
-    /// Nodes for the stack to run on.
+    /// The nodes of an inventory.
     pub const CLUSTER: Self = Self(1 << 4);
-    /// What a deploy changes of what runs.
+    /// The changes that a deploy makes to the running stack.
     pub const CHANGES: Self = Self(1 << 5);
     /// Comments that silence rules.
     pub const SUPPRESSIONS: Self = Self(1 << 6);
 
-    /// What a check looks at.
+    /// Returns the kinds of input that a check needs.
     pub fn of(check: &Check) -> Self {
         match check {
             Check::Problem(_) => Self::PROBLEMS,
@@ -36,7 +37,7 @@ impl Subjects {
         }
     }
 
-    /// These if there are any, else none.
+    /// Returns the empty set if `are_none` is true, and `self` otherwise.
     #[must_use]
     pub fn unless(self, are_none: bool) -> Self {
         if are_none { Self::default() } else { self }
@@ -47,7 +48,7 @@ impl Subjects {
         Self(self.0 | other.0)
     }
 
-    /// Whether the two have a kind in common.
+    /// Returns whether the two sets intersect.
     pub fn meet(self, other: Self) -> bool {
         self.0 & other.0 != 0
     }
