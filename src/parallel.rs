@@ -1,4 +1,4 @@
-//! Work that is shared among the processors, its results in the order of the work.
+//! Runs work on all CPUs and returns the results in the order of the input.
 
 use std::num::NonZero;
 use std::sync::{Mutex, PoisonError};
@@ -6,15 +6,16 @@ use std::thread;
 
 use crate::yaml;
 
-/// The most threads: a folder of stack files does not fill more.
-const MOST: usize = 16;
+/// The maximum number of threads. A directory of stack files does not keep more of them busy.
+const MAX_THREADS: usize = 16;
 
-/// The most stacks that one thread checks together: more would not make it faster.
-const TOGETHER: usize = 8;
+/// The maximum number of stacks in one batch. Larger batches are not faster.
+const MAX_BATCH_SIZE: usize = 8;
 
-/// Work in groups of a few, so many that no processor waits long for the last one.
+/// Splits work into small batches. Each CPU gets several, so that none is idle for long while the
+/// last batch finishes.
 pub(crate) fn groups<T>(work: Vec<T>) -> Vec<Vec<T>> {
-    let size = (work.len() / (processors() * 8)).clamp(1, TOGETHER);
+    let size = (work.len() / (cpu_count() * 8)).clamp(1, MAX_BATCH_SIZE);
     let mut work = work.into_iter();
     std::iter::from_fn(|| {
         Some(work.by_ref().take(size).collect()).filter(|it: &Vec<T>| !it.is_empty())
@@ -22,43 +23,43 @@ pub(crate) fn groups<T>(work: Vec<T>) -> Vec<Vec<T>> {
     .collect()
 }
 
-fn processors() -> usize {
+fn cpu_count() -> usize {
     thread::available_parallelism().map_or(1, NonZero::get)
 }
 
-/// Does all of the work.
+/// Calls `each` on every item in parallel, and returns the results in the order of `work`.
 pub(crate) fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync) -> Vec<R> {
     let count = work.len();
-    let extra_threads = if count > 1 { processors().min(count).min(MOST) - 1 } else { 0 };
+    let extra_threads = if count > 1 { cpu_count().min(count).min(MAX_THREADS) - 1 } else { 0 };
     let queue = Mutex::new(work.into_iter().enumerate());
     let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
-    let work_off = || {
-        let mut done = Vec::new();
-        while let Some((at, it)) = next() {
-            done.push((at, each(it)));
+    let drain_queue = || {
+        let mut results = Vec::new();
+        while let Some((at, item)) = next() {
+            results.push((at, each(item)));
         }
-        done
+        results
     };
-    // They read whatever the main thread reads.
-    let help = || yaml::deeply(work_off);
-    let mut done = thread::scope(|scope| {
+    // Worker threads must accept the same depth of YAML nesting as the main thread.
+    let worker = || yaml::deeply(drain_queue);
+    let mut results = thread::scope(|scope| {
         let threads: Vec<_> = (0..extra_threads)
             .filter_map(|_| {
-                let helper = thread::Builder::new().stack_size(yaml::DEEP_STACK);
-                helper.spawn_scoped(scope, help).ok()
+                let builder = thread::Builder::new().stack_size(yaml::DEEP_STACK);
+                builder.spawn_scoped(scope, worker).ok()
             })
             .collect();
-        let mut done = work_off();
-        for it in threads {
-            match it.join() {
-                Ok(more) => done.extend(more),
+        let mut results = drain_queue();
+        for handle in threads {
+            match handle.join() {
+                Ok(more) => results.extend(more),
                 Err(panic) => std::panic::resume_unwind(panic),
             }
         }
-        done
+        results
     });
-    done.sort_unstable_by_key(|(at, _)| *at);
-    done.into_iter().map(|(_, it)| it).collect()
+    results.sort_unstable_by_key(|(at, _)| *at);
+    results.into_iter().map(|(_, it)| it).collect()
 }
 
 #[cfg(test)]
