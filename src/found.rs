@@ -167,7 +167,7 @@ fn summary(unlisted: &[Unlisted]) -> Option<Diagnostic> {
         count => format!("{count} more findings of this rule are not listed, the first is here"),
     };
     let mut summary = Diagnostic::new(first.rule, severity, first.span, message);
-    summary.help("mend what is listed, then check again");
+    summary.help("fix the listed findings, then check again");
     Some(summary)
 }
 
