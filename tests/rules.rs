@@ -1,4 +1,4 @@
-//! Every rule keeps the promises of its documentation and of its fixture.
+//! Checks every rule against its documentation and its fixture.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -19,9 +19,9 @@ fn fixture(path: &Path) -> Case {
     Case::fixture(path).all_rules()
 }
 
-/// Rules outside the default preset, and those about what most short examples leave out, are told
-/// only where a fixture marks one of them.
-fn is_told_everywhere(rule: &str) -> bool {
+/// Returns whether a rule is checked in every fixture. Rules outside the default preset, and rules
+/// that report something missing, are checked only in fixtures that mark one of their findings.
+fn is_checked_everywhere(rule: &str) -> bool {
     let rule = rules::find(rule).unwrap().rule;
     rule.preset == Preset::Default && !rule.is_of_absence
 }
@@ -33,7 +33,7 @@ fn fixtures_report_exactly_what_they_mark() {
         let findings = fixture(&path).check();
         let (mut places, marked) = (findings.places(), findings.marked());
         let is_marked = |rule: &str| marked.iter().any(|it| it.2 == rule);
-        places.retain(|it| is_told_everywhere(&it.2) || is_marked(&it.2));
+        places.retain(|it| is_checked_everywhere(&it.2) || is_marked(&it.2));
         if places == marked {
             continue;
         }
@@ -51,7 +51,7 @@ fn fixtures_report_exactly_what_they_mark() {
 }
 
 #[test]
-fn stacks_that_are_analyzed_together_know_nothing_of_each_other() {
+fn batch_analysis_matches_separate_analysis() {
     let texts: Vec<_> =
         rule_fixtures().iter().filter(|it| it.is_file()).map(|it| read(it)).collect();
     let (levels, existing, environment) = Default::default();
@@ -105,12 +105,13 @@ fn every_rule_has_a_fixture_that_triggers_it() {
 }
 
 #[test]
-fn every_problem_of_a_fixture_is_worded_by_exactly_one_rule() {
+fn each_problem_is_reported_by_exactly_one_rule() {
     for path in rule_fixtures() {
         let findings = fixture(&path).check();
         for problem in &findings.analysis.stack.problems {
             let rules = words(&wording(problem, &findings.sources));
-            // A file of a usual size is a fact, and no problem; so is a number that wraps.
+            // The loader also records normal file sizes and numbers that wrap around. No rule
+            // reports them.
             let usual = matches!(
                 problem.fact,
                 Fact::FileSize { size: 1..512_000, .. } | Fact::Wrapped { .. }
@@ -125,10 +126,11 @@ fn every_problem_of_a_fixture_is_worded_by_exactly_one_rule() {
     }
 }
 
-/// A bad example has no other trouble than its rule's, in the block that is called bad. Whoever
-/// follows one rule's advice must not run into the next error.
+/// A bad example must trigger only its own rule, and only in the block that is marked as bad. A
+/// good example must have no errors, so that following one rule's advice does not cause another
+/// error.
 #[test]
-fn documented_examples_are_true() {
+fn documented_examples_trigger_the_expected_rules() {
     let mut wrong = String::new();
     for entry in rules::ALL {
         let id = entry.rule.id;
@@ -141,16 +143,16 @@ fn documented_examples_are_true() {
         }
         for example in examples {
             let found = example.case.all_rules().check();
-            let mut told: BTreeSet<_> = found.rules().into_iter().collect();
+            let mut reported: BTreeSet<_> = found.rules().into_iter().collect();
             let as_promised = if example.is_good {
                 let mut all = found.analysis.diagnostics.iter();
-                !told.contains(id) && all.all(|it| it.severity < Severity::Error)
+                !reported.contains(id) && all.all(|it| it.severity < Severity::Error)
             } else {
                 let expected: BTreeSet<_> =
                     example.also.iter().map(String::as_str).chain([id]).collect();
-                told.retain(|it| is_told_everywhere(it) || expected.contains(it));
+                reported.retain(|it| is_checked_everywhere(it) || expected.contains(it));
                 let mut own = found.places().into_iter().filter(|it| it.2 == id);
-                told == expected
+                reported == expected
                     && own.all(|it| example.file.as_ref().is_none_or(|file| it.0 == *file))
             };
             if !as_promised {
@@ -165,15 +167,16 @@ fn documented_examples_are_true() {
 }
 
 #[test]
-fn documentation_says_why_and_what_to_do() {
+fn documentation_has_all_sections_and_a_short_summary() {
     for entry in rules::ALL {
         let text = entry.documentation();
         for heading in ["## Why\n", "## Example\n", "## Fix\n", "## Source\n"] {
             assert!(text.contains(heading), "{}: no {heading:?} section", entry.rule.id);
         }
         let summary = entry.rule.summary;
-        let fits =
-            !summary.ends_with('.') && summary.chars().count() <= 60 && begins_small(summary);
+        let fits = !summary.ends_with('.')
+            && summary.chars().count() <= 60
+            && starts_in_lowercase(summary);
         assert!(
             fits,
             "{}: {summary:?} is one short line in lower case, without a full stop",
@@ -182,11 +185,11 @@ fn documentation_says_why_and_what_to_do() {
     }
 }
 
-/// Only names begin with a capital.
-fn begins_small(text: &str) -> bool {
+/// Returns whether a text starts in lowercase or with a proper name.
+fn starts_in_lowercase(text: &str) -> bool {
     let names = ["Caddy", "Compose", "Docker", "Elasticsearch", "Swarm", "Traefik"];
     let word = text.split(' ').next().unwrap();
-    // `CPU`, `PostgreSQL`.
+    // Names such as `CPU` and `PostgreSQL` have a capital after the first letter.
     let is_name = word.chars().skip(1).any(char::is_uppercase) || names.contains(&word);
     !word.starts_with(char::is_uppercase) || is_name
 }
@@ -198,16 +201,16 @@ fn messages_are_one_line_without_a_full_stop() {
             let fits = !it.message.ends_with('.')
                 && !it.message.contains('\n')
                 && it.message.matches('`').count() % 2 == 0
-                && begins_small(&it.message);
+                && starts_in_lowercase(&it.message);
             assert!(fits, "{}: {:?}", it.rule, it.message);
             assert!(it.help.is_some(), "{}: say what to do: {:?}", it.rule, it.message);
         }
     }
 }
 
-/// The output keeps such findings apart, as each has another answer.
+/// The output does not group these findings, because each has a different suggestion.
 #[test]
-fn rules_that_guess_at_a_word_are_listed() {
+fn rules_with_spelling_suggestions_are_listed_in_guessing() {
     let findings =
         rule_fixtures().into_iter().flat_map(|it| fixture(&it).check().analysis.diagnostics);
     let guesses =
@@ -224,7 +227,7 @@ fn words(diagnostics: &[Diagnostic]) -> Vec<(&'static str, String)> {
 }
 
 #[test]
-fn a_secret_in_a_broken_value_is_not_told() {
+fn findings_do_not_reveal_secrets_in_invalid_values() {
     let environment: Environment =
         [("HIDDEN".to_owned(), "hunter2".to_owned())].into_iter().collect();
     let texts = [
@@ -236,15 +239,15 @@ fn a_secret_in_a_broken_value_is_not_told() {
     for text in texts {
         let case = Case { environment: environment.clone(), ..Case::of(text) };
         for it in case.check().analysis.diagnostics {
-            let told = format!("{} {:?} {:?} {:?}", it.message, it.help, it.notes, it.related);
-            assert!(!told.contains("hunter2"), "{told}");
+            let reported = format!("{} {:?} {:?} {:?}", it.message, it.help, it.notes, it.related);
+            assert!(!reported.contains("hunter2"), "{reported}");
         }
     }
 }
 
-/// A file for both `docker compose` and `docker stack` has keys that only one of them reads.
+/// A file shared by `docker compose` and `docker stack` has keys that only one of them reads.
 #[test]
-fn what_swarm_does_without_is_worth_knowing_and_no_more() {
+fn ignored_keys_are_warnings_only_if_they_affect_behavior() {
     let severity = |service: &str| {
         let text = format!("services: {{web: {{image: 'example.com/shop:4.2', {service}}}}}");
         let found = Case::of(&text).check().analysis.diagnostics;
@@ -272,9 +275,9 @@ fn what_swarm_does_without_is_worth_knowing_and_no_more() {
     }
 }
 
-/// Settings, comments and baselines of earlier releases go on working.
+/// Settings, comments and baselines from earlier releases must keep working.
 #[test]
-fn former_ids_stand_for_the_rules_of_today() {
+fn former_rule_ids_keep_working() {
     let text = "services: {web: {image: 'example.com/shop:4.2', command: 'serve #1'}}";
     let found = Case::of(text).check().rules();
     assert_eq!(found, ["command-in-one-word"]);
@@ -297,16 +300,16 @@ fn former_ids_stand_for_the_rules_of_today() {
 }
 
 #[test]
-fn a_home_is_that_of_whoever_deploys() {
+fn a_tilde_in_a_bind_mount_is_reported_as_relative() {
     let environment = [("HOME".to_owned(), "/home/me".to_owned())].into_iter().collect();
     let text = "services: {a: {image: 'example.com/shop:4.2', volumes: ['~/data:/data']}}";
     let found = Case { environment, ..Case::of(text) }.check();
     assert!(found.rules().contains(&"relative-bind-mount"), "{:?}", found.rules());
 }
 
-/// Messages are read alone in annotations and logs.
+/// Annotations and logs show a message without its source excerpt.
 #[test]
-fn messages_say_what_they_are_about() {
+fn messages_do_not_start_with_a_pronoun() {
     for path in rule_fixtures() {
         for it in fixture(&path).check().analysis.diagnostics {
             let first = it.message.split(' ').next().unwrap_or_default();
@@ -315,7 +318,7 @@ fn messages_say_what_they_are_about() {
     }
 }
 
-/// The severities of the findings about secrets in plain text for one service.
+/// Returns the severities of the findings about plain-text secrets in one service.
 fn secret_severities(service: &str) -> Vec<Severity> {
     let text = format!("services:\n  app:\n    image: example.com/shop:4.2\n    {service}\n");
     let findings = Case::of(&text).check().analysis.diagnostics;
