@@ -1,7 +1,7 @@
-//! What the findings of a rule have in common, so that people are told of it once.
+//! Lists the rules whose findings are grouped or kept apart in the output.
 
-/// Findings with one cause wherever they say the same, such as a file that is not there: the other places
-/// are told with the first.
+/// Rules whose findings have one cause if they have the same message, such as a missing file. They
+/// are merged into one finding with several locations.
 pub const ONE_CAUSE: &[&str] = &[
     "env-file-missing",
     "image-missing",
@@ -10,7 +10,8 @@ pub const ONE_CAUSE: &[&str] = &[
     "unset-variable",
 ];
 
-/// Findings that may name the word that was meant: it is another one each time.
+/// Rules that can suggest a spelling. Their findings are not grouped, because each suggestion is
+/// different.
 pub const GUESSING: &[&str] = &[
     "constraint-unsatisfiable",
     "generic-resource-missing",

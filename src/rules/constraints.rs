@@ -1,4 +1,4 @@
-//! The placement constraints of a service that Swarm can read, with their places.
+//! The parsed placement constraints of a service, with their locations.
 
 use crate::source::{Named, Place};
 use crate::stack::Service;
@@ -6,20 +6,20 @@ use crate::stack::model::Text;
 use crate::value::Part;
 use crate::value::constraint::Constraint;
 
-/// A constraint and the text it stands in.
+/// A constraint and the string that it was parsed from.
 pub(super) struct ParsedConstraint<'a> {
     pub text: &'a Text,
     pub constraint: &'a Constraint,
 }
 
 impl ParsedConstraint<'_> {
-    /// The place of the key or of the value.
+    /// Returns the location of the constraint's key or value.
     pub(super) fn part(&self, part: &Part) -> Place {
         self.text.place.inner(&part.range)
     }
 }
 
-/// The constraints that Swarm can read and that say something: none that lacks a variable.
+/// Returns the constraints of a service, except those that are invalid or use an unset variable.
 pub(super) fn parsed_constraints(service: &Named<Service>) -> Vec<ParsedConstraint<'_>> {
     let placement = service.deploy.iter().map(|it| &it.placement);
     let written = placement.flat_map(|it| it.constraints.iter().zip(&it.conditions));

@@ -1,9 +1,9 @@
-//! Rules that report the same problem at one place, of which only one is shown: each rule names those
-//! that say more than it does.
+//! Builds the table of rules that report the same problem from each rule's `covered_by` list.
 
 use crate::rules::list::LIST;
 
-/// Pairs of rules: of a place that the first speaks of as loudly, the second has nothing to add.
+/// Pairs of rule IDs. A finding of the second rule is dropped if the first reports the same span
+/// with at least the same severity.
 pub const COVERED: &[(&str, &str)] = &pairs();
 
 const COUNT: usize = {

@@ -1,4 +1,5 @@
-//! Dollar signs for the shell in the container, not for the shell that runs `docker stack deploy`.
+//! Detects dollar signs that are meant for the container and must not be interpolated by
+//! `docker stack deploy`.
 
 use crate::edit::Patch;
 use crate::rule::Findings;
@@ -7,23 +8,24 @@ use crate::source::Span;
 use crate::stack::model::{Text, Variable};
 use crate::stack::{Stack, VariableUse};
 
-/// What hashed passwords begin with.
+/// The prefixes of password hashes.
 const HASHES: &[&str] = &[
     "$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$", "$apr1$", "$argon2", "$pbkdf2", "$scrypt$", "$y$",
 ];
 
-/// Shorter words are no hashes, in bytes.
+/// The minimum length in bytes of a hash whose prefix starts with a digit.
 const SHORTEST: usize = 20;
 
 /// A hashed password whose dollar signs are not doubled.
 pub(super) struct Hash {
     pub span: Span,
-    /// What it begins with, with doubled signs.
+    /// The prefix of the hash, with its dollar signs doubled.
     scheme: String,
 }
 
 impl Hash {
-    /// The hash that a place lies in, up to the end of the word: of a list of users, all.
+    /// Returns the hash that contains `at`. It extends to the end of the word, so it covers the
+    /// rest of a comma-separated list of users.
     pub(super) fn around(at: Span, found: &Findings) -> Option<Self> {
         let text = found.whole_text(at);
         let is_end = |c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '`' | '{' | '}');
@@ -38,12 +40,12 @@ impl Hash {
         is_whole.then(|| Self { span, scheme: scheme.replace('$', "$$") })
     }
 
-    /// What to do about it. The rest of the hash is nobody's business.
+    /// Returns advice that shows only the prefix, because the rest of the hash is secret.
     pub(super) fn help(&self) -> String {
         format!("double each dollar sign of the hash: {}", code(&format!("{}…", self.scheme)))
     }
 
-    /// Doubles each dollar sign that stands alone.
+    /// Returns a patch that doubles each single dollar sign.
     pub(super) fn doubled(&self, found: &Findings) -> Option<Patch> {
         let bytes = found.text(self.span).as_bytes();
         let is_dollar = |at: usize| bytes.get(at) == Some(&b'$');
@@ -55,7 +57,8 @@ impl Hash {
     }
 }
 
-/// Whether a variable that is not set is a part of a hashed password, or one of the container.
+/// Returns whether an unset variable is really part of a password hash, or a variable of the
+/// container.
 pub(super) fn is_meant_for_container(it: &VariableUse, stack: &Stack, found: &Findings) -> bool {
     if it.is_set || it.has_default || it.is_required {
         return false;
@@ -63,7 +66,8 @@ pub(super) fn is_meant_for_container(it: &VariableUse, stack: &Stack, found: &Fi
     Hash::around(it.span, found).is_some() || is_of_container(it, stack, found)
 }
 
-/// Whether a command names a variable that its container has, or that it sets itself.
+/// Returns whether a command uses a variable that the container's environment or the command itself
+/// sets.
 fn is_of_container(it: &VariableUse, stack: &Stack, found: &Findings) -> bool {
     let [section, name, rest @ ..] = it.path.as_slice() else { return false };
     let key = rest.first().map(String::as_str);
@@ -72,7 +76,7 @@ fn is_of_container(it: &VariableUse, stack: &Stack, found: &Findings) -> bool {
     let Some(service) = stack.service(name).filter(|_| section == "services" && words) else {
         return false;
     };
-    // A value that comes from a variable itself is the deployer's to give.
+    // If the container's value is interpolated too, the variable is expected at deploy time.
     let given = |own: &Text| !own.place.is_interpolated();
     let has = |own: &Variable| own.name.value == it.name && own.value.as_ref().is_some_and(given);
     let text = found.text(it.place.span);

@@ -1,8 +1,8 @@
-//! A rule with its page.
+//! Links a rule to its documentation.
 
 use crate::rule::Rule;
 
-/// A rule and where its page stands.
+/// A rule and the source of its documentation.
 #[derive(Debug)]
 pub struct Entry {
     pub rule: &'static Rule,
@@ -13,7 +13,7 @@ pub struct Entry {
 pub(super) enum Page {
     /// The `//!` header of the file that defines the rule.
     Header(&'static str),
-    /// The part of a file of pages that begins with `# ID`.
+    /// The section that begins with `# ID` in a Markdown file that documents several rules.
     Section(&'static str),
 }
 
@@ -29,7 +29,7 @@ impl Entry {
         lines.join("\n") + "\n"
     }
 
-    /// Where the rule's page can be read with a browser.
+    /// Returns the URL of the rule's documentation.
     pub fn address(&self) -> String {
         let repository = env!("CARGO_PKG_REPOSITORY");
         format!("{repository}/blob/main/src/rules/README.md#{}", self.rule.id)

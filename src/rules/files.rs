@@ -1,4 +1,4 @@
-//! Where the secrets and configs of a service are in its containers.
+//! The paths at which secrets and configs are mounted in a container.
 
 use crate::stack::Service;
 use crate::stack::model::{FileReference, text};
@@ -29,7 +29,7 @@ fn target(reference: &FileReference) -> &str {
     }
 }
 
-/// Whether something is at a path for sure or perhaps: a secret, a config, or what a mount brings.
+/// Returns whether a secret, a config or a mount might provide a file at `path`.
 pub(super) fn may_exist(service: &Service, path: &str) -> bool {
     let references = || service.secrets.iter().chain(&service.configs);
     let unknown = references().any(|it| {

@@ -6,7 +6,8 @@ use crate::source::{Named, SourceId};
 use crate::stack::Service;
 use crate::yaml::Value;
 
-/// Drops the version of every file: they must agree, and without one the newest applies.
+/// Removes `version` from all files together, because their versions must match. Without it, Docker
+/// uses the newest format.
 pub(super) fn drop_version(found: &Findings) -> Option<Patch> {
     let versions = found.tops().filter_map(|it| it.child("version"));
     let patches: Vec<_> = versions.map(|it| it.remove()).collect();
@@ -31,11 +32,11 @@ pub(super) fn declare(
     found.top(source).filter(|_| is_valid)?.insert(&[section, name], value)
 }
 
-/// The most labels that are moved at once.
+/// The maximum number of labels that one fix moves.
 const MOST_LABELS: usize = 100;
 
-/// Moves the labels of a service that begin in some way to `deploy.labels`, where there are none
-/// yet. Comments between them would be lost, so there must not be any.
+/// Moves the labels that `is_meant` selects to a new `deploy.labels`. Returns `None` if the labels
+/// contain comments, which would be lost.
 pub(super) fn labels_to_deploy(
     found: &Findings,
     service: &Named<Service>,
@@ -74,7 +75,7 @@ pub(super) fn labels_to_deploy(
     removed.and(labels.up()?.insert(&["deploy", "labels"], new)?)
 }
 
-/// A variable of a service where it is written under `environment`, in a mapping or in a list.
+/// Finds a variable under a service's `environment`, which can be a mapping or a list.
 pub(super) fn variable<'f>(
     found: &Findings<'f>,
     service: &Named<Service>,
@@ -86,7 +87,7 @@ pub(super) fn variable<'f>(
     all.find(items.iter().find(|it| it.as_text().is_some_and(is_it))?.span())
 }
 
-/// Gives a variable another name.
+/// Returns a patch that renames an environment variable.
 pub(super) fn rename_variable(
     found: &Findings,
     service: &Named<Service>,

@@ -1,8 +1,8 @@
-//! Ids that rules had in earlier releases. They are accepted wherever people name rules.
+//! Rule IDs from earlier releases, which are still accepted wherever a rule can be named.
 
 use crate::rules;
 
-/// Ids of rules that are gone: they do nothing.
+/// The IDs of removed rules. Naming one has no effect.
 pub const GONE: &[&str] = &[
     "boolean-word-without-quotes",
     "byte-order-mark",
@@ -21,12 +21,12 @@ pub const GONE: &[&str] = &[
     "start-period-too-short",
 ];
 
-/// Whether a rule with this id was there in an earlier release, and nothing has taken its place.
+/// Returns whether `id` belongs to a rule that was removed without a replacement.
 pub fn is_gone(id: &str) -> bool {
     GONE.contains(&id)
 }
 
-/// The id of today for one of any release; the same where no rule has it.
+/// Maps a former rule ID to the current one. Other IDs are returned unchanged.
 pub fn current(id: &str) -> &str {
     rules::find(id).map_or(id, |it| it.rule.id)
 }

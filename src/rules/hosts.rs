@@ -31,7 +31,7 @@ impl Address<'_> {
     }
 }
 
-/// How the names of settings end whose value can be a host without a port.
+/// Suffixes of the names of settings whose value can be a host without a port.
 const HOST_ENDINGS: &[&str] = &["ADDR", "ADDRESS", "BIND", "HOST", "HOSTNAME", "HOSTS", "SERVER"];
 
 /// Returns the addresses in the environment and the command, except in values with unset variables.

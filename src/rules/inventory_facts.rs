@@ -1,4 +1,4 @@
-//! What several rules look up in an inventory.
+//! Inventory queries that several rules share.
 
 use crate::cluster::subnet::Subnet;
 use crate::cluster::{Cluster, Node};
@@ -33,15 +33,15 @@ pub(super) fn real_name(network: &Named<Network>, deployment: &Deployment) -> St
     network.real_name(deployment.name)
 }
 
-/// Where the ports of a service are published, by number and protocol.
+/// Returns the locations of a service's published ports, keyed by number and protocol.
 pub(super) fn published_places(service: &Service) -> BTreeMap<(u32, &'static str), Place> {
     let place =
         |it: &Port| it.published.as_ref().map(|own| ((own.value, it.transport()), own.place));
     service.ports.iter().filter_map(place).collect()
 }
 
-/// Plans the deploy and looks at the plan; not where Docker refuses the stack.
-pub(super) fn with_plan(deployment: &Deployment, look: impl FnOnce(&Plan)) {
+/// Plans the deploy and passes the plan to `inspect`. Does nothing if the deployment has no schedule.
+pub(super) fn with_plan(deployment: &Deployment, inspect: impl FnOnce(&Plan)) {
     if deployment.schedule.is_none() {
         return;
     }
@@ -54,5 +54,5 @@ pub(super) fn with_plan(deployment: &Deployment, look: impl FnOnce(&Plan)) {
         what_if: &what_if,
         assumptions: Assumptions::default(),
     });
-    look(&plan);
+    inspect(&plan);
 }

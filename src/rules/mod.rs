@@ -1,29 +1,30 @@
-//! Every rule, one file each, in the directory of its group. To add one, copy a neighbour, add its name to
-//! the `mod.rs` next to it and a fixture to `fixtures/rules/`, and run `UPDATE=1 cargo test project::`.
-//! What Docker or the manager refuses is in the table of `refusals/` instead, with its page next to it.
+//! All rules, one per file, in the directory of their group. To add a rule, copy a similar one, add
+//! its name to the `mod.rs` next to it, add a fixture to `fixtures/rules/`, and run
+//! `UPDATE=1 cargo test project::`. Rules for errors from Docker or the manager are instead rows of
+//! the table in `refusals/`, which also holds their documentation.
 //!
-//! The header of the file is the rule's page: one sentence, `## Why`, `## Example`, `## Fix` and
-//! `## Source`, where the behaviour can be looked up. Its fenced blocks are examples, and tests run
-//! them:
+//! The module comment of a rule's file is its documentation: one sentence, then `## Why`,
+//! `## Example`, `## Fix` and `## Source`, which cites where the behavior is defined. The tests run
+//! its fenced blocks as examples:
 //!
-//! - ` ```yaml bad ` is a stack with a finding of this rule and no other; where another cannot be
-//!   avoided, ` ```yaml bad also other-rule `. ` ```yaml good ` has no finding of the rule, and no
-//!   error. A page has one of each at least.
-//! - A block with a file's name belongs to the examples that follow, up to a block of the same
-//!   name: ` ```yaml nodes.yml ` (the inventory), ` ```yaml override.yml ` (merged into the stack),
-//!   ` ```yaml live.yml ` (the running swarm, which the inventory is compared with),
-//!   ` ```json registry.json ` (the results of looking up images),
-//!   ` ```yaml blog.yml ` (another stack, which the same script deploys),
-//!   ` ```yaml old.yml ` (the stack as it was deployed; its files are looked for in `old/` first),
-//!   ` ```toml settings.toml `, ` ```env web.env `. The verdict comes after the name and is on the
-//!   block that has the finding: ` ```yaml nodes.yml bad `. A block without a name is `stack.yml`.
-//! - A bad block belongs to them in the same way. A good one replaces its namesake and is then
-//!   forgotten, so that several ways out can follow each other.
-//! - ` ```console ` enters commands, with a verdict or without: `$ export NAME=value`; `$ wc -c FILE`
-//!   and the line that it prints, for a file of that size; `$ unix2dos FILE`, for line ends of Windows;
-//!   `$ git add FILE`, for a file that Git keeps; `$ docker stack deploy -c stack.yml NAME`,
-//!   for the stack's name (`shop` without).
-//! - Blocks of `sh`, `text` and `toml` without a name are only read.
+//! - ` ```yaml bad ` is a stack that triggers this rule and no other. If another finding is
+//!   unavoidable, write ` ```yaml bad also other-rule `. ` ```yaml good ` must have no finding of
+//!   this rule and no error. Each page needs at least one of each.
+//! - A block with a file name is part of all later examples, until another block has the same name.
+//!   The names are ` ```yaml nodes.yml ` (the inventory), ` ```yaml override.yml ` (merged into the
+//!   stack), ` ```yaml live.yml ` (the running swarm, which the inventory is compared with),
+//!   ` ```json registry.json ` (the results of looking up images), ` ```yaml blog.yml ` (another
+//!   stack that the same script deploys), ` ```yaml old.yml ` (the deployed version of the stack,
+//!   whose files are looked up in `old/` first), ` ```toml settings.toml ` and ` ```env web.env `.
+//!   `bad` or `good` follows the name, on the block that has the finding:
+//!   ` ```yaml nodes.yml bad `. A block without a name is `stack.yml`.
+//! - A bad block is also part of later examples. A good block replaces the file of the same name
+//!   for one example only, so a page can show several alternative fixes.
+//! - ` ```console `, with or without `bad` or `good`, sets up an example with commands:
+//!   `$ export NAME=value`; `$ wc -c FILE` and its output, for a file of that size;
+//!   `$ unix2dos FILE`, for Windows line endings; `$ git add FILE`, for a file that Git tracks; and
+//!   `$ docker stack deploy -c stack.yml NAME`, for the stack name (`shop` by default).
+//! - `sh`, `text` and `toml` blocks without a name are not run.
 
 mod compose;
 mod image;
@@ -78,14 +79,14 @@ pub use list::ALL;
 pub use part::{is_of_absence, is_part};
 pub use refusals::is_refusal;
 
-/// The rules that look at anything of this, in the order of their ids.
+/// Returns the rules that check any of the given kinds of input, sorted by ID.
 pub fn about(there: Subjects) -> impl Iterator<Item = &'static Rule> {
     static SUBJECTS: LazyLock<Vec<(Subjects, &Rule)>> =
         LazyLock::new(|| ALL.iter().map(|it| (Subjects::of(&it.rule.check), it.rule)).collect());
     SUBJECTS.iter().filter(move |it| it.0.meet(there)).map(|it| it.1)
 }
 
-/// The rule with an id, or the one that has taken in the rule with that id.
+/// Returns the rule that has `id` as its current or former ID.
 pub fn find(id: &str) -> Option<&'static Entry> {
     let by_id = ALL.binary_search_by_key(&id, |it| it.rule.id).ok().map(|at| &ALL[at]);
     by_id.or_else(|| ALL.iter().find(|it| it.rule.formerly.contains(&id)))

@@ -1,17 +1,17 @@
-//! What several rules ask about mounts and the volumes behind them.
+//! Queries about mounts and their volumes that several rules share.
 
 use crate::image::{Kind, Known};
 use crate::source::Named;
 use crate::stack::model::{Labels, Mount, Text, is_true, text};
 use crate::stack::{Service, Stack, Volume};
 
-/// A declared volume.
+/// Returns the top-level declaration of a volume.
 pub(super) fn volume<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Volume>> {
     stack.volumes.iter().find(|it| it.name.value == name)
 }
 
-/// The name of a volume that each node has for itself, where a mount is one; none where the volume
-/// is external or may be reached from every node.
+/// Returns the volume's name if the mount uses a volume that is local to each node. Returns `None`
+/// for external volumes and those that may be shared between nodes.
 pub(super) fn local_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<&'a Text> {
     let source = volume_source(mount)?;
     let volume = volume(stack, &source.value).filter(|it| !is_per_task(it))?;
@@ -29,13 +29,12 @@ fn is_directory(options: &Labels) -> bool {
     matches!(option("type"), "none" | "bind") && option("device").starts_with('/')
 }
 
-/// Whether each task or node has a volume of its own behind one declaration, by a template in its
-/// name.
+/// Returns whether a volume's name is a template, which gives each task or node its own volume.
 pub(super) fn is_per_task(volume: &Volume) -> bool {
     text(volume.name.as_ref()).contains("{{")
 }
 
-/// The name of a volume as a mount gives it.
+/// Returns the name of the volume that a mount uses, unless it is anonymous, unknown or a template.
 pub(super) fn volume_source(mount: &Mount) -> Option<&Text> {
     let source = mount.source.as_ref().filter(|_| text(mount.kind.as_ref()) == "volume")?;
     let is_one =
@@ -43,14 +42,14 @@ pub(super) fn volume_source(mount: &Mount) -> Option<&Text> {
     is_one.then_some(source)
 }
 
-/// The letter before a colon that Docker takes for a drive of Windows, in a mount in short form.
+/// Returns the letter before a colon that Docker reads as a Windows drive in a short-syntax mount.
 pub(super) fn drive(mount: &Mount) -> Option<&str> {
     let is_short = mount.short && !mount.place.is_unset();
     let written = mount.source.as_ref().or(mount.target.as_ref()).filter(|_| is_short)?;
     written.value.split_once(":/").map(|it| it.0).filter(|it| it.len() == 1)
 }
 
-/// A host path that is mounted, as an absolute path.
+/// Returns the host path of a bind mount, unless it is unknown or a template.
 pub(super) fn bind_source(mount: &Mount) -> Option<&Text> {
     let source = mount.source.as_ref().filter(|_| text(mount.kind.as_ref()) == "bind")?;
     let is_known =
@@ -58,7 +57,7 @@ pub(super) fn bind_source(mount: &Mount) -> Option<&Text> {
     is_known.then_some(source)
 }
 
-/// The mount that holds the data of a known image, if it can be written.
+/// Returns the writable mount that holds the data of a known image.
 pub(super) fn data_mount<'a>(service: &'a Service, known: &Known) -> Option<&'a Mount> {
     let paths = known.product.data;
     service.volumes.iter().filter(|it| !is_true(&it.read_only)).find(|mount| {
@@ -70,13 +69,13 @@ pub(super) fn data_mount<'a>(service: &'a Service, known: &Known) -> Option<&'a 
     })
 }
 
-/// Whether two tasks at the same time harm the data of a known image. Programs that are no database keep one in a
-/// file, unless they are told of a server.
+/// Returns whether two concurrent tasks can corrupt the data of a known image. Applications with an
+/// embedded database are exempt if they may be configured to use a database server.
 pub(super) fn has_one_writer(service: &Service, known: &Known) -> bool {
-    let is_told = |it: &str| it.contains("DATABASE") || it.contains("DB_");
+    let names_database = |it: &str| it.contains("DATABASE") || it.contains("DB_");
     let is_settings = |it: &Text| ending(&it.value) == Some("ini");
     let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
-    let may_have_server = service.environment.iter().any(|it| is_told(&it.name.value))
+    let may_have_server = service.environment.iter().any(|it| names_database(&it.name.value))
         || !service.env_file.is_empty()
         || targets
             .chain(service.configs.iter().filter_map(|it| it.target.as_ref()))
@@ -84,13 +83,13 @@ pub(super) fn has_one_writer(service: &Service, known: &Known) -> bool {
     known.product.single_writer && (known.product.kind != Kind::Other || !may_have_server)
 }
 
-/// Whether a directory is another one or contains it.
+/// Returns whether the path `inner` is `outer` or is under it.
 pub(super) fn holds(outer: &str, inner: &str) -> bool {
     let outer = outer.trim_end_matches('/');
     inner.strip_prefix(outer).is_some_and(|it| it.is_empty() || it.starts_with('/'))
 }
 
-/// What follows the last dot of a file's name.
+/// Returns the extension of a file name.
 pub(super) fn ending(path: &str) -> Option<&str> {
     let name = path.rsplit('/').next()?;
     name.rsplit_once('.').map(|it| it.1)
@@ -115,7 +114,7 @@ pub(super) fn bound_directory<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a
     volume_option(mount, stack, "device").filter(|_| is_bind)
 }
 
-/// The path of the node that a mount shows, directly or through a volume with `o: bind`.
+/// Returns the host path that a mount exposes, directly or through a volume with `o: bind`.
 pub(super) fn host_path<'a>(mount: &'a Mount, stack: &'a Stack) -> Option<&'a Text> {
     bind_source(mount).or_else(|| bound_directory(mount, stack).filter(|it| !it.place.is_unset()))
 }

@@ -1,10 +1,10 @@
-//! A file that only completes another one, such as `stack.staging.yml`, when it is checked alone: what the
-//! other file brings is not missing.
+//! Recognizes an override file, such as `stack.staging.yml`, that is checked alone. Anything that
+//! the base file could provide is not reported as missing.
 
 use crate::rule::Rule;
 use crate::yaml::Node;
 
-/// Rules about what a service or the stack does not have, besides those that say so themselves.
+/// Rules that report something missing, in addition to those that set [`Rule::is_of_absence`].
 const OF_ABSENCE: &[&str] = &[
     "default-network-used",
     "logging-unbounded",
@@ -42,12 +42,12 @@ const OF_ABSENCE: &[&str] = &[
     "user-not-set",
 ];
 
-/// Whether a stack is the part of one that has no images: it is one file with several services, none of which
-/// has an image or is built. One service alone may as well lack its image.
+/// Returns whether a stack looks like an override file: one file with several services, none of
+/// which has `image` or `build`. With only one service, the image may simply be forgotten.
 pub fn is_part<'a>(mut files: impl Iterator<Item = &'a Node>) -> bool {
     let (Some(file), None) = (files.next(), files.next()) else { return false };
     let services = file.get("services").and_then(Node::as_map).map_or(&[][..], |it| &it.entries);
-    // A misspelled `images` is told of by itself.
+    // A typo such as `images` counts as an image, and another rule reports it.
     let is_of_image = |key: &str| key.starts_with("image") || key == "build";
     let lacks_image = |it: &Node| {
         it.as_map().is_some_and(|map| !map.entries.iter().any(|it| is_of_image(&it.key.text)))
@@ -55,7 +55,7 @@ pub fn is_part<'a>(mut files: impl Iterator<Item = &'a Node>) -> bool {
     services.len() > 1 && services.iter().all(|it| lacks_image(&it.node))
 }
 
-/// Whether another file may bring what a rule misses.
+/// Returns whether a rule reports something missing that another file could provide.
 pub fn is_of_absence(rule: &Rule) -> bool {
     rule.is_of_absence || OF_ABSENCE.contains(&rule.id)
 }

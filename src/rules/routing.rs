@@ -1,4 +1,4 @@
-//! What the labels of a service define for Traefik: routers, middlewares and services.
+//! Parses the routers, middlewares and services that labels define for Traefik.
 
 use crate::rules::traefik::{hides, labels, wants_label};
 use crate::source::{Named, Place};
@@ -13,14 +13,14 @@ pub(super) struct Definition<'a> {
     pub protocol: &'static str,
     /// `routers`, `middlewares` or `services`.
     pub section: &'static str,
-    /// In lower case.
+    /// The name, in lowercase.
     pub name: String,
     /// Its options, in lower case, and the labels that set them.
     pub options: Vec<(String, &'a Named<Text>)>,
 }
 
 impl<'a> Definition<'a> {
-    /// The value of an option, where it is written in full.
+    /// Returns the value of an option, or `None` if it is missing or uses an unset variable.
     pub(super) fn value(&self, option: &str) -> Option<&'a Text> {
         let label = self.options.iter().find(|it| it.0 == option)?.1;
         Some(&label.value).filter(|it| !it.place.is_unset())
@@ -33,7 +33,7 @@ impl<'a> Definition<'a> {
         })
     }
 
-    /// Where it is defined first.
+    /// Returns the location of the first label of the definition.
     pub(super) fn place(&self) -> Place {
         self.options.first().map(|it| it.1.name.place).unwrap_or_default()
     }
@@ -46,7 +46,7 @@ impl<'a> Definition<'a> {
 const PROTOCOLS: &[&str] = &["http", "tcp", "udp"];
 const SECTIONS: &[&str] = &["routers", "middlewares", "services"];
 
-/// What a service defines, whether Traefik reads its labels or not.
+/// Returns the definitions in a service's labels, whether or not Traefik reads them.
 pub(super) fn definitions(owner: &Named<Service>) -> Vec<Definition<'_>> {
     let mut all: Vec<Definition> = Vec::new();
     for label in owner.deploy.iter().flat_map(|it| labels(&it.labels)) {

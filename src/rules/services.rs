@@ -1,4 +1,4 @@
-//! What several rules ask about a service.
+//! Queries about a service that several rules share.
 
 use std::collections::BTreeMap;
 
@@ -11,35 +11,35 @@ use crate::stack::{Network, Service, Stack};
 use crate::value::constraint::{Constraint, Key, Operator};
 use crate::value::image::Image;
 
-/// The network of services that name none.
+/// The network of services that have no `networks` key.
 pub(super) const DEFAULT_NETWORK: &str = "default";
 
-/// The image, where it is written in full: none that lacks a variable's part.
+/// Returns the image, or `None` if it is empty or uses an unset variable.
 pub(super) fn image(service: &Service) -> Option<&Text> {
     service.image.as_ref().filter(|it| !it.value.is_empty() && !it.place.is_unset())
 }
 
-/// The image and what it says, where it is written in full and can be read.
+/// Returns the image as written and as parsed, or `None` if it is incomplete or invalid.
 pub(super) fn reference(service: &Service) -> Option<(&Text, &Image)> {
     Some((image(service)?, service.reference.as_ref()?))
 }
 
-/// Whether the image is one of Docker's official ones, which bring no check of their health.
+/// Returns whether an image is one of Docker's official images, which have no health check.
 pub(super) fn is_official(image: &Text) -> bool {
     image::is_official(image::repository(&image.value))
 }
 
-/// What is known about the image.
+/// Returns the built-in facts about the service's image, if it is a known product.
 pub(super) fn known(service: &Service) -> Option<Known<'_>> {
     image::known(&image(service)?.value)
 }
 
-/// Where a finding about the service as a whole belongs: its image, else its name.
+/// Returns the location for a finding about a whole service: its image, or else its name.
 pub(super) fn head(service: &Named<Service>) -> Place {
     service.image.as_ref().map_or(service.name.place, |it| it.place)
 }
 
-/// The service's name as code.
+/// Returns the service's name in backticks.
 pub(super) fn named(service: &Named<Service>) -> String {
     code(&service.name.value)
 }
@@ -52,8 +52,8 @@ pub(super) fn mode(service: &Service) -> &str {
     }
 }
 
-/// How many tasks of the service run side by side; none where that depends on the nodes or on a
-/// variable.
+/// Returns the number of replicas, or `None` if the service is not replicated or the number uses an
+/// unset variable.
 pub(super) fn replicas(service: &Service) -> Option<u64> {
     if mode(service) != "replicated" {
         return None;
@@ -65,7 +65,7 @@ pub(super) fn replicas(service: &Service) -> Option<u64> {
     }
 }
 
-/// `update_config.order` where it is `start-first`.
+/// Returns `update_config.order` if it is `start-first`.
 pub(super) fn start_first(service: &Service) -> Option<&Text> {
     update(service)?.order.as_ref().filter(|it| it.value == "start-first")
 }
@@ -78,13 +78,13 @@ pub(super) fn has_one_node(service: &Named<Service>) -> bool {
     })
 }
 
-/// A port that nodes hold themselves, and its number.
+/// Returns the published number of a port in host mode.
 pub(super) fn host_port(port: &Port) -> Option<u32> {
     let published = port.published.as_ref().filter(|it| !it.place.is_unset())?;
     (text(port.mode.as_ref()) == "host" && published.value > 0).then_some(published.value)
 }
 
-/// Where a port is published: the number, else the whole port.
+/// Returns the location of a port's published number, or of the whole port if it has none.
 pub(super) fn published_at(port: &Port) -> Place {
     port.published.as_ref().filter(|it| it.value > 0).map_or(port.place, |it| it.place)
 }
@@ -97,7 +97,7 @@ pub(super) fn networks(service: &Service) -> Vec<&str> {
     service.networks.iter().map(|it| it.name.value.as_str()).collect()
 }
 
-/// A declared network.
+/// Returns the top-level declaration of a network.
 pub(super) fn network<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Network>> {
     stack.networks.iter().find(|it| it.name.value == name)
 }
@@ -112,9 +112,9 @@ pub(super) fn rolls_back(service: &Service) -> bool {
     text(update(service).and_then(|it| it.failure_action.as_ref())) == "rollback"
 }
 
-/// Whether a constraint, perhaps one that lacks a variable, may keep the tasks on one node: nobody
-/// sees from the file how many nodes have a label, or whether there is more than one manager. That
-/// there is one worker nobody relies on.
+/// Returns whether the constraints might pin the tasks to one node. The stack file does not show
+/// how many nodes have a label or how many managers there are, so most constraints count, even with
+/// an unset variable. Exclusions, platforms and `node.role == worker` do not.
 pub(super) fn may_have_one_node(service: &Service) -> bool {
     let placement = service.deploy.iter().map(|it| &it.placement);
     let mut constraints = placement.flat_map(|it| it.constraints.iter().zip(&it.conditions));
@@ -127,7 +127,7 @@ pub(super) fn may_have_one_node(service: &Service) -> bool {
     })
 }
 
-/// `deploy.update_config`.
+/// Returns `deploy.update_config`.
 pub(super) fn update(service: &Service) -> Option<&UpdateConfig> {
     service.deploy.as_ref()?.update_config.as_ref()
 }

@@ -1,4 +1,4 @@
-//! Every key and text of the files of a stack, where it is written.
+//! Visits the keys and strings of the stack files as they are written.
 
 use crate::rule::Findings;
 use crate::source::Place;
@@ -7,25 +7,25 @@ use crate::stack::model::Text;
 use crate::value::interpolation::{VariableUse, substitute};
 use crate::yaml::{Entry, Node, Value};
 
-/// Deeper trees than this are not looked into.
+/// The maximum nesting depth that is visited.
 const DEPTH: usize = 64;
 
-/// Something of a file.
+/// A key or a string value in a stack file.
 #[derive(Clone, Copy)]
 pub(super) enum Item<'a> {
     Key(&'a Entry),
     Text(&'a str, &'a Node),
 }
 
-/// Calls back for every key and text, before variables are put in, with the keys that lead there.
-/// What an alias or a merge key brings is met where it is written.
+/// Calls `each` for every key and string, before interpolation, with the path of keys that leads to
+/// it. Content that is included through an alias or merge key is visited only at its anchor.
 pub(super) fn each<'a>(stack: &'a Stack, each: &mut dyn FnMut(&[&'a str], Item<'a>)) {
     for file in &stack.files {
         walk(&file.document.root, &mut Vec::new(), each);
     }
 }
 
-/// The same for what stands under some keys of the services.
+/// Like [`each`], but visits only the values of the given keys of each service.
 pub(super) fn of_services<'a>(
     stack: &'a Stack,
     keys: &[&str],
@@ -46,18 +46,19 @@ pub(super) fn of_services<'a>(
     }
 }
 
-/// Whether the files of a stack may hold a sign, as it is or escaped: known sooner than where.
+/// A fast pre-check: returns whether a stack file contains the byte `sign`, or a backslash that
+/// could be an escape for it.
 pub(super) fn hold(stack: &Stack, sign: u8, found: &Findings) -> bool {
     is_any(stack, found, |it| memchr::memchr2(sign, b'\\', it.as_bytes()).is_some())
 }
 
-/// Whether the text of one of a stack's files is as asked.
+/// Returns whether the text of any stack file satisfies a predicate.
 pub(super) fn is_any(stack: &Stack, found: &Findings, is_so: impl Fn(&str) -> bool) -> bool {
     stack.files.iter().any(|it| is_so(found.whole_text(it.document.root.span())))
 }
 
-/// Calls back for every variable in a text that may give one a default or a message, with the text and where it
-/// stands.
+/// Calls `each` for every variable in a string that may contain a default or an error message. It
+/// receives the variable, the string and the string's location.
 pub(super) fn each_variable(
     stack: &Stack,
     found: &mut Findings,
@@ -77,7 +78,8 @@ pub(super) fn each_variable(
     });
 }
 
-/// Where a word of a command stands: the words of a command that is one text share its place.
+/// Returns the location of one word of a command. Words that were split from a string all have the
+/// string's span, so this narrows it if the word occurs exactly once.
 pub(super) fn word(word: &Text, found: &Findings) -> Place {
     let (written, text) = (found.text(word.place.span), word.value.trim());
     let is_edge = |it: Option<char>| it.is_none_or(|c| c.is_whitespace() || "\"'\\".contains(c));

@@ -1,4 +1,4 @@
-//! What several rules read in the labels and options of Traefik.
+//! Queries about Traefik's labels and options that several rules share.
 
 use crate::image;
 use crate::rules::reach::Peer;
@@ -7,18 +7,18 @@ use crate::source::Named;
 use crate::stack::model::{Labels, Text};
 use crate::stack::{Service, Stack};
 
-/// The start of every label of Traefik, which does not mind the case.
+/// The prefix of every Traefik label. Traefik ignores its case.
 const PREFIX: &str = "traefik.";
 
-/// The labels for Traefik among others.
+/// Returns the Traefik labels among `all`.
 pub(super) fn labels(all: &Labels) -> impl Iterator<Item = &Named<Text>> {
     all.iter().filter(|it| {
         it.name.value.get(..PREFIX.len()).is_some_and(|it| it.eq_ignore_ascii_case(PREFIX))
     })
 }
 
-/// The labels for Traefik of a service, where Traefik looks for them; none where it is told to pass
-/// the service over.
+/// Returns the Traefik labels in a service's `deploy.labels`, or nothing if `traefik.enable`
+/// disables the service.
 pub(super) fn of_service(service: &Service) -> Vec<&Named<Text>> {
     let Some(deploy) = &service.deploy else { return Vec::new() };
     let found: Vec<_> = labels(&deploy.labels).collect();
@@ -34,7 +34,8 @@ pub(super) fn wants_label(stack: &Stack) -> bool {
         .is_some_and(|proxy| options(proxy).any(|it| it.0.ends_with(".exposedbydefault=false")))
 }
 
-/// Whether Traefik ignores a service: a label says so, or a label is missing that Traefik wants.
+/// Returns whether Traefik ignores a service, because `traefik.enable` is false, or is required and
+/// missing.
 pub(super) fn hides(service: &Service, wants_label: bool) -> bool {
     let Some(deploy) = &service.deploy else { return true };
     let mut all = labels(&deploy.labels);
@@ -44,7 +45,7 @@ pub(super) fn hides(service: &Service, wants_label: bool) -> bool {
     }
 }
 
-/// Whether Go reads a text as true.
+/// Returns whether Go's `strconv.ParseBool` parses a string as true.
 fn is_true(text: &str) -> bool {
     matches!(text, "true" | "True" | "TRUE" | "1" | "t" | "T")
 }
@@ -58,8 +59,8 @@ pub(super) fn router(label: &str) -> Option<(&str, &str)> {
     known.then_some((parts.next()?, parts.next().unwrap_or_default()))
 }
 
-/// The major version of Traefik that a service runs, where its image is Traefik's and says so; the
-/// newest one without a tag.
+/// Returns the major version of Traefik that a service runs, or `None` if it is not Traefik or the
+/// version is unknown. An image without a tag is the newest version.
 pub(super) fn version(service: &Service) -> Option<u32> {
     let image = image(service).filter(|_| is_traefik(service))?;
     let named = image::tag(&image.value).and_then(|it| image::version(it).first().copied());
@@ -71,15 +72,15 @@ pub(super) fn is_traefik(service: &Service) -> bool {
     image(service).is_some_and(|it| image::repository(&it.value) == "traefik")
 }
 
-/// Whose labels a Traefik of the stack reads, as far as its command says.
+/// The kinds of labels that a Traefik instance reads, according to its options.
 #[derive(Default)]
 pub(super) struct Reads<'a> {
-    /// The option that makes it read those of the containers on its own node.
+    /// The option that makes it read the labels of containers on its own node.
     pub containers: Option<&'a Text>,
     pub services: bool,
 }
 
-/// Whose labels each Traefik of the stack reads.
+/// Returns each Traefik service of the stack, with the kinds of labels that it reads.
 pub(super) fn readers(stack: &Stack) -> impl Iterator<Item = (&Service, Reads<'_>)> {
     proxies(&mut stack.services.iter().map(|it| &it.value)).into_iter()
 }
@@ -88,13 +89,14 @@ fn proxies<'a>(services: &mut dyn Iterator<Item = &'a Service>) -> Vec<(&'a Serv
     services.filter(|it| is_traefik(it)).map(|it| (it, reads(it))).collect()
 }
 
-/// Whose labels each Traefik reads that is known, of this stack or of another one in the swarm.
+/// Like [`readers`], but includes the other stacks in the swarm.
 pub(super) fn readers_around(stack: &Stack) -> impl Iterator<Item = (&Service, Reads<'_>)> {
     let others = stack.neighbors.services().map(|it| &it.service.value);
     proxies(&mut stack.services.iter().map(|it| &it.value).chain(others)).into_iter()
 }
 
-/// The only Traefik that reads what is asked for, of this stack or of another one in the swarm.
+/// Returns the Traefik service in the swarm that `is_meant` selects, or `None` unless there is
+/// exactly one.
 pub(super) fn only_reader_around(
     stack: &Stack,
     is_meant: impl Fn(&Reads) -> bool,
@@ -105,7 +107,7 @@ pub(super) fn only_reader_around(
 
 fn reads(service: &Service) -> Reads<'_> {
     let mut found = Reads::default();
-    // With a file of settings Traefik does not look at its command.
+    // Traefik ignores its command-line options if it has a configuration file.
     if has_settings_elsewhere(service) {
         return found;
     }
@@ -125,12 +127,12 @@ fn reads(service: &Service) -> Reads<'_> {
     if in_swarm_mode { Reads { containers: None, services: true } } else { found }
 }
 
-/// Whether an option is a section's own or one in it.
+/// Returns whether an option is `section` itself or is nested in it.
 fn is_of(option: &str, section: &str) -> bool {
     option.strip_prefix(section).is_some_and(|it| it.is_empty() || it.starts_with('.'))
 }
 
-/// Whether settings come from a file.
+/// Returns whether Traefik reads its settings from a configuration file.
 fn has_settings_elsewhere(service: &Service) -> bool {
     let mounts = service.volumes.iter().filter_map(|it| it.target.as_ref());
     let configs = service.configs.iter().filter_map(|it| it.target.as_ref().or(it.source.as_ref()));
@@ -143,8 +145,8 @@ fn has_settings_elsewhere(service: &Service) -> bool {
         || mounts.chain(configs).any(is_settings)
 }
 
-/// The options of a service, without dashes, in lower case, and where they stand. Traefik reads them from
-/// variables where its command has none.
+/// Returns the options of a service in lowercase and without dashes, each with its source text.
+/// Traefik falls back to environment variables if its command has no options.
 pub(super) fn options(service: &Service) -> impl Iterator<Item = (String, &Text)> {
     let mut options: Vec<_> = arguments(service).collect();
     if options.is_empty() && is_traefik(service) {

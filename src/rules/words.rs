@@ -1,4 +1,4 @@
-//! Turns of phrase that rules share.
+//! Helpers for the wording of messages: spelling suggestions, lists and quoting.
 
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::sentence::Sentence;
@@ -10,7 +10,7 @@ pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) ->
 }
 
 fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> Option<&'a str> {
-    // Nobody misspells so long a word that the comparison may cost what it likes.
+    // The edit distance takes quadratic time, and such a long word is not a typo.
     if word.len() > 200 {
         return None;
     }
@@ -18,7 +18,8 @@ fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> 
     let written = plain(word);
     let length = written.chars().count();
     let limit = (length / 3).clamp(1, 3);
-    // Two words are no nearer to each other than their lengths.
+    // The edit distance is at least the difference in length, so skip candidates that are too far
+    // off.
     let is_near = |it: &&str| it.len() <= 200 && it.chars().count().abs_diff(length) <= limit;
     let near = candidates.filter(|it| *it != word).filter(is_near);
     let near = near.map(|it| (strsim::damerau_levenshtein(&written, &plain(it)), it));
@@ -26,17 +27,17 @@ fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> 
     (distance <= limit && candidate.chars().count() > distance).then_some(candidate)
 }
 
-/// What to write instead of a misspelled word: `did you mean `x`?`
+/// Returns the help "did you mean `word`?".
 pub(super) fn guess(word: &str) -> Sentence {
     Sentence::from(format!("did you mean {}?", code(word)))
 }
 
-/// What a fix does that writes the word that was meant.
+/// Returns the title of a fix that corrects a misspelled word.
 pub(super) fn change_to(meant: Option<&str>) -> String {
     format!("change to {}", code(meant.unwrap_or_default()))
 }
 
-/// The same of the word that is near, if there is one.
+/// Like [`guess`] for the nearest candidate, if one is close enough.
 pub(super) fn did_you_mean<'a>(
     word: &str,
     candidates: impl IntoIterator<Item = &'a str>,
@@ -44,8 +45,8 @@ pub(super) fn did_you_mean<'a>(
     nearest(word, candidates).map(guess)
 }
 
-/// What an absent name of the swarm most likely meant: the same name behind that of another stack,
-/// else one that is spelt nearly so.
+/// Suggests an existing object for a name that the swarm does not have: the same name with another
+/// stack's prefix, or else a similar spelling.
 pub(super) fn did_you_mean_of_swarm(name: &str, known: &[String]) -> Option<Sentence> {
     let of_stack = |it: &&String| {
         it.strip_suffix(name).is_some_and(|before| before.len() > 1 && before.ends_with('_'))
@@ -56,7 +57,8 @@ pub(super) fn did_you_mean_of_swarm(name: &str, known: &[String]) -> Option<Sent
     }
 }
 
-/// Says that Docker refuses one of 2 stacks. Only a warning if they may run in different swarms.
+/// Adds a note that Docker refuses the second of two stacks. Lowers the finding to a warning if
+/// they may run in different swarms.
 pub(super) fn second_is_refused(finding: &mut Diagnostic, is_same_swarm: bool) {
     if is_same_swarm {
         finding.note("Docker refuses the stack that is deployed second.");
@@ -66,7 +68,7 @@ pub(super) fn second_is_refused(finding: &mut Diagnostic, is_same_swarm: bool) {
     }
 }
 
-/// The words as code, sorted, joined by commas; at most twelve.
+/// Formats up to twelve words in backticks, sorted and separated by commas, and counts the rest.
 pub(super) fn listed<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     const MOST: usize = 12;
     let mut words: Vec<_> = words.into_iter().map(code).collect();
@@ -78,7 +80,7 @@ pub(super) fn listed<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     if more == 0 { text } else { format!("{text} and {more} more") }
 }
 
-/// The first three names as code in a sentence, and how many more there are: `a`, `b` and 2 more.
+/// Formats up to three names for a sentence and counts the rest, as in "`a`, `b`, `c` and 2 more".
 pub(super) fn together<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     const MOST: usize = 3;
     let mut names: Vec<_> = names.into_iter().map(code).collect();
@@ -88,17 +90,17 @@ pub(super) fn together<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
 }
 
-/// A word of the file as code: in one line, and not longer than a line.
+/// Formats user text in backticks, on one line and truncated to 60 characters.
 pub(super) fn code(word: &str) -> String {
     cut(word, 60)
 }
 
-/// What somebody is to write, as code: of little use with its end cut off.
+/// Like [`code`] with a higher limit, for text that the user should copy.
 pub(super) fn advice(text: &str) -> String {
     cut(text, 200)
 }
 
-/// A path as code. The end says more than the beginning.
+/// Formats a path in backticks. A long path loses its start, because the end is more informative.
 pub(super) fn path(path: &str) -> String {
     const MOST: usize = 100;
     let Some((at, _)) = path.char_indices().rev().nth(MOST) else { return cut(path, MOST) };
@@ -120,11 +122,11 @@ fn cut(word: &str, most: usize) -> String {
             _ => line.push(c),
         }
     }
-    // Backticks inside would end the code.
+    // Text with a backtick needs double backticks around it.
     if line.contains('`') { ["`` ", &line, " ``"].concat() } else { ["`", &line, "`"].concat() }
 }
 
-/// What to do about a path as it is written, where there is no such file; Git may ignore it.
+/// Returns advice for a missing file. `is_ignored` is true if Git ignores the path.
 pub(super) fn correct(path: &str, is_ignored: bool) -> &'static str {
     if is_ignored {
         "create the file on the machine that runs the deploy; Git ignores it"

@@ -99,10 +99,10 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// The longest part of a key that a name takes over: Swarm takes 64 characters.
+/// The maximum length of the key in a generated name. Swarm allows 64 characters in total.
 const LONGEST: usize = 64 - 1 - DIGITS;
 
-/// The name for a content; none where Swarm would refuse it.
+/// Returns the name `KEY.HASH`, or `None` if Swarm would refuse it.
 fn versioned(key: &str, hash: &str) -> Option<String> {
     let is_word = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     let fits = key.starts_with(|c: char| c.is_ascii_alphanumeric()) && key.chars().all(is_word);
@@ -110,7 +110,8 @@ fn versioned(key: &str, hash: &str) -> Option<String> {
     fits.then(|| format!("{key}.{hash}"))
 }
 
-/// Whether a name has the hash of another content in it. One with variables is somebody else's.
+/// Returns whether a name ends in a hash that no longer matches the content. Names with variables
+/// are managed by the user and are never stale.
 fn is_stale(name: &Text, key: &str, hash: Option<&str>) -> bool {
     let (Some(hash), false) = (hash, name.place.is_interpolated()) else { return false };
     let Some((_, old)) = name.value.rsplit_once('.') else { return false };
@@ -119,7 +120,8 @@ fn is_stale(name: &Text, key: &str, hash: Option<&str>) -> bool {
     is_hash && old != hash && versioned(key, old).as_ref() == Some(&name.value)
 }
 
-/// Docker looks a config for a credential spec up by its key, and finds none that has a name.
+/// Returns whether a credential spec uses this config. Docker looks such a config up by its key, so
+/// it must not get a `name`.
 fn is_credential_spec(stack: &Stack, key: &str) -> bool {
     let mut configs = stack.services.iter().filter_map(|it| it.credential_spec.as_ref());
     configs.any(|it| text(it.config.as_ref()) == key)

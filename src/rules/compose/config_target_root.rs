@@ -54,7 +54,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in service.configs.iter().filter(|it| text(it.target.as_ref()).is_empty()) {
         let Some(source) = it.source.as_ref().filter(|it| !it.place.is_unset()) else { continue };
         let path = config_path(it);
-        // A command that names the file knows where it is.
+        // If the command or a variable mentions the default path, the user intends it.
         let words = [&service.command, &service.entrypoint].into_iter().flatten().flatten();
         let mut values = service.environment.iter().filter_map(|it| it.value.as_ref());
         if words.into_iter().any(|it| it.value.contains(&path))

@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::ExternalNameDeprecated { object } = &problem.fact else { return };
 
-    let patch = found.site(problem.span).and_then(|it| beside(&it));
+    let patch = found.site(problem.span).and_then(|it| move_name(&it));
     found
         .report(problem, format!("`external.name` of a {} is deprecated", object.word()))
         .help("write `external: true`, and move the name to `name`")
@@ -58,7 +58,7 @@ fn check(problem: &Problem, found: &mut Findings) {
 }
 
 /// Moves the name out of `external`.
-fn beside(name: &Site) -> Option<Patch> {
+fn move_name(name: &Site) -> Option<Patch> {
     let external = name.up()?;
     let alone = external.node().as_map()?.entries.len() == 1 && name.is_single();
     let name = New::Inline(name.as_written().to_owned());

@@ -49,7 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// What people mean when they write these digits; none is the decimal form of a usual mode.
+/// Common octal modes without their leading zero. None of them is the decimal value of a common
+/// mode.
 const MODES: &[&str] = &[
     "400", "440", "444", "500", "550", "555", "600", "640", "644", "660", "664", "666", "700",
     "740", "744", "750", "755", "770", "775", "777",
@@ -59,7 +60,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for reference in service.secrets.iter().chain(&service.configs) {
         let Some(mode) = &reference.mode else { continue };
         let written = found.text(mode.span());
-        // Only a deploy tool can have made a number with a leading zero decimal.
+        // A number with a leading zero is decimal only if a deploy tool has rewritten the file.
         if let Some(digits) = written.strip_prefix('0')
             && mode.value > 7
             && digits.parse() == Ok(mode.value)

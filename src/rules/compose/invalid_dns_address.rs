@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in service.dns.iter().flatten().filter(|it| !it.place.is_unset()) {
-        // An address of IPv6 may name its interface.
+        // An IPv6 address can end in `%` and an interface name.
         let address = it.value.split('%').next().unwrap_or_default();
         if address.parse::<IpAddr>().is_err() {
             found

@@ -135,7 +135,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(logging) = &service.logging else { return };
     let options = logging.options.as_deref().unwrap_or_default();
     let Some(name) = &logging.driver else {
-        // The default driver of the nodes is not known, so only misspellings count.
+        // The default driver of the nodes is unknown, so report only misspellings.
         for option in options {
             let name = option.name.value.as_str();
             let is_known = DRIVERS.iter().flat_map(Driver::all_options).any(|it| it == name);
@@ -227,7 +227,7 @@ fn is_size(value: &str) -> bool {
     number.strip_suffix(' ').unwrap_or(number).parse::<f64>().is_ok_and(|it| it >= 0.0)
 }
 
-/// Reports options that are missing, by themselves or for another option.
+/// Reports missing options that the driver or another option requires.
 fn check_together(name: &Text, options: &[Named<Text>], driver: &Driver, found: &mut Findings) {
     let option = |name: &str| options.iter().find(|it| it.name.value == name);
     let value = |name: &str| text(option(name).map(|it| &it.value));

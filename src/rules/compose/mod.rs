@@ -1,4 +1,4 @@
-//! Docker refuses the file, or ignores or changes a part of it.
+//! Rules for parts of a stack file that Docker refuses, ignores or changes.
 
 pub(super) mod command_in_one_word;
 pub(super) mod compose_output_refused;

@@ -77,19 +77,19 @@ fn check(stack: &Stack, found: &mut Findings) {
     });
 }
 
-/// Whether a file has quotes behind `=` or `:-`, or an escaped text: known sooner than where.
+/// A fast pre-check: returns whether a file has a backslash, or a quote after `=` or `-`.
 fn may_have_some(text: &str) -> bool {
     let bytes = text.as_bytes();
     let mut signs = memchr::memchr3_iter(b'"', b'\'', b'\\', bytes);
     signs.any(|at| bytes[at] == b'\\' || matches!(bytes[..at], [.., b'=' | b'-']))
 }
 
-/// From the first quote to the last.
+/// Returns the range from the first quote to the last.
 fn quoted(text: &str) -> Option<Range<usize>> {
     Some(text.find(['"', '\''])?..text.rfind(['"', '\''])? + 1)
 }
 
-/// What has the value, and the text without the quotes around it.
+/// Returns the name of the setting and its text with the quotes around the value removed.
 fn without_quotes<'a>(path: &[&'a str], text: &'a str) -> Option<(&'a str, String)> {
     match path {
         [.., "[]"] => {
@@ -102,20 +102,21 @@ fn without_quotes<'a>(path: &[&'a str], text: &'a str) -> Option<(&'a str, Strin
     }
 }
 
-/// `${NAME:-"value"}` without the quotes.
+/// Removes the quotes from the default in `${NAME:-"value"}`.
 fn default(value: &str) -> Option<String> {
     let (name, value) = value.strip_prefix("${")?.strip_suffix('}')?.split_once(":-")?;
     Some(format!("${{{name}:-{}}}", inside(value).filter(|_| !name.contains('}'))?))
 }
 
-/// The text in one pair of quotes, unless it may need them: JSON, or quotes in quotes.
+/// Returns the text inside a pair of quotes. Returns `None` if the quotes may be needed, as around
+/// JSON or other quotes.
 pub(in crate::rules) fn inside(value: &str) -> Option<&str> {
     let quote = value.chars().next().filter(|it| matches!(it, '"' | '\''))?;
     let inside = value.strip_prefix(quote)?.strip_suffix(quote)?;
     (!inside.contains(['"', '\'']) && !inside.starts_with(['{', '['])).then_some(inside)
 }
 
-/// Whether what reads the item takes its quotes as they are.
+/// Returns whether the program that reads the value treats quotes as ordinary characters.
 fn is_literal(path: &[&str], name: &str, stack: &Stack) -> bool {
     match path {
         [.., "environment", _] => !is_for_shell(name),
@@ -129,8 +130,8 @@ fn is_literal(path: &[&str], name: &str, stack: &Stack) -> bool {
     }
 }
 
-/// Whether a shell or a virtual machine splits the value into words, and reads the quotes: options,
-/// and the prompt.
+/// Returns whether a shell or the JVM probably parses the quotes in this variable, as in
+/// `JAVA_OPTS` or `PS1`.
 pub(in crate::rules) fn is_for_shell(name: &str) -> bool {
     let ends = ["ARGS", "FLAGS", "OPTIONS", "OPTS"];
     ends.iter().any(|it| name.ends_with(it)) || matches!(name, "PS1" | "PS2" | "PROMPT_COMMAND")

@@ -77,12 +77,14 @@ fn has_policy(restart: &Site) -> bool {
     policy.is_some_and(|it| it.as_map().is_some())
 }
 
-/// Where a restart policy is written, Docker ignores `restart`.
+/// Returns a fix that removes `restart`. It is safe because Docker ignores the key if a restart
+/// policy is set.
 fn dropped(restart: &Site) -> Option<Fix> {
     Patch::safe(restart.remove(), "remove `restart`")
 }
 
-/// The policy that `restart` stands for. `docker compose` may need the key.
+/// Returns a fix that converts `restart` to a restart policy. It is unsafe because `docker compose`
+/// may still need the key.
 fn moved(restart: &Site) -> Option<Fix> {
     let text = restart.node().as_text()?;
     let (word, count) = text.split_once(':').map_or((text, None), |it| (it.0, Some(it.1)));

@@ -49,7 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Settings of the IPC namespace, and the one of the UTS namespace that may be set.
+/// The kernel settings that a container can set: those of the IPC namespace and one of the UTS
+/// namespace.
 const OWN: &[&str] = &[
     "kernel.domainname",
     "kernel.msgmax",
@@ -62,7 +63,8 @@ const OWN: &[&str] = &[
     "kernel.shmmni",
 ];
 
-/// The beginnings of settings of the whole node. Others may be newer than this list.
+/// Prefixes of settings that apply to the whole node. Unknown prefixes are not reported, because
+/// they may be newer than this list.
 const OF_NODE: &[&str] = &["kernel.", "vm.", "fs.", "dev.", "debug."];
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {

@@ -57,7 +57,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
     let upper = signal.value.to_uppercase();
     let name = upper.strip_prefix("SIG").unwrap_or(&upper);
-    // What all names begin with makes none of them nearer.
+    // Compare without the `SIG` prefix, which would make all names look similar.
     let near = nearest(name, KNOWN.iter().filter_map(|it| it.strip_prefix("SIG")));
     let near = near.map(|it| format!("SIG{it}"));
     let patch = near.as_ref().and_then(|near| found.site(signal.span())?.replace(near));

@@ -49,7 +49,8 @@ fn check(stack: &Stack, found: &mut Findings) {
     for file in &stack.files {
         let root = file.document.root.as_map();
         let Some(entry) = root.and_then(|it| it.entry("version")) else { continue };
-        // Files of one stack must agree, and what Docker refuses comes first.
+        // Offer the fix only for a single valid file: merged files must have the same version, and
+        // errors should be fixed first.
         let alone = stack.files.len() == 1 && stack.problems.iter().all(|it| it.refusal.is_none());
         let site = found.site(entry.key.span).filter(|_| alone);
         found

@@ -50,8 +50,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The pool of swarms that were made without one. It holds most private networks.
-const USUAL: &str = "10.0.0.0/8";
+/// The default address pool of a swarm. It contains most private networks, so overlaps with it are
+/// checked separately.
+const DEFAULT_POOL: &str = "10.0.0.0/8";
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let pools = &deployment.cluster.settings.default_addr_pool;
@@ -66,10 +67,10 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             .related(with.place.span, "the other pool")
             .help(help);
     }
-    if pools.iter().all(|it| it.value == USUAL) {
+    if pools.iter().all(|it| it.value == DEFAULT_POOL) {
         check_default_pool(deployment, found);
     }
-    for (pool, subnet) in known.iter().filter(|it| it.0.value != USUAL) {
+    for (pool, subnet) in known.iter().filter(|it| it.0.value != DEFAULT_POOL) {
         let Some(node) = node_in(*subnet, deployment.cluster) else { continue };
         found
             .report(

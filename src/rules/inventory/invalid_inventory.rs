@@ -56,7 +56,7 @@ fn check(problem: &Problem, found: &mut Findings) {
     }
 }
 
-/// What to do; none where it is another rule's.
+/// Returns advice for a problem, or `None` if another rule reports it.
 fn help(kind: &Kind) -> Option<Sentence> {
     let text = match kind {
         Kind::Drift(_) => return None,

@@ -58,13 +58,13 @@ fn check(problem: &Problem, found: &mut Findings) {
     let Kind::Drift(drift) = &problem.kind else { return };
     let finding = found.report(problem.span, problem.message());
     finding.help(help(drift));
-    if !is_grave(drift) {
+    if !affects_placement(drift) {
         finding.at_most(Severity::Warning);
     }
 }
 
-/// Whether tasks may go elsewhere for it.
-fn is_grave(drift: &Drift) -> bool {
+/// Returns whether a difference can change where tasks are placed.
+fn affects_placement(drift: &Drift) -> bool {
     match drift {
         Drift::Node { what: Property::Address | Property::State, .. } | Drift::New { .. } => false,
         Drift::Gone { what, .. } => *what != "service",

@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(deployment: &Deployment, found: &mut Findings) {
     let managers = managers(deployment.cluster);
     let Some(zone) = managers.first().and_then(|it| it.zone.as_ref()) else { return };
-    // Nodes without a zone may be anywhere.
+    // A node without a zone could be in any zone, so it counts for neither side.
     let is_there = |it: &Node| it.zone.as_ref().is_some_and(|it| it.value == zone.value);
     let is_elsewhere = |it: &Node| it.zone.is_some() && !is_there(it);
     let has_others = deployment.cluster.nodes.iter().any(|it| is_elsewhere(it));

@@ -1,4 +1,4 @@
-//! The inventory of nodes.
+//! Rules for the inventory of nodes.
 
 pub(super) mod address_pools_overlap;
 pub(super) mod even_manager_count;

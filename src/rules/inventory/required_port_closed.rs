@@ -67,7 +67,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The most pairs of nodes that are looked at: of larger swarms each node is asked for fewer others.
+/// The maximum number of node pairs to check. In larger swarms, each node is checked against only
+/// some of the others.
 const MOST_PAIRS: usize = 1_000_000;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
@@ -83,14 +84,14 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
-/// Whether a network of the stack or of the swarm encrypts what goes between nodes.
+/// Returns whether the stack or the swarm has an encrypted network.
 fn is_encrypted(deployment: &Deployment) -> bool {
     let mut made = deployment.specs.networks.values();
     made.any(NetworkSpec::is_encrypted)
         || deployment.cluster.networks.iter().flatten().any(|it| it.encrypted)
 }
 
-/// What a node must take from the others, and what for.
+/// Returns the ports that a node must accept from the other nodes, each with its purpose.
 fn needed(node: &Node, cluster: &Cluster, needs_esp: bool) -> Vec<(Ports, &'static str)> {
     let port = |transport, it: u16| Ports::Of(transport, it..=it);
     let mut ports = vec![
@@ -140,12 +141,12 @@ fn between_nodes(
     }
 }
 
-/// The ports that a service publishes, by their places.
+/// Reports published ports of a service that a firewall blocks.
 fn published(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let spec = deployment.spec(service);
     let endpoint = spec.and_then(|it| it.endpoint_spec.as_ref());
     let places = published_places(service);
-    let mut told: FxHashSet<Span> = FxHashSet::default();
+    let mut reported: FxHashSet<Span> = FxHashSet::default();
     for port in endpoint.iter().flat_map(|it| &it.ports) {
         let Ok(number @ 1..) = u16::try_from(port.published_port) else { continue };
         let transport = match port.transport() {
@@ -160,7 +161,7 @@ fn published(service: &Named<Service>, deployment: &Deployment, found: &mut Find
             nodes.iter().filter(is_shut).map(|it| it.name.value.as_str()).collect();
         let key = (port.published_port, port.transport());
         let at = places.get(&key).copied().unwrap_or(service.name.place);
-        if closed.is_empty() || !told.insert(at.span) {
+        if closed.is_empty() || !reported.insert(at.span) {
             continue;
         }
         let is_everywhere = closed.len() == nodes.len();
@@ -172,14 +173,15 @@ fn published(service: &Named<Service>, deployment: &Deployment, found: &mut Find
         finding.service = Some(service.name.value.clone());
         finding.help("open the port to its clients, or do not publish it");
         if !is_everywhere {
-            // Clients may know which nodes to turn to.
+            // Clients may be configured to use only the nodes on which the port is open.
             let severity = if port.is_ingress() { Severity::Info } else { Severity::Warning };
             finding.at_most(severity).note("Clients must use a different node.");
         }
     }
 }
 
-/// The nodes where clients may reach a port: every node, or those with a task.
+/// Returns the nodes that listen on a published port: all nodes in ingress mode, and those with a
+/// task in host mode.
 fn reached<'a>(
     service: &Named<Service>,
     port: &PortConfig,

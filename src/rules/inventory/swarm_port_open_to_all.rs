@@ -85,7 +85,8 @@ fn is_anyone(peer: &Peer) -> bool {
     matches!(peer, Peer::Any | Peer::Network(Address::Network(_, 0)))
 }
 
-/// What only nodes need of a node, and Docker's own port without encryption.
+/// Returns the ports that must not be public: those for traffic between nodes, and Docker's
+/// unencrypted API.
 fn inner(node: &Node, cluster: &Cluster) -> Vec<Ports> {
     let port = |transport, it: u16| Ports::Of(transport, it..=it);
     let mut ports = vec![

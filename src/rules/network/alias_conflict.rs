@@ -94,7 +94,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 finding
                     .related(*span, "the other name")
                     .help("use a different name for each service");
-                // Some share an alias on purpose, to move clients from one service to the other.
+                // Services can share an alias on purpose, to migrate clients from one to the other.
                 if *is_alias {
                     finding.at_most(Severity::Info);
                 }
@@ -103,7 +103,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Names that a service of another stack has on the same network.
+/// Reports names that a service of another stack also has on the same network.
 fn elsewhere(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if stack.neighbors.0.is_empty() {
         return;
@@ -128,7 +128,8 @@ fn elsewhere(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         finding
             .note(format!("Requests on {} reach one of the 2 services.", code(&key.0)))
             .help("give the service another name, or a separate network");
-        // Most such networks lead to a proxy, which does not look up names.
+        // Most shared networks only connect services to a proxy, which does not resolve them by
+        // name.
         let is_client = |client: &Named<Service>| {
             names(client, stack).iter().any(|(network, _)| *network == key.0)
                 && addresses(client).iter().any(|it| it.host == name)

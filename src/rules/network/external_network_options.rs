@@ -66,7 +66,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// The entry of a key around a place.
+/// Returns the nearest entry with this key that encloses `place`.
 fn entry<'a>(key: &str, place: Place, found: &Findings<'a>) -> Option<Site<'a>> {
     let mut site = found.site(place.span)?;
     while site.key().is_none_or(|it| it.text != key) {
@@ -75,7 +75,7 @@ fn entry<'a>(key: &str, place: Place, found: &Findings<'a>) -> Option<Site<'a>> 
     Some(site)
 }
 
-/// The options that are set, and where.
+/// Returns the name and location of each option that is set.
 fn options(network: &Network) -> Vec<(&'static str, Place)> {
     let flag = |key, it: &crate::stack::model::Flag| {
         it.as_ref().filter(|it| it.value).map(|it| (key, it.place))

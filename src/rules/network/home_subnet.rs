@@ -49,8 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// What routers for homes and offices use when they are new.
-const USUAL: &[&str] =
+/// The factory default subnets of home and office routers.
+const HOME_SUBNETS: &[&str] =
     &["192.168.0.0/24", "192.168.1.0/24", "192.168.2.0/24", "192.168.100.0/24", "192.168.178.0/24"];
 
 fn check(stack: &Stack, found: &mut Findings) {
@@ -59,7 +59,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let Some(own) = Subnet::read(&subnet.value).filter(|_| !subnet.place.is_unset()) else {
             continue;
         };
-        let mut usual = USUAL.iter().filter_map(|it| Subnet::read(it));
+        let mut usual = HOME_SUBNETS.iter().filter_map(|it| Subnet::read(it));
         if usual.any(|it| it.overlaps(own)) {
             found
                 .report(

@@ -70,7 +70,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     };
     let all = addresses(service);
     // The advertised address of the listener behind a port.
-    let behind = |port: &Port| {
+    let advertised_address = |port: &Port| {
         let target = format!(":{}", port.target.as_ref()?.value);
         let listener = listeners.value.split(',').find(|it| it.trim().ends_with(&target))?;
         let name = listener.trim().split("://").next()?;
@@ -80,17 +80,20 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         |address: &Address| !address.host.contains('.') && is_name_of(address.host, service, stack);
     let works = |port: &Port| {
         let published = port.published.as_ref().map(|it| it.value);
-        behind(port).is_none_or(|it| !is_inside(it) && it.port.map(u32::from) == published)
+        advertised_address(port)
+            .is_none_or(|it| !is_inside(it) && it.port.map(u32::from) == published)
     };
     let is_open = |port: &Port| port.published.as_ref().is_some_and(|it| it.place.is_unset());
-    // A second port for the inner listener does no harm.
+    // An additional published port for the internal listener is harmless.
     let has_working_port =
-        service.ports.iter().any(|it| is_open(it) || behind(it).is_some() && works(it));
+        service.ports.iter().any(|it| is_open(it) || advertised_address(it).is_some() && works(it));
     let has_unread_listener = advertised.value.as_ref().is_some_and(|it| it.value.contains('{'));
     if has_working_port || has_unread_listener {
         return;
     }
-    let Some((port, address)) = service.ports.iter().find_map(|it| Some((it, behind(it)?))) else {
+    let Some((port, address)) =
+        service.ports.iter().find_map(|it| Some((it, advertised_address(it)?)))
+    else {
         return;
     };
     let listener = code(address.scheme);

@@ -1,4 +1,4 @@
-//! Networks, published ports and routers.
+//! Rules for networks, published ports and reverse proxies.
 
 pub(super) mod alias_conflict;
 pub(super) mod caddy_network_unshared;

@@ -42,7 +42,7 @@ use crate::rules::words::code;
 use crate::stack::Stack;
 use crate::stack::model::is_true;
 
-/// The Engine's own drivers for one node.
+/// The Engine's built-in drivers that work only within one node.
 const LOCAL: &[&str] = &["bridge", "host", "ipvlan", "macvlan", "none", "null"];
 
 pub(crate) const RULE: Rule = Rule {

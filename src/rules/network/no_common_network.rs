@@ -78,7 +78,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if own.iter().any(|it| theirs.contains(it)) {
             continue;
         }
-        // Another service may have the name on one of the networks.
+        // Another service on a shared network may have the name as an alias.
         let is_alias = stack.services.iter().flat_map(|it| &it.networks).any(|it| {
             let aliases = it.value.iter().flat_map(|it| &it.aliases);
             own.contains(&it.name.value.as_str()) && aliases.into_iter().any(|it| it.value == name)
@@ -100,7 +100,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// The host of a URL without secrets, and of `host:port`.
+/// Returns the host of a URL, without credentials, or of `host:port`.
 pub(crate) fn host(value: &str) -> Option<&str> {
     let rest = if let Some((_, rest)) = value.split_once("://") {
         rest.split(['/', '?', ',']).next()?.rsplit('@').next()?

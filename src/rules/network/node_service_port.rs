@@ -35,8 +35,8 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
-/// What many nodes run on a port.
-const USUAL: &[(u32, &str)] =
+/// Ports that nodes commonly use, each with the program that listens on it.
+const NODE_PORTS: &[(u32, &str)] =
     &[(22, "the SSH server"), (53, "the name server"), (111, "`rpcbind`")];
 
 pub(crate) const RULE: Rule = Rule {
@@ -52,7 +52,9 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in &service.ports {
         let Some(published) = &port.published else { continue };
-        let Some((_, what)) = USUAL.iter().find(|it| it.0 == published.value) else { continue };
+        let Some((_, what)) = NODE_PORTS.iter().find(|it| it.0 == published.value) else {
+            continue;
+        };
         found
             .report(
                 published.place,

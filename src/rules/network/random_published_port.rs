@@ -49,7 +49,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in &service.ports {
         let is_open =
             port.published.as_ref().is_none_or(|it| it.value == 0 && !it.place.is_unset());
-        // A value that Docker refuses is not an absent one.
+        // An invalid `published` also loads as `None`, but another rule reports it.
         let is_wrong = !port.short && found.text(port.place.span).contains("published");
         if !is_open || is_wrong || port.place.is_unset() {
             continue;

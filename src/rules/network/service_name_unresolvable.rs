@@ -94,7 +94,7 @@ fn is_address(option: &str) -> bool {
     ["-address", "-endpoint", "-url"].iter().any(|it| option.ends_with(it))
 }
 
-/// The server of a volume: `addr=` in its options, else the first part of its device.
+/// Returns the file server of a volume: the `addr=` option, or else the host in `device`.
 fn server(options: &Labels) -> Option<(&str, &Text)> {
     let option = |name: &str| {
         let it = options.iter().find(|it| it.name.value == name)?;

@@ -70,7 +70,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether the network has no other option: it would go as well.
+/// Returns whether the address is the only option of the network. Removing it would remove the
+/// network's entry too.
 fn is_only(address: &Site) -> bool {
     let options = address.container().and_then(|it| it.as_map());
     options.is_some_and(|it| it.entries.len() == 1)

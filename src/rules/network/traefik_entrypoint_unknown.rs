@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Traefik makes it itself, for the dashboard, metrics and pings.
+/// The entry point that Traefik creates automatically for the dashboard, metrics and pings.
 const OWN: &str = "traefik";
 
 fn check(stack: &Stack, found: &mut Findings) {
@@ -107,14 +107,15 @@ fn report(place: Place, name: &str, names: &BTreeSet<String>, found: &mut Findin
         .fix(Patch::risky(patch, change_to(meant)));
 }
 
-/// The names of a list that Traefik does not have.
+/// Returns the entry points in a comma-separated list that are not defined.
 fn missing(list: &str, names: &BTreeSet<String>) -> impl Iterator<Item = String> {
     let all = list.split(',').map(str::trim);
     let missing = all.filter(|it| !it.is_empty() && *it != OWN && !names.contains(*it));
     missing.map(str::to_owned).collect::<Vec<_>>().into_iter()
 }
 
-/// The entry points that Traefik's options name; none where others may come from elsewhere.
+/// Returns the entry points that Traefik's options define, or `None` if others may be defined
+/// elsewhere.
 fn entry_points(proxy: &Service) -> Option<BTreeSet<String>> {
     let words = proxy.command.iter().chain(&proxy.entrypoint).flatten();
     let is_open = words.into_iter().any(|it| it.place.is_interpolated());

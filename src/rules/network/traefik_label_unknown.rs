@@ -59,14 +59,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The start of every label of Traefik.
+/// The length of the prefix of every Traefik label.
 const PREFIX: usize = "traefik.".len();
 
 /// Options that belong one section deeper.
 const DEEPER: &[(&str, &str)] =
     &[("port", "server.port"), ("scheme", "server.scheme"), ("url", "server.url")];
 
-/// What only version 1 reads.
+/// Label sections that only Traefik 1 reads.
 const FIRST: &[&str] = &["backend", "frontend", "port", "protocol", "weight"];
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
@@ -75,7 +75,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let proxy = only_reader_around(stack, |it| it.services);
-    // The tag `v3` follows the newest version 3.
+    // A tag without a minor version follows the newest release. For `v2`, that is 2.11.
     let release = match proxy.map(tag_version).as_deref() {
         Some(&[major, minor, ..]) => Some([major, minor]),
         Some([2]) => Some([2, 11]),
@@ -109,7 +109,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// `is_covered` is whether the table has all options of the Traefik that reads the label.
+/// Reports an unknown option. `is_covered` is true if our table lists all options of the Traefik
+/// version in use.
 fn report(
     label: &Named<Text>,
     name: &str,
@@ -150,8 +151,8 @@ fn report(
         .fix(Patch::risky(patch, "use the option that Traefik knows"));
 }
 
-/// Whether a word is one of the basic sections and options, so that the label has it in the wrong
-/// place.
+/// Returns whether a word is a common section or option, which means that it is misplaced and not
+/// merely new.
 fn is_misplaced(word: &str) -> bool {
     matches!(word, "certresolver" | "entrypoints" | "loadbalancer" | "port" | "rule" | "server")
 }

@@ -68,7 +68,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (Some(docker), Some(swarm)) = (first("traefik.docker."), first("traefik.swarm.")) else {
         return;
     };
-    // Version 2 only reads those of Docker.
+    // Traefik 2 reads only the `traefik.docker` labels.
     if only_reader_around(stack, |it| it.services).and_then(version).is_some_and(|it| it < 3) {
         return;
     }

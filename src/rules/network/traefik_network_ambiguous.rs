@@ -76,7 +76,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     if has(is_default) {
         return;
     }
-    // Its settings may stand in another stack or in a file.
+    // Without provider options, Traefik's configuration may be in another stack or in a file.
     let is_sure = has(|it| it.starts_with("providers."));
     for service in &stack.services {
         let labels = of_service(service);
@@ -107,7 +107,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether an option names the network for all services, or brings options that are not seen here.
+/// Returns whether an option sets the default network, or loads a file that might set it.
 fn is_default(option: &str) -> bool {
     option.starts_with("providers.swarm.network")
         || option.starts_with("providers.docker.network")

@@ -69,7 +69,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             matches!(name.as_str(), "traefik.docker.network" | "traefik.swarm.network");
         is_network.then_some((it.value.place, it.value.value.as_str()))
     });
-    // Traefik has an option with the network of all services, where it has to be itself.
+    // Traefik must itself be attached to the default network that its options name.
     let is_network = |it: &str| {
         it.starts_with("providers.swarm.network=") || it.starts_with("providers.docker.network=")
     };

@@ -109,7 +109,7 @@ fn gets_requests(service: &Service) -> bool {
         && foreign.count() < values(".rule").count().max(1)
 }
 
-/// Returns the place, the message and the help if `proxy` cannot connect to the service.
+/// Returns the location, message and help for a finding if `proxy` cannot connect to the service.
 fn fault(
     proxy: Peer,
     service: &Named<Service>,

@@ -54,11 +54,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Where Traefik looks for its file, without the ending.
+/// The default paths of Traefik's configuration file, without the extension.
 const FILES: &[&str] = &["/etc/traefik/traefik", "/traefik"];
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    // Version 1 reads all of them.
+    // Traefik 1 combines all sources of configuration.
     if version(service).is_none_or(|it| it < 2) {
         return;
     }
@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// The options that both providers have, as the manual writes them.
+/// The options that both the Docker and the Swarm provider have, spelled as in Traefik's manual.
 const OF_BOTH: &[&str] = &["constraints", "defaultRule", "endpoint", "exposedByDefault", "network"];
 
 /// Reports options that Traefik 3 has only for containers, although it reads services.
@@ -127,7 +127,7 @@ fn check_provider(service: &Named<Service>, stack: &Stack, found: &mut Findings)
     }
 }
 
-/// The file with options that the stack gives to Traefik.
+/// Returns the path of the configuration file that the stack mounts for Traefik.
 fn file_of(service: &Service) -> Option<String> {
     let mounts = service.volumes.iter().filter_map(|it| it.target.as_ref());
     let mounts = mounts.map(|it| it.value.clone());

@@ -60,15 +60,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// What the labels of a stack define, and what is known about the Traefik that reads them.
+/// The objects that a stack's labels define, and the known facts about the Traefik that reads them.
 struct Scope<'a> {
     read: Vec<Definition<'a>>,
     hidden: Vec<Definition<'a>>,
-    /// What other stacks of the swarm define.
+    /// The objects that other stacks of the swarm define.
     others: Vec<Definition<'a>>,
     /// Whether the Traefik that reads the labels is known.
     has_proxy: bool,
-    /// The provider of the labels, where that is known.
+    /// The name of the provider that reads the labels, if it is known.
     provider: Option<&'static str>,
 }
 
@@ -116,7 +116,7 @@ fn check_resolver(router: &Definition, proxy: &Service, found: &mut Findings) {
     let Some(resolver) = router.value("tls.certresolver").filter(|it| !it.value.is_empty()) else {
         return;
     };
-    // A variable can contain whole options, and an env file that is elsewhere can have more.
+    // Options may be hidden in an unset variable or in an env file.
     let has_unknown_options = !proxy.env_file.is_empty()
         || command_line(proxy).any(|it| it.place.is_unset() && !it.value.contains('='));
     let name = |option: &str| {
@@ -145,7 +145,7 @@ fn check_resolver(router: &Definition, proxy: &Service, found: &mut Findings) {
     );
 }
 
-/// The service that a router leads to.
+/// Checks the Traefik service that a router forwards to.
 fn service_of(router: &Definition, scope: &Scope, found: &mut Findings) {
     let is_own = |it: &&Definition| {
         it.is(router.protocol, "services") && it.owner.name.value == router.owner.name.value
@@ -165,12 +165,12 @@ fn service_of(router: &Definition, scope: &Scope, found: &mut Findings) {
     }
     let Some(written) = router.value("service") else { return };
     let Some(name) = local(router, &written.value, written.place, scope, found) else { return };
-    // Without a service of its own in the labels, Traefik creates one with the name in the swarm.
-    let by_itself = scope.read.iter().chain(&scope.hidden).any(|it| {
+    // If the labels define no service, Traefik creates one named after the swarm service.
+    let is_implicit = scope.read.iter().chain(&scope.hidden).any(|it| {
         let own = it.owner.name.value.to_ascii_lowercase().replace(['_', '.'], "-");
         name.ends_with(&format!("-{own}"))
     });
-    if !by_itself {
+    if !is_implicit {
         look_up(router, "services", name, written, scope, found);
     }
 }
@@ -183,8 +183,8 @@ fn middlewares(user: &Definition, list: &Text, scope: &Scope, found: &mut Findin
     }
 }
 
-/// The name of something that labels define; none where another provider has it. A name with the provider
-/// of another version is reported.
+/// Returns a name without its `@provider` suffix, or `None` if labels do not define it. Reports a
+/// suffix that belongs to another version of Traefik.
 fn local<'a>(
     user: &Definition,
     name: &'a str,
@@ -226,7 +226,8 @@ fn look_up(
     let hidden = scope.hidden.iter().filter(of_kind).find(|it| it.name == lower);
     let near = nearest(&lower, known.iter().map(|it| it.name.as_str()));
     let is_own = |it: &&Definition| it.owner.name.value == user.owner.name.value;
-    // Another stack can define it, but a service of one's own beside it is the one that is meant.
+    // Another stack may define the name, so report it only with more evidence: a known proxy, a
+    // similar name, or a Traefik service in the same labels.
     let is_sure =
         scope.has_proxy || near.is_some() || section == "services" && known.iter().any(is_own);
     if hidden.is_none() && !is_sure {

@@ -66,7 +66,8 @@ fn check(stack: &Stack, found: &mut Findings) {
         let own = &router.owner.name.value;
         let other = of_kind().find(|it| it.owner.name.value == *own && it.has("rule"));
         let is_meant = match router.protocol {
-            // Whoever relies on the default rule writes no other one.
+            // If the service has another router with a rule, it probably does not rely on the
+            // default rule.
             "http" => other.is_some() && !has_default,
             "tcp" => true,
             _ => false,

@@ -1,4 +1,4 @@
-//! The rule of a router of Traefik: its matchers and their values.
+//! Parses the rule of a Traefik router into matchers and their values.
 
 /// One matcher, such as ``Host(`example.com`)``.
 #[derive(Debug, PartialEq, Eq)]
@@ -7,15 +7,15 @@ pub(super) struct Matcher<'a> {
     pub values: Vec<&'a str>,
 }
 
-/// Something between parentheses that is not in quotes.
+/// An unquoted argument of a matcher.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Unquoted<'a>(pub &'a str);
 
-/// Reads the matchers of a rule, whatever joins them.
+/// Parses the matchers of a rule, ignoring the operators between them.
 ///
 /// # Errors
 ///
-/// The first value without quotes, which Traefik cannot read.
+/// Returns the first unquoted value, which Traefik cannot parse.
 pub(super) fn matchers(rule: &str) -> Result<Vec<Matcher<'_>>, Unquoted<'_>> {
     let mut found = Vec::new();
     let mut rest = rule;

@@ -84,8 +84,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The matchers of HTTP routers: the name, whether versions 2 and 3 know it, and the most values in
-/// version 3.
+/// The matchers of HTTP routers, as `(name, in version 2, in version 3, maximum values in version
+/// 3)`.
 const HTTP: &[(&str, bool, bool, usize)] = &[
     ("ClientIP", true, true, 1),
     ("Header", false, true, 2),
@@ -103,7 +103,7 @@ const HTTP: &[(&str, bool, bool, usize)] = &[
     ("QueryRegexp", false, true, 2),
 ];
 
-/// The same for TCP routers.
+/// Like [`HTTP`], for TCP routers.
 const TCP: &[(&str, bool, bool, usize)] = &[
     ("ALPN", true, true, 1),
     ("ClientIP", true, true, 1),
@@ -132,7 +132,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// What is wrong with a rule, and what to do.
+/// Returns the message and help for the first error in a router's rule.
 fn fault(router: &Definition, rule: &str, syntax: Option<u32>) -> Option<(String, Sentence)> {
     let table = match router.protocol {
         "http" => HTTP,

@@ -89,7 +89,8 @@ fn check(stack: &Stack, found: &mut Findings) {
                     "add the labels that Traefik's constraints require: {}",
                     advice(expression)
                 ));
-                // Constraints divide services among several proxies, of which only some are known.
+                // Constraints can divide services among several proxies, and we may not know all of
+                // them.
                 if matches!(proxies.first(), Some(Peer::Neighbor(_))) {
                     finding.at_most(Severity::Info);
                 }

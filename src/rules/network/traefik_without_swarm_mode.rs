@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(stack: &Stack, found: &mut Findings) {
     let unseen = stack.services.iter().filter(|it| labels(&it.labels).next().is_none());
     let Some(label) = unseen.flat_map(|it| of_service(it)).next() else { return };
-    // Where another one sees them, or may see them, each has its own.
+    // Another Traefik instance may read the service labels.
     if readers(stack).any(|it| it.1.services || it.1.containers.is_none()) {
         return;
     }

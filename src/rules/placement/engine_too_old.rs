@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Since when managers give up where no node is left among nested preferences.
+/// The first version whose scheduler does not hang if nested preferences leave no node.
 const PLACES_NESTED: Version = Version(28, 3, 0);
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
@@ -91,7 +91,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     }
     let Some(spec) = deployment.spec(service) else { return };
     for field in newer::used(spec) {
-        // What a manager ignores never reaches a node.
+        // Managers must support the field too, because they drop unknown fields before a node sees
+        // them.
         let nodes = managers().chain(eligible(service, deployment.cluster));
         let older = older(nodes, field.since());
         let Some((node, version)) = older.first() else { continue };
@@ -111,7 +112,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     }
 }
 
-/// The nodes whose Docker is older than a version, with what they have.
+/// Returns the nodes whose Docker is older than `than`, each with its version.
 fn older<'a>(
     nodes: impl Iterator<Item = &'a Named<Node>>,
     than: Version,

@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    // Without a constraint `local-volume-unpinned` says so.
+    // `local-volume-unpinned` reports services without such a constraint.
     if replicas(service) != Some(1) || !may_have_one_node(service) {
         return;
     }

@@ -1,4 +1,4 @@
-//! Where tasks can run, on the nodes of the inventory.
+//! Rules for the placement of tasks on the nodes of the inventory.
 
 pub(super) mod constraint_pins_to_one_node;
 pub(super) mod constraint_unsatisfiable;

@@ -60,10 +60,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The option: the nodes' network, not the overlay's.
-const OPTION: &str = "com.docker.network.driver.mtu";
-/// What Docker takes the nodes' network for.
-const USUAL: u32 = 1500;
+/// The driver option for the MTU. It specifies the MTU of the nodes' network, not of the overlay.
+const MTU_OPTION: &str = "com.docker.network.driver.mtu";
+/// The MTU that Docker assumes for the nodes' network by default.
+const DEFAULT_MTU: u32 = 1500;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let cluster = deployment.cluster;
@@ -78,16 +78,16 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             continue;
         }
         networks += usize::from(network.name.value == "default");
-        // What exists already stays as it is.
+        // A deploy does not change an existing network.
         let name = real_name(network, deployment);
         if cluster.networks.iter().flatten().any(|it| it.name.value == name) {
             continue;
         }
-        let option = network.driver_opts.iter().find(|it| it.name.value == OPTION);
+        let option = network.driver_opts.iter().find(|it| it.name.value == MTU_OPTION);
         let assumed = match option.map(|it| it.value.value.parse()) {
             Some(Ok(it)) => it,
             Some(Err(_)) => continue,
-            None => USUAL,
+            None => DEFAULT_MTU,
         };
         if assumed <= least.value {
             continue;
@@ -98,27 +98,27 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             code(&network.name.value),
             least.value
         );
-        tell(found.report(at, message), least);
+        add_advice(found.report(at, message), least);
     }
     let name = format!("{}_default", deployment.name);
     let is_made = networks == 0 && deployment.specs.networks.contains_key(&name);
     let exists = cluster.networks.iter().flatten().any(|it| it.name.value == name);
-    if is_made && !exists && least.value < USUAL {
+    if is_made && !exists && least.value < DEFAULT_MTU {
         let message = format!(
-            "network {} sends packets of up to {USUAL} bytes, but node {node} accepts only {}",
+            "network {} sends packets of up to {DEFAULT_MTU} bytes, but node {node} accepts only {}",
             code(&name),
             least.value
         );
-        tell(found.report(least, message), least);
+        add_advice(found.report(least, message), least);
     }
 }
 
-fn tell(finding: &mut crate::diagnostic::Diagnostic, least: &Spanned<u32>) {
+fn add_advice(finding: &mut crate::diagnostic::Diagnostic, least: &Spanned<u32>) {
     let overlay = least.value.saturating_sub(50);
     let encrypted = overlay.saturating_sub(26) / 4 * 4;
     finding
         .note(format!(
             "Containers then use an MTU of {overlay}, or {encrypted} if the network is encrypted."
         ))
-        .help(format!("set `driver_opts: {{{OPTION}: \"{}\"}}` for the network", least.value));
+        .help(format!("set `driver_opts: {{{MTU_OPTION}: \"{}\"}}` for the network", least.value));
 }

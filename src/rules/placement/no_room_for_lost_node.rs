@@ -66,17 +66,17 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 }
 
 fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
-    // Each service once, at the first loss.
-    let mut told: FxHashSet<usize> = FxHashSet::default();
+    // Report each service once, for the first failure that affects it.
+    let mut reported: FxHashSet<usize> = FxHashSet::default();
     for failure in &plan.failures {
         let Lost::Node(node) = failure.lost else { continue };
         for it in &failure.moves {
             let Some(message) = it.outcome.message() else { continue };
-            // One task for each node is meant so.
-            if it.is_limited || told.contains(&it.service) {
+            // A service that is limited to one task per node is not expected to move.
+            if it.is_limited || reported.contains(&it.service) {
                 continue;
             }
-            let Some(key) = plan.services[it.service].key.filter(|_| told.insert(it.service))
+            let Some(key) = plan.services[it.service].key.filter(|_| reported.insert(it.service))
             else {
                 continue;
             };

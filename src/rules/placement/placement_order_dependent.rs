@@ -77,15 +77,17 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The most nodes and tasks for which many orders are tried.
-const MOST: usize = 20_000;
+/// The maximum total of nodes and tasks for which different orders are simulated.
+const MAX_NODES_AND_TASKS: usize = 20_000;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let Some(schedule) = deployment.schedule else { return };
     let tasks: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
-    // What waits in any order is another rule's.
+    // With a single service, the order cannot matter, and `unplaceable-task` reports its pending
+    // tasks.
     let waits = schedule.services.iter().any(|it| it.pending() > 0);
-    if waits && deployment.specs.services.len() < 2 || tasks + deployment.cluster.nodes.len() > MOST
+    if waits && deployment.specs.services.len() < 2
+        || tasks + deployment.cluster.nodes.len() > MAX_NODES_AND_TASKS
     {
         return;
     }

@@ -74,7 +74,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 .note("Swarm always spreads tasks over nodes. A preference can only use a label.")
                 .help("remove the preference, or use a node label, such as `node.labels.zone`")
                 .fix(Patch::risky(patch, "remove the preference"));
-            // What is wanted happens anyway.
+            // Swarm spreads tasks over nodes anyway, so this preference is harmless.
             if matches!(key.as_str(), "node.id" | "node.hostname") {
                 finding.at_most(Severity::Info);
             }

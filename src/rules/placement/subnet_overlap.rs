@@ -64,8 +64,8 @@ pub(crate) const RULE: Rule = Rule {
 
 const HELP: &str = "use a different subnet, or remove it and let Swarm choose one";
 
-/// A subnet with where and for what it is written.
-struct Written {
+/// A subnet, its location in a file, and the network that it belongs to.
+struct DeclaredSubnet {
     subnet: Subnet,
     place: Place,
     network: String,
@@ -94,7 +94,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             .related(with.place.span, "the other subnet")
             .help(HELP);
     }
-    elsewhere(deployment, &all, found);
+    check_other_stacks(deployment, &all, found);
     for it in &all {
         let Some(node) = node_in(it.subnet, deployment.cluster) else { continue };
         found
@@ -112,8 +112,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
-/// Subnets of networks that other stacks on the same nodes create.
-fn elsewhere(deployment: &Deployment, all: &[Written], found: &mut Findings) {
+/// Reports overlaps with the subnets of other stacks on the same nodes.
+fn check_other_stacks(deployment: &Deployment, all: &[DeclaredSubnet], found: &mut Findings) {
     for neighbor in deployment.stack.neighbors.0.iter().filter(|it| it.tie == Tie::Nodes) {
         for (network, subnet) in &neighbor.stack.subnets {
             let is_known = all.iter().any(|it| it.network == *network);
@@ -135,15 +135,15 @@ fn elsewhere(deployment: &Deployment, all: &[Written], found: &mut Findings) {
     }
 }
 
-/// The subnets of overlay networks: those that there are, then those that the deploy makes.
-fn subnets(deployment: &Deployment) -> Vec<Written> {
+/// Returns the subnets of existing overlay networks, followed by those that the deploy creates.
+fn subnets(deployment: &Deployment) -> Vec<DeclaredSubnet> {
     let mut all = Vec::new();
     let existing = || deployment.cluster.networks.iter().flatten();
     for network in existing().filter(|it| it.scope.value == "swarm") {
         let Some(text) = &network.subnet else { continue };
         let Some(subnet) = Subnet::read(&text.value) else { continue };
         let network = network.name.value.clone();
-        all.push(Written { subnet, place: text.place, network, is_new: false });
+        all.push(DeclaredSubnet { subnet, place: text.place, network, is_new: false });
     }
     for network in &deployment.stack.networks {
         let name = real_name(network, deployment);
@@ -154,7 +154,12 @@ fn subnets(deployment: &Deployment) -> Vec<Written> {
         }
         for text in network.subnets.iter().flatten().filter(|it| !it.place.is_unset()) {
             let Some(subnet) = Subnet::read(&text.value) else { continue };
-            all.push(Written { subnet, place: text.place, network: name.clone(), is_new: true });
+            all.push(DeclaredSubnet {
+                subnet,
+                place: text.place,
+                network: name.clone(),
+                is_new: true,
+            });
         }
     }
     all

@@ -92,7 +92,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
-/// Where the network stands in the file, or the first service that joins it.
+/// Returns the location of the network's subnet or declaration, or else of the first service that
+/// uses it.
 fn place(name: &str, deployment: &Deployment) -> Option<Place> {
     let stack = deployment.stack;
     let network = stack.networks.iter().find(|it| real_name(it, deployment) == name);

@@ -72,8 +72,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 }
 
 fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
-    // Each service once, at the first loss.
-    let mut told: FxHashSet<usize> = FxHashSet::default();
+    // Report each service once, for the first failure that affects it.
+    let mut reported: FxHashSet<usize> = FxHashSet::default();
     for breach in &plan.breaches {
         let Breach::Failure { policy, failure } = breach else { continue };
         let Some(failure) = plan.failures.get(*failure) else { continue };
@@ -86,7 +86,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
                 Outcome::NotMoved | Outcome::NotRestarted => "is not replaced",
                 Outcome::Gone => continue,
             };
-            let Some(key) = plan.services[it.service].key.filter(|_| told.insert(it.service))
+            let Some(key) = plan.services[it.service].key.filter(|_| reported.insert(it.service))
             else {
                 continue;
             };

@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Programs that ask the manager whatever their settings are.
+/// Images that need the manager's API regardless of their settings.
 const PROGRAMS: &[&str] = &[
     "charypar/swarmpit",
     "swarmpit/swarmpit",
@@ -67,8 +67,8 @@ const PROGRAMS: &[&str] = &[
     "prodrigestivill/swarm-cronjob",
 ];
 
-/// What a proxy of the socket lets others ask, where only managers answer.
-const QUESTIONS: &[&str] = &["NODES", "SERVICES", "SWARM", "TASKS"];
+/// Variables of a socket proxy that enable API endpoints which only managers serve.
+const MANAGER_ENDPOINTS: &[&str] = &["NODES", "SERVICES", "SWARM", "TASKS"];
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(name) = image(service).map(|it| repository(&it.value)) else { return };
@@ -78,10 +78,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let option = it.value.to_lowercase();
         option.starts_with("--providers.swarm") || option.contains("docker.swarmmode=true")
     });
-    // Portainer asks its agents instead, where it is told so.
+    // With a `tcp://` address, Portainer queries its agents instead of the local socket.
     let asks_others = service.command.iter().flatten().any(|it| it.value.contains("tcp://"));
     let asks_own = PROGRAMS.contains(&name) && !asks_others;
-    if !mounted || !(asks_own || asks_swarm || passes_questions(name, service)) {
+    if !mounted || !(asks_own || asks_swarm || exposes_manager_endpoints(name, service)) {
         return;
     }
     let excludes_managers = parsed_constraints(service).into_iter().find(|written| {
@@ -114,12 +114,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         .fix(Patch::risky(patch, "add the constraint `node.role == manager`"));
 }
 
-/// Whether a service lets others ask the swarm through its socket.
-fn passes_questions(image: &str, service: &Service) -> bool {
+/// Returns whether a service is a socket proxy that exposes manager-only endpoints.
+fn exposes_manager_endpoints(image: &str, service: &Service) -> bool {
     let is_proxy = image.ends_with("/docker-socket-proxy") || image.ends_with("/socket-proxy");
     is_proxy
         && service.environment.iter().any(|it| {
-            QUESTIONS.contains(&it.name.value.as_str())
+            MANAGER_ENDPOINTS.contains(&it.name.value.as_str())
                 && matches!(text(it.value.as_ref()), "1" | "true")
         })
 }

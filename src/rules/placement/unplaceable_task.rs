@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The most different reasons that are told.
+/// The maximum number of distinct reasons that a finding lists.
 const MOST_REASONS: usize = 8;
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
@@ -113,7 +113,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     finding.note(format!("Docker's message: {sentence}")).help(blame.help);
 }
 
-/// What the nodes say that a waiting task may go to, those that say the same together.
+/// Returns why the candidate nodes reject the pending tasks, grouping nodes that have the same
+/// reasons.
 fn verdicts(schedule: &Schedule, scheduled: &Scheduled) -> Vec<Reason> {
     let bound = scheduled.tasks.iter().filter(|it| matches!(it.fate, Fate::Pending(..)));
     let bound: BTreeSet<u32> = bound.filter_map(|it| it.node).collect();
@@ -123,7 +124,7 @@ fn verdicts(schedule: &Schedule, scheduled: &Scheduled) -> Vec<Reason> {
     grouped(bound.into_iter().map(|it| schedule.verdict(scheduled, it)))
 }
 
-/// Filters whose answer does not depend on what runs on a node.
+/// The filters whose result does not depend on the other tasks on a node.
 const FIXED: [&str; 4] = ["ready", "plugins", "constraints", "platform"];
 
 struct Blame {
@@ -131,7 +132,8 @@ struct Blame {
     help: &'static str,
 }
 
-/// The one value that the tasks wait for, where all nodes that may run them say the same.
+/// Returns the location and advice for a finding. If all suitable nodes fail the same filter, the
+/// location is the setting that this filter checks.
 fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
     let mut names = BTreeSet::new();
     for it in verdicts {
@@ -169,7 +171,7 @@ fn first_reservation(it: &crate::stack::model::Resource) -> Place {
     it.cpus.as_ref().map(|it| it.place).or(memory).unwrap_or(it.place)
 }
 
-/// What every node lacks that may run the task, where it is the same for all.
+/// Describes the missing resource if it is the same on every suitable node.
 fn shared(verdicts: &[Reason]) -> Option<String> {
     let is_fixed = |it: &Refusal| FIXED.contains(&it.name());
     let able: Vec<_> = verdicts.iter().filter(|it| !it.refusals.iter().any(is_fixed)).collect();
@@ -187,7 +189,7 @@ fn shared(verdicts: &[Reason]) -> Option<String> {
     able.iter().all(|it| reason(it).as_ref() == Some(&first)).then_some(first)
 }
 
-/// What a node lacks, in few words.
+/// Returns a short description of why a node rejects a task.
 fn why(lack: &Lack) -> String {
     match lack {
         Lack::Ready { state } => (*state).to_owned(),

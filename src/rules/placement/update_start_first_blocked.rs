@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
-    // That rule knows without the nodes.
+    // `host-port-start-first` already reports the cases that need no inventory.
     let is_meant = |it: &Named<Service>| host_port_start_first::blocked(it).is_none();
     let causes = [
         (DeadEndKind::StartFirstHostPort, "the old tasks use the port that it needs"),

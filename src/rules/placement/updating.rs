@@ -1,4 +1,4 @@
-//! Updates that never end, for the rules that each name one cause.
+//! Simulates `start-first` updates for the rules that report why they never finish.
 
 use std::cell::OnceCell;
 
@@ -12,11 +12,11 @@ use crate::source::Named;
 use crate::stack::Service;
 use crate::swarm::spec::Mode;
 
-/// The most tasks of all services for which updates are played through: each takes its time.
+/// The maximum total number of tasks for which updates are simulated, to bound the running time.
 const MOST_TASKS: usize = 20_000;
 
-/// Reports each update with `start-first` that waits without limit for one of these causes, among the
-/// services that are meant.
+/// Reports each `start-first` update that waits forever for one of `causes`. Only the services that
+/// `is_meant` selects are checked.
 pub(super) fn report_blocked(
     is_meant: fn(&Named<Service>) -> bool,
     deployment: &Deployment,
@@ -30,7 +30,8 @@ pub(super) fn report_blocked(
     }
 }
 
-/// `settled` is the swarm after the deploy, once an update is played in it; none where it is too large.
+/// Checks one service. `settled` caches the state of the swarm after the deploy, and holds `None`
+/// if the swarm is too large to simulate.
 fn report<'a>(
     service: &Named<Service>,
     deployment: &Deployment<'a>,
@@ -79,7 +80,8 @@ fn report<'a>(
     }
 }
 
-/// Whether no node takes one task more: the first new one, and each that follows where one can go.
+/// Returns whether there is no room for the additional task that `start-first` needs. A global
+/// service needs room on each of its nodes, and a replicated service on any node.
 fn is_blocked(schedule: &Schedule, scheduled: &Scheduled) -> bool {
     let own = || scheduled.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
     let refuses = |node: u32| !schedule.verdict(scheduled, node).refusals.is_empty();
@@ -89,7 +91,7 @@ fn is_blocked(schedule: &Schedule, scheduled: &Scheduled) -> bool {
     }
 }
 
-/// What another update of the service runs into.
+/// Simulates a forced update of the service, and returns the first point at which it gets stuck.
 fn dead_end(settled: &Settled, scheduled: &Scheduled) -> Option<DeadEnd> {
     let mut after = scheduled.spec.clone();
     after.task_template.force_update = after.task_template.force_update.wrapping_add(1);

@@ -113,7 +113,7 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
     }
 }
 
-/// The reference with another target.
+/// Returns a patch that sets the `target` of a config or secret.
 fn moved(reference: &FileReference, target: &str, found: &Findings) -> Option<Patch> {
     if let Some(written) = &reference.target {
         return found.site(written.span())?.replace(target);

@@ -56,7 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Shorter names differ in one letter by chance.
+/// The minimum length of a name that is checked for typos. Shorter names often differ in one letter
+/// by chance.
 const SHORTEST_TYPO: usize = 5;
 
 /// Parts of the names of settings whose host is not looked up in Docker's DNS server.
@@ -65,7 +66,7 @@ const NOT_RESOLVED: &[&str] = &["ALLOWED", "EXTERNAL", "PUBLIC", "VHOST", "VIRTU
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for address in addresses(service) {
         let host = address.host;
-        // An argument such as `redis:7` can be an image, and `HOSTNAME` is a name to show.
+        // An argument such as `redis:7` can be an image, and `HOSTNAME` is usually only displayed.
         let is_address = !address.scheme.is_empty() || !matches!(address.setting, "" | "HOSTNAME");
         if host.contains('.')
             || !is_address

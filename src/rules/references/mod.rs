@@ -1,4 +1,4 @@
-//! A name of something that does not exist.
+//! Rules for references to things that do not exist, and for unused definitions.
 
 pub(super) mod config_must_be_writable;
 pub(super) mod config_path_not_read;

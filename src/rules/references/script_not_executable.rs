@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Nobody may execute a file without one of these bits.
+/// The permission bits of which a file needs at least one to be executable.
 const EXECUTE: u32 = 0o111;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
@@ -86,12 +86,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// What the container executes itself: its first word, and that of its health check.
+/// Returns the programs that the container executes directly: the first words of its entrypoint,
+/// command and health check.
 fn started(service: &Service) -> Vec<&str> {
     let test = service.healthcheck.as_ref().filter(|it| !it.test_is_shell);
     let test = test.and_then(|it| it.test.get(1));
     let entrypoint = service.entrypoint.as_ref().and_then(|it| it.first());
-    // Images with a start script of their own execute the command at its end.
+    // An image's entrypoint script usually ends by executing the command.
     let command = service.command.as_ref().and_then(|it| it.first());
     [entrypoint, command, test].into_iter().flatten().map(|it| it.value.as_str()).collect()
 }

@@ -10,11 +10,11 @@ use crate::stack::model::Text;
 use crate::stack::problem::Object;
 use crate::value::name::is_in;
 
-/// What is declared: its name, and whether it is made elsewhere.
+/// The name of a declared object, and whether it is external.
 pub(super) type Declared<'a> = (&'a Text, bool);
 
-/// Reports the names that no service uses. Where a name lacks a variable, or what Docker refuses has
-/// the name in it, nobody knows what is used.
+/// Reports the declared objects that no service uses. Reports nothing if a reference has an unset
+/// variable, and skips names that appear in a value that Docker refuses, because those may be uses.
 pub(super) fn report<'a>(
     object: Object,
     declared: impl Iterator<Item = Declared<'a>>,

@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(stack: &Stack, found: &mut Findings) {
     let mut used: Vec<&Text> =
         stack.services.iter().flat_map(|it| &it.networks).map(|it| &it.name).collect();
-    // Services that name no network are on this one.
+    // Services without `networks` use the default network.
     let own = stack.networks.iter().map(|it| &it.name).filter(|it| it.value == DEFAULT_NETWORK);
     if stack.services.iter().any(|it| it.networks.is_empty()) {
         used.extend(own);

@@ -58,7 +58,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(stack: &Stack, found: &mut Findings) {
     let mounts = stack.services.iter().flat_map(|it| &it.volumes);
     let used: Vec<&Text> = mounts.filter_map(|it| it.source.as_ref()).collect();
-    // Somebody mounts it, though Docker takes its name for a drive: see `one-letter-volume`.
+    // A one-letter volume counts as used, although Docker reads its name as a drive. `windows-path`
+    // reports that.
     let drives: Vec<_> =
         stack.services.iter().flat_map(|it| &it.volumes).filter_map(drive).collect();
     let declared = stack.volumes.iter().filter(|it| !drives.contains(&it.name.value.as_str()));

@@ -1,4 +1,4 @@
-//! What the client refuses, from reading the file to converting its services.
+//! Messages for errors from the Docker client, from reading the file to converting its services.
 
 use crate::diagnostic::{Edit, Fix};
 use crate::edit::Patch;
@@ -6,8 +6,8 @@ use crate::rule::Findings;
 use crate::rules::fixes::drop_version;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::{
-    Case, Words, amounts, durations, files, images, interpolation, keys, manager, merge_keys,
-    schema, types, words,
+    ProblemReporter, Words, amounts, durations, files, images, interpolation, keys, manager,
+    merge_keys, schema, types, words,
 };
 use crate::rules::words::{advice, change_to, code, did_you_mean, nearest};
 use crate::source::Span;
@@ -17,13 +17,14 @@ use crate::stack::problem::Object;
 use crate::value::{cpus, env_file, mount, shlex};
 use crate::yaml::Correction;
 
-/// Words a problem by its kind. What Docker lets pass has rules of its own.
+/// Reports a problem under the rule for its kind. Problems that Docker tolerates have their own
+/// rules.
 #[expect(clippy::too_many_lines, reason = "a table")]
-pub(super) fn word(case: &mut Case) {
-    let problem = case.problem;
+pub(super) fn word(reporter: &mut ProblemReporter) {
+    let problem = reporter.problem;
     let span = problem.span;
     match &problem.fact {
-        Fact::Syntax { message, help, related, repair, .. } => case.say("yaml-syntax", |_| {
+        Fact::Syntax { message, help, related, repair, .. } => reporter.emit_with("yaml-syntax", |_| {
             let help = help.as_deref().unwrap_or("correct this line, or the line above");
             let words = words(message, help).fix(repair.as_ref().and_then(repaired));
             match related {
@@ -32,7 +33,7 @@ pub(super) fn word(case: &mut Case) {
             }
         }),
         Fact::DuplicateKey { key, first, .. } if key == "<<" => {
-            case.say("duplicate-merge-key", |found| {
+            reporter.emit_with("duplicate-merge-key", |found| {
                 let patch = merge_keys::join(found.whole_text(span), *first, span);
                 words(
                     "the mapping has 2 merge keys `<<`",
@@ -42,39 +43,39 @@ pub(super) fn word(case: &mut Case) {
                 .fix(Patch::safe(patch, "use 1 merge key"))
             });
         }
-        Fact::DuplicateKey { key, first, .. } => case.say("duplicate-key", |_| {
+        Fact::DuplicateKey { key, first, .. } => reporter.emit_with("duplicate-key", |_| {
             words(
                 format!("key {} is defined twice", code(key)),
                 format!("keep only one {}", code(key)),
             )
             .related(*first, "first defined here")
         }),
-        Fact::KeyNotText { .. } => case.say("non-text-key", |found| {
+        Fact::KeyNotText { .. } => reporter.emit_with("non-text-key", |found| {
             words(
                 format!("key {} is not a string", code(found.text(span))),
                 "put the key in quotes",
             )
             .fix(Patch::safe(in_quotes(span, found), "put the key in quotes"))
         }),
-        Fact::NotFinite { .. } => case.tell(
+        Fact::NotFinite { .. } => reporter.emit(
             "non-finite-number",
             "Docker cannot use infinity or NaN as a value",
             "write a number, or put the value in quotes",
         ),
-        Fact::NotMapping { found: what } => case.say("not-a-mapping", |_| {
+        Fact::NotMapping { found: what } => reporter.emit_with("not-a-mapping", |_| {
             words(
                 format!("a stack file must be a mapping with `services`, not {what}"),
                 "start the file with `services:`",
             )
         }),
-        Fact::UnsupportedVersion { found: version } => case.say("version-unsupported", |found| {
+        Fact::UnsupportedVersion { found: version } => reporter.emit_with("version-unsupported", |found| {
             words(
                 format!("`docker stack deploy` does not support version {}", code(version)),
                 "remove `version`; Docker then uses the latest format",
             )
             .fix(Patch::safe(drop_version(found), "remove `version`"))
         }),
-        Fact::VersionMismatch { first, found: version } => case.say("version-mismatch", |found| {
+        Fact::VersionMismatch { first, found: version } => reporter.emit_with("version-mismatch", |found| {
             words(
                 format!(
                     "the files of the stack have different versions: {} and {}",
@@ -86,16 +87,16 @@ pub(super) fn word(case: &mut Case) {
             .fix(Patch::safe(drop_version(found), "remove `version` from all files"))
         }),
         Fact::ForbiddenKey { key, advice } => {
-            case.say("forbidden-key", |found| keys::forbidden(span, key, advice, found));
+            reporter.emit_with("forbidden-key", |found| keys::forbidden(span, key, advice, found));
         }
-        Fact::Shape(violation) => schema::word(case, violation),
-        Fact::Interpolation { expression, .. } => case.say("invalid-interpolation", |found| {
+        Fact::Shape(violation) => schema::word(reporter, violation),
+        Fact::Interpolation { expression, .. } => reporter.emit_with("invalid-interpolation", |found| {
             interpolation::expression(span, expression, found)
         }),
         Fact::RequiredVariable { name, .. } => {
-            case.say("required-variable-missing", |_| required(name));
+            reporter.emit_with("required-variable-missing", |_| required(name));
         }
-        Fact::Cast { wanted, empty, variable, .. } => case.say("variable-type", |_| {
+        Fact::Cast { wanted, empty, variable, .. } => reporter.emit_with("variable-type", |_| {
             let name = code(variable);
             let message = if *empty {
                 format!("{name} is empty or not set, but Docker needs {wanted}")
@@ -104,8 +105,8 @@ pub(super) fn word(case: &mut Case) {
             };
             words(message, set_or_default(variable))
         }),
-        Fact::Value { text, reason } => misread(case, text, reason),
-        Fact::OutOfRange { number, .. } => case.say("number-out-of-range", |_| {
+        Fact::Value { text, reason } => misread(reporter, text, reason),
+        Fact::OutOfRange { number, .. } => reporter.emit_with("number-out-of-range", |_| {
             if number.starts_with('-') {
                 words(format!("{} is negative", code(number)), "write 0 or a larger number")
             } else {
@@ -113,25 +114,25 @@ pub(super) fn word(case: &mut Case) {
                 words(message, "write a smaller number")
             }
         }),
-        Fact::Undecodable { found: what, .. } => case.say("wrong-type", |_| {
+        Fact::Undecodable { found: what, .. } => reporter.emit_with("wrong-type", |_| {
             words(
                 format!("Docker cannot use {} as the value of this key", types::named(what)),
                 "put the value in quotes, or write a whole number",
             )
         }),
         Fact::EnvFileMissing { path, reason, is_ignored } => {
-            case.say("env-file-missing", |found| {
+            reporter.emit_with("env-file-missing", |found| {
                 files::env_file(span, path, reason, *is_ignored, found)
             });
         }
-        Fact::EnvFileLine { path, line, reason } => case.say("env-file-format", |_| {
+        Fact::EnvFileLine { path, line, reason } => reporter.emit_with("env-file-format", |_| {
             let help = match reason {
                 env_file::Reason::NotUtf8 { .. } => "save the file as UTF-8",
                 _ => "write `NAME=VALUE`, without `export`, spaces and quotes",
             };
             words(format!("line {line} of {}: {}", code(path), plain(reason)), help)
         }),
-        Fact::ExternalConflict { object, key } => case.say("external-with-options", |found| {
+        Fact::ExternalConflict { object, key } => reporter.emit_with("external-with-options", |found| {
             let object = object.word();
             let message = if *key == "name" {
                 format!("the {object} has both `name` and the old `external.name`")
@@ -142,22 +143,22 @@ pub(super) fn word(case: &mut Case) {
             words(message, format!("remove `{key}`, or remove `external`"))
                 .fix(Patch::risky(site.and_then(|it| it.remove()), format!("remove `{key}`")))
         }),
-        Fact::DriverAndFile => case.tell(
+        Fact::DriverAndFile => reporter.emit(
             "secret-driver-and-file",
             "the secret has both `driver` and `file`",
             "remove `driver` or `file`",
         ),
-        Fact::BindWithoutSource => case.tell(
+        Fact::BindWithoutSource => reporter.emit(
             "mount-option-mismatch",
             "a mount of type `bind` needs a `source`",
             "add `source` with a path on the node",
         ),
         Fact::MountMismatch { reason } => {
-            case.say("mount-option-mismatch", |_| mount_fault(reason));
+            reporter.emit_with("mount-option-mismatch", |_| mount_fault(reason));
         }
-        Fact::ImageMissing => case.say("image-missing", |found| keys::no_image(problem, found)),
+        Fact::ImageMissing => reporter.emit_with("image-missing", |found| keys::no_image(problem, found)),
         Fact::ImageInvalid { reason } => {
-            case.say("image-reference-invalid", |found| images::reference(problem, reason, found));
+            reporter.emit_with("image-reference-invalid", |found| images::reference(problem, reason, found));
         }
         Fact::Undefined { object, name, known } => {
             let id = match object {
@@ -166,10 +167,10 @@ pub(super) fn word(case: &mut Case) {
                 Object::Secret => "undefined-secret",
                 Object::Volume => "undefined-volume",
             };
-            case.say(id, |found| files::undeclared(span, *object, name, known, found));
+            reporter.emit_with(id, |found| files::undeclared(span, *object, name, known, found));
         }
         Fact::FileUnreadable { object, path, reason, is_ignored } => {
-            case.say("missing-file", |found| {
+            reporter.emit_with("missing-file", |found| {
                 files::content(span, (*object, path), reason, *is_ignored, found)
             });
         }
@@ -178,18 +179,18 @@ pub(super) fn word(case: &mut Case) {
                 Object::Config => ("config-empty", "config-too-large"),
                 _ => ("secret-empty", "secret-too-large"),
             };
-            case.say(empty, |_| {
+            reporter.emit_with(empty, |_| {
                 let word = object.word();
                 let message =
                     format!("the {word} file is empty, and Swarm refuses an empty {word}");
                 (*size == 0).then(|| words(message, "add content, at least a line break"))
             });
-            case.say(large, |_| files::size(*object, *size));
+            reporter.emit_with(large, |_| files::size(*object, *size));
         }
         Fact::UnknownMode { mode } => {
-            case.say("invalid-enum", |found| choice(span, mode, MODES, found));
+            reporter.emit_with("invalid-enum", |found| choice(span, mode, MODES, found));
         }
-        Fact::ReplicasWithoutReplicated { mode } => case.say("global-with-replicas", |found| {
+        Fact::ReplicasWithoutReplicated { mode } => reporter.emit_with("global-with-replicas", |found| {
             let patch = found.site(span).and_then(|it| it.remove());
             words(
                 format!(
@@ -200,18 +201,18 @@ pub(super) fn word(case: &mut Case) {
             )
             .fix(Patch::safe(patch, "remove `replicas`"))
         }),
-        Fact::DuplicateTarget { object, name, .. } => case.say("duplicate-file-target", |_| {
+        Fact::DuplicateTarget { object, name, .. } => reporter.emit_with("duplicate-file-target", |_| {
             words(
                 format!("a second {} has the same target as {}", object.word(), code(name)),
                 "use a different `target` for each of them",
             )
         }),
         Fact::CredentialSpec { .. } => {
-            case.say("invalid-credential-spec", |_| credentials());
+            reporter.emit_with("invalid-credential-spec", |_| credentials());
         }
-        Fact::Refused { reason, other } => manager::word(case, reason, other.as_ref()),
+        Fact::Refused { reason, other } => manager::word(reporter, reason, other.as_ref()),
         Fact::ExternalMissing { name, scope: Some(scope), .. } => {
-            case.say("external-network-scope", |_| {
+            reporter.emit_with("external-network-scope", |_| {
                 words(
                     format!(
                         "network {} has the scope {}, but services need `swarm`",
@@ -227,20 +228,20 @@ pub(super) fn word(case: &mut Case) {
                 Object::Config => "missing-external-config",
                 Object::Network => "missing-external-network",
                 Object::Secret => "missing-external-secret",
-                // Docker does not look for it.
+                // Docker does not check that external volumes exist.
                 Object::Volume => return,
             };
-            case.say(id, |_| files::absent(*object, name, known));
+            reporter.emit_with(id, |_| files::absent(*object, name, known));
         }
-        Fact::InvalidStackName { name } => case.say("stack-name-invalid", |_| {
+        Fact::InvalidStackName { name } => reporter.emit_with("stack-name-invalid", |_| {
             words(
                 format!("{} is not a valid stack name", code(name)),
                 "choose another name with `-s NAME`; use letters, digits, `-` and `_`",
             )
         }),
-        // `healthcheck-misread` has it.
+        // `healthcheck-misread` reports this.
         Fact::TestAndDisable
-        // Docker warns of these, or says nothing.
+        // Docker accepts these, at most with a warning.
         | Fact::SecondDocument
         | Fact::Wrapped { .. }
         | Fact::ExternalNameDeprecated { .. }
@@ -253,24 +254,24 @@ pub(super) fn word(case: &mut Case) {
     }
 }
 
-/// What `deploy.mode` may be.
+/// The valid values of `deploy.mode`.
 const MODES: &[&str] = &["replicated", "global", "replicated-job", "global-job"];
 
-/// A value that does not follow its grammar.
-fn misread(case: &mut Case, text: &str, reason: &Misread) {
-    let span = case.problem.span;
+/// Reports a value with invalid syntax.
+fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
+    let span = reporter.problem.span;
     match reason {
         Misread::Duration(_) => {
-            case.say("invalid-duration", |found| durations::duration(span, found));
+            reporter.emit_with("invalid-duration", |found| durations::duration(span, found));
         }
-        Misread::Size(_) => case.say("invalid-byte-size", |found| {
+        Misread::Size(_) => reporter.emit_with("invalid-byte-size", |found| {
             words(
                 format!("{} is not a valid amount of memory", code(text)),
                 "write a number and a unit, such as `512M` or `2G`",
             )
             .fix(amounts::fix(span, text, amounts::size(text), found))
         }),
-        Misread::Cpus(reason) => case.say("invalid-cpu-value", |found| {
+        Misread::Cpus(reason) => reporter.emit_with("invalid-cpu-value", |found| {
             let what = match reason {
                 cpus::Reason::TooPrecise => "has more than 9 decimal places",
                 cpus::Reason::Number { .. } => "is not a valid number of CPUs",
@@ -286,7 +287,7 @@ fn misread(case: &mut Case, text: &str, reason: &Misread) {
                 found,
             ))
         }),
-        Misread::Mount(reason) => case.say("mount-syntax", |_| {
+        Misread::Mount(reason) => reporter.emit_with("mount-syntax", |_| {
             let message = match reason {
                 mount::Reason::Empty => "the mount is empty".to_owned(),
                 mount::Reason::TooManyColons { .. } => {
@@ -298,7 +299,7 @@ fn misread(case: &mut Case, text: &str, reason: &Misread) {
             };
             words(message, "write `SOURCE:TARGET[:OPTIONS]`, or use the long form")
         }),
-        Misread::Command(reason) => case.say("command-syntax", |_| {
+        Misread::Command(reason) => reporter.emit_with("command-syntax", |_| {
             let (message, help) = match reason {
                 shlex::Reason::UnfinishedEscape => (
                     "the command ends with a single backslash",
@@ -311,7 +312,7 @@ fn misread(case: &mut Case, text: &str, reason: &Misread) {
             };
             words(message, help)
         }),
-        Misread::Restart(_) => case.say("invalid-restart-policy", |found| {
+        Misread::Restart(_) => reporter.emit_with("invalid-restart-policy", |found| {
             let name = text.split(':').next().unwrap_or_default();
             let policies = ["no", "always", "unless-stopped", "on-failure"];
             let help = did_you_mean(name, policies);
@@ -327,21 +328,22 @@ fn misread(case: &mut Case, text: &str, reason: &Misread) {
     }
 }
 
-/// Edits that make a text readable, as a guess at what was intended.
+/// Converts the parser's suggested repair to a fix. It is unsafe because the repair is a guess.
 fn repaired(it: &Correction) -> Option<Fix> {
     let edit = |(span, with): &(Span, String)| Edit { span: *span, replacement: with.clone() };
     let edits = it.edits.iter().map(edit).collect();
     Patch::risky(Some(Patch { edits, changes: Vec::new() }), &it.title)
 }
 
-/// A key of one word as a string.
+/// Returns a patch that quotes a single-word key.
 fn in_quotes(span: Span, found: &Findings) -> Option<Patch> {
     let text = found.text(span);
     let is_word = text.chars().all(|it| it.is_ascii_alphanumeric() || ".-+_:".contains(it));
     (is_word && !text.is_empty()).then(|| Patch::raw(span, format!("\"{text}\"")))
 }
 
-/// Docker repeats the file's own message.
+/// Describes a required variable that is not set. Docker's own error already has the message from
+/// the file.
 fn required(name: &str) -> Words {
     words(
         format!("required variable {} is not set", code(name)),
@@ -353,7 +355,7 @@ fn required(name: &str) -> Words {
     )
 }
 
-/// What to do about a variable without a useful value.
+/// Returns advice to set a variable or give it a default.
 fn set_or_default(name: &str) -> String {
     format!(
         "run {} before the deploy, or write {}",
@@ -362,7 +364,7 @@ fn set_or_default(name: &str) -> String {
     )
 }
 
-/// Options that do not fit the type of a mount.
+/// Describes options that do not fit the type of a mount.
 fn mount_fault(fault: &MountFault) -> Words {
     match fault {
         MountFault::SourceOfTmpfs => {
@@ -382,7 +384,8 @@ fn mount_fault(fault: &MountFault) -> Words {
     }
 }
 
-/// In other words than Docker's, which repeat the line and so perhaps a secret.
+/// Describes an invalid line of an env file. Docker's own error repeats the line, which may hold a
+/// secret.
 fn plain(reason: &env_file::Reason) -> &'static str {
     match reason {
         env_file::Reason::BlankInName { .. } => "the name contains a space",
@@ -392,7 +395,7 @@ fn plain(reason: &env_file::Reason) -> &'static str {
     }
 }
 
-/// A credential spec that cannot be used.
+/// Describes an invalid credential spec.
 pub(super) fn credentials() -> Words {
     words("the credential spec is not valid", "set exactly one of `config`, `file` and `registry`")
 }

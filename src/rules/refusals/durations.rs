@@ -1,4 +1,4 @@
-//! Strings that are not a duration, and which one the user probably wanted.
+//! Messages and fixes for invalid durations.
 
 use crate::edit::Patch;
 use crate::rule::Findings;
@@ -14,7 +14,7 @@ pub(super) fn duration(span: Span, found: &Findings) -> Words {
         .fix(Patch::safe(patch, "correct the unit"))
 }
 
-/// The duration, where its unit is clear.
+/// Returns the intended duration, or `None` if the unit is not recognized.
 fn meant(text: &str) -> Option<String> {
     let number = text.trim_end_matches(|c: char| c.is_ascii_alphabetic() || c == ' ');
     let unit = text.get(number.len()..)?.trim();

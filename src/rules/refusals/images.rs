@@ -40,7 +40,7 @@ pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) ->
     }
 }
 
-/// The reference with its name in lower case; none where variables have a part in it.
+/// Returns the reference with its name in lowercase, or `None` if it contains a variable.
 fn lower(image: &str) -> Option<String> {
     let name = image.split('@').next()?;
     let after_host = name.rfind('/').map_or(0, |it| it + 1);

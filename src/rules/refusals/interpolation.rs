@@ -1,4 +1,4 @@
-//! Dollar signs that do not start an expression of Docker.
+//! Messages and fixes for dollar signs that do not start a valid expression.
 
 use crate::edit::Patch;
 use crate::rule::Findings;
@@ -29,7 +29,7 @@ pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Word
         .fix(Patch::risky(patch, "write `$$`"))
 }
 
-/// The name after a `${` that nothing closes.
+/// Returns the variable name after a `${` that has no closing brace.
 fn unclosed<'a>(dollar: Span, found: &Findings<'a>) -> Option<&'a str> {
     let rest = found.whole_text(dollar).get(dollar.start()..)?.strip_prefix("${")?;
     let line = rest.lines().next()?;
@@ -37,13 +37,14 @@ fn unclosed<'a>(dollar: Span, found: &Findings<'a>) -> Option<&'a str> {
         &line[..line.find(|c: char| c != '_' && !c.is_ascii_alphanumeric()).unwrap_or(line.len())];
     let is_name = name.starts_with(|c: char| c == '_' || c.is_ascii_alphabetic());
     let after = &line[name.len()..];
-    // After an operator there is a value, whose end nobody knows.
+    // After an operator, we cannot tell where the value ends and the brace belongs.
     let has_value = after.starts_with([':', '-', '?', '+']);
     let is_closed = after.split(['$', '"', '\'']).next().is_some_and(|it| it.contains('}'));
     (found.text(dollar) == "$" && is_name && !has_value && !is_closed).then_some(name)
 }
 
-/// Names the operator, and never the value, which may be a secret.
+/// Describes an invalid expression. The message names the operator but never the value, which may
+/// be a secret.
 fn wording(expression: &str) -> String {
     let Some(inside) = expression.strip_prefix("${") else {
         return "`$` does not start a variable".to_owned();

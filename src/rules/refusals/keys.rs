@@ -14,7 +14,7 @@ use crate::stack::check::{Segment, Violation};
 use crate::stack::keys::{self, Record, SERVICE};
 use crate::stack::problem::Problem;
 
-/// A key of the Compose Specification, and what to do about it.
+/// Describes a key of the Compose Specification that `docker stack deploy` does not support.
 pub(super) fn of_compose(span: Span, key: &str, instead: Instead, found: &Findings) -> Words {
     let fix = found.site(span).and_then(|it| moved(&it, key, instead));
     let help = match instead {
@@ -24,7 +24,7 @@ pub(super) fn of_compose(span: Span, key: &str, instead: Instead, found: &Findin
     words(format!("`docker stack deploy` does not support {}", code(key)), help).fix(fix)
 }
 
-/// Where the key belongs in a service, or that it goes.
+/// Returns a fix that moves a key to its Swarm equivalent, or removes it if there is none.
 fn moved(site: &Site, key: &str, instead: Instead) -> Option<Fix> {
     const MOVES: &[(&str, &[&str])] = &[
         ("cpus", &["deploy", "resources", "limits", "cpus"]),
@@ -45,7 +45,8 @@ fn moved(site: &Site, key: &str, instead: Instead) -> Option<Fix> {
     Patch::risky(removed, format!("remove {}", code(key)))
 }
 
-/// A key of older Compose files, with the client's advice.
+/// Describes a key from older Compose formats. `advice` is the client's own, and is used as a
+/// fallback.
 pub(super) fn forbidden(span: Span, key: &str, advice: &str, found: &Findings) -> Words {
     let fix = found.site(span).and_then(|it| limited(&it, key));
     words(format!("Docker refuses {} in a stack file", code(key)), instead(key).unwrap_or(advice))
@@ -64,7 +65,7 @@ fn limited(site: &Site, key: &str) -> Option<Fix> {
             Patch::risky(patch, "use `deploy.resources.limits.memory`")
         }
         "cpu_quota" => {
-            // For each 100 milliseconds, unless there is a period.
+            // The quota is in microseconds per 100 ms, unless `cpu_period` is set.
             let quota: u32 = site.as_written().parse().ok()?;
             let alone = site.up()?.node().get("cpu_period").is_none() && quota > 0;
             let patch = moved("cpus", &(f64::from(quota) / 100_000.0).to_string());
@@ -91,7 +92,7 @@ fn instead(key: &str) -> Option<&'static str> {
     })
 }
 
-/// A key that Docker does not know.
+/// Describes a key that Docker does not know.
 pub(super) fn unknown(
     span: Span,
     key: &str,
@@ -114,17 +115,18 @@ pub(super) fn unknown(
         .fix(Patch::risky(patch, change_to(meant)))
 }
 
-/// The key of this place that was most likely meant.
+/// Returns the valid key of this mapping that was most likely meant.
 fn nearest(key: &str, record: &Record) -> Option<&'static str> {
     let here = || record.known(keys::NEWEST).map(|it| it.name);
     let lower = key.to_ascii_lowercase().replace('-', "_");
     near(key, here()).or_else(|| here().find(|it| *it == lower))
 }
 
-/// The most keys that are listed for one that does not exist.
+/// The maximum number of valid keys that the help lists.
 const LISTED: usize = 10;
 
-/// A near name, the place where the key exists, or the keys that exist here.
+/// Returns advice for an unknown key: a similar key, the path at which it is valid, or the keys
+/// that are valid here.
 fn help(key: &str, record: &Record, violation: &Violation) -> Sentence {
     let here = || record.known(keys::NEWEST).map(|it| it.name);
     if let Some(same) = nearest(key, record) {
@@ -145,12 +147,13 @@ fn help(key: &str, record: &Record, violation: &Violation) -> Sentence {
     format!("remove {}; only {} {are} allowed here", code(key), listed(here)).into()
 }
 
-/// A path with a name of the table's own for what the user names.
+/// Formats a path from the key table for users, replacing `*` with `NAME` or `[]`.
 fn shown(path: &str) -> String {
     path.replacen("services.*.", "services.NAME.", 1).replace(".*", "[]")
 }
 
-/// A service without an image; nothing where it has a key that is told to mean `image`.
+/// Describes a service without an image. Returns `None` if it has a misspelled `image` key, which
+/// `unknown-key` reports.
 pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
     let map = found.site(problem.span).and_then(|it| it.node().as_map());
     let keys = map.iter().flat_map(|it| &it.entries).map(|it| it.key.text.as_str());

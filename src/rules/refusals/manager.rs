@@ -1,9 +1,9 @@
-//! What the manager refuses, or the Engine before it.
+//! Messages for errors from the swarm manager and from the Engine's API in front of it.
 
 use crate::edit::Patch;
 use crate::rules::refusals::client::credentials;
 use crate::rules::refusals::schema::choice;
-use crate::rules::refusals::{Case, Words, images, words};
+use crate::rules::refusals::{ProblemReporter, Words, images, words};
 use crate::rules::words::code;
 use crate::stack::fact::Other;
 use crate::stack::problem::Problem;
@@ -12,10 +12,10 @@ use crate::value::constraint::{self, Reason};
 use crate::value::image;
 
 #[expect(clippy::too_many_lines, reason = "a table")]
-pub(super) fn word(case: &mut Case, reason: &Refused, other: Option<&Other>) {
-    let problem = case.problem;
+pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Option<&Other>) {
+    let problem = reporter.problem;
     match reason {
-        Refused::ServiceName(NameFault::TooLong) => case.say("service-name-too-long", |_| {
+        Refused::ServiceName(NameFault::TooLong) => reporter.emit_with("service-name-too-long", |_| {
             let name = code(problem.service.as_deref().unwrap_or_default());
             words(
                 format!("the service name {name} is too long after the name of the stack"),
@@ -23,9 +23,9 @@ pub(super) fn word(case: &mut Case, reason: &Refused, other: Option<&Other>) {
             )
         }),
         Refused::ServiceName(NameFault::Missing | NameFault::Characters) => {
-            case.say("service-name-invalid", |_| service_name(problem));
+            reporter.emit_with("service-name-invalid", |_| service_name(problem));
         }
-        Refused::ObjectName(object, fault) => case.say("object-name-invalid", |found| {
+        Refused::ObjectName(object, fault) => reporter.emit_with("object-name-invalid", |found| {
             let name = code(found.text(problem.span).trim_matches(['"', '\'']));
             let what = match fault {
                 NameFault::TooLong => "is too long after the name of the stack",
@@ -37,18 +37,18 @@ pub(super) fn word(case: &mut Case, reason: &Refused, other: Option<&Other>) {
                  stack",
             )
         }),
-        Refused::NameTaken { .. } => case.tell(
+        Refused::NameTaken { .. } => reporter.emit(
             "name-conflict",
             "2 names differ only in upper and lower case",
             "choose a different name for one of them",
         ),
-        Refused::Constraint(reason) => case.say("invalid-constraint", |found| {
+        Refused::Constraint(reason) => reporter.emit_with("invalid-constraint", |found| {
             let site = found.site(problem.span);
             let patch = site.and_then(|it| it.replace(&meant(it.node().as_text()?)?));
             let text = found.text(problem.span).trim_matches(['"', '\'']);
             condition(text, reason).fix(Patch::safe(patch, "correct the constraint"))
         }),
-        Refused::DuplicatePort => case.say("port-duplicate-in-service", |found| {
+        Refused::DuplicatePort => reporter.emit_with("port-duplicate-in-service", |found| {
             let is_same = |it: &Other| found.text(it.span) == found.text(problem.span);
             let site = found.site(problem.span).filter(|_| other.is_some_and(is_same));
             words(
@@ -57,82 +57,82 @@ pub(super) fn word(case: &mut Case, reason: &Refused, other: Option<&Other>) {
             )
             .fix(Patch::safe(site.and_then(|it| it.remove()), "remove the second port"))
         }),
-        Refused::MeshPortWithDnsrr => case.tell(
+        Refused::MeshPortWithDnsrr => reporter.emit(
             "dnsrr-with-ingress-port",
             "`endpoint_mode: dnsrr` does not work with a port in the routing mesh",
             "publish the port with `mode: host`, or remove `endpoint_mode`",
         ),
-        Refused::PortTaken { port, .. } => case.say("port-conflict", |_| {
+        Refused::PortTaken { port, .. } => reporter.emit_with("port-conflict", |_| {
             words(
                 format!("port {port} is already published by another service"),
                 "publish a different port",
             )
         }),
         Refused::Word(key, word) => {
-            case.say("invalid-enum", |found| choice(problem.span, word, key.words(), found));
+            reporter.emit_with("invalid-enum", |found| choice(problem.span, word, key.words(), found));
         }
-        Refused::Cpus { .. } => case.tell(
+        Refused::Cpus { .. } => reporter.emit(
             "resource-below-minimum",
             "the number of CPUs is smaller than 0.001, the minimum of Swarm",
             "write at least `\"0.001\"`",
         ),
-        Refused::Memory { .. } => case.tell(
+        Refused::Memory { .. } => reporter.emit(
             "resource-below-minimum",
             "the amount of memory is smaller than 4 MiB, the minimum of Swarm",
             "write a number with a unit, such as `512M`",
         ),
         Refused::Negative(_) => {
-            case.tell(
+            reporter.emit(
                 "number-out-of-range",
                 "Swarm refuses a negative value",
                 "write 0 or a larger number",
             );
         }
-        Refused::JobUpdate => case.say("job-update-config", |found| {
+        Refused::JobUpdate => reporter.emit_with("job-update-config", |found| {
             let patch = found.site(problem.span).and_then(|it| it.remove());
             words("a job cannot have `update_config`", "remove `update_config`")
                 .fix(Patch::safe(patch, "remove `update_config`"))
         }),
-        Refused::FailureRatio => case.tell(
+        Refused::FailureRatio => reporter.emit(
             "failure-ratio-range",
             "`max_failure_ratio` must be between 0 and 1",
             "write a fraction, such as `0.2` for 20%",
         ),
-        Refused::Image { .. } => case.say("image-reference-invalid", |found| {
+        Refused::Image { .. } => reporter.emit_with("image-reference-invalid", |found| {
             images::reference(problem, &image::Reason::Format, found)
         }),
-        Refused::MountTaken { target } => case.say("duplicate-mount-target", |_| {
+        Refused::MountTaken { target } => reporter.emit_with("duplicate-mount-target", |_| {
             words(
                 format!("2 mounts have the target {}", code(target)),
                 "use a different target for each mount",
             )
         }),
-        Refused::TargetTaken { object, .. } => case.say("duplicate-file-target", |_| {
+        Refused::TargetTaken { object, .. } => reporter.emit_with("duplicate-file-target", |_| {
             words(
                 format!("2 {}s of the service have the same target", object.word()),
                 "use a different `target` for each of them",
             )
         }),
-        Refused::Template { fault, .. } => case.say("invalid-template", |_| template(fault)),
+        Refused::Template { fault, .. } => reporter.emit_with("invalid-template", |_| template(fault)),
         Refused::CredentialSources(_) | Refused::CredentialConfig { .. } => {
-            case.say("invalid-credential-spec", |_| credentials());
+            reporter.emit_with("invalid-credential-spec", |_| credentials());
         }
         Refused::Subnet { .. } | Refused::Address { .. } => {
-            case.say("invalid-subnet", |_| subnet(reason));
+            reporter.emit_with("invalid-subnet", |_| subnet(reason));
         }
-        Refused::IngressExists { .. } => case.tell(
+        Refused::IngressExists { .. } => reporter.emit(
             "ingress-network-attached",
             "the network `ingress` already exists for the routing mesh",
             "remove `name: ingress`, or choose a different name",
         ),
-        Refused::IngressAttached { .. } => case.tell(
+        Refused::IngressAttached { .. } => reporter.emit(
             "ingress-network-attached",
             "services cannot use `ingress`, the network of the routing mesh",
             "remove the network from the service; published ports use it automatically",
         ),
-        // `healthcheck-misread` has it.
+        // `healthcheck-misread` reports this.
         Refused::HealthTime(_)
-        // No stack file can bring these about.
+        // A stack file cannot cause these.
         | Refused::IngressAttachable
         | Refused::Reference(..)
         | Refused::NotFound { .. }
@@ -166,7 +166,8 @@ fn condition(text: &str, reason: &Reason) -> Words {
     words(format!("constraint {} {what}", code(text)), help)
 }
 
-/// The constraint with `==` for a single `=`, and without quotes around its value.
+/// Returns the constraint with `=` corrected to `==` and without quotes around its value, if that
+/// makes it valid.
 fn meant(text: &str) -> Option<String> {
     let at = text.find('=')?;
     let (key, rest) = (text.get(..at)?, text.get(at + 1..)?);
@@ -183,7 +184,8 @@ fn meant(text: &str) -> Option<String> {
     (!text.contains('$') && constraint::read(&meant).is_ok()).then_some(meant)
 }
 
-/// The rest of the manager's words repeats the value, which may be a secret.
+/// Describes an invalid template without quoting the manager's error, which repeats the value and
+/// may reveal a secret.
 fn template(fault: &TemplateFault) -> Words {
     match &fault.kind {
         TemplateFaultKind::NoValue { expression } => words(
@@ -191,7 +193,7 @@ fn template(fault: &TemplateFault) -> Words {
             PLACEHOLDERS,
         ),
         TemplateFaultKind::Syntax => words(UNREADABLE, PLACEHOLDERS),
-        // Other tools have names without a dot: `{{ password }}`.
+        // Placeholders without a dot, such as `{{ password }}`, belong to other template tools.
         TemplateFaultKind::UnknownFunction => words(
             UNREADABLE,
             "run Ansible, Jinja or Helm first if one of them must replace it, or write `${NAME}`",

@@ -1,11 +1,11 @@
-//! Two merge keys in one mapping, and how one does for both.
+//! Builds the fix that combines two merge keys in one mapping.
 
 use std::ops::Range;
 
 use crate::edit::Patch;
 use crate::source::Span;
 
-/// Brings the aliases of the second key to those of the first.
+/// Returns a patch that moves the aliases of the second merge key into a list at the first.
 pub(super) fn join(text: &str, first: Span, again: Span) -> Option<Patch> {
     let line = |span: Span| {
         let start = text.get(..span.start())?.rfind('\n').map_or(0, |it| it + 1);
@@ -19,7 +19,8 @@ pub(super) fn join(text: &str, first: Span, again: Span) -> Option<Patch> {
     list.and(Patch::raw(Span::new(again.source, whole.start, whole.end), ""))
 }
 
-/// The aliases after a merge key, and where they stand, if nothing else stands on their line.
+/// Returns the range and text of the aliases after a merge key, or `None` if the value is anything
+/// but aliases on that line.
 fn aliases(text: &str, key: Span, line_end: usize) -> Option<(Range<usize>, &str)> {
     let rest = text.get(key.end()..line_end)?;
     let value = rest.strip_prefix(':')?.split(" #").next()?.trim();

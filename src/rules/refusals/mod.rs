@@ -1,6 +1,7 @@
-//! What Docker or the manager refuses. Opinion has no part in it, so one table has all of it: `TABLE` names
-//! the refusals, [`client`], [`schema`] and [`manager`] word them by their typed reasons, and `pages/` has the
-//! page of each, as `src/rules/mod.rs` says.
+//! Rules for errors from Docker or the manager. They involve no judgment, so they share one
+//! implementation: `TABLE` lists the rules, [`client`], [`schema`] and [`manager`] build their
+//! messages from typed reasons, and `pages/` holds their documentation in the format that the
+//! parent module describes.
 
 mod amounts;
 mod client;
@@ -25,7 +26,7 @@ use crate::source::Span;
 use crate::stack::fact::{Fact, Other};
 use crate::stack::problem::Problem;
 
-/// Every refusal, by id.
+/// All rules for refusals, sorted by ID.
 const TABLE: &[Rule] = &[
     refusal("command-syntax", Compose, "command cannot be split into words"),
     Rule {
@@ -113,7 +114,7 @@ const TABLE: &[Rule] = &[
     refusal("yaml-syntax", Yaml, "file is not valid YAML"),
 ];
 
-/// One of them.
+/// Creates a row of [`TABLE`].
 const fn refusal(id: &'static str, group: Group, summary: &'static str) -> Rule {
     Rule {
         id,
@@ -126,13 +127,13 @@ const fn refusal(id: &'static str, group: Group, summary: &'static str) -> Rule 
     }
 }
 
-/// Whether a finding says that Docker refuses the deploy: no comment, setting or baseline changes that. Milder
-/// findings of the same rules say that it might.
+/// Returns whether a finding means that Docker refuses the deploy. No comment, setting or baseline
+/// can silence such a finding. A warning from the same rule means only that Docker might refuse it.
 pub fn is_refusal(rule: &str, severity: Severity) -> bool {
     severity == Severity::Error && TABLE.binary_search_by_key(&rule, |it| it.id).is_ok()
 }
 
-/// The refusal with an id.
+/// Returns the rule with this ID. An unknown ID fails at compile time.
 pub(super) const fn rule(id: &str) -> &'static Rule {
     let mut at = 0;
     while !is_same(TABLE[at].id.as_bytes(), id.as_bytes()) {
@@ -149,7 +150,7 @@ const fn is_same(one: &[u8], other: &[u8]) -> bool {
     at == one.len() && at == other.len()
 }
 
-/// The pages of a group's refusals.
+/// Returns the Markdown file that documents the refusals of a group.
 pub(super) const fn pages(group: Group) -> &'static str {
     match group {
         Compose => include_str!("pages/compose.md"),
@@ -162,23 +163,24 @@ pub(super) const fn pages(group: Group) -> &'static str {
 }
 
 fn check(problem: &Problem, found: &mut Findings) {
-    client::word(&mut Case { problem, found });
+    client::word(&mut ProblemReporter { problem, found });
 }
 
-/// A problem, which the rule at hand may have to word.
-struct Case<'p, 'f, 's> {
+/// A problem that is offered to the running rule. Every rule in the table sees every problem, and
+/// reports only those that match its ID.
+struct ProblemReporter<'p, 'f, 's> {
     problem: &'p Problem,
     found: &'f mut Findings<'s>,
 }
 
-impl Case<'_, '_, '_> {
-    /// What the rule with this id says.
-    fn tell(&mut self, id: &str, message: &str, help: &str) {
-        self.say(id, |_| words(message, help));
+impl ProblemReporter<'_, '_, '_> {
+    /// Reports a fixed message if `id` is the running rule.
+    fn emit(&mut self, id: &str, message: &str, help: &str) {
+        self.emit_with(id, |_| words(message, help));
     }
 
-    /// What the rule with this id says, if anything.
-    fn say<W: Into<Option<Words>>>(&mut self, id: &str, words: impl FnOnce(&Findings) -> W) {
+    /// Calls `words` and reports its result, if any, when `id` is the running rule.
+    fn emit_with<W: Into<Option<Words>>>(&mut self, id: &str, words: impl FnOnce(&Findings) -> W) {
         if self.found.rule() != id {
             return;
         }
@@ -209,13 +211,13 @@ impl Case<'_, '_, '_> {
     }
 }
 
-/// What is said of a problem.
+/// The content of a finding: its message, help and optional details.
 struct Words {
     message: Sentence,
     help: Sentence,
-    /// What else is worth knowing.
+    /// Additional information for the user.
     note: Option<&'static str>,
-    /// Where, if not at the problem itself.
+    /// The location, if it differs from that of the problem.
     at: Option<Span>,
     related: Option<(Span, String)>,
     fix: Option<Fix>,
@@ -252,7 +254,8 @@ impl Words {
         Self { fix, ..self }
     }
 
-    /// Says it more mildly, where Docker would refuse it only in some cases.
+    /// Lowers the severity to a warning if `is_mild` is set, for problems that Docker refuses only
+    /// in some cases.
     fn mild(self, is_mild: bool) -> Self {
         let severity = if is_mild { Severity::Warning } else { Severity::Error };
         Self { severity, ..self }

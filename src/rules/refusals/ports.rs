@@ -23,7 +23,7 @@ pub(super) fn port(text: &str) -> Words {
     )
 }
 
-/// How many ports are published and how many targets they have, where these are two numbers.
+/// Returns the numbers of published and target ports if they are ranges of different lengths.
 fn uneven(text: &str) -> Option<(u32, u32)> {
     let ports = text.split_once('/').map_or(text, |it| it.0);
     let (before, targets) = ports.rsplit_once(':')?;

@@ -1,20 +1,22 @@
-//! What the schema of stack files refuses.
+//! Messages for violations of the stack file schema.
 
 use crate::edit::{Patch, Site};
 use crate::rule::Findings;
 use crate::rules::fixes::drop_version;
 use crate::rules::near;
-use crate::rules::refusals::{Case, Words, durations, keys, ports, specification, types, words};
+use crate::rules::refusals::{
+    ProblemReporter, Words, durations, keys, ports, specification, types, words,
+};
 use crate::rules::words::{change_to, code, did_you_mean, listed};
 use crate::source::Span;
 use crate::stack::check::{Violation, ViolationKind};
 use crate::stack::keys::{Names, Type};
 
-pub(super) fn word(case: &mut Case, violation: &Violation) {
-    let span = case.problem.span;
+pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
+    let span = reporter.problem.span;
     match &violation.kind {
         ViolationKind::UnknownKey { key, needs: Some(minor), .. } => {
-            case.say("key-needs-newer-version", |found| {
+            reporter.emit_with("key-needs-newer-version", |found| {
                 words(
                     format!("{} needs version 3.{minor} or newer", code(key)),
                     "remove `version`; Docker then uses the latest format",
@@ -24,43 +26,47 @@ pub(super) fn word(case: &mut Case, violation: &Violation) {
         }
         ViolationKind::UnknownKey { key, record, needs: None } => {
             let advice = || specification::advice(&violation.path, key);
-            case.say("compose-only-key", |found| {
+            reporter.emit_with("compose-only-key", |found| {
                 Some(keys::of_compose(span, key, advice()?, found))
             });
-            case.say("unknown-key", |found| {
+            reporter.emit_with("unknown-key", |found| {
                 let is_unknown = advice().is_none();
                 is_unknown.then(|| keys::unknown(span, key, record, violation, found))
             });
         }
         ViolationKind::InvalidName { key, names } => {
-            case.say("invalid-name", |_| name(key, *names));
+            reporter.emit_with("invalid-name", |_| name(key, *names));
         }
         ViolationKind::WrongType { expected, found } => {
-            wrong_type(case, violation, expected, *found);
+            wrong_type(reporter, violation, expected, *found);
         }
-        ViolationKind::MissingKey { key } => case.say("missing-key", |_| {
+        ViolationKind::MissingKey { key } => reporter.emit_with("missing-key", |_| {
             words(
                 format!("the required key {} is missing", code(key)),
                 format!("add {}", code(key)),
             )
         }),
-        ViolationKind::DuplicateItem { first, .. } => case.say("duplicate-list-item", |found| {
-            let patch = found.site(span).and_then(|it| it.remove());
-            words("the list contains the same item twice", "remove one of the items")
-                .related(*first, "first written here")
-                .fix(Patch::safe(patch, "remove the second item"))
-        }),
+        ViolationKind::DuplicateItem { first, .. } => {
+            reporter.emit_with("duplicate-list-item", |found| {
+                let patch = found.site(span).and_then(|it| it.remove());
+                words("the list contains the same item twice", "remove one of the items")
+                    .related(*first, "first written here")
+                    .fix(Patch::safe(patch, "remove the second item"))
+            });
+        }
         ViolationKind::InvalidDuration => {
-            case.say("invalid-duration", |found| durations::duration(span, found));
+            reporter.emit_with("invalid-duration", |found| durations::duration(span, found));
         }
         ViolationKind::InvalidPort => {
-            case.say("port-syntax", |found| ports::port(written(span, found)));
+            reporter.emit_with("port-syntax", |found| ports::port(written(span, found)));
         }
         ViolationKind::NotInEnum { allowed } => {
-            case.say("invalid-enum", |found| choice(span, written(span, found), allowed, found));
+            reporter.emit_with("invalid-enum", |found| {
+                choice(span, written(span, found), allowed, found)
+            });
         }
         ViolationKind::BelowMinimum => {
-            case.tell(
+            reporter.emit(
                 "number-out-of-range",
                 "the number is negative",
                 "write 0 or a larger number",
@@ -88,7 +94,7 @@ fn name(key: &str, names: Names) -> Words {
     words(message, help)
 }
 
-/// A word where only some are known.
+/// Describes a value that is not one of the allowed choices.
 pub(super) fn choice(span: Span, text: &str, allowed: &[&str], found: &Findings) -> Words {
     let site = found.site(span);
     let meant = near(text, allowed.iter().copied());
@@ -100,13 +106,18 @@ pub(super) fn choice(span: Span, text: &str, allowed: &[&str], found: &Findings)
         .fix(Patch::risky(patch, change_to(meant)))
 }
 
-/// Some wrong types are known by what people mean with them.
-fn wrong_type(case: &mut Case, violation: &Violation, expected: &[Type], what: Type) {
-    let span = case.problem.span;
+/// Reports a value of the wrong type, with a specific rule if the mistake is a common one.
+fn wrong_type(
+    reporter: &mut ProblemReporter,
+    violation: &Violation,
+    expected: &[Type],
+    what: Type,
+) {
+    let span = reporter.problem.span;
     if types::is_bare_duration(violation) {
-        case.say("invalid-duration", |found| durations::duration(span, found));
+        reporter.emit_with("invalid-duration", |found| durations::duration(span, found));
     } else if types::is_long_depends_on(violation) {
-        case.say("depends-on-long-form", |found| {
+        reporter.emit_with("depends-on-long-form", |found| {
             let patch = found.site(span).and_then(|it| it.keys_to_list());
             words(
                 "`depends_on` must be a list in a stack file, not a mapping",
@@ -115,7 +126,7 @@ fn wrong_type(case: &mut Case, violation: &Violation, expected: &[Type], what: T
             .fix(Patch::safe(patch, "write `depends_on` as a list"))
         });
     } else if types::is_long_env_file(violation) {
-        case.say("env-file-long-form", |found| {
+        reporter.emit_with("env-file-long-form", |found| {
             let patch = found.site(span).and_then(|it| alone(&it));
             words(
                 "`env_file` must be a path in a stack file, not a mapping",
@@ -124,7 +135,7 @@ fn wrong_type(case: &mut Case, violation: &Violation, expected: &[Type], what: T
             .fix(Patch::risky(patch, "write only the path"))
         });
     } else if what == Type::Bool && expected.contains(&Type::Text) {
-        case.say("yaml-bool-value", |found| {
+        reporter.emit_with("yaml-bool-value", |found| {
             let message = match specification::last_key(&violation.path) {
                 Some(key) => format!("{} must be a string, not a boolean", code(key)),
                 None => "the value must be a string, not a boolean".to_owned(),
@@ -133,11 +144,12 @@ fn wrong_type(case: &mut Case, violation: &Violation, expected: &[Type], what: T
             words(message, "put the value in quotes").fix(fix)
         });
     } else {
-        case.say("wrong-type", |found| other_type(span, violation, expected, what, found));
+        reporter
+            .emit_with("wrong-type", |found| other_type(span, violation, expected, what, found));
     }
 }
 
-/// The path instead of the mapping that contains it.
+/// Returns a patch that replaces a long-form `env_file` item with its path.
 fn alone(item: &Site) -> Option<Patch> {
     let path = item.child("path")?;
     let comments = item.as_written().contains('#');

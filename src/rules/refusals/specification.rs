@@ -3,9 +3,9 @@
 use self::Instead::{Remove, Write};
 use crate::stack::check::Segment;
 
-/// Where a key may stand.
+/// The kind of mapping that contains a key.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Level {
+enum KeyContext {
     Top,
     Service,
     Build,
@@ -17,95 +17,115 @@ enum Level {
     Config,
 }
 
-/// What to do instead of a key.
+/// Advice for an unsupported key.
 #[derive(Clone, Copy)]
 pub(super) enum Instead {
-    /// It goes, for this reason.
+    /// Remove the key, for the given reason.
     Remove(&'static str),
-    /// Something else does its work.
+    /// Use the given alternative.
     Write(&'static str),
 }
 
 const NOTHING: Instead = Remove("Swarm has no similar feature");
 
-/// The keys, by place and name.
-const KEYS: &[(Level, &[&str], Instead)] = &[
+/// The unsupported keys, with the mapping that contains them and the advice for them.
+const KEYS: &[(KeyContext, &[&str], Instead)] = &[
     (
-        Level::Top,
+        KeyContext::Top,
         &["name"],
         Remove("`docker stack deploy` gets the name of the stack as an argument"),
     ),
-    (Level::Top, &["include"], Write("pass each file with `-c`")),
-    (Level::Top, &["models"], NOTHING),
-    (Level::Service, &["annotations", "attach", "models", "provider", "use_api_socket"], NOTHING),
+    (KeyContext::Top, &["include"], Write("pass each file with `-c`")),
+    (KeyContext::Top, &["models"], NOTHING),
     (
-        Level::Service,
+        KeyContext::Service,
+        &["annotations", "attach", "models", "provider", "use_api_socket"],
+        NOTHING,
+    ),
+    (
+        KeyContext::Service,
         &["blkio_config", "credential", "mem_swappiness", "oom_kill_disable"],
         NOTHING,
     ),
     (
-        Level::Service,
+        KeyContext::Service,
         &["cpus"],
         Write("use `deploy.resources.limits.cpus`, with the value in quotes"),
     ),
-    (Level::Service, &["cpu_count", "cpu_percent", "cpu_period", "cpu_rt_period"], CPU),
-    (Level::Service, &["cpu_rt_runtime"], CPU),
-    (Level::Service, &["cgroup"], NOTHING),
-    (Level::Service, &["develop"], Remove("only `docker compose` uses it")),
-    (Level::Service, &["device_cgroup_rules", "dns_opt"], NOTHING),
+    (KeyContext::Service, &["cpu_count", "cpu_percent", "cpu_period", "cpu_rt_period"], CPU),
+    (KeyContext::Service, &["cpu_rt_runtime"], CPU),
+    (KeyContext::Service, &["cgroup"], NOTHING),
+    (KeyContext::Service, &["develop"], Remove("only `docker compose` uses it")),
+    (KeyContext::Service, &["device_cgroup_rules", "dns_opt"], NOTHING),
     (
-        Level::Service,
+        KeyContext::Service,
         &["gpus"],
         Write("add the GPUs to the nodes as generic resources, and reserve them in `deploy`"),
     ),
-    (Level::Service, &["group_add"], Remove("you can set a group in `user`, such as `1000:2000`")),
-    (Level::Service, &["label_file"], Write("write the labels in the stack file")),
-    (Level::Service, &["mem_reservation"], Write("use `deploy.resources.reservations.memory`")),
-    (Level::Service, &["pids_limit"], Write("use `deploy.resources.limits.pids`")),
     (
-        Level::Service,
+        KeyContext::Service,
+        &["group_add"],
+        Remove("you can set a group in `user`, such as `1000:2000`"),
+    ),
+    (KeyContext::Service, &["label_file"], Write("write the labels in the stack file")),
+    (
+        KeyContext::Service,
+        &["mem_reservation"],
+        Write("use `deploy.resources.reservations.memory`"),
+    ),
+    (KeyContext::Service, &["pids_limit"], Write("use `deploy.resources.limits.pids`")),
+    (
+        KeyContext::Service,
         &["platform"],
         Write("use a placement constraint, such as `node.platform.arch == x86_64`"),
     ),
     (
-        Level::Service,
+        KeyContext::Service,
         &["post_start", "pre_stop"],
         Write("run the command in the entrypoint of the image"),
     ),
-    (Level::Service, &["profiles"], Write("move the service to a separate file")),
+    (KeyContext::Service, &["profiles"], Write("move the service to a separate file")),
     (
-        Level::Service,
+        KeyContext::Service,
         &["pull_policy", "pull_refresh_after"],
         Write("use the option `--resolve-image` of `docker stack deploy`"),
     ),
-    (Level::Service, &["runtime"], Write("set `default-runtime` in `daemon.json` on each node")),
-    (Level::Service, &["scale"], Write("use `deploy.replicas`")),
-    (Level::Service, &["storage_opt", "uts"], NOTHING),
-    (Level::Build, &["additional_contexts", "dockerfile_inline", "platforms", "secrets"], BUILD),
-    (Level::Build, &["ssh", "tags", "cache_to", "no_cache", "pull", "privileged"], BUILD),
     (
-        Level::Resources,
+        KeyContext::Service,
+        &["runtime"],
+        Write("set `default-runtime` in `daemon.json` on each node"),
+    ),
+    (KeyContext::Service, &["scale"], Write("use `deploy.replicas`")),
+    (KeyContext::Service, &["storage_opt", "uts"], NOTHING),
+    (
+        KeyContext::Build,
+        &["additional_contexts", "dockerfile_inline", "platforms", "secrets"],
+        BUILD,
+    ),
+    (KeyContext::Build, &["ssh", "tags", "cache_to", "no_cache", "pull", "privileged"], BUILD),
+    (
+        KeyContext::Resources,
         &["devices"],
         Write(
             "add them to the nodes as generic resources, and reserve them with `generic_resources`",
         ),
     ),
-    (Level::Port, &["host_ip"], Remove("Swarm publishes the port on all addresses of a node")),
-    (Level::Port, &["name", "app_protocol"], Remove("it has no effect on the port")),
-    (Level::Attachment, &["priority", "gw_priority"], NOTHING),
-    (Level::Attachment, &["link_local_ips", "mac_address", "interface_name"], NOTHING),
+    (KeyContext::Port, &["host_ip"], Remove("Swarm publishes the port on all addresses of a node")),
+    (KeyContext::Port, &["name", "app_protocol"], Remove("it has no effect on the port")),
+    (KeyContext::Attachment, &["priority", "gw_priority"], NOTHING),
+    (KeyContext::Attachment, &["link_local_ips", "mac_address", "interface_name"], NOTHING),
     (
-        Level::Network,
+        KeyContext::Network,
         &["enable_ipv6", "enable_ipv4"],
         Write("create the network with `docker network create`, and declare it as `external`"),
     ),
     (
-        Level::Secret,
+        KeyContext::Secret,
         &["environment", "content"],
         Write("write the value into a file, and use `file`"),
     ),
     (
-        Level::Config,
+        KeyContext::Config,
         &["environment", "content"],
         Write("write the content into a file, and use `file`"),
     ),
@@ -114,13 +134,13 @@ const KEYS: &[(Level, &[&str], Instead)] = &[
 const CPU: Instead = Write("use `deploy.resources.limits.cpus`");
 const BUILD: Instead = Remove("Swarm does not build images");
 
-/// What to do instead of a key of the Compose Specification; none where it has no such key.
+/// Returns the advice for a key, or `None` if the Compose Specification has no such key at `path`.
 pub(super) fn advice(path: &[Segment], key: &str) -> Option<Instead> {
     let level = level(path)?;
     KEYS.iter().find(|it| it.0 == level && it.1.contains(&key)).map(|it| it.2)
 }
 
-fn level(path: &[Segment]) -> Option<Level> {
+fn level(path: &[Segment]) -> Option<KeyContext> {
     let keys: Vec<_> = path
         .iter()
         .map(|it| match it {
@@ -129,15 +149,15 @@ fn level(path: &[Segment]) -> Option<Level> {
         })
         .collect();
     Some(match keys.as_slice() {
-        [] => Level::Top,
-        ["services", _] => Level::Service,
-        ["services", _, "build"] => Level::Build,
-        ["services", _, "deploy", "resources", _] => Level::Resources,
-        ["services", _, "ports", "[]"] => Level::Port,
-        ["services", _, "networks", _] => Level::Attachment,
-        ["networks", _] => Level::Network,
-        ["secrets", _] => Level::Secret,
-        ["configs", _] => Level::Config,
+        [] => KeyContext::Top,
+        ["services", _] => KeyContext::Service,
+        ["services", _, "build"] => KeyContext::Build,
+        ["services", _, "deploy", "resources", _] => KeyContext::Resources,
+        ["services", _, "ports", "[]"] => KeyContext::Port,
+        ["services", _, "networks", _] => KeyContext::Attachment,
+        ["networks", _] => KeyContext::Network,
+        ["secrets", _] => KeyContext::Secret,
+        ["configs", _] => KeyContext::Config,
         _ => return None,
     })
 }

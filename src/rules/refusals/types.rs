@@ -6,7 +6,7 @@ use crate::source::Span;
 use crate::stack::check::{Segment, Violation, ViolationKind};
 use crate::stack::keys::Type;
 
-/// `a number`, `a string`.
+/// Returns the name of a type for use in a sentence, such as "a number".
 pub(super) fn article(it: Type) -> &'static str {
     match it {
         Type::Text => "a string",
@@ -19,7 +19,7 @@ pub(super) fn article(it: Type) -> &'static str {
     }
 }
 
-/// `a string, a number or an empty value`.
+/// Joins the names of types, as in "a string, a number or an empty value".
 pub(super) fn listed(types: &[Type]) -> String {
     let mut words: Vec<_> = types.iter().map(|it| article(*it)).collect();
     words.dedup();
@@ -29,7 +29,7 @@ pub(super) fn listed(types: &[Type]) -> String {
     }
 }
 
-/// A type by the name that Go has for it.
+/// Translates the name of a Go type for users.
 pub(super) fn named(go: &str) -> &str {
     match go {
         "time" | "time.Time" => "a date",
@@ -44,7 +44,7 @@ pub(super) fn named(go: &str) -> &str {
     }
 }
 
-/// `stop_grace_period: 30`
+/// Returns whether a duration is a number without a unit, as in `stop_grace_period: 30`.
 pub(super) fn is_bare_duration(violation: &Violation) -> bool {
     const DURATIONS: &[&str] = &[
         "delay",
@@ -60,19 +60,20 @@ pub(super) fn is_bare_duration(violation: &Violation) -> bool {
         violation.kind,
         ViolationKind::WrongType { found: Type::Integer | Type::Number, .. }
     );
-    // A label or a variable may have such a name, too, but takes a number.
+    // Labels and variables can have these names too, but they accept numbers and so cause no
+    // violation.
     is_number
         && matches!(violation.path.last(), Some(Segment::Key(key)) if DURATIONS.contains(&key.as_str()))
 }
 
-/// `depends_on: {db: {…}}`
+/// Returns whether `depends_on` is a mapping, as in `depends_on: {db: {…}}`.
 pub(super) fn is_long_depends_on(violation: &Violation) -> bool {
     is_mapping(violation)
         && matches!(&violation.path[..], [Segment::Key(top), _, Segment::Key(key)]
             if top == "services" && key == "depends_on")
 }
 
-/// `env_file: [{path: …}]`
+/// Returns whether an `env_file` item is a mapping, as in `env_file: [{path: …}]`.
 pub(super) fn is_long_env_file(violation: &Violation) -> bool {
     is_mapping(violation)
         && matches!(&violation.path[..], [Segment::Key(top), _, Segment::Key(key), ..]
@@ -87,7 +88,7 @@ pub(super) fn is_number(it: Type) -> bool {
     matches!(it, Type::Integer | Type::Number)
 }
 
-/// Quotes around a number or a boolean, or none around a number, where that gives the right type.
+/// Returns a fix that adds or removes quotes, if that gives the value the expected type.
 pub(super) fn quoting(span: Span, text: &str, expected: &[Type], found: Type) -> Option<Fix> {
     let plain = |it: &str| {
         !it.is_empty() && it.chars().all(|c| c.is_ascii_alphanumeric() || "+-._".contains(c))

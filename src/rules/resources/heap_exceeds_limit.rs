@@ -45,7 +45,7 @@ use crate::source::Spanned;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
-/// Options that set a heap or a cache, and the bytes that a bare number counts.
+/// Options that set the size of a heap or cache, each with its default unit in bytes.
 const OPTIONS: &[(&str, i64)] = &[
     ("-Xmx", 1),
     ("--max-old-space-size", 1 << 20),
@@ -133,7 +133,8 @@ fn in_words<'a>(words: impl Iterator<Item = &'a str>) -> Option<i64> {
     None
 }
 
-/// `2g`, `512MiB`, `4096`: a number of bytes, or of the given unit where none is written.
+/// Parses a size such as `2g`, `512MiB` or `4096` into bytes. A number without a suffix is
+/// multiplied by `unit`.
 fn size(text: &str, unit: i64) -> Option<i64> {
     let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let number: i64 = text[..end].parse().ok()?;

@@ -44,7 +44,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The least that a manager accepts, in bytes.
+/// The smallest memory limit that a manager accepts, in bytes.
 const MANAGER: i64 = 4 << 20;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {

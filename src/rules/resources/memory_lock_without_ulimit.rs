@@ -61,7 +61,7 @@ const VARIABLES: &[&str] = &[
     "OPENSEARCH_LOCK_ALL_MEMORY",
 ];
 
-/// A lower limit is too small for any heap, in bytes.
+/// The smallest `memlock` limit that can hold a heap, in bytes.
 const SMALLEST_HEAP: i64 = 128 << 20;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {

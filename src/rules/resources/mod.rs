@@ -1,4 +1,4 @@
-//! Memory, CPUs, logs.
+//! Rules for memory, CPU and log limits.
 
 pub(super) mod heap_exceeds_limit;
 pub(super) mod logging_unbounded;

@@ -79,7 +79,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Says that a service has no limit.
+/// Reports that a service has no memory limit.
 pub(super) fn report(service: &Named<Service>, found: &mut Findings) {
     found
         .report(
@@ -93,8 +93,8 @@ pub(super) fn report(service: &Named<Service>, found: &mut Findings) {
         .help("add `deploy.resources.limits.memory: 512M`");
 }
 
-/// Whether limits are the custom of a stack, so that a service without one was forgotten: most of those that
-/// run for good have one, and that are more than one.
+/// Returns whether most long-running services, and at least two, have a memory limit. A service
+/// without one was then probably overlooked.
 pub(super) fn most_have_limits(stack: &Stack) -> bool {
     let lasting = || stack.services.iter().filter(|it| !runs_once(it));
     let limited = lasting().filter(|it| has_limit(it)).count();

@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    // The others are told of as `no-memory-limit`.
+    // `no-memory-limit` reports stacks in which most services have a limit.
     if most_have_limits(stack) {
         return;
     }

@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for limit in service.ulimits.iter().filter(|it| !it.place.is_unset()) {
-        // The kernel reads them without a sign.
+        // The kernel compares the limits as unsigned numbers, so -1 is the largest.
         if limit.soft.cast_unsigned() > limit.hard.cast_unsigned() {
             let words =
                 |it: i64| if it == -1 { "unlimited (-1)".to_owned() } else { it.to_string() };

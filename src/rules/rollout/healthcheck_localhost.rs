@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     );
     finding.related(address.span(), "the address of the server");
     finding.help("use `127.0.0.1` instead of `localhost` in the health check");
-    // An image of your own can contain GNU wget, or a server that also accepts IPv6.
+    // A custom image can contain GNU wget, or a server that also accepts IPv6.
     if base.is_some() || !IPV4_RUNTIMES.contains(&repository) {
         finding.at_most(Severity::Info);
     }

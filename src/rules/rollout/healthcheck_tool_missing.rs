@@ -69,7 +69,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether the shell tries something else where the program is missing.
+/// Returns whether the command has a fallback after `||` that runs if the program is missing.
 fn has_other_way(line: &str) -> bool {
     line.split("||")
         .skip(1)

@@ -75,7 +75,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         .fix(Patch::safe(patch, "use `stop-first`"));
 }
 
-/// The order that blocks the next update on every cluster, and the port that is at stake.
+/// Returns the `order` setting and the host port if they block the next update on any cluster.
 pub(crate) fn blocked(service: &Named<Service>) -> Option<(&Text, u32)> {
     let order = start_first(service)?;
     let port = service.ports.iter().find_map(host_port)?;

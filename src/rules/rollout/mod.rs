@@ -1,4 +1,4 @@
-//! Updates, health and restarts.
+//! Rules for updates, health checks and restarts.
 
 pub(super) mod first_health_check_late;
 pub(super) mod healthcheck_localhost;

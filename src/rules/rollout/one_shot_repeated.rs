@@ -52,8 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Programs and what they are told, where they end after it.
-const ENDING: &[(&str, &[&str])] = &[
+/// Programs, each with the subcommands that run once and then exit.
+const ONE_SHOT_COMMANDS: &[(&str, &[&str])] = &[
     ("airflow", &["db init", "db migrate", "db upgrade"]),
     ("alembic", &["upgrade"]),
     ("artisan", &["migrate", "db:seed"]),
@@ -97,7 +97,7 @@ fn on_failure(service: &Named<Service>, found: &Findings) -> Option<Patch> {
     found.site(service.name.span())?.insert(&path, New::text("on-failure"))
 }
 
-/// Whether a task that has done its work is started again.
+/// Returns whether Swarm restarts a task that exits successfully.
 fn is_repeated(service: &Service) -> bool {
     let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
     match policy {
@@ -108,31 +108,31 @@ fn is_repeated(service: &Service) -> bool {
     }
 }
 
-/// The word with the last command, where that one ends.
+/// Returns the word that holds the container's last command, if that command runs once and exits.
 fn last<'a>(words: &[&'a Text]) -> Option<&'a Text> {
     let script = words.iter().position(|it| it.value.starts_with('-') && it.value.ends_with('c'));
     let script = script.and_then(|at| words.get(at + 1)).filter(|it| it.value.trim().contains(' '));
     if let Some(script) = script {
         let steps = script.value.split([';', '\n']).flat_map(|it| it.split("&&"));
         let steps = steps.map(|it| it.split("||").next().unwrap_or(it).trim());
-        // What follows does not keep the container alive.
+        // Ignore trailing steps that do not keep the container running.
         let is_closing = |it: &&str| {
             let word = it.split_whitespace().next().unwrap_or_default();
             matches!(word, "" | "echo" | "exit" | "true" | "fi")
         };
         let steps: Vec<_> = steps.filter(|it| !is_closing(it)).collect();
-        return steps.last().is_some_and(|it| ends(it)).then_some(script);
+        return steps.last().is_some_and(|it| is_one_shot(it)).then_some(script);
     }
     let line: Vec<_> = words.iter().map(|it| it.value.as_str()).collect();
-    ends(&line.join(" ")).then(|| words.last().copied()).flatten()
+    is_one_shot(&line.join(" ")).then(|| words.last().copied()).flatten()
 }
 
-/// Whether a command line is one of those that end.
-fn ends(line: &str) -> bool {
+/// Returns whether a command line runs one of the known one-shot commands.
+fn is_one_shot(line: &str) -> bool {
     let words: Vec<_> = line.split_whitespace().collect();
     let known = |word: &&str| {
         let program = word.rsplit('/').next().unwrap_or(word);
-        ENDING.iter().find(|it| it.0 == program)
+        ONE_SHOT_COMMANDS.iter().find(|it| it.0 == program)
     };
     let Some((at, (_, tasks))) =
         words.iter().enumerate().find_map(|(at, it)| Some((at, known(it)?)))
@@ -140,6 +140,6 @@ fn ends(line: &str) -> bool {
         return false;
     };
     let rest = words[at + 1..].join(" ");
-    // Another program may follow, given to a script that runs it afterwards.
+    // A subcommand must directly follow the program, but an option can appear anywhere after it.
     tasks.iter().any(|it| rest.starts_with(it) || it.starts_with("--") && rest.contains(it))
 }

@@ -73,7 +73,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     } else {
         "Swarm counts all restarts since the service was last changed. Draining a node also counts."
     });
-    // Nobody knows whether others are to run for good.
+    // A service without ports or a known image may not be meant to run permanently.
     if service.ports.is_empty() && known(service).is_none() {
         finding.at_most(Severity::Info);
     }

@@ -51,11 +51,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// A minute, in nanoseconds.
-const MOST: i64 = 60_000_000_000;
+/// The longest time that Swarm waits for an old task before it starts the new one, in nanoseconds.
+const MAX_WAIT: i64 = 60_000_000_000;
 
 fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
-    let Some(grace) = service.stop_grace_period.as_ref().filter(|it| it.value > MOST) else {
+    let Some(grace) = service.stop_grace_period.as_ref().filter(|it| it.value > MAX_WAIT) else {
         return;
     };
     let update = service.deploy.as_ref().and_then(|it| it.update_config.as_ref());
@@ -71,12 +71,12 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
     let writes = service.volumes.iter().any(|it| {
         let is_read_only = it.read_only.as_ref().is_some_and(|it| it.value);
         let has_source = it.source.as_ref().is_some_and(|it| !it.value.is_empty());
-        // A socket leads to a program, and holds no data.
+        // A socket holds no data.
         let is_socket =
             it.source.as_ref().is_some_and(|it| it.value.rsplit('.').next() == Some("sock"));
         has_source && !is_read_only && !is_socket
     });
-    // Where they share nothing, or run side by side anyway, it is good to know only.
+    // Overlapping tasks are harmless if they write no shared data, and intended with `start-first`.
     if !writes || order.is_some_and(|it| it.value == "start-first") {
         finding.at_most(Severity::Info);
     }

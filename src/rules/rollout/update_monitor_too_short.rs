@@ -49,13 +49,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// How long Swarm watches where nothing else is written, in nanoseconds.
+/// The default of `update_config.monitor`, in nanoseconds.
 const MONITOR: i64 = 5_000_000_000;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(update) = update(service).filter(|_| rolls_back(service)) else { return };
     let Some(action) = &update.failure_action else { return };
-    // Swarm watches for a second more than it waits between tasks.
+    // Swarm extends the monitoring period to one second more than `delay`.
     let waits = update.delay.as_ref().is_some_and(|it| it.place.is_unset() || it.value >= MONITOR);
     if update.monitor.is_none()
         && !waits
@@ -74,7 +74,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether `service-without-healthcheck` warns at the same place, and asks for the same.
+/// Returns whether `service-without-healthcheck` gives the same advice at the same location.
 fn is_asked_for_check(service: &Service) -> bool {
     image(service).is_some_and(is_official)
         && service.healthcheck.is_none()

@@ -36,7 +36,7 @@ use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
-/// Capabilities, and what they let a program do.
+/// Dangerous capabilities, each with a description of what it allows.
 const CAPABILITIES: &[(&str, &str)] = &[
     ("ALL", "do everything that root can do on the node"),
     ("BPF", "run code in the kernel"),

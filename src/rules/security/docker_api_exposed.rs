@@ -40,7 +40,7 @@ use crate::source::Named;
 use crate::source::Spanned;
 use crate::stack::{Service, Stack};
 
-/// The API without TLS.
+/// The port of the Docker API without TLS.
 const API: u32 = 2375;
 
 pub(crate) const RULE: Rule = Rule {

@@ -47,7 +47,7 @@ use crate::stack::{Service, Stack};
 
 const ON: &[&str] = &["1", "on", "true", "yes"];
 
-/// Variables, the values that open the program, and what they do.
+/// Variables that disable authentication, as `(name, insecure values, effect)`.
 const VARIABLES: &[(&str, &[&str], &str)] = &[
     ("ALLOW_ANONYMOUS_LOGIN", ON, "lets everyone log in without a password"),
     ("ALLOW_EMPTY_PASSWORD", ON, "allows an empty password"),
@@ -61,7 +61,7 @@ const VARIABLES: &[(&str, &[&str], &str)] = &[
     ("xpack.security.enabled", &["false"], "turns off the login"),
 ];
 
-/// The same for options, in lower case, and what to do about them.
+/// Command-line options that disable authentication, as `(lowercase name, effect, advice)`.
 const OPTIONS: &[(&str, &str, &str)] = &[
     (
         "api.insecure",
@@ -71,25 +71,25 @@ const OPTIONS: &[(&str, &str, &str)] = &[
     ("no-auth", "turns off the login", "set a password"),
 ];
 
-/// Variables with the address of an API that everyone can use, and its ports.
+/// Variables that set the address of an unauthenticated API, each with the API's ports.
 const APIS: &[(&str, &[u32])] = &[("KONG_ADMIN_LISTEN", &[8001, 8444])];
 
-/// The port at which Traefik shows its dashboard to everyone.
+/// The port on which Traefik serves its dashboard without authentication.
 const TRAEFIK: u32 = 8080;
 
-/// An option that opens a port, which harms once that port is published.
-struct Opening {
+/// An option that opens an unauthenticated port, which is dangerous if that port is published.
+struct PortOption {
     image: &'static str,
-    /// The major version; any where there is none.
+    /// The major version that has the option, or `None` for all versions.
     major: Option<u32>,
     option: &'static str,
     port: u32,
     what: &'static str,
-    /// Beginnings of options that close or move it.
+    /// Prefixes of options that protect the port or change its number.
     unless: &'static [&'static str],
 }
 
-const DASHBOARD: Opening = Opening {
+const DASHBOARD: PortOption = PortOption {
     image: "traefik",
     major: Some(1),
     option: "api",
@@ -98,10 +98,10 @@ const DASHBOARD: Opening = Opening {
     unless: &["api.entrypoint", "web.address", "web.auth", "entrypoints=name:traefik"],
 };
 
-const OPENINGS: &[Opening] = &[
+const PORT_OPTIONS: &[PortOption] = &[
     DASHBOARD,
-    Opening { option: "web", ..DASHBOARD },
-    Opening {
+    PortOption { option: "web", ..DASHBOARD },
+    PortOption {
         image: "prom/prometheus",
         major: None,
         option: "web.enable-admin-api",
@@ -130,7 +130,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if let Some((name, _, what)) = row {
             let setting = code(&format!("{name}={given}"));
             let help = format!("remove {setting}, and set a password");
-            tell(value.place, &format!("{setting} {what}"), help, service, found);
+            report(value.place, &format!("{setting} {what}"), help, service, found);
         }
     }
     for (name, ports) in APIS {
@@ -165,7 +165,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         };
         if let Some((what, help)) = always.or_else(opened) {
             let place = texts::word(written, found);
-            let finding = tell(place, &format!("{setting} {what}"), help, service, found);
+            let finding = report(place, &format!("{setting} {what}"), help, service, found);
             if name == "api.insecure" && is_published(service, TRAEFIK) {
                 finding.at_least(Severity::Error);
             }
@@ -197,11 +197,11 @@ fn is_published(service: &Service, port: u32) -> bool {
     service.ports.iter().filter_map(|it| it.target.as_ref()).any(|it| it.value == port)
 }
 
-/// The port that an option opens to everyone, where it is published.
-fn opening(service: &Service, option: &str) -> Option<&'static Opening> {
+/// Returns the entry for an option if the port that it opens is published and unprotected.
+fn opening(service: &Service, option: &str) -> Option<&'static PortOption> {
     let image = &image(service)?.value;
     let (name, version) = (repository(image), version(tag(image).unwrap_or_default()));
-    let it = OPENINGS.iter().find(|it| it.option == option && it.image == name)?;
+    let it = PORT_OPTIONS.iter().find(|it| it.option == option && it.image == name)?;
     let is_version = it.major.is_none() || it.major == version.first().copied();
     let mut targets = service.ports.iter().filter_map(|it| it.target.as_ref());
     let closes = |option: &str| it.unless.iter().any(|start| option.starts_with(start));
@@ -210,7 +210,7 @@ fn opening(service: &Service, option: &str) -> Option<&'static Opening> {
     (is_version && is_open).then_some(it)
 }
 
-fn tell<'a>(
+fn report<'a>(
     place: Place,
     message: &str,
     help: String,
@@ -219,13 +219,14 @@ fn tell<'a>(
 ) -> &'a mut Diagnostic {
     let finding = found.report(place, message);
     finding.help(help);
-    if is_inside(service) {
+    if is_internal(service) {
         finding.at_most(Severity::Info);
     }
     finding
 }
 
-/// Whether only services of the same networks reach it: it has no port, and no labels for Traefik.
-fn is_inside(service: &Service) -> bool {
+/// Returns whether a service is reachable only from its own networks: it has no published port and
+/// no Traefik labels.
+fn is_internal(service: &Service) -> bool {
     service.ports.is_empty() && of_service(service).is_empty()
 }

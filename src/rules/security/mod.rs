@@ -1,4 +1,4 @@
-//! What an attacker could reach.
+//! Rules that limit what an attacker can reach.
 
 pub(super) mod certificates_unchecked;
 pub(super) mod curl_pipe_shell;

@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// The capabilities that Docker gives to every container.
-const USUAL: &[&str] = &[
+const DEFAULT_CAPABILITIES: &[&str] = &[
     "CAP_AUDIT_WRITE",
     "CAP_CHOWN",
     "CAP_DAC_OVERRIDE",
@@ -80,7 +80,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         .help("add `cap_drop: [ALL]`, and add the needed ones with `cap_add`");
 }
 
-/// How many capabilities nobody chose one by one; none where the service gets all.
+/// Returns the number of capabilities that a service has, or `None` if it has all. Returns 0 if it
+/// drops `ALL`, because any others were then added deliberately.
 fn kept(service: &Service) -> Option<usize> {
     let names = |all: &[Text]| all.iter().map(|it| normalize(&it.value)).collect::<Vec<_>>();
     let (add, drop) = (names(&service.cap_add), names(&service.cap_drop));
@@ -89,6 +90,7 @@ fn kept(service: &Service) -> Option<usize> {
         return Some(0);
     }
     let is_kept = |it: &&&str| !drop.iter().any(|name| name == **it);
-    let others = add.iter().filter(|it| !USUAL.contains(&it.as_str()));
-    (!add.iter().any(is_all)).then(|| USUAL.iter().filter(is_kept).count() + others.count())
+    let others = add.iter().filter(|it| !DEFAULT_CAPABILITIES.contains(&it.as_str()));
+    (!add.iter().any(is_all))
+        .then(|| DEFAULT_CAPABILITIES.iter().filter(is_kept).count() + others.count())
 }

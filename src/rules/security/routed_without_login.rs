@@ -65,8 +65,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Middlewares that let every request through to the page. Others ask for a login, check the address, or
-/// are not known well enough.
+/// Middlewares that do not restrict access. All others are assumed to be able to reject a request.
 const HARMLESS: &[&str] = &[
     "addprefix",
     "buffering",
@@ -84,7 +83,7 @@ const HARMLESS: &[&str] = &[
     "stripprefixregex",
 ];
 
-/// So many chains can contain each other.
+/// The maximum nesting depth of middleware chains that is followed.
 const DEPTH: usize = 8;
 
 fn check(stack: &Stack, found: &mut Findings) {
@@ -105,7 +104,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             _ if has_no_login(router.owner) => code(&router.owner.name.value),
             _ => continue,
         };
-        // Certificates of clients are a setting of TLS.
+        // TLS options can require client certificates.
         if router.has("tls.options")
             || rule.value.contains("ClientIP(")
             || is_checked(router, &read)
@@ -128,7 +127,7 @@ pub(super) fn has_no_login(service: &Service) -> bool {
     is_open_page(&image.value, words, service.environment.iter().map(|it| it.name.value.as_str()))
 }
 
-/// Whether a middleware of the router may stop a stranger.
+/// Returns whether a middleware of the router may reject unauthorized requests.
 fn is_checked(router: &Definition, all: &[Definition]) -> bool {
     let unset = router.has("middlewares") && router.value("middlewares").is_none();
     let mut names: Vec<_> = router.value("middlewares").into_iter().flat_map(names).collect();
@@ -139,7 +138,8 @@ fn stops(name: &str, all: &[Definition], depth: usize) -> bool {
     let own = name.strip_suffix("@docker").or_else(|| name.strip_suffix("@swarm")).unwrap_or(name);
     let found =
         all.iter().find(|it| it.is("http", "middlewares") && it.name.eq_ignore_ascii_case(own));
-    // Another stack or a file defines it.
+    // The middleware may be defined in another stack or in a file, so assume that it restricts
+    // access.
     let Some(middleware) = found else { return true };
     if let Some(chain) = middleware.value("chain.middlewares") {
         return depth == 0 || names(chain).any(|it| stops(it, all, depth - 1));

@@ -56,7 +56,7 @@ const PATHS: &[&str] = &[
     "/var/lib/docker",
 ];
 
-/// Where the node runs what it finds as root, and whom it lets in.
+/// Directories whose files the node runs as root, or that control who can log in.
 const RUN: &[&str] = &[
     "/etc/cron.d",
     "/etc/cron.daily",
@@ -89,14 +89,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Whether the node gives itself away with a path that a container can write.
-fn is_written(path: &str) -> bool {
+/// Returns whether write access to a host path gives control of the node.
+fn is_dangerous_to_write(path: &str) -> bool {
     is_system(path) || RUN.iter().any(|it| holds(it, path))
 }
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| !is_read_only(it, stack)) {
-        if let Some(source) = host_path(mount, stack).filter(|it| is_written(&it.value)) {
+        if let Some(source) = host_path(mount, stack).filter(|it| is_dangerous_to_write(&it.value))
+        {
             found
                 .report(
                     source,

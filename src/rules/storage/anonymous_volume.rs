@@ -97,9 +97,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         }
         let target = text(mount.target.as_ref());
-        // `a:/data` is a path of Windows to Docker.
+        // Docker reads `a:/data` as a Windows path.
         if mount.short && target.get(1..).is_some_and(|it| it.starts_with(":/")) {
-            // `one-letter-volume` says so of volumes that are declared.
+            // `windows-path` reports this for declared volumes.
             if volume(stack, &target[..1]).is_some() {
                 continue;
             }

@@ -103,7 +103,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// A name for a label of the nodes that have a path: the last part without its ending.
+/// Suggests a label for the nodes that have a path: its last component without the extension.
 fn label(path: &str) -> &str {
     let name = path.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
     let name = name.split('.').next().unwrap_or_default();
@@ -111,8 +111,8 @@ fn label(path: &str) -> &str {
     if name.is_empty() || name.len() > 30 || !name.chars().all(fits) { "data" } else { name }
 }
 
-/// The source of a bind mount below a variable without a value, such as `${DATA}/shop`: a directory of the node
-/// with any value.
+/// Returns the source of a bind mount under an unset variable, such as `${DATA}/shop`. It is a
+/// directory on the node whatever the variable's value is.
 fn in_variable<'a>(mount: &'a Mount, found: &Findings<'a>) -> Option<(&'a Text, &'a str)> {
     let source = mount.source.as_ref().filter(|it| it.place.is_unset())?;
     let written = found.text(source.span()).trim_start_matches(['"', '\'', '-', ' ']);

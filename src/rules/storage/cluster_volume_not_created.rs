@@ -51,14 +51,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The volume of the stack behind a mount.
-fn behind<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Named<Volume>> {
+/// Returns the declaration of the volume that a mount uses.
+fn declared_volume<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Named<Volume>> {
     volume(stack, &mount.source.as_ref()?.value)
 }
 
 fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "cluster") {
-        let Some(volume) = behind(mount, stack).filter(|it| !is_true(&it.external)) else {
+        let Some(volume) = declared_volume(mount, stack).filter(|it| !is_true(&it.external)) else {
             continue;
         };
         found
@@ -71,10 +71,10 @@ fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Plain mounts of cluster volumes that the inventory knows.
+/// Reports `type: volume` mounts of volumes that the inventory lists as cluster volumes.
 fn external(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "volume") {
-        let external = behind(mount, deployment.stack).filter(|it| is_true(&it.external));
+        let external = declared_volume(mount, deployment.stack).filter(|it| is_true(&it.external));
         let Some(volume) = external else { continue };
         let name = volume.value.name.as_ref().map_or(&volume.name.value, |it| &it.value);
         let mut known = deployment.cluster.volumes.iter().flatten();

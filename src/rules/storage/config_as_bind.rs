@@ -41,7 +41,7 @@ use crate::source::Named;
 use crate::stack::model::is_true;
 use crate::stack::{Service, Stack};
 
-/// The ends of files that hold settings.
+/// The extensions of configuration files.
 const FILES: &[&str] = &["cfg", "conf", "ini", "json", "properties", "toml", "xml", "yaml", "yml"];
 
 pub(crate) const RULE: Rule = Rule {

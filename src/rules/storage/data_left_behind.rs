@@ -84,7 +84,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     }
 }
 
-/// The service that runs now, also under an earlier name.
+/// Returns the spec of the running service, following a rename.
 fn predecessor<'a>(change: &Change, diff: &Diff<'a>) -> Option<&'a ServiceSpec> {
     let renamed = change.remarks.iter().find_map(|remark| match remark {
         Remark::RenamedFrom { old, .. } => Some(old),

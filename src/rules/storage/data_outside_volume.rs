@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(known) = known(service).filter(Known::is_keeper) else { return };
-    // Where the settings decide on the folder, no volume at all is still too few.
+    // If the data directory is configurable, we can report only a service with no volumes at all.
     if known.product.kind == Kind::Quorum
         && known.product.data.is_empty()
         && service.volumes.is_empty()
@@ -92,7 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .strip_prefix(outer.trim_end_matches('/'))
             .is_some_and(|it| it.is_empty() || it.starts_with('/'))
     };
-    // A mount below the folder holds a part of it, perhaps the one that counts.
+    // A mount under the data directory may hold the part that matters.
     if moved || targets().any(|it| it.value == path || inside(path, &it.value)) {
         return;
     }
@@ -106,8 +106,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .help(format!("mount a named volume at {}", code(path)));
 }
 
-/// Whether a word of a command may say where the data is, or run something else: a folder, a file
-/// of settings, a script. `MinIO` is told the usual folder each time.
+/// Returns whether a word of the command might move the data: it names a directory, a configuration
+/// file or a script. The default `path` itself does not count, because MinIO always takes it as an
+/// argument.
 fn may_move(word: &str, path: &str) -> bool {
     const SIGNS: &[&str] = &["data", "dbpath", "conf", "defaults", "dir", " "];
     let word = word.to_lowercase();
@@ -116,7 +117,8 @@ fn may_move(word: &str, path: &str) -> bool {
     word != path && (is_sign || word.contains('/') && !is_elsewhere)
 }
 
-/// Whether an entrypoint of one's own ends in that of the image, and says nothing of the data.
+/// Returns whether a custom entrypoint calls the image's own and has no option for the data
+/// directory.
 fn ends_as_usual(entrypoint: &[Text]) -> bool {
     const SIGNS: &[&str] = &["--data", "data-dir", "datadir", "dbpath", "pgdata"];
     let text = |it: &Text| it.value.to_lowercase();

@@ -52,7 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Images, their server, the variable to set, and parts of the names of all that will do.
+/// Databases that need a password, as `(image, server program, variable to suggest, parts of the
+/// variable names that suffice)`.
 const NEEDS: &[(&str, &str, &str, &[&str])] = &[
     (
         "postgres",
@@ -77,7 +78,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         *name == "postgres" && starts_without(&version(tag(&image.value).unwrap_or_default()));
     let has_password =
         service.environment.iter().any(|it| enough.iter().any(|part| it.name.value.contains(part)));
-    // An env file that is not there may hold it.
+    // An env file that could not be read may set the password.
     let is_known =
         service.env_file.is_empty() || service.environment.iter().any(|it| it.env_file.is_some());
     if service.entrypoint.is_none() && is_server && is_known && !is_old && !has_password {
@@ -100,7 +101,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether this `PostgreSQL` is older than the start script that asks for a password, of February 2020.
+/// Returns whether a PostgreSQL version predates February 2020, when the image began to require a
+/// password.
 fn starts_without(version: &[u32]) -> bool {
     const SINCE: &[&[u32]] =
         &[&[9, 4, 26], &[9, 5, 21], &[9, 6, 17], &[10, 12], &[11, 7], &[12, 2]];

@@ -41,7 +41,7 @@ use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
-/// What every container may use, and what is no device.
+/// Entries of `/dev` that every container may use, or that are not devices.
 const ALLOWED: &[&str] = &[
     "console",
     "disk",
@@ -64,7 +64,7 @@ const ALLOWED: &[&str] = &[
     "zero",
 ];
 
-/// What to do instead of giving a device to the container.
+/// The advice for services that need a device.
 pub(crate) const INSTEAD: &str = "run this container outside of the stack with `docker run \
                                   --device`; for a GPU, use `generic_resources`";
 

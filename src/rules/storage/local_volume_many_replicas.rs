@@ -82,7 +82,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether a mount holds what each replica can make again.
+/// Returns whether a mount looks like a cache, which each replica can rebuild.
 fn is_cache(mount: &Mount) -> bool {
     let names = [text(mount.source.as_ref()), text(mount.target.as_ref())];
     let has = |name: &str| {

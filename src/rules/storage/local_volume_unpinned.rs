@@ -64,7 +64,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if !moves {
         return;
     }
-    // What a cache or a proxy keeps can be made again.
+    // Caches and proxies can recreate their files.
     let known = known(service).filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let data = known.and_then(|it| data_mount(service, &it));
     let written = service.volumes.iter().filter(|it| !is_true(&it.read_only));
@@ -82,7 +82,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     );
     finding.note("Each node has its own local volumes. The old data stays on the old node.");
     finding.help("add a placement constraint for the node that has the data");
-    // What an unknown image keeps there may be made again.
+    // For an unknown image, the volume may hold only files that can be recreated.
     if data.is_none() {
         finding.at_most(Severity::Info);
     }

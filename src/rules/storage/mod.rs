@@ -1,4 +1,4 @@
-//! Where data is stored, and whether the next task finds it.
+//! Rules for where data is stored and whether the next task finds it.
 
 pub(super) mod anonymous_volume;
 pub(super) mod bind_mount_unpinned;

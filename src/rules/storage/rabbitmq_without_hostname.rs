@@ -46,7 +46,7 @@ use crate::rules::words::advice;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
-/// Variables that set the name of the directory.
+/// Variables that set the name of RabbitMQ's data directory.
 const NAMES: &[&str] = &["RABBITMQ_MNESIA_DIR", "RABBITMQ_NODENAME"];
 
 pub(crate) const RULE: Rule = Rule {

@@ -46,7 +46,7 @@ use crate::source::Named;
 use crate::stack::model::{Mount, Text, is_true, text};
 use crate::stack::{Service, Stack};
 
-/// The ends of files that services hardly ever write.
+/// The extensions of files that services rarely write.
 const READ: &[&str] = &["cfg", "conf", "ini", "properties", "sh", "sql", "toml", "yaml", "yml"];
 
 pub(crate) const RULE: Rule = Rule {
@@ -120,7 +120,7 @@ fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
         return false;
     }
     if !written.starts_with('$') {
-        // One letter is a drive of Windows, and `*` starts an alias.
+        // A single letter is a Windows drive, and `*` starts a YAML alias.
         let is_drive = written.len() == 1 && written.starts_with(char::is_alphabetic);
         return !is_drive
             && written.starts_with(|it: char| it.is_alphanumeric() || ".~_".contains(it));

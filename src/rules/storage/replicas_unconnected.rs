@@ -50,8 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// What the members of a cluster are told of each other: parts of the names of options and variables, by
-/// what the database speaks. Nothing connects those that are not here.
+/// For each protocol, parts of the names of options and variables that configure clustering.
+/// Databases that are not listed have no such options.
 const LINKS: &[(&str, &[&str])] = &[
     ("AMQP", &["cluster", "nodename", "peer"]),
     ("ArangoDB", &["agency", "cluster", "join"]),
@@ -69,7 +69,7 @@ const LINKS: &[(&str, &[&str])] = &[
     ("Solr", &["cloud", "zk"]),
 ];
 
-/// What says that settings are read from a file, or made by a script.
+/// Substrings that suggest that settings come from a file, a script or a template.
 const UNSEEN: &[&str] = &["conf", "etc/", ".sh", "{{"];
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
@@ -98,13 +98,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .help("run 1 replica, or set up a cluster as the manual of the database describes");
 }
 
-/// What a product speaks that keeps data for its clients.
+/// Returns the protocol of a product that stores data for its clients.
 fn database(product: &Product) -> Option<&'static str> {
     let keeps = matches!(product.kind, Kind::Database | Kind::Cache | Kind::Queue);
     (keeps && !product.speaks.is_empty()).then_some(product.speaks)
 }
 
-/// Returns whether anything may connect the replicas, or lets clients tell them apart.
+/// Returns whether the replicas might form a cluster, or clients can address them individually.
 fn may_be_cluster(service: &Service, speaks: &str) -> bool {
     let words = service.command.iter().chain(&service.entrypoint).flatten();
     let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
@@ -117,7 +117,7 @@ fn may_be_cluster(service: &Service, speaks: &str) -> bool {
         || has_links(service, speaks)
 }
 
-/// Returns whether an option or a variable tells the replicas about each other.
+/// Returns whether an option or a variable configures clustering or replication.
 pub(super) fn has_links(service: &Service, speaks: &str) -> bool {
     let links = LINKS.iter().find(|it| it.0 == speaks).map_or(&[][..], |it| it.1);
     let words = service.command.iter().chain(&service.entrypoint).flatten();

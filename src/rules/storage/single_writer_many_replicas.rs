@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((count, mount, product)) = second_writer(service, stack) else { return };
     let at = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
-    // Images of other names are often made for clusters, whose members mostly get a node each.
+    // Custom images are often built for clusters, whose members usually run on separate nodes.
     let is_sure = known(service).is_some();
     let is_apart = !is_sure || local_volume(mount, stack).is_some();
     let shared = if is_apart { " if they run on the same node" } else { "" };
@@ -98,8 +98,8 @@ fn is_cluster(service: &Service, product: &Product) -> bool {
     product.kind == Kind::Quorum || has_links(service, product.speaks)
 }
 
-/// How many replicas of a database that stands no second writer there are, their data, and what
-/// they are.
+/// Returns the replica count, data mount and product if several replicas of a single-writer
+/// database use the same data.
 pub(super) fn second_writer<'a>(
     service: &'a Service,
     stack: &Stack,
@@ -109,7 +109,7 @@ pub(super) fn second_writer<'a>(
     let known = known.filter(|it| has_one_writer(service, it))?;
     let mount = data_mount(service, &known)?;
     let source = mount.source.as_ref()?;
-    // Members of a cluster that bring their own folder, one for each node or task.
+    // The data is not shared if each replica has its own node or its own volume.
     let one_each = service.deploy.as_ref().is_some_and(|it| {
         it.placement.max_replicas_per_node.as_ref().is_some_and(|it| it.value == 1)
     });
@@ -118,7 +118,7 @@ pub(super) fn second_writer<'a>(
     (!one_each && !source.value.contains("{{")).then_some((count, mount, known.product))
 }
 
-/// The database in an image of another name, which its data folder tells.
+/// Recognizes the database in a custom image by the path of its data directory.
 fn built_on(service: &Service) -> Option<Known<'_>> {
     let written = service.volumes.iter().filter(|it| !is_true(&it.read_only));
     let mut targets = written.filter_map(|it| it.target.as_ref());

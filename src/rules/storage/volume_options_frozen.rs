@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let mut told = FxHashSet::default();
+    let mut reported = FxHashSet::default();
     for change in diff.changes() {
         let kept = |it: &&crate::plan::diff::Field| it.note == Some(FieldNote::VolumeKept);
         let paths: Vec<&str> =
@@ -73,13 +73,13 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         for mount in service.iter().flat_map(|it| &it.volumes) {
             let target = mount.target.as_ref().map_or("", |it| it.value.as_str());
             let of_mount = |path: &str| path.contains(&format!("[{target}]"));
-            // Another volume is made with the options that the file gives it.
+            // If the source changed too, a new volume is created with the new options.
             let is_other =
                 change.fields.iter().any(|it| of_mount(&it.path) && it.path.ends_with(".Source"));
             let is_changed = !is_other && paths.iter().any(|it| of_mount(it));
             let Some(source) = volume_source(mount).filter(|_| is_changed) else { continue };
             let Some(volume) = volume(deployment.stack, &source.value) else { continue };
-            if told.insert(&source.value) {
+            if reported.insert(&source.value) {
                 let name = code(&source.value);
                 found
                     .report(

@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 /// The options of the `local` driver.
 const KNOWN: &[&str] = &["device", "o", "size", "type"];
 
-/// An option and what it needs.
+/// Options, each with the other options that it requires.
 const NEEDS: &[(&str, &[&str])] =
     &[("o", &["type", "device"]), ("device", &["type"]), ("type", &["device"])];
 
@@ -80,7 +80,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             let missing = needed.iter().find(|it| option(it).is_none())?;
             Some((written, *missing))
         });
-        // `nfs-volume-options` has more to say of file servers.
+        // `nfs-volume-options` gives more specific advice for file servers.
         if let Some((written, missing)) = missing.filter(|it| !is_share || it.1 == "type") {
             let own = &written.name.value;
             found

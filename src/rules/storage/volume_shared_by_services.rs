@@ -64,10 +64,10 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// A service and how it mounts the volume.
-type User<'a> = (&'a Named<Service>, &'a Mount);
+type VolumeUser<'a> = (&'a Named<Service>, &'a Mount);
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let mut users: BTreeMap<&str, Vec<User>> = BTreeMap::new();
+    let mut users: BTreeMap<&str, Vec<VolumeUser>> = BTreeMap::new();
     for service in &stack.services {
         for mount in &service.volumes {
             let Some(volume) = local_volume(mount, stack) else { continue };
@@ -78,8 +78,9 @@ fn check(stack: &Stack, found: &mut Findings) {
         }
     }
     for (volume, users) in users {
-        let is_global = |it: &User| mode(it.0).starts_with("global");
-        // A socket or the like, which a global service offers to the others on its node.
+        let is_global = |it: &VolumeUser| mode(it.0).starts_with("global");
+        // A global service can use a volume to offer a socket or similar to readers on the same
+        // node.
         let is_offered = users.iter().any(|it| is_global(it) && !is_true(&it.1.read_only))
             && users.iter().all(|it| is_global(it) || is_true(&it.1.read_only));
         let meet = users.iter().all(|it| may_have_one_node(it.0))
@@ -89,7 +90,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if users.len() < 2 || meet || only_read {
             continue;
         }
-        let (kept, free): (Vec<&User>, Vec<&User>) =
+        let (kept, free): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
             users.iter().partition(|it| may_have_one_node(it.0));
         let (mount, other) = match (kept.as_slice(), free.as_slice()) {
             ([], [first, second, ..]) => (second.1, first.1),

@@ -37,7 +37,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
 use crate::stack::Stack;
 
-/// The usual order.
+/// The conventional order of the top-level keys.
 const ORDER: &[&str] = &["version", "services", "networks", "volumes", "configs", "secrets"];
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,4 +1,4 @@
-//! What a team agreed on, and how a file reads.
+//! Rules for team conventions and readability.
 
 pub(super) mod key_order;
 pub(super) mod missing_label;

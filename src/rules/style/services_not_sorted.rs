@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    // After a merge of several files Docker has them in order anyway.
+    // Merging several files sorts the services, so their original order is lost.
     if stack.files.len() != 1 {
         return;
     }

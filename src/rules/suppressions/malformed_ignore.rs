@@ -64,7 +64,7 @@ fn check(directive: &Directive, found: &mut Findings) {
         .fix(Patch::risky(patch, "correct the word before the bracket"));
 }
 
-/// The word before the bracket, spelled as it is read.
+/// Returns a patch that corrects a misspelled `ignore` or `ignore-file`.
 fn verb(directive: &Directive, found: &Findings) -> Option<Patch> {
     let text = found.text(directive.span);
     let (_, rest) = text.split_once("swarm-plan:")?;

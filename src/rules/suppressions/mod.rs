@@ -1,4 +1,4 @@
-//! Comments that silence rules.
+//! Rules that check suppression comments.
 
 pub(super) mod ignore_without_reason;
 pub(super) mod malformed_ignore;

@@ -45,7 +45,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Whether the comment does nothing with this name.
+/// Returns whether a rule name in a comment has no effect.
 fn is_idle(name: &Name) -> bool {
     matches!(name.standing, Standing::Unused | Standing::Powerless)
 }
@@ -69,7 +69,8 @@ fn check(directive: &Directive, found: &mut Findings) {
     }
 }
 
-/// The comment without a name; no comment where no name is of use.
+/// Returns a patch that removes a rule name from a comment, or the whole comment if none of its
+/// names has an effect.
 fn without(name: &Name, directive: &Directive, text: &str) -> Option<Patch> {
     if directive.names.iter().all(is_idle) {
         return Some(Patch::comment(text, directive.span));

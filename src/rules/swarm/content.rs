@@ -4,7 +4,8 @@ use crate::plan::diff::{Diff, Field, Object, Outcome};
 use crate::rule::Findings;
 use crate::rules::words::code;
 
-/// Reports each object of a kind whose content is not the one that the swarm has under its name.
+/// Reports each config or secret whose content differs from that of the existing object with the
+/// same name.
 pub(super) fn report(kind: Object, diff: &Diff, found: &mut Findings) {
     let is_other = |it: &Field| it.path == "Data" && it.outcome == Outcome::Fails;
     for it in diff.changes().filter(|it| it.object == kind) {

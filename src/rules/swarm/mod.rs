@@ -1,4 +1,4 @@
-//! The swarm refuses a part of the deploy.
+//! Rules for parts of a deploy that the swarm refuses.
 
 pub(super) mod config_content_changed;
 mod content;

@@ -53,7 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The services that an inventory lists. Those of a running swarm are compared in full.
+/// Checks against the services that an inventory lists. If the running state is known, `check`
+/// compares the full specs instead.
 fn listed(deployment: &Deployment, found: &mut Findings) {
     if deployment.cluster.running.is_some() {
         return;

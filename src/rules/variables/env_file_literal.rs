@@ -91,7 +91,8 @@ fn has_comment(value: &str) -> bool {
     })
 }
 
-/// A variable that a value uses: in braces, or of a name that the container has.
+/// Returns the first variable reference in a value. Without braces, only names in the container's
+/// environment count.
 fn used<'a>(value: &'a str, names: &BTreeSet<&str>) -> Option<&'a str> {
     value.match_indices('$').find_map(|(at, _)| {
         let rest = &value[at + 1..];

@@ -1,4 +1,4 @@
-//! Variables and their values.
+//! Rules for variables and their values.
 
 pub(super) mod dotenv_not_loaded;
 pub(super) mod env_file_literal;

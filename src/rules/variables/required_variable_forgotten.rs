@@ -62,7 +62,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if !text.contains('?') || !text.contains('$') {
             return;
         }
-        // A variable that is required further on stops the deploy all the same.
+        // If a later required variable fails, the deploy stops anyway.
         let names = substitute(text, &|_| None);
         let last = names.result.is_err();
         for it in names.lost.iter().filter(|_| !last) {

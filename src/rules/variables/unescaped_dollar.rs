@@ -59,7 +59,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         }
         if let Some(hash) = Hash::around(it.span, found) {
-            // What Docker refuses in a hash is told by another rule.
+            // `invalid-interpolation` reports hashes that Docker refuses.
             if !refused(stack, hash.span) && hashes.insert(hash.span) {
                 let patch = hash.doubled(found);
                 found
@@ -85,7 +85,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether Docker refuses the file for a dollar sign in a text.
+/// Returns whether Docker refuses an expression that starts within the span.
 fn refused(stack: &Stack, text: Span) -> bool {
     let inside = |it: Span| {
         it.source == text.source && text.start() <= it.start() && it.start() < text.end()

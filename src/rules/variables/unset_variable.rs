@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// What to do where the repository cannot know the value.
+/// The note for variables that are set outside the repository.
 const GIVEN: &str = "If the deploy sets it, add it to `given` in swarm-plan.toml.";
 
 fn check(stack: &Stack, found: &mut Findings) {
@@ -72,7 +72,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         .map(|it| it.span)
         .collect();
     for it in stack.variables.iter().filter(|it| !it.is_set && !it.has_default && !it.is_required) {
-        // What becomes of a typed field, and a dollar sign to be doubled, are told by other rules.
+        // Other rules report variables in typed fields and dollar signs that should be doubled.
         if casts.contains(&it.place.span) || is_meant_for_container(it, stack, found) {
             continue;
         }
@@ -83,7 +83,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         return report_misspelled(&uses, stack, found);
     }
     for (name, uses) in uses {
-        // The use that hurts most, else the first.
+        // Point at a use that makes Docker refuse the stack, or else at the first use.
         let worst = uses.iter().find_map(|it| Some((*it, refusal(stack, it)?)));
         let (shown, docker) = worst.map_or((uses[0], None), |(it, docker)| (it, Some(docker)));
         let at = Place { span: shown.span, ..shown.place };
@@ -101,7 +101,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 .note("Docker uses an empty string instead. It prints no error."),
         };
         finding.note(GIVEN);
-        // What several services pull in from one place is used there once.
+        // A use in an anchor that several services share is listed once.
         let others: BTreeSet<Span> = uses.iter().map(|it| it.span).collect();
         for other in others.into_iter().filter(|it| *it != shown.span) {
             finding.related(other, ALSO_HERE);
@@ -142,7 +142,7 @@ fn meant<'a>(name: &str, stack: &'a Stack) -> Option<&'a str> {
     stack.variables.iter().filter(|it| it.is_set).map(|it| it.name.as_str()).find(is_near)
 }
 
-/// What Docker says of the text that uses the variable, where it refuses it.
+/// Returns Docker's error if it refuses the value that uses the variable.
 fn refusal(stack: &Stack, it: &VariableUse) -> Option<Sentence> {
     let inside = |span: Span| {
         let outer = it.place.span;

@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Deeper trees and larger mappings than this are not looked into.
+/// The maximum nesting depth that is searched.
 const DEPTH: usize = 64;
 const MOST_KEYS: usize = 100;
 
@@ -80,16 +80,16 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether an alias stands behind a merge key.
+/// Returns whether an alias is the value of a merge key, or an item of its list.
 fn is_merged(alias: Span, found: &Findings) -> bool {
-    // A list of aliases is short.
+    // A list of aliases is short, so looking back 200 bytes is enough.
     let start = alias.start().saturating_sub(200);
     let before = found.whole_text(alias).get(start..alias.start()).unwrap_or_default();
     let between = |c: char| c.is_alphanumeric() || " ,*[_-.\n".contains(c);
     before.trim_end_matches(between).ends_with("<<:")
 }
 
-/// What stands behind an anchor.
+/// Returns the node that an anchor labels.
 fn anchored(root: &Node, anchor: Span) -> Option<&Node> {
     let mut node = root;
     for _ in 0..DEPTH {
@@ -101,7 +101,7 @@ fn anchored(root: &Node, anchor: Span) -> Option<&Node> {
     None
 }
 
-/// The innermost mapping that is written around a span.
+/// Returns the innermost mapping whose text contains a span.
 fn around(root: &Node, span: Span) -> Option<&Map> {
     let holds = |it: &Node| it.span().start() <= span.start() && span.end() <= it.span().end();
     let mut innermost = root.as_map();
@@ -114,7 +114,8 @@ fn around(root: &Node, span: Span) -> Option<&Map> {
     innermost
 }
 
-/// The value or item at a span: the last one whose key or own beginning is not behind it.
+/// Returns the child of `node` in which `span` may lie, by binary search over the children's
+/// positions.
 fn child(node: &Node, span: Span) -> Option<&Node> {
     if node.place.via.is_some() {
         return None;

@@ -1,4 +1,4 @@
-//! The text is not what Docker's YAML library reads.
+//! Rules for YAML that Docker's parser reads differently than the author expects.
 
 pub(super) mod anchor_unused;
 pub(super) mod merged_mapping_replaced;

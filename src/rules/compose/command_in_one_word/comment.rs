@@ -1,4 +1,4 @@
-//! What follows `#` in a command.
+//! Reports commands in which Docker discards the text after `#`.
 
 use crate::rule::Findings;
 use crate::rules::texts::{self, Item};
@@ -14,7 +14,8 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         if !matches!(path, ["services", _, "command" | "entrypoint"]) || !text.contains('#') {
             return;
         }
-        // What is cut off makes no difference to the words.
+        // A `#` starts a comment if the text before it splits into the same words as the whole
+        // command.
         let Ok(all) = shlex::words(text) else { return };
         let cut = text.match_indices('#').find(|(at, _)| {
             let before = text.get(..*at).unwrap_or_default();
@@ -35,7 +36,8 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     });
 }
 
-/// Whether the text has lines that are meant as comments, and nothing else after the first.
+/// Returns whether a multi-line command ends in whole-line comments, which are probably
+/// intentional.
 fn ends_in_comments(written: &str) -> bool {
     let is_comment = |it: &&str| it.trim_start().starts_with('#');
     let mut lines = written.lines().skip(1).skip_while(|it| !is_comment(it)).peekable();

@@ -32,7 +32,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether a word is an item of a list, and no part of a text that Docker splits.
+/// Returns whether a word is a list item, as opposed to part of a string that Docker splits.
 fn is_item(word: &Text, found: &Findings) -> bool {
     let before = found.whole_text(word.span()).get(..word.span().start()).unwrap_or_default();
     before.trim_end().ends_with(['[', ',', '-'])
@@ -47,7 +47,7 @@ fn is_line(word: &Text) -> bool {
     begins && program.chars().all(is_name) && one_line && !word.place.is_unset()
 }
 
-/// The item in place of a list in brackets.
+/// Returns a patch that replaces a flow list, `["a b"]`, with its only item.
 fn as_text(word: &Text, item: &str, list: Span, found: &Findings) -> Option<Patch> {
     let is_flow = found.text(list).starts_with('[') && !item.contains('\n');
     let splits = shlex::words(&word.value).is_ok() && !word.value.contains('#');

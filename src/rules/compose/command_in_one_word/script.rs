@@ -12,7 +12,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let words: Vec<_> = service.entrypoint.iter().chain(&service.command).flatten().collect();
     let script = words.windows(2).position(|it| is_shell(it[0]) && takes_script(it[1]));
     let Some([script, _, ..]) = script.and_then(|at| words.get(at + 2..)) else { return };
-    // A script of several words, or one that reads its arguments, is meant so.
+    // A script that has several words or uses `$` is probably complete, and the rest are its
+    // arguments.
     let text = script.value.as_str();
     if text.contains(char::is_whitespace) || text.contains('$') || script.place.is_unset() {
         return;
@@ -31,7 +32,7 @@ fn is_shell(word: &Text) -> bool {
     matches!(program, "sh" | "ash" | "bash" | "dash" | "ksh" | "zsh")
 }
 
-/// `-c`, perhaps with other letters before it, as in `-ec`.
+/// Returns whether a word is the `-c` option, possibly combined with others as in `-ec`.
 fn takes_script(word: &Text) -> bool {
     let letters = word.value.strip_prefix('-').and_then(|it| it.strip_suffix('c'));
     letters.is_some_and(|it| it.chars().all(|c| c.is_ascii_alphabetic()))

@@ -1,4 +1,4 @@
-//! Signs that only a shell understands, where no shell reads them.
+//! Reports shell syntax in commands that no shell runs.
 
 use crate::rule::Findings;
 use crate::rules::words::code;
@@ -48,7 +48,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// The backslash that gives a word the blank or the end of line before it.
+/// Returns the location of a backslash that escapes whitespace, making it the start of the next
+/// word.
 fn line_end(word: &Text, found: &Findings) -> Option<Place> {
     // A quoted script can start with a line break of its own.
     let is_script = word.value.trim().contains('\n') || word.value.contains('\\');
@@ -61,7 +62,8 @@ fn line_end(word: &Text, found: &Findings) -> Option<Place> {
     Some(Place { span: word.place.span.part(at, at + 1), ..word.place })
 }
 
-/// A backslash at the end of a line in double quotes, which Docker takes off before a shell sees the line.
+/// Returns the location of a line-continuation backslash inside double quotes, which Docker removes
+/// before the shell sees it.
 fn lost_backslash(word: &Text, found: &Findings) -> Option<Place> {
     if !word.value.contains('\n') {
         return None;
@@ -70,7 +72,7 @@ fn lost_backslash(word: &Text, found: &Findings) -> Option<Place> {
     let mut ends = written.match_indices("\\\n").map(|it| it.0);
     let at = ends.find(|at| {
         let line = written[..*at].rsplit(['\n', '"']).next().unwrap_or_default();
-        // After these the shell reads on by itself.
+        // After these tokens, the shell continues on the next line without a backslash.
         let goes_on = ["&&", "||", "|", ";", "(", "{", "do", "then", "else"];
         let is_whole =
             goes_on.iter().any(|it| line.trim_end().ends_with(it)) || line.trim().is_empty();
@@ -79,12 +81,12 @@ fn lost_backslash(word: &Text, found: &Findings) -> Option<Place> {
     Some(Place { span: word.place.span.part(at, at + 1), ..word.place })
 }
 
-/// Whether only a shell makes sense of a word.
+/// Returns whether a word is a shell operator or a command substitution.
 fn is_syntax(word: &str) -> bool {
     OPERATORS.contains(&word) || word.starts_with("$(") || word.contains("=$(")
 }
 
-/// Whether the words hand text to another program that may be a shell.
+/// Returns whether the command may run a shell.
 pub(crate) fn shell(words: &[Text]) -> bool {
     words.iter().any(|it| {
         let word = it.value.as_str();

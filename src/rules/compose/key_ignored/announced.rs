@@ -1,4 +1,4 @@
-//! Swarm ignores a key, and Docker says so.
+//! Reports ignored keys for which Docker prints a warning.
 
 use crate::diagnostic::{Fix, Severity};
 use crate::edit::{Patch, Site};
@@ -37,10 +37,10 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
 /// Returns whether the stack works as intended without the key, which may then stay for `docker compose`.
 fn is_harmless(key: &str, value: &Node) -> bool {
     match key {
-        // An image that is missing is told by another rule.
+        // Another rule reports a service that has `build` but no image.
         "build" | "container_name" | "expose" => true,
         "network_mode" => matches!(value.as_text(), Some("bridge" | "default")),
-        // Services know each other by name, but for names that a link invents.
+        // Services already resolve each other by name, so only a link with an alias matters.
         "links" => {
             let mut links = value.as_list().unwrap_or_default().iter().filter_map(Node::as_text);
             links.all(|it| it.split_once(':').is_none_or(|(name, alias)| name == alias))

@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Returns whether a value asks for nothing, so that ignoring it changes nothing.
+/// Returns whether a value is empty, zero or false, so that ignoring it changes nothing.
 fn is_default(value: &Node) -> bool {
     match &value.value {
         Value::Null | Value::Bool(false) | Value::Int(0) => true,

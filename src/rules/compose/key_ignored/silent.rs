@@ -16,7 +16,8 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let is_default = found.seen(problem.span).is_some_and(|it| is_default(it.node()));
     let is_harmless =
         is_default || service.is_some_and(|it| restarts(it.node()) || starts_later(it.node()));
-    // The service needs the file systems, and Swarm has another way to write them.
+    // Do not offer to remove `tmpfs`: the service needs the mounts, and Swarm supports them in
+    // another form.
     let site = found.site(problem.span).filter(|_| key != "tmpfs" || is_default);
     let patch = site.and_then(|it| it.remove());
     let name = problem.service.as_deref().map_or_else(|| "the service".to_owned(), code);
@@ -39,7 +40,8 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     }
 }
 
-/// Whether a service that comes too early is started again, and so finds the others in the end.
+/// Returns whether a service restarts after a failure, so that it recovers if it starts before its
+/// dependencies.
 fn restarts(service: &Node) -> bool {
     let deploy = service.get("deploy");
     let is_job =
@@ -50,7 +52,7 @@ fn restarts(service: &Node) -> bool {
     !is_job && condition != Some("none") && alone != Some("no")
 }
 
-/// Whether a deploy starts nothing of a service, which somebody scales up when it is wanted.
+/// Returns whether a service has zero replicas, so that it starts only when the user scales it up.
 fn starts_later(service: &Node) -> bool {
     let replicas = service.get("deploy").and_then(|it| it.get("replicas"));
     replicas.is_some_and(|it| matches!(it.value, Value::Int(0)) || it.as_text() == Some("0"))

@@ -12,7 +12,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
             for ours in entries(over.tree(), &[section]) {
                 let keys = theirs.get(&ours.key.text).and_then(|it| it.as_map());
                 let keys = keys.into_iter().flat_map(|it| &it.entries);
-                // A definition of another kind is meant as one.
+                // A definition with `external` replaces the earlier one on purpose.
                 let lost: Vec<_> = keys
                     .filter(|it| ours.node.get(&it.key.text).is_none() && !it.node.is_null())
                     .map(|it| it.key.text.as_str())

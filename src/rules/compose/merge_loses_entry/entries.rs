@@ -22,7 +22,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Ports that another one replaces, which has the same number and a different protocol.
+/// Reports ports that are replaced by a port with the same number and a different protocol.
 fn ports(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
     let kept: FxHashSet<Span> = service.ports.iter().map(|it| it.place.span).collect();
     let (before, after) = (items(theirs, "ports"), items(ours, "ports"));
@@ -32,7 +32,7 @@ fn ports(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
     };
     for at in before.iter().chain(&after).filter(|it| !kept.contains(it)) {
         let written = found.text(*at).to_owned();
-        // A mapping has its protocol elsewhere.
+        // Only the short syntax without variables shows the protocol in this text.
         if written.contains(['\n', '{', '$']) {
             continue;
         }
@@ -60,7 +60,7 @@ fn ports(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
     }
 }
 
-/// Secrets and configs that are mounted twice.
+/// Reports mounts that are lost because the same secret or config is mounted twice.
 fn mounts(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
     for (key, kept) in [("secrets", &service.secrets), ("configs", &service.configs)] {
         let kept: FxHashSet<Span> = kept.iter().map(|it| it.place.span).collect();
@@ -88,7 +88,7 @@ fn mounts(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
     }
 }
 
-/// Aliases of a network that is written as a mapping again.
+/// Reports aliases that are lost because the later file repeats the network as a mapping.
 fn aliases(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
     for network in entries(ours, &["networks"]).iter().filter(|it| it.node.as_map().is_some()) {
         let name = network.key.text.as_str();
@@ -107,7 +107,7 @@ fn aliases(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) 
     }
 }
 
-/// Log options where the first file has none.
+/// Reports log options that are lost because the first file has none.
 fn options(service: &Service, ours: &Node, found: &mut Findings) {
     let left = service.logging.as_ref().and_then(|it| it.options.as_ref());
     for option in entries(ours, &["logging", "options"]) {

@@ -1,15 +1,15 @@
-//! What several rules ask about the files of a stack that are merged.
+//! Helpers for comparing the files of a stack before they are merged.
 
 use crate::source::Span;
 use crate::stack::{File, Stack};
 use crate::yaml::{Entry, Node, Value};
 
-/// The files over which others are merged, each with the one that is merged over it.
+/// Returns each pair of consecutive files as `(base, override)`.
 pub(super) fn pairs(stack: &Stack) -> impl Iterator<Item = (&File, &File)> {
     stack.files.iter().zip(stack.files.iter().skip(1))
 }
 
-/// The entries of a mapping below some keys.
+/// Returns the entries of the mapping at `path`, or an empty slice if there is no such mapping.
 pub(super) fn entries<'a>(root: &'a Node, path: &[&str]) -> &'a [Entry] {
     let mut node = Some(root);
     for key in path {
@@ -18,7 +18,7 @@ pub(super) fn entries<'a>(root: &'a Node, path: &[&str]) -> &'a [Entry] {
     node.and_then(Node::as_map).map_or(&[], |it| &it.entries)
 }
 
-/// The services of a file that another one has as well: both, by name.
+/// Returns the name, the base definition and the override of each service that both files define.
 pub(super) fn both<'a>(base: &'a File, over: &'a File) -> Vec<(&'a str, &'a Node, &'a Node)> {
     let ours = entries(over.tree(), &["services"]);
     let theirs = base.tree().get("services");
@@ -29,13 +29,13 @@ pub(super) fn both<'a>(base: &'a File, over: &'a File) -> Vec<(&'a str, &'a Node
     ours.iter().filter_map(pair).collect()
 }
 
-/// The places of the items of a list.
+/// Returns the spans of the items of the list under `key`.
 pub(super) fn items(service: &Node, key: &str) -> Vec<Span> {
     let items = service.get(key).and_then(Node::as_list).unwrap_or_default();
     items.iter().map(Node::span).collect()
 }
 
-/// Whether a value is one that Go's types cannot tell from an absent one.
+/// Returns whether a value is a Go zero value, which Docker cannot distinguish from an absent one.
 pub(super) fn is_zero(node: &Node) -> bool {
     match &node.value {
         Value::Bool(it) => !it,

@@ -1,4 +1,4 @@
-//! Health checks of two files that become one.
+//! Reports health checks from two files that Docker concatenates into one command.
 
 use crate::rule::Findings;
 use crate::rules::compose::merge_loses_entry::files::{both, pairs};

@@ -1,4 +1,4 @@
-//! Items of a list that set a name again.
+//! Reports list items that a later item with the same name overrides.
 
 use rustc_hash::FxHashMap;
 
@@ -17,7 +17,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
                 service.node.get("labels"),
                 deploy.and_then(|it| it.get("labels")),
             ];
-            // A list that an alias brings is reported where it is written.
+            // A list that is included through an alias is reported at its anchor.
             for list in lists.into_iter().flatten().filter(|it| it.place.via.is_none()) {
                 overwritten(list.as_list().unwrap_or_default(), found);
             }
@@ -35,7 +35,7 @@ fn overwritten(items: &[Node], found: &mut Findings) {
             continue;
         };
         if *kept != value {
-            // Traefik takes a list here.
+            // Traefik expects one comma-separated list of middlewares.
             let help = if name.ends_with(".middlewares") {
                 format!(
                     "write both values in one item: {}",

@@ -1,4 +1,4 @@
-//! Values that take nothing back.
+//! Reports `false`, `0` and empty values that fail to override an earlier file.
 
 use crate::rule::Findings;
 use crate::rules::compose::merge_loses_entry::files::{entries, is_zero};
@@ -7,7 +7,7 @@ use crate::source::SourceId;
 use crate::stack::{Stack, show};
 use crate::yaml::{Map, Node, parse};
 
-/// Deeper trees than this are not looked into.
+/// The maximum depth of nested mappings that are compared.
 const DEPTH: usize = 16;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {

@@ -31,7 +31,7 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     }
 }
 
-/// What once made mounts faster on a Mac, and is of no use to a node.
+/// Options that made mounts faster on macOS and have no effect on a node.
 const WITHOUT_HARM: &[&str] = &["cached", "consistent", "delegated"];
 
 /// The options of a mount in short form.

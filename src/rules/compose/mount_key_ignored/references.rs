@@ -1,4 +1,4 @@
-//! Keys that the entry of a secret or config does not have.
+//! Reports unknown keys in a service's reference to a secret or config.
 
 use crate::edit::Patch;
 use crate::rule::Findings;

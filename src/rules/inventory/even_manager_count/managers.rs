@@ -1,4 +1,4 @@
-//! Managers of a swarm.
+//! Reports an even number of managers.
 
 use crate::cluster::quorum::{quorum, tolerated};
 use crate::rule::{Deployment, Findings};

@@ -1,4 +1,4 @@
-//! Members of a service that vote.
+//! Reports an even number of replicas in a service that needs a quorum.
 
 use crate::image::Kind;
 use crate::rule::Findings;

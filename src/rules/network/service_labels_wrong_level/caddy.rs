@@ -1,4 +1,4 @@
-//! Labels for Caddy are on the containers, where it sees only those of its own node.
+//! Reports Caddy labels on containers, which Caddy can see only on its own node.
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;

@@ -1,4 +1,4 @@
-//! Labels that a program reads from services are on the containers.
+//! Reports container labels that a tool reads only from services.
 
 use crate::edit::Patch;
 use crate::rule::Findings;
@@ -7,7 +7,7 @@ use crate::source::Named;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
-/// The start of labels, and who reads them.
+/// Label prefixes, each with the tool that reads them.
 const READERS: &[(&str, &str)] = &[
     ("swarm.cronjob.", "`swarm-cronjob`"),
     ("shepherd.", "`shepherd`"),

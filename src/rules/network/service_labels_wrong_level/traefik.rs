@@ -1,4 +1,4 @@
-//! Labels for Traefik are on the containers.
+//! Reports Traefik labels that are set on containers instead of the service.
 
 use crate::edit::Patch;
 use crate::rule::Findings;
@@ -13,7 +13,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     if first.name.value.eq_ignore_ascii_case("traefik.enable") && first.value.value == "false" {
         return;
     }
-    // Without swarm mode it is these that Traefik reads.
+    // Without swarm mode, Traefik does read container labels.
     if readers(stack).any(|it| it.1.containers.is_some()) {
         return;
     }

@@ -1,4 +1,4 @@
-//! Instances that ask for the same certificates.
+//! Reports Traefik instances that each request the same certificates.
 
 use crate::rule::Findings;
 use crate::rules::services::{may_have_one_node, mode, replicas};
@@ -16,11 +16,12 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if version(service).is_none() || !(are_several || is_global && !may_have_one_node(service)) {
         return;
     }
-    // Version 1 keeps certificates for all in a key-value store, and one of them asks.
+    // Traefik 1 can share certificates in a key-value store, and then only one instance requests
+    // them.
     if options(service).any(|it| STORES.iter().any(|store| it.0.starts_with(store))) {
         return;
     }
-    // A challenge by DNS reaches whoever asked for it.
+    // A DNS challenge works whichever instance requested it.
     let has_acme = |it: &str| it.starts_with("acme.") || it.contains(".acme.");
     let mut all = options(service).filter(|it| has_acme(&it.0));
     let Some((_, option)) =

@@ -18,7 +18,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
                 continue;
             }
             let own = service.name.value.as_str();
-            // Routers of TCP and of HTTP do not meet.
+            // The key includes the protocol, so TCP and HTTP routers never conflict.
             let Some((first, other)) = rules.get(&name) else {
                 rules.insert(name, (own, label));
                 continue;

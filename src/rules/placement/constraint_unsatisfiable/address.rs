@@ -11,7 +11,7 @@ use crate::value::constraint::Key;
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in parsed_constraints(service) {
         let value = &it.constraint.value;
-        // Wildcards are told as such.
+        // The `pattern` check reports wildcards.
         let is_pattern = has_wildcard(&value.text);
         if it.constraint.key != Key::Ip || !it.constraint.is_hopeless() || is_pattern {
             continue;

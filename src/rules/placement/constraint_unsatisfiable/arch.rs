@@ -8,7 +8,7 @@ use crate::source::Named;
 use crate::stack::{Service, Stack};
 use crate::value::constraint::Key;
 
-/// Names of architectures, and what nodes report instead.
+/// Common names of architectures, each with the name that nodes report instead.
 const ALIASES: &[(&str, &str)] =
     &[("amd64", "x86_64"), ("x64", "x86_64"), ("x86-64", "x86_64"), ("arm64", "aarch64")];
 

@@ -7,13 +7,14 @@ use crate::source::Named;
 use crate::stack::{Service, Stack};
 use crate::value::constraint::{Key, Operator};
 
-/// The most constraints that later ones are compared with: nobody writes as many.
-const MOST: usize = 500;
+/// The maximum number of earlier constraints that each one is compared with, to bound the time on
+/// huge inputs.
+const MAX_COMPARED: usize = 500;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let all = parsed_constraints(service);
     for (at, it) in all.iter().enumerate() {
-        let earlier = &all[..at.min(MOST)];
+        let earlier = &all[..at.min(MAX_COMPARED)];
         let Some(first) = earlier.iter().find(|first| contradict(first, it)) else { continue };
         let message = format!(
             "no node matches both {} and {}",
@@ -30,7 +31,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 /// Returns whether no node can match both constraints.
 pub(super) fn contradict(a: &ParsedConstraint, b: &ParsedConstraint) -> bool {
     let (a, b) = (&a.constraint, &b.constraint);
-    // Networks may hold one another.
+    // Different subnets can overlap, so two `node.ip` constraints may both match.
     if a.key != b.key || matches!(a.key, Key::Ip | Key::Unknown) {
         return false;
     }

@@ -1,4 +1,4 @@
-//! A placement constraint compares something that no node has.
+//! A placement constraint uses a key that Swarm does not know.
 
 use crate::edit::Patch;
 use crate::rule::Findings;
@@ -46,7 +46,7 @@ fn meant(key: &str) -> Option<String> {
     if let Some((_, meant)) = known.iter().find(|it| it.0 == lower) {
         return Some((*meant).to_owned());
     }
-    // A label needs its prefix to the letter, and a name.
+    // Correct a misspelled `node.labels.` or `engine.labels.` prefix, and keep the label's name.
     let mut parts = key.splitn(3, '.');
     if let (Some(first), Some(second), Some(name)) = (parts.next(), parts.next(), parts.next()) {
         let near =

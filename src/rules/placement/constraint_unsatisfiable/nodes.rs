@@ -1,4 +1,4 @@
-//! No node that takes tasks meets the placement constraints.
+//! No ready node matches the placement constraints.
 
 use crate::cluster::{Cluster, Node};
 use crate::diagnostic::Severity;
@@ -22,7 +22,8 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
     let all = parsed_constraints(service);
     let meets = |it: &ParsedConstraint, node: &Node| it.constraint.matches(&node.facts());
     let alone = all.iter().find(|it| !ready_nodes(cluster).any(|node| meets(it, node)));
-    // Else it is the first that leaves no node.
+    // If each constraint matches some node, blame the first one that leaves no node together with
+    // the earlier ones.
     let together = (1..=all.len()).find(|&count| {
         !ready_nodes(cluster).any(|node| all[..count].iter().all(|it| meets(it, node)))
     });
@@ -82,7 +83,7 @@ fn advice(it: &ParsedConstraint) -> String {
     }
 }
 
-/// What the nodes have where the constraint looks.
+/// Returns the values that the nodes have for the key of a constraint.
 fn values(it: &ParsedConstraint, cluster: &Cluster) -> BTreeSet<String> {
     let value = |node: &Named<Node>| {
         let facts = node.facts();

@@ -26,7 +26,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// The network that an address with wildcards at its end means.
+/// Converts an address with trailing wildcards, such as `10.0.*`, to a subnet.
 fn network(pattern: &str) -> Option<String> {
     let parts: Vec<_> = pattern.split('.').collect();
     let known = parts.iter().take_while(|it| it.parse::<u8>().is_ok()).count();

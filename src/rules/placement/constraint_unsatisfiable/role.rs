@@ -25,7 +25,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether a word stands for a role.
+/// Returns whether a word is a synonym or the plural of a role.
 fn near(word: &str, role: &str) -> bool {
     let leads = ["master", "leader"].contains(&word) && role == "manager";
     leads || word.strip_suffix('s') == Some(role)

@@ -11,7 +11,7 @@ use crate::source::Named;
 use crate::stack::Service;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    // Of one node it is told without an inventory.
+    // The `one_node` check reports services that are pinned to a single node.
     if has_one_node(service) || !is_blocked_by(service, deployment, Obstacle::ReplicaLimit) {
         return;
     }

@@ -31,7 +31,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         .at_most(Severity::Warning);
 }
 
-/// Puts another item before the first one of a list.
+/// Returns a patch that inserts `kind` before the first item of a list.
 fn begun_with(kind: &str, first: Span, found: &Findings) -> Option<Patch> {
     let list = found.site(first)?.up()?.written();
     let (text, rest) = (found.text(list), found.text(first));

@@ -1,4 +1,4 @@
-//! Health checks that need names which are known only after they pass.
+//! Reports health checks that depend on DNS names which resolve only after the check passes.
 
 use crate::diagnostic::Severity;
 use crate::image::Kind;
@@ -9,7 +9,8 @@ use crate::source::Named;
 use crate::stack::model::{Text, text};
 use crate::stack::{Service, Stack};
 
-/// What answers only where most members of a cluster have found each other.
+/// Endpoints and commands that succeed only after a majority of a cluster's members have found each
+/// other.
 const OF_CLUSTER: &[&str] = &[
     "/_cat/health",
     "/_cluster/health",
@@ -51,7 +52,8 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether a word has a URL of the service itself, whose name is not that of the container as well.
+/// Returns whether a word has a URL whose host is the service's own name, unless that is also the
+/// container's host name.
 fn asks_itself(service: &Named<Service>, word: &str) -> bool {
     let name = service.name.value.as_str();
     let is_other =
@@ -78,14 +80,14 @@ fn is_member(service: &Named<Service>, stack: &Stack) -> bool {
         known(it).is_some_and(|it| std::ptr::eq(it.product, own.product))
             && it.healthcheck.is_some()
     };
-    // One MinIO knows of others only where its command names them.
+    // MinIO forms a cluster only if its command lists the URLs of its peers.
     let is_alone = own.product.kind == Kind::Keeper && !words().any(|it| it.value.contains("://"));
     !is_alone
         && (replicas(service).is_some_and(|it| it > 1)
             || stack.services.iter().filter(is_same).count() > 1)
 }
 
-/// The word that a sign stands in, or begins in.
+/// Returns the word of `test` that contains `sign`, or in which it begins.
 fn place<'a>(test: &'a [Text], sign: &str) -> &'a Text {
     let first = sign.split(' ').next().unwrap_or(sign);
     let whole = test.iter().find(|it| it.value.contains(sign));

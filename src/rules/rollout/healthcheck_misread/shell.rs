@@ -1,4 +1,4 @@
-//! What only a shell understands of the words of a health check.
+//! Detects shell syntax in the arguments of a health check.
 
 use crate::diagnostic::Fix;
 use crate::edit::Patch;
@@ -6,20 +6,21 @@ use crate::rule::Findings;
 use crate::rules::compose::command_in_one_word;
 use crate::stack::model::Text;
 
-/// Where bash, and no other shell, opens a connection.
+/// The path prefix through which bash opens TCP connections. Other shells do not support it.
 pub(super) const SOCKETS: &str = "/dev/tcp/";
 
 const OPERATORS: &[&str] = &["||", "&&", "|"];
 
-/// Programs that take such signs as arguments.
+/// Programs that accept shell operators as ordinary arguments.
 const COMPARE: &[&str] = &["[", "expr", "grep", "test"];
 
-/// The first argument that is meant for a shell, and the sign that says so.
+/// Returns the first argument that needs a shell, and the shell syntax in it.
 pub(super) fn sign<'a>(program: &Text, arguments: &'a [Text]) -> Option<(&'a Text, &'a str)> {
     if COMPARE.contains(&program.value.as_str()) {
         return None;
     }
-    // A shell that is given a script reads everything but what stands between its words.
+    // If the command runs a shell, syntax inside an argument works. Only operators between
+    // arguments do not.
     let has_shell = command_in_one_word::shell(arguments) || program.value.ends_with("sh");
     arguments.iter().find_map(|argument| {
         let sign = match argument.value.as_str() {
@@ -34,7 +35,7 @@ pub(super) fn sign<'a>(program: &Text, arguments: &'a [Text]) -> Option<(&'a Tex
     })
 }
 
-/// `||`, `&&`, `|`, or `http://localhost/ || exit 1` as one word.
+/// Returns whether a word is `||`, `&&` or `|`, or contains `|| exit`.
 pub(super) fn is_operator(word: &str) -> bool {
     OPERATORS.contains(&word) || exits(word)
 }
@@ -43,7 +44,8 @@ fn exits(word: &str) -> bool {
     word.split_once("||").is_some_and(|it| it.1.trim_start().starts_with("exit"))
 }
 
-/// `>`, `2>&1`, `>/dev/null`, `< /dev/null >`, `/dev/tcp/localhost/80`.
+/// Returns whether a word is a redirection, such as `>`, `2>&1` or `>/dev/null`, or a bash socket,
+/// such as `/dev/tcp/localhost/80`.
 fn is_redirection(word: &str) -> bool {
     let rest = word.trim_start_matches(|c: char| c.is_ascii_digit() || c == '&');
     let target = rest.trim_start_matches(['<', '>']);
@@ -51,7 +53,7 @@ fn is_redirection(word: &str) -> bool {
     word.starts_with(SOCKETS) || target.len() < rest.len() && is_target
 }
 
-/// One text in place of a list in brackets, where no word needs quotes.
+/// Returns a fix that replaces a flow list with a single string, if no word needs quotes.
 pub(super) fn as_text(
     kind: &Text,
     program: &Text,

@@ -9,19 +9,20 @@ use crate::source::Named;
 use crate::stack::model::{Healthcheck, Text};
 use crate::stack::{Service, Stack};
 
-/// What a node runs for each check.
-enum Test<'a> {
-    /// Nothing: the list ends after its first item.
+/// The command that a node runs for a health check.
+enum TestCommand<'a> {
+    /// No command: the list has only `CMD` or `CMD-SHELL`.
     Nothing(&'a Text),
-    /// A text, which a shell reads.
+    /// A string that a shell runs.
     Line(&'a Text),
-    /// An item that a shell reads, with others as its arguments.
+    /// A `CMD-SHELL` list. The shell runs the first item as a script, and the others are its
+    /// arguments.
     Script { kind: &'a Text, script: &'a Text, arguments: &'a [Text] },
     /// A program with its arguments. No shell reads them.
     Program { kind: &'a Text, program: &'a Text, arguments: &'a [Text] },
 }
 
-impl<'a> Test<'a> {
+impl<'a> TestCommand<'a> {
     fn of(check: &'a Healthcheck) -> Option<Self> {
         let (kind, words) = check.test.split_first()?;
         Some(match (kind.value.as_str(), words) {
@@ -39,11 +40,13 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if check.test.iter().any(|it| it.place.is_unset()) {
         return;
     }
-    match Test::of(check) {
-        Some(Test::Nothing(kind)) => nothing(kind, found),
-        Some(Test::Line(line)) => text(line, found),
-        Some(Test::Script { kind, script, arguments }) => one_word(kind, script, arguments, found),
-        Some(Test::Program { kind, program, arguments }) => {
+    match TestCommand::of(check) {
+        Some(TestCommand::Nothing(kind)) => nothing(kind, found),
+        Some(TestCommand::Line(line)) => text(line, found),
+        Some(TestCommand::Script { kind, script, arguments }) => {
+            one_word(kind, script, arguments, found);
+        }
+        Some(TestCommand::Program { kind, program, arguments }) => {
             without_shell(kind, program, arguments, found);
         }
         None => {}
@@ -61,7 +64,7 @@ fn nothing(kind: &Text, found: &mut Findings) {
     found.report(kind, message).help(NO_PROGRAM);
 }
 
-/// Text that is written as the items of a list are.
+/// Reports a string that uses the syntax of the list form, such as `CMD curl …`.
 fn text(test: &Text, found: &mut Findings) {
     let line = test.value.trim();
     let is_kind = |it: &str| matches!(it, "CMD" | "CMD-SHELL");
@@ -88,9 +91,10 @@ fn text(test: &Text, found: &mut Findings) {
     }
 }
 
-/// `CMD-SHELL` and more than one item.
+/// Reports `CMD-SHELL` followed by several items, of which the shell runs only the first.
 fn one_word(kind: &Text, script: &Text, arguments: &[Text], found: &mut Findings) {
-    // A whole command line in the first item does its work; what follows is `|| exit 1` at most.
+    // If the first item is a whole command line, the check works. The rest is usually just
+    // `|| exit 1`.
     if arguments.is_empty() || script.value.contains(char::is_whitespace) {
         return;
     }
@@ -105,13 +109,13 @@ fn one_word(kind: &Text, script: &Text, arguments: &[Text], found: &mut Findings
     finding
         .help("replace `CMD-SHELL` with `CMD`, or write the whole command as one string")
         .fix(fix);
-    // Others may do something useful without arguments.
+    // Other programs may do something useful without arguments.
     if !matches!(script.value.as_str(), "curl" | "wget") {
         finding.at_most(Severity::Warning);
     }
 }
 
-/// `CMD` and what is meant for a shell.
+/// Reports shell syntax after `CMD`, which runs no shell.
 fn without_shell(kind: &Text, program: &Text, arguments: &[Text], found: &mut Findings) {
     if program.value.trim().contains(' ') {
         let patch = found.site(kind.span()).filter(|_| arguments.is_empty());

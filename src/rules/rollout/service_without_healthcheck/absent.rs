@@ -19,7 +19,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     }
     let (order, image) = (start_first(service), image(service));
     let relies = order.is_some() || rolls_back(service);
-    // One task is stopped before the new one starts, whatever its health.
+    // With a single replica, the old task stops first, so the health of the new one does not
+    // matter.
     let rolling = replicas(service).map_or(update(service).is_some(), |it| it > 1);
     let (Some(image), true) = (image, relies || rolling) else { return };
     let at = order.or_else(|| update(service).and_then(|it| it.failure_action.as_ref()));
@@ -28,7 +29,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         "{name} has no health check, so Swarm cannot detect a version that starts but does not work"
     );
     let finding = found.report(at.unwrap_or(image), message);
-    // Docker's official images have no health check, also as the base of a Dockerfile.
+    // Docker's official images have no health check, so a Dockerfile based on one inherits none.
     let image_has_none = stack.images.config(service).map(|config| {
         let is_official = |base: &str| image::is_official(image::repository(base));
         config.healthcheck.is_some() || config.base.as_deref().is_none_or(is_official)

@@ -1,4 +1,4 @@
-//! Volumes whose name is taken for a drive.
+//! Reports volumes whose one-letter name Docker reads as a Windows drive.
 
 use crate::diagnostic::Severity;
 use crate::rule::Findings;

@@ -1,4 +1,4 @@
-//! Paths of Windows for nodes with Linux.
+//! Reports Windows paths in services that run on Linux nodes.
 
 use crate::rule::Findings;
 use crate::rules::mounts::bind_source;

@@ -6,18 +6,18 @@ use crate::rules::words::code;
 use crate::source::Named;
 use rustc_hash::{FxHashMap, FxHashSet};
 
-/// The services that have a port.
+/// The running services that publish one port, by publish mode.
 #[derive(Default)]
-struct Users<'a> {
+struct PortOwners<'a> {
     ingress: Option<&'a Named<crate::cluster::Service>>,
     host: Option<&'a Named<crate::cluster::Service>>,
 }
 
 pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
-    // Services of the stack itself are replaced.
+    // Skip the stack's own services, because the deploy replaces them.
     let own: FxHashSet<&str> =
         deployment.specs.services.values().map(|it| it.name.as_str()).collect();
-    let mut taken: FxHashMap<_, Users> = FxHashMap::default();
+    let mut taken: FxHashMap<_, PortOwners> = FxHashMap::default();
     let others = deployment.cluster.services.iter().flatten();
     for service in others.filter(|it| !own.contains(it.name.value.as_str())) {
         let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);

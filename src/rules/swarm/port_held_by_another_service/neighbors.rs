@@ -13,15 +13,15 @@ use crate::stack::neighbors::{NeighborStack, Tie};
 use crate::stack::{Service, Stack};
 
 /// A service of another stack that publishes a port.
-struct User<'a> {
+struct PortOwner<'a> {
     stack: &'a NeighborStack,
     service: &'a Named<Service>,
-    port: Published,
+    port: PublishedPort,
 }
 
 /// A port that a service publishes under a known number.
 #[derive(Clone, Copy)]
-struct Published {
+struct PublishedPort {
     number: u32,
     transport: &'static str,
     /// Whether only the nodes of its tasks listen on it.
@@ -29,12 +29,12 @@ struct Published {
     at: Place,
 }
 
-/// Stacks that are checked with the same nodes.
+/// Checks against the other stacks that use the same inventory.
 pub(super) fn on_nodes(deployment: &Deployment, found: &mut Findings) {
     check(deployment.stack, Some(deployment.cluster), found);
 }
 
-/// Stacks that the same script deploys, to nodes that are not known.
+/// Checks against the other stacks that the same script deploys, without an inventory.
 pub(super) fn by_one_script(stack: &Stack, found: &mut Findings) {
     check(stack, None, found);
 }
@@ -60,12 +60,12 @@ fn check(stack: &Stack, cluster: Option<&Cluster>, found: &mut Findings) {
     }
 }
 
-/// The services of other stacks by their ports, without those that the nodes are known to run: these are reported
-/// as such.
+/// Returns the services of other stacks, keyed by published port. Services that the inventory lists
+/// as running are omitted, because the `listed` check reports them.
 fn users<'a>(
     stack: &'a Stack,
     cluster: Option<&Cluster>,
-) -> BTreeMap<(u32, &'static str), Vec<User<'a>>> {
+) -> BTreeMap<(u32, &'static str), Vec<PortOwner<'a>>> {
     let tie = if cluster.is_some() { Tie::Nodes } else { Tie::Deployed };
     let running = cluster.iter().flat_map(|it| &it.services).flatten();
     let running: Vec<&str> = running.map(|it| it.name.value.as_str()).collect();
@@ -73,7 +73,7 @@ fn users<'a>(
     for stack in stack.neighbors.0.iter().filter(|it| it.tie == tie).map(|it| &*it.stack) {
         for service in stack.services.iter().map(|it| &it.service) {
             for port in published(service) {
-                let user = User { stack, service, port };
+                let user = PortOwner { stack, service, port };
                 if !running.contains(&user.name().as_str()) {
                     users.entry((port.number, port.transport)).or_default().push(user);
                 }
@@ -83,31 +83,31 @@ fn users<'a>(
     users
 }
 
-impl User<'_> {
-    /// Its name in the swarm.
+impl PortOwner<'_> {
+    /// Returns the service's full name in the swarm.
     fn name(&self) -> String {
         format!("{}_{}", self.stack.name, self.service.name.value)
     }
 }
 
-fn published(service: &Service) -> impl Iterator<Item = Published> {
+fn published(service: &Service) -> impl Iterator<Item = PublishedPort> {
     let published = |it: &Port| {
         let number = it.published.as_ref().filter(|it| it.value > 0 && !it.place.is_unset())?;
         let is_host = text(it.mode.as_ref()) == "host";
         let transport = it.transport();
-        Some(Published { number: number.value, transport, is_host, at: number.place })
+        Some(PublishedPort { number: number.value, transport, is_host, at: number.place })
     };
     service.ports.iter().filter_map(published)
 }
 
 fn refused(
     service: &Named<Service>,
-    port: Published,
-    user: &User,
+    port: PublishedPort,
+    user: &PortOwner,
     is_sure: bool,
     found: &mut Findings,
 ) {
-    let Published { number, transport, at, .. } = port;
+    let PublishedPort { number, transport, at, .. } = port;
     let (name, file) = (user.name(), code(&user.stack.file));
     let finding = found.report(
         at,
@@ -122,8 +122,9 @@ fn refused(
     ));
 }
 
-/// Whether 2 services that listen on their nodes have more tasks than there are nodes for them.
-fn are_crowded(service: &Named<Service>, user: &User, cluster: &Cluster) -> bool {
+/// Returns whether two services with the same host-mode port have more tasks than there are
+/// eligible nodes.
+fn are_crowded(service: &Named<Service>, user: &PortOwner, cluster: &Cluster) -> bool {
     let (own, others) = (eligible(service, cluster), eligible(user.service, cluster));
     let tasks = |it: &Service, nodes: usize| match mode(it) {
         "global" => Some(nodes),
@@ -138,7 +139,7 @@ fn are_crowded(service: &Named<Service>, user: &User, cluster: &Cluster) -> bool
     own_tasks + other_tasks > own.len() + others.len() - shared.count()
 }
 
-fn pending(service: &Named<Service>, port: Published, user: &User, found: &mut Findings) {
+fn pending(service: &Named<Service>, port: PublishedPort, user: &PortOwner, found: &mut Findings) {
     let (name, file) = (code(&user.name()), code(&user.stack.file));
     let number = port.number;
     let finding =

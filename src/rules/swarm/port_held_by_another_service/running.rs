@@ -1,4 +1,4 @@
-//! A port is published by another service of the stack as it runs.
+//! A port is still published by a running service.
 
 use crate::plan::diff::{Diff, Remark};
 use crate::rule::{Deployment, Findings};
@@ -14,7 +14,8 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
             Some((port, by)) => {
                 format!("port {port} is used by {by} until this deploy updates {by}", by = code(by))
             }
-            // Where the inventory lists services, they are told of by name.
+            // If the inventory lists services, the `listed` check reports the conflict with the
+            // service's name.
             None if it.is_port_taken && deployment.cluster.services.is_none() => {
                 "a published port is already used by a running service".to_owned()
             }

@@ -30,7 +30,7 @@ fn report(text: &Text, place: &str, found: &mut Findings) {
     if !text.value.contains("{{") {
         return;
     }
-    // Other programs have placeholders, too; only Swarm's own fields are meant for it.
+    // Other programs use `{{…}}` too, so report only placeholders with Swarm's own fields.
     let own = placeholders(&text.value)
         .into_iter()
         .find(|it| it.fields.iter().any(|it| FIELDS.contains(&it.text.as_str())));

@@ -9,7 +9,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| it.from_shell) {
         let name = variable.name.value.as_str();
         let written = found.text(variable.place.span);
-        // `NAME` alone, and no value at all, ask for the shell's.
+        // A bare `NAME` or a null value requests the shell's value on purpose.
         let is_empty = matches!(written, "\"\"" | "''")
             || written.trim_matches(['"', '\'']) == format!("{name}=");
         if is_empty {

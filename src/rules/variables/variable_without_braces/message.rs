@@ -10,10 +10,10 @@ use crate::stack::Stack;
 use crate::value::interpolation::VariableUse;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
-    texts::each_variable(stack, found, look);
+    texts::each_variable(stack, found, check_variable);
 }
 
-fn look(it: &VariableUse, text: &str, place: Place, found: &mut Findings) {
+fn check_variable(it: &VariableUse, text: &str, place: Place, found: &mut Findings) {
     let is_cut = it.name.len() > it.written.len();
     let rest = it.name.get(it.written.len()..).unwrap_or_default();
     if !is_cut || !(rest.starts_with('?') || rest.starts_with(":?")) {

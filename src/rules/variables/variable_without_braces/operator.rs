@@ -1,4 +1,4 @@
-//! What follows a variable without braces.
+//! Reports text after a variable without braces that Docker reads as a default or an error message.
 
 use crate::edit::Patch;
 use crate::rule::Findings;
@@ -9,11 +9,11 @@ use crate::stack::Stack;
 use crate::value::interpolation::VariableUse;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
-    texts::each_variable(stack, found, look);
+    texts::each_variable(stack, found, check_variable);
 }
 
-fn look(it: &VariableUse, _: &str, place: Place, found: &mut Findings) {
-    // A command after a name is no text that was meant to follow it.
+fn check_variable(it: &VariableUse, _: &str, place: Place, found: &mut Findings) {
+    // If the text has spaces, it is probably an intended default or message.
     let is_command = it.argument.contains(char::is_whitespace);
     if is_command
         || it.braced
