@@ -385,3 +385,21 @@ fn the_fix_gives_each_password_its_own_secret() {
     }
     assert_eq!(paths.len(), 4, "{paths:?}");
 }
+
+#[test]
+fn a_constraint_with_a_quoted_value_is_shown_in_full() {
+    for (item, shown, help) in [
+        (r#"'node.labels.db == "true"'"#, r#"`node.labels.db == "true"`"#, "remove the quotes"),
+        (r#"node.labels.db == "true""#, r#"`node.labels.db == "true"`"#, "remove the quotes"),
+        (r#""node.labels.db != 'a'""#, "`node.labels.db != 'a'`", "remove the quotes"),
+        ("'node.labels.db == a%b'", "`node.labels.db == a%b`", "use letters"),
+    ] {
+        let deploy =
+            format!("    deploy:\n      placement:\n        constraints:\n        - {item}");
+        let text = format!("services:\n  app:\n    image: example.com/shop:4.2\n{deploy}\n");
+        let findings = Case::of(&text).check().analysis.diagnostics;
+        let finding = findings.iter().find(|it| it.rule == "invalid-constraint").expect(item);
+        assert!(finding.message.contains(shown), "{}", finding.message);
+        assert!(finding.help.as_ref().is_some_and(|it| it.starts_with(help)), "{finding:?}");
+    }
+}

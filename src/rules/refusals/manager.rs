@@ -45,7 +45,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         Refused::Constraint(reason) => reporter.emit_with("invalid-constraint", |found| {
             let site = found.site(problem.span);
             let patch = site.and_then(|it| it.replace(&meant(it.node().as_text()?)?));
-            let text = found.text(problem.span).trim_matches(['"', '\'']);
+            let text = unquoted(found.text(problem.span));
             condition(text, reason).fix(Patch::safe(patch, "correct the constraint"))
         }),
         Refused::DuplicatePort => reporter.emit_with("port-duplicate-in-service", |found| {
@@ -155,6 +155,9 @@ fn service_name(problem: &Problem) -> Words {
 fn condition(text: &str, reason: &Reason) -> Words {
     let (what, help) = match reason {
         Reason::Operator => ("has no `==` or `!=`", "write `KEY == VALUE` or `KEY != VALUE`"),
+        Reason::Value { .. } if has_quoted_value(text) => {
+            ("has a value that Swarm does not accept", "remove the quotes around the value")
+        }
         Reason::Value { .. } => (
             "has a value that Swarm does not accept",
             "use letters, digits, `-`, `_`, `.`, `:` and `/`",
@@ -164,6 +167,19 @@ fn condition(text: &str, reason: &Reason) -> Words {
         }
     };
     words(format!("constraint {} {what}", code(text)), help)
+}
+
+/// Removes one pair of matching quotes around `text`, if there is one.
+fn unquoted(text: &str) -> &str {
+    let inside = |quote: char| text.strip_prefix(quote)?.strip_suffix(quote);
+    inside('"').or_else(|| inside('\'')).unwrap_or(text)
+}
+
+/// Returns whether the value of a constraint is in quotes, which may be escaped for YAML.
+fn has_quoted_value(constraint: &str) -> bool {
+    let value = constraint.split_once('=').map_or("", |(_, rest)| rest);
+    let value = value.trim_start_matches(['=', ' ', '\\']).trim_end();
+    unquoted(value) != value
 }
 
 /// Returns the constraint with `=` corrected to `==` and without quotes around its value, if that
@@ -176,10 +192,7 @@ fn meant(text: &str) -> Option<String> {
         None => (key, "=="),
     };
     let value = rest.strip_prefix('=').unwrap_or(rest).trim();
-    let value = ['"', '\'']
-        .iter()
-        .find_map(|it| value.strip_prefix(*it)?.strip_suffix(*it))
-        .unwrap_or(value);
+    let value = unquoted(value);
     let meant = format!("{} {operator} {}", key.trim(), value.trim());
     (!text.contains('$') && constraint::read(&meant).is_ok()).then_some(meant)
 }
