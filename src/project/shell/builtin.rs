@@ -14,7 +14,8 @@ const NAMES: [&str; 23] = [
 ];
 
 impl Runner<'_, '_> {
-    /// The states after a command that changes them; none for a program.
+    /// Interprets a builtin and returns the resulting states, or `None` if the command is not a
+    /// supported builtin.
     pub(super) fn builtin(
         &mut self,
         state: &State,
@@ -126,7 +127,8 @@ impl Runner<'_, '_> {
         let joined =
             known.iter().flat_map(|it| state.folders.iter().map(|folder| path::join(folder, it)));
         let there: Vec<String> = joined.filter(|it| self.world.has_folder(it)).collect();
-        // A folder of a server: files are looked for by the end of their paths.
+        // A directory that is not in the repository is probably on a server. Files in it are later
+        // matched by the end of their paths.
         let first = state.folders.first().map_or("", String::as_str);
         state.folders = if there.is_empty() { vec![path::join(first, wanted)] } else { there };
     }
@@ -140,14 +142,15 @@ impl Runner<'_, '_> {
                 found.extend(self.glob(state, it));
                 continue;
             }
-            // The names in a folder come without it.
+            // `ls DIRECTORY` prints names without the directory.
             let inside = self.glob(state, &format!("{}/*", it.trim_end_matches('/')));
             found.extend(inside.iter().map(|it| path::name(it).to_owned()));
         }
         found
     }
 
-    /// `find … -exec docker stack deploy -c {} \;` and `xargs -I{} docker …`: a command for each word.
+    /// Runs a command once for each item of `found`, replacing `mark` with the item, as
+    /// `find -exec` and `xargs -I` do.
     pub(super) fn for_each(
         &mut self,
         state: &State,
@@ -180,7 +183,7 @@ fn print(state: &mut State, text: String) {
     state.output.add(Output { text: Some(text), ..Output::default() });
 }
 
-/// `set -a` and `set -o allexport`, and how they end.
+/// Interprets `set -a` and `set -o allexport`, and their `+` forms, which turn the option off.
 fn set(state: &mut State, words: &[String]) {
     for (at, it) in words.iter().enumerate() {
         let is_option = |sign: char| it.starts_with(sign);
@@ -194,7 +197,7 @@ fn set(state: &mut State, words: &[String]) {
     }
 }
 
-/// The arguments move up by one.
+/// Interprets `shift`, which drops the first positional argument.
 fn shift(state: &mut State) {
     let mut at = 1;
     while let Some(next) = state.variables.get(&(at + 1).to_string()).cloned() {

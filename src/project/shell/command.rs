@@ -1,12 +1,12 @@
-//! The commands of a script.
+//! The syntax tree of a shell script.
 
 use std::rc::Rc;
 
-/// A command, with the byte offset where it begins.
+/// A simple or compound command.
 #[derive(Clone, Debug)]
 pub(super) enum Command {
     Simple(Simple),
-    /// `a | b | c`
+    /// A pipeline, such as `a | b | c`.
     Pipe(Vec<Command>),
     /// `if`, `elif` and `else`: each condition with its commands. Also `[ … ] && a`, and `a || b`,
     /// whose condition is empty.
@@ -42,7 +42,7 @@ pub(super) enum Command {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Simple {
     pub(super) at: usize,
-    /// As they are written, assignments first.
+    /// The unexpanded words, starting with any assignments.
     pub(super) words: Vec<String>,
     pub(super) redirects: Vec<Redirect>,
 }
@@ -51,7 +51,7 @@ pub(super) struct Simple {
 pub(super) enum Redirect {
     From(String),
     To(String),
-    /// `2>&1` and its like.
+    /// A redirection that does not affect the analysis, such as `2>&1`.
     Other,
     /// The lines of a here-document, or a here-string.
     Here {
@@ -60,7 +60,7 @@ pub(super) enum Redirect {
     },
 }
 
-/// Gives every here-document its lines, which are read after the command.
+/// Fills in the text of every here-document, which the parser reads only after the command.
 pub(super) fn fill(command: &mut Command, here: &[(usize, String)]) {
     let all = |commands: &mut Vec<Command>| commands.iter_mut().for_each(|it| fill(it, here));
     let lines = |redirects: &mut Vec<Redirect>| {

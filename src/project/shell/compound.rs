@@ -22,12 +22,12 @@ impl Parser<'_> {
         }
         let word = ["{", "if", "for", "while", "until", "case", "function", "select"]
             .into_iter()
-            .find(|it| self.stands(it));
+            .find(|it| self.is_at_keyword(it));
         match word {
             Some("{") => {
                 self.at += 1;
                 let body = self.list(&["}"]);
-                self.takes("}");
+                self.eat_keyword("}");
                 group(body, false)
             }
             Some("if") => {
@@ -49,7 +49,7 @@ impl Parser<'_> {
             }
             Some("function") => {
                 self.at += 8;
-                self.blanks();
+                self.skip_spaces();
                 let name = self.word()?;
                 self.function(name.trim_end_matches("()").to_owned())
             }
@@ -77,7 +77,7 @@ impl Parser<'_> {
     }
 
     fn function(&mut self, name: String) -> Option<Command> {
-        self.blanks();
+        self.skip_spaces();
         if self.rest().starts_with('(') {
             self.at += 1;
             self.close();
@@ -93,36 +93,36 @@ impl Parser<'_> {
         let (mut arms, mut otherwise) = (Vec::new(), Vec::new());
         loop {
             let head = self.list(&["then", "fi"]);
-            self.takes("then");
+            self.eat_keyword("then");
             arms.push((head, self.list(&["elif", "else", "fi"])));
-            if self.takes("elif") {
+            if self.eat_keyword("elif") {
                 continue;
             }
-            if self.takes("else") {
+            if self.eat_keyword("else") {
                 otherwise = self.list(&["fi"]);
             }
-            self.takes("fi");
+            self.eat_keyword("fi");
             return Command::If { arms, otherwise };
         }
     }
 
     fn body(&mut self) -> Vec<Command> {
-        self.takes("do");
+        self.eat_keyword("do");
         let body = self.list(&["done"]);
-        self.takes("done");
+        self.eat_keyword("done");
         body
     }
 
     fn each(&mut self) -> Command {
-        self.blanks();
+        self.skip_spaces();
         let name = self.word().unwrap_or_default();
         let mut words = vec!["\"$@\"".to_owned()];
-        self.blanks();
-        if self.stands("in") {
+        self.skip_spaces();
+        if self.is_at_keyword("in") {
             self.at += 2;
             words.clear();
             loop {
-                self.blanks();
+                self.skip_spaces();
                 let Some(it) = self.word() else { break };
                 words.push(it);
             }
@@ -131,19 +131,19 @@ impl Parser<'_> {
     }
 
     fn case(&mut self) -> Command {
-        self.blanks();
+        self.skip_spaces();
         let word = self.word().unwrap_or_default();
-        self.takes("in");
+        self.eat_keyword("in");
         let mut arms = Vec::new();
         loop {
             self.separators();
-            if self.rest().is_empty() || self.takes("esac") {
+            if self.rest().is_empty() || self.eat_keyword("esac") {
                 break;
             }
             let before = self.at;
             let mut patterns = Vec::new();
             loop {
-                self.blanks();
+                self.skip_spaces();
                 if self.rest().starts_with(['(', '|']) {
                     self.at += 1;
                     continue;
@@ -151,12 +151,12 @@ impl Parser<'_> {
                 let Some(it) = self.word() else { break };
                 patterns.push(it);
             }
-            self.blanks();
+            self.skip_spaces();
             if self.rest().starts_with(')') {
                 self.at += 1;
             }
             let body = self.list(&["esac"]);
-            self.blanks();
+            self.skip_spaces();
             if self.rest().starts_with(";;") {
                 self.at += if self.rest().starts_with(";;&") { 3 } else { 2 };
             }

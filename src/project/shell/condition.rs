@@ -1,4 +1,4 @@
-//! What is known about a condition.
+//! Evaluates the conditions of `if` statements as far as their values are known.
 
 use crate::project::placeholder::{self, Part};
 use crate::project::shell::command::{Command, Simple};
@@ -6,7 +6,7 @@ use crate::project::shell::run::Runner;
 use crate::project::shell::state::State;
 
 impl Runner<'_, '_> {
-    /// Whether a condition holds, where every value in it is known.
+    /// Evaluates a condition, or returns `None` if its result cannot be determined.
     pub(super) fn holds(&mut self, state: &mut State, head: &[Command]) -> Option<bool> {
         let words = self.test(state, head)?;
         let is_negated = words.first().is_some_and(|it| it == "!");
@@ -30,7 +30,8 @@ impl Runner<'_, '_> {
         answer.map(|it| it != is_negated)
     }
 
-    /// The values that a condition gives to unknown variables: `[ "$1" = production ]`.
+    /// Returns the values that unknown variables must have if a condition is true, as in
+    /// `[ "$1" = production ]`.
     pub(super) fn condition(
         &mut self,
         state: &mut State,
@@ -48,7 +49,7 @@ impl Runner<'_, '_> {
         }
     }
 
-    /// The words of a single `[ … ]`.
+    /// Returns the expanded arguments if the condition is a single `[`, `[[` or `test` command.
     fn test(&mut self, state: &mut State, head: &[Command]) -> Option<Vec<String>> {
         let [Command::Simple(Simple { words, .. })] = head else { return None };
         let (first, rest) = words.split_first()?;

@@ -1,4 +1,4 @@
-//! Docker's commands: which files they deploy, render and start.
+//! Interprets Docker commands, and records the files that they deploy, render or start.
 
 use crate::project::path;
 use crate::project::placeholder::{self, Part};
@@ -11,7 +11,7 @@ use crate::project::shell::state::{Output, Source, State};
 use crate::tools::compose::Pipeline;
 use crate::tools::{Flags, Login, Method, ResolveImage, Tool};
 
-/// The names under which Compose looks for its file, the first that is there.
+/// The file names that Compose looks for by default. It uses the first that exists.
 const DEFAULTS: [&str; 4] =
     ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
 
@@ -19,7 +19,8 @@ const DEFAULTS: [&str; 4] =
 const EDITORS: [&str; 5] = ["python", "perl", "ruby", "node", "awk"];
 
 impl Runner<'_, '_> {
-    /// The states after a command of Docker, however it is wrapped; none for other programs.
+    /// Interprets a Docker command, even behind a wrapper such as `sudo`. Returns `None` for other
+    /// programs.
     pub(super) fn docker(&mut self, state: &State, words: &[String]) -> Option<Vec<State>> {
         if let Some(at) = subcommand(words, &["stack"], &["deploy", "up"]) {
             return Some(vec![self.deploy(state, &words[at..])]);
@@ -67,7 +68,7 @@ impl Runner<'_, '_> {
             {
                 flags = flags.or(Flags::DOCKER);
             }
-            // A document does not show that no tool deploys the stack.
+            // A command in documentation does not rule out that a tool does the real deploy.
             let tool = (!self.place.is_document).then_some(Tool::Docker);
             let method = Method { tool, flags, ..Method::default() };
             self.facts.deploy(self.place, self.at, state, name, files, method);
@@ -75,7 +76,8 @@ impl Runner<'_, '_> {
         state.clone()
     }
 
-    /// `docker compose … config` prints a stack; `up` and others start one without a swarm.
+    /// Interprets a Compose command. `config` prints a stack, while `up`, `run` and `start` run one
+    /// without a swarm.
     fn compose(&mut self, state: &State, words: &[String], is_standalone: bool) -> State {
         let mut state = state.clone();
         let command = words.iter().position(|word| {
@@ -116,12 +118,13 @@ impl Runner<'_, '_> {
         let folder = folder.unwrap_or_else(|| {
             files.first().map_or(String::new(), |it| path::folder(it).to_owned())
         });
-        let beside = path::join(&folder, ".env");
-        let all = if named.is_empty() { vec![beside.clone()] } else { named.clone() };
+        let default_env_file = path::join(&folder, ".env");
+        let all = if named.is_empty() { vec![default_env_file.clone()] } else { named.clone() };
         for it in all {
             let found = self.find(&state, &it);
             let is_near = |path: &str| {
-                !named.is_empty() || state.folders.iter().any(|at| path::join(at, &beside) == path)
+                !named.is_empty()
+                    || state.folders.iter().any(|at| path::join(at, &default_env_file) == path)
             };
             match found.into_iter().find(|it| is_near(&it.path)) {
                 Some(it) => printed.env_files.push(it.path),
@@ -184,7 +187,7 @@ impl Runner<'_, '_> {
         }
     }
 
-    /// The files that Compose takes where none is named.
+    /// Returns the files that Compose uses if there is no `-f` option.
     fn defaults(&self, state: &State) -> Vec<String> {
         if let Some(files) = state.variables.get("COMPOSE_FILE") {
             return files.split(':').map(str::to_owned).collect();
@@ -200,7 +203,7 @@ impl Runner<'_, '_> {
         files
     }
 
-    /// Whether an example stands where an env file is missing.
+    /// Returns whether an example file, such as `.env.example`, exists for a missing env file.
     fn has_example(&self, state: &State, path: &str) -> bool {
         ["example", "sample", "template", "dist"].iter().any(|ending| {
             let name = format!("{path}.{ending}");
@@ -208,12 +211,13 @@ impl Runner<'_, '_> {
         })
     }
 
-    /// Programs that read files and print what they make of them.
+    /// Interprets any other program as one that copies files, or transforms its input into its
+    /// output.
     pub(super) fn filter(&mut self, state: &mut State, program: &str, words: &[String]) {
         let files: Vec<&String> = words.iter().filter(|it| !it.starts_with('-')).collect();
         if matches!(program, "cp" | "mv" | "scp" | "rsync" | "install" | "ln") {
             let Some((target, sources)) = files.split_last() else { return };
-            // Remote files are named after their host.
+            // Strip the `host:` prefix of a remote target.
             let target = target.split_once(':').map_or(target.as_str(), |it| it.1);
             for it in sources {
                 let from = Output { sources: vec![state.source(it)], ..Output::default() };
@@ -284,7 +288,7 @@ fn has_blank(word: &str) -> bool {
     word.contains([' ', '\n'])
 }
 
-/// Where the words after a command of two words begin.
+/// Returns the index of the first argument after a two-word command such as `stack deploy`.
 fn subcommand(words: &[String], first: &[&str], second: &[&str]) -> Option<usize> {
     let found = words
         .windows(2)
@@ -292,7 +296,7 @@ fn subcommand(words: &[String], first: &[&str], second: &[&str]) -> Option<usize
     found.map(|it| it + 2)
 }
 
-/// The values of an option, in order.
+/// Returns all values of the option that has one of `names`, in order.
 pub(in crate::project) fn options(words: &[String], names: &[&str]) -> Vec<String> {
     let (mut found, mut rest) = (Vec::new(), words.iter());
     while let Some(word) = rest.next() {

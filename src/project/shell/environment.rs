@@ -55,15 +55,16 @@ impl Runner<'_, '_> {
         Some(name.to_owned())
     }
 
-    /// The value of a variable. One that the script never sets comes from outside.
+    /// Returns the value of a variable. If the script never sets it, it is recorded as an input and
+    /// a placeholder is returned.
     pub(super) fn read(&mut self, state: &State, name: &str) -> String {
         if let Some(value) = state.variables.get(name) {
             let fits = self.facts.budget.spend(4 * value.len());
             return if fits { value.clone() } else { placeholder::unknown() };
         }
         if name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
-            self.asked.insert(name.to_owned());
-            // GitLab gives every job the variables of its settings.
+            self.inputs.insert(name.to_owned());
+            // GitLab passes all variables from the project's settings to every job.
             self.has_more |= self.place.path.contains("gitlab") && !name.starts_with("CI_");
         }
         match name {
@@ -74,7 +75,8 @@ impl Runner<'_, '_> {
         }
     }
 
-    /// The elements of an array in one string. Those with a key are variables of their own.
+    /// Returns the elements of an array joined by spaces. Elements with a key are also stored as
+    /// separate variables.
     fn array(&mut self, state: &mut State, name: &str, list: &str) -> String {
         let mut elements = Vec::new();
         let mut rest = list;
@@ -106,7 +108,7 @@ impl Runner<'_, '_> {
         elements.join(" ")
     }
 
-    /// Programs see a variable from here on.
+    /// Interprets `export`, which makes variables visible to programs.
     pub(super) fn export(&mut self, mut state: State, words: &[String]) -> Vec<State> {
         let mut states = Vec::new();
         for word in words.iter().filter(|it| !it.starts_with('-')) {
@@ -168,7 +170,7 @@ impl Runner<'_, '_> {
         self.world.find(&state.folders, path, Among::Files)
     }
 
-    /// `source FILE`: an env file, or a script with functions.
+    /// Interprets `source FILE`, where the file is an env file or another script.
     pub(super) fn source(&mut self, state: State, path: &str) -> Vec<State> {
         let exports = state.exports_all;
         let found = self.find(&state, path);

@@ -1,4 +1,4 @@
-//! What the words of a script become: variables, substitutions, fields.
+//! Shell word expansion: variables, command substitution, braces and field splitting.
 
 use crate::project::placeholder::{self, Part};
 use crate::project::script::budget::MAX_VALUE;
@@ -9,7 +9,7 @@ use crate::project::shell::state::{Output, State};
 /// The longest word in which braces are expanded, in bytes.
 const MAX_BRACES: usize = 2048;
 
-/// Words under construction.
+/// The fields that the expansion of a word has produced so far.
 #[derive(Default)]
 struct Fields {
     done: Vec<String>,
@@ -24,7 +24,7 @@ impl Fields {
         self.is_open = true;
     }
 
-    /// A value outside quotes: blanks in it separate words.
+    /// Appends an unquoted value, splitting it into fields at whitespace.
     fn split(&mut self, value: &str) {
         let mut parts = value.split([' ', '\t', '\n']).peekable();
         while let Some(it) = parts.next() {
@@ -45,7 +45,7 @@ impl Fields {
 }
 
 impl Runner<'_, '_> {
-    /// The words that a word of the script becomes.
+    /// Expands a word into fields.
     pub(super) fn fields(&mut self, state: &mut State, word: &str) -> Vec<String> {
         let mut fields = Fields::default();
         let word = &state.resolve(word, &self.facts.budget);
@@ -56,7 +56,7 @@ impl Runner<'_, '_> {
         fields.done
     }
 
-    /// The same as one string, as in an assignment.
+    /// Like [`Self::fields`], but without splitting, as in an assignment.
     pub(super) fn string(&mut self, state: &mut State, word: &str) -> String {
         let mut fields = Fields::default();
         let word = &state.resolve(word, &self.facts.budget);
@@ -105,7 +105,7 @@ impl Runner<'_, '_> {
         self.nesting -= 1;
     }
 
-    /// What stands between double quotes: apostrophes are plain there.
+    /// Expands the text between double quotes, in which single quotes have no special meaning.
     fn inside(&mut self, state: &mut State, text: &str, is_quoted: bool, out: &mut Fields) {
         let mut rest = text;
         while let Some(at) = rest.find(['$', '`', '\\']) {
@@ -128,7 +128,8 @@ impl Runner<'_, '_> {
         }
     }
 
-    /// `$name`, `${…}`, `$(…)` or `` `…` ``; returns how much of what follows belongs to it.
+    /// Expands `$name`, `${…}`, `$(…)` or a command in backticks. Returns the number of bytes of
+    /// `after` that it consumed.
     fn dollar(
         &mut self,
         state: &mut State,
@@ -177,7 +178,7 @@ impl Runner<'_, '_> {
         skipped
     }
 
-    /// `${name}` with all that may follow the name.
+    /// Expands the inside of `${…}`, including operators such as `:-` and `%`.
     fn parameter(&mut self, state: &mut State, text: &str) -> String {
         if self.facts.budget.is_exceeded() {
             return placeholder::unknown();
@@ -263,7 +264,7 @@ impl Runner<'_, '_> {
         })
     }
 
-    /// What `$(…)` is replaced with.
+    /// Returns the result of the command substitution `$(script)`.
     fn substituted(&mut self, state: &mut State, script: &str) -> String {
         let printed = self.printed(state, script);
         if let Some(text) = printed.text {
@@ -276,7 +277,7 @@ impl Runner<'_, '_> {
         }
     }
 
-    /// What a script within the script prints.
+    /// Interprets a script in a subshell and returns its output.
     pub(in crate::project) fn printed(&mut self, state: &State, script: &str) -> Output {
         if !self.facts.budget.spend(state.copied_size(state.addresses())) {
             return Output::default();
@@ -287,8 +288,9 @@ impl Runner<'_, '_> {
     }
 }
 
-/// An unknown value without an ending that a script cuts off, such as `${file%.yml}`: what remains is
-/// as unknown, and stands for the same thing.
+/// Returns the placeholder for an unknown value with a prefix or suffix removed, as in
+/// `${file%.yml}`. It is named after the variable and the operator, so equal expressions get equal
+/// placeholders.
 fn trimmed_hole(value: &str, operator: &str) -> String {
     match placeholder::parts(value).as_slice() {
         [Part::Variable(name, _)] if operator.starts_with(['%', '#']) => {
@@ -306,10 +308,10 @@ fn cut(value: &str, pattern: &str, is_longest: bool, at_end: bool) -> String {
     };
     let (before, after) = (&pattern[..star], pattern[star + 1..].trim_start_matches('*'));
     let kept = match (at_end, before.is_empty(), after.is_empty()) {
-        // `%.*` and `%%.*`
+        // The suffix operators, as in `%.*` and `%%.*`.
         (true, false, true) if is_longest => value.find(before).map(|it| &value[..it]),
         (true, false, true) => value.rfind(before).map(|it| &value[..it]),
-        // `#*/` and `##*/`
+        // The prefix operators, as in `#*/` and `##*/`.
         (false, true, false) if is_longest => {
             value.rfind(after).map(|it| &value[it + after.len()..])
         }
@@ -319,13 +321,13 @@ fn cut(value: &str, pattern: &str, is_longest: bool, at_end: bool) -> String {
     kept.unwrap_or(value).to_owned()
 }
 
-/// A word for each of its alternatives in braces: `{a,b}.yml`.
+/// Performs brace expansion, which turns `{a,b}.yml` into `a.yml` and `b.yml`.
 fn braces(word: &str) -> Vec<String> {
     let mut found = vec![word.to_owned()];
     if word.len() > MAX_BRACES || !word.contains('{') {
         return found;
     }
-    // Each turn resolves one pair of braces in every word.
+    // Each iteration expands one pair of braces in every word.
     for _ in 0..4 {
         let mut next = Vec::new();
         for it in &found {
@@ -347,7 +349,7 @@ fn braces(word: &str) -> Vec<String> {
     found
 }
 
-/// The first pair of braces outside quotes with a comma in it.
+/// Returns the offsets of the first unquoted pair of braces that contains a comma.
 fn brace(word: &str) -> Option<(usize, usize)> {
     let mut at = 0;
     while at < word.len() {

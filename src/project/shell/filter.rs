@@ -1,4 +1,4 @@
-//! The effect of small programs on a text that is piped through them, such as `sed`, `grep` and `cut`.
+//! Simulates text filters in pipelines, such as `sed`, `grep` and `cut`.
 
 use regex::{Regex, RegexBuilder};
 
@@ -79,7 +79,7 @@ fn regex(pattern: &str, is_extended: bool) -> Option<Regex> {
     RegexBuilder::new(&pattern).size_limit(1 << 18).build().ok()
 }
 
-/// Splits a text at the first delimiter that is not escaped.
+/// Splits `text` at the first unescaped delimiter.
 fn split_at_delimiter(text: &str, delimiter: char) -> Option<(&str, &str)> {
     let mut is_escaped = false;
     text.split_once(|character| {

@@ -1,4 +1,4 @@
-//! `find`: which paths of the tree its conditions hold for.
+//! Simulates `find` on the files of the repository.
 
 use regex::Regex;
 
@@ -8,7 +8,8 @@ use crate::project::shell::run::Runner;
 use crate::project::shell::state::State;
 
 impl Runner<'_, '_> {
-    /// `find FOLDER -name PATTERN`: paths that begin as the folder is written.
+    /// Returns the paths that `find` prints. Each starts with the directory as the command spells
+    /// it.
     pub(super) fn searched(&self, state: &State, words: &[String]) -> Vec<String> {
         let folder = words.first().filter(|it| !it.starts_with('-')).map_or(".", |it| it);
         let folder = folder.trim_end_matches('/');
@@ -32,20 +33,20 @@ impl Runner<'_, '_> {
     }
 }
 
-/// Says whether it holds for a path.
+/// A test on a path, such as `-name`.
 type Condition<'w> = Box<dyn Fn(&str) -> bool + 'w>;
 
-/// The conditions of one command, made ready once for all paths.
+/// The tests of one `find` command, compiled once for all paths.
 struct Conditions<'w> {
     all: Vec<Condition<'w>>,
-    /// Of these one is enough.
+    /// Alternatives joined by `-o`, of which at least one must match.
     any: Vec<Condition<'w>>,
 }
 
 impl<'w> Conditions<'w> {
     fn new(folder: &'w str, words: &'w [String]) -> Self {
         let depth = move |path: &str| path[folder.len()..].matches('/').count();
-        // Which names `-o` stands between is not told apart.
+        // As an approximation, any `-o` makes all name and path tests alternatives.
         let has_choice = words.iter().any(|it| matches!(it.as_str(), "-o" | "-or"));
         let mut found = Self { all: Vec::new(), any: Vec::new() };
         for (at, pair) in words.windows(2).enumerate() {
@@ -83,7 +84,7 @@ impl<'w> Conditions<'w> {
     }
 }
 
-/// Whether a text fits a pattern, in which `*` also stands for folders.
+/// Compiles a glob pattern in which `*` also matches `/`.
 fn fits(pattern: &str) -> impl Fn(&str) -> bool + use<> {
     let pattern = regex::escape(pattern).replace("\\*", ".*").replace("\\?", ".");
     let pattern = Regex::new(&format!("^{pattern}$"));
@@ -95,7 +96,7 @@ mod tests {
     use super::Conditions;
 
     #[test]
-    fn conditions_hold_as_for_find() {
+    fn conditions_match_the_same_paths_as_find() {
         let paths = ["./a.yml", "./old/a.yml", "./x/y/a.yaml", "./x/b.txt"];
         for (words, expected) in [
             ("-name *.yml", vec!["./a.yml", "./old/a.yml"]),

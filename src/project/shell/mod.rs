@@ -1,4 +1,4 @@
-//! Reads shell scripts and says what they would deploy. Nothing is run.
+//! Interprets shell scripts to find what they would deploy. No command is actually run.
 
 mod builtin;
 mod command;

@@ -1,19 +1,19 @@
-//! The grammar of the shell, as far as deploy scripts need it. Reads on over whatever it does not know.
+//! Parses the subset of shell syntax that deploy scripts need, and skips anything else.
 
 use crate::project::shell::command::{Command, Redirect, Simple, fill};
 use crate::project::shell::quote;
 
-/// How deep commands may stand in each other.
+/// The maximum nesting depth of commands.
 pub(super) const DEPTH: usize = 60;
 
-/// Reads a script.
+/// Parses a script.
 pub(super) fn parse(text: &str) -> Vec<Command> {
-    let mut parser = Parser { text, at: 0, depth: 0, awaited: Vec::new(), here: Vec::new() };
+    let mut parser = Parser { text, at: 0, depth: 0, pending_here: Vec::new(), here: Vec::new() };
     let mut commands = Vec::new();
     while parser.at < text.len() {
         let before = parser.at;
         commands.extend(parser.list(&[]));
-        // A word that ends nothing, such as a stray `done`.
+        // Skip a closing keyword without a matching opener, such as a stray `done`.
         if parser.at == before || parser.at < text.len() {
             parser.skip_word();
         }
@@ -32,8 +32,8 @@ pub(super) struct Parser<'t> {
     text: &'t str,
     pub(super) at: usize,
     pub(super) depth: usize,
-    /// Here-documents whose lines begin after the next line break: their number, last line, tabs.
-    awaited: Vec<(usize, String)>,
+    /// The here-documents whose text starts after the next line break, as `(index, delimiter)`.
+    pending_here: Vec<(usize, String)>,
     here: Vec<(usize, String)>,
 }
 
@@ -48,8 +48,8 @@ impl Parser<'_> {
         self.at + self.rest().chars().next().map_or(1, char::len_utf8)
     }
 
-    /// Blanks, comments, and line breaks that a backslash takes away.
-    pub(super) fn blanks(&mut self) {
+    /// Skips spaces, comments and escaped line breaks.
+    pub(super) fn skip_spaces(&mut self) {
         loop {
             let rest = self.rest();
             let cut = if rest.starts_with("\\\n") {
@@ -67,10 +67,10 @@ impl Parser<'_> {
         }
     }
 
-    /// Blanks and everything that separates commands.
+    /// Skips whitespace and command separators.
     pub(super) fn separators(&mut self) {
         loop {
-            self.blanks();
+            self.skip_spaces();
             let rest = self.rest();
             if rest.starts_with('\n') {
                 self.line_break();
@@ -84,7 +84,7 @@ impl Parser<'_> {
 
     fn line_break(&mut self) {
         self.at += 1;
-        for (number, end) in std::mem::take(&mut self.awaited) {
+        for (number, end) in std::mem::take(&mut self.pending_here) {
             let start = self.at;
             let mut stop = self.text.len();
             while self.at < self.text.len() {
@@ -103,17 +103,17 @@ impl Parser<'_> {
         }
     }
 
-    /// Whether a reserved word stands here; it is passed over.
-    pub(super) fn takes(&mut self, word: &str) -> bool {
+    /// Consumes a reserved word if it comes next, and returns whether it did.
+    pub(super) fn eat_keyword(&mut self, word: &str) -> bool {
         self.separators();
-        let found = self.stands(word);
+        let found = self.is_at_keyword(word);
         if found {
             self.at += word.len();
         }
         found
     }
 
-    pub(super) fn stands(&self, word: &str) -> bool {
+    pub(super) fn is_at_keyword(&self, word: &str) -> bool {
         let rest = self.rest();
         rest.starts_with(word)
             && rest[word.len()..]
@@ -122,7 +122,7 @@ impl Parser<'_> {
                 .is_none_or(|it| it.is_whitespace() || matches!(it, ';' | '&' | '|' | ')' | '('))
     }
 
-    /// Commands up to a word that ends them, or a closing bracket.
+    /// Parses commands up to one of the keywords `ends`, or a closing parenthesis.
     pub(super) fn list(&mut self, ends: &[&str]) -> Vec<Command> {
         let mut commands: Vec<Command> = Vec::new();
         self.depth += 1;
@@ -132,8 +132,8 @@ impl Parser<'_> {
             if rest.is_empty()
                 || rest.starts_with(')')
                 || rest.starts_with(";;")
-                || ends.iter().any(|it| self.stands(it))
-                || (ends.is_empty() && ENDS.iter().any(|it| self.stands(it)))
+                || ends.iter().any(|it| self.is_at_keyword(it))
+                || (ends.is_empty() && ENDS.iter().any(|it| self.is_at_keyword(it)))
                 || self.depth > DEPTH
             {
                 break;
@@ -149,12 +149,12 @@ impl Parser<'_> {
         commands
     }
 
-    /// What `&&` and `||` add to a command.
+    /// Parses the `&&` and `||` operators after `first`, and appends the resulting commands.
     fn chain(&mut self, first: Command, commands: &mut Vec<Command>) {
         let mut last = first;
         // Each condition wraps the commands before it, so a long chain is split.
         for _ in 0..DEPTH {
-            self.blanks();
+            self.skip_spaces();
             let rest = self.rest();
             let (both, either) = (rest.starts_with("&&"), rest.starts_with("||"));
             if !both && !either {
@@ -180,7 +180,7 @@ impl Parser<'_> {
     fn pipe(&mut self) -> Option<Command> {
         let mut stages = vec![self.command()?];
         loop {
-            self.blanks();
+            self.skip_spaces();
             let rest = self.rest();
             if !rest.starts_with('|') || rest.starts_with("||") {
                 break;
@@ -194,16 +194,16 @@ impl Parser<'_> {
     }
 
     pub(super) fn command(&mut self) -> Option<Command> {
-        self.blanks();
-        if self.stands("!") {
+        self.skip_spaces();
+        if self.is_at_keyword("!") {
             self.at += 1;
-            self.blanks();
+            self.skip_spaces();
         }
         let command = self.compound();
         let Some(command) = command else { return self.simple().map(Command::Simple) };
         let mut redirects = Vec::new();
         loop {
-            self.blanks();
+            self.skip_spaces();
             let Some(it) = self.redirect() else { break };
             redirects.push(it);
         }
@@ -217,7 +217,7 @@ impl Parser<'_> {
     fn simple(&mut self) -> Option<Simple> {
         let mut command = Simple { at: self.at, ..Simple::default() };
         loop {
-            self.blanks();
+            self.skip_spaces();
             if let Some(it) = self.redirect() {
                 command.redirects.push(it);
             } else if let Some(it) = self.word() {
@@ -229,7 +229,7 @@ impl Parser<'_> {
         (!command.words.is_empty() || !command.redirects.is_empty()).then_some(command)
     }
 
-    /// A redirection; [`Redirect::Other`] where it changes nothing that matters, as `2>&1`.
+    /// Parses a redirection. Irrelevant ones, such as `2>&1`, become [`Redirect::Other`].
     fn redirect(&mut self) -> Option<Redirect> {
         let rest = self.rest();
         let number = rest.len() - rest.trim_start_matches(|it: char| it.is_ascii_digit()).len();
@@ -243,7 +243,7 @@ impl Parser<'_> {
             .find(|it| sign.starts_with(it))?;
         let is_error = rest.starts_with('2');
         self.at += number + sign.len();
-        self.blanks();
+        self.skip_spaces();
         let at = self.at;
         let target = self.word().unwrap_or_default();
         Some(match sign {
@@ -252,7 +252,7 @@ impl Parser<'_> {
                     target.chars().filter(|it| !matches!(it, '\'' | '"' | '\\')).collect();
                 let number = self.here.len();
                 self.here.push((at, String::new()));
-                self.awaited.push((number, end));
+                self.pending_here.push((number, end));
                 Redirect::Here { at: number, text: String::new() }
             }
             "<<<" => {
@@ -272,7 +272,7 @@ impl Parser<'_> {
         }
     }
 
-    /// A word as it is written, with its quotes.
+    /// Parses one word, keeping its quotes.
     pub(super) fn word(&mut self) -> Option<String> {
         let start = self.at;
         self.at += quote::word(self.rest());

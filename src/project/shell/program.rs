@@ -1,4 +1,4 @@
-//! A single command: assignments, then a program with its words.
+//! Interprets a simple command: optional assignments, then a program and its arguments.
 
 use crate::project::path;
 use crate::project::placeholder::{self, Part};
@@ -8,11 +8,11 @@ use crate::project::shell::command::Simple;
 use crate::project::shell::run::{Runner, distinct};
 use crate::project::shell::state::{Output, Shared, State};
 
-/// How deep scripts are followed that start each other.
-const CALLS: usize = 4;
+/// The maximum depth of scripts that call other scripts.
+const MAX_CALL_DEPTH: usize = 4;
 
-/// Programs that fill the environment of the one that they start, from somewhere else.
-const FILLERS: [&str; 14] = [
+/// Programs that inject variables from an external source into the command that they run.
+const ENV_INJECTORS: [&str; 14] = [
     "doppler",
     "infisical",
     "op",
@@ -91,7 +91,7 @@ impl Runner<'_, '_> {
         all.collect()
     }
 
-    /// Runs a program; what it prints is the output of the states.
+    /// Interprets a program, and stores what it prints in the `output` of the returned states.
     pub(super) fn program(&mut self, mut state: State, words: &[String]) -> Vec<State> {
         let size: usize = words.iter().map(String::len).sum();
         let Some(first) = words.first().filter(|_| self.facts.budget.spend(COMMAND + size)) else {
@@ -104,7 +104,7 @@ impl Runner<'_, '_> {
         if let Some(states) = self.builtin(&state, &program, &words[1..]) {
             return states;
         }
-        // `env $(cat .env | xargs) docker …`
+        // Handle env files that are passed as arguments, as in `env $(cat .env | xargs) docker …`.
         let files: Vec<String> = words.iter().filter_map(|it| content(it)).collect();
         if !files.is_empty() && words.iter().any(|it| path::name(it).starts_with("docker")) {
             let mut ways = vec![state.clone()];
@@ -117,7 +117,7 @@ impl Runner<'_, '_> {
                 words.iter().filter(|it| content(it).is_none()).cloned().collect();
             return ways.into_iter().flat_map(|it| self.program(it, &words)).collect();
         }
-        state.others |= FILLERS.contains(&program.as_str());
+        state.others |= ENV_INJECTORS.contains(&program.as_str());
         if matches!(program.as_str(), "read" | "unset" | "getopts" | "mapfile") {
             for name in words {
                 state.set_literal(name, None);
@@ -146,7 +146,8 @@ impl Runner<'_, '_> {
         vec![state]
     }
 
-    /// Another script of the repository that deploys, with its arguments.
+    /// Follows a call to another deploy script of the repository. Returns whether the command is
+    /// such a call.
     fn start(&mut self, state: &State, words: &[String]) -> bool {
         let is_shell =
             |it: &str| matches!(it, "bash" | "sh" | "sudo" | "exec" | "zsh" | "time" | "-x" | "-e");
@@ -161,7 +162,7 @@ impl Runner<'_, '_> {
         else {
             return false;
         };
-        if *path == self.place.path || self.calls >= CALLS {
+        if *path == self.place.path || self.calls >= MAX_CALL_DEPTH {
             return path == &self.place.path;
         }
         if !self.facts.calls.insert(format!("{path} {}", words[at + 1..].join(" "))) {
@@ -187,7 +188,8 @@ impl Runner<'_, '_> {
         true
     }
 
-    /// A program that is given a script: `ssh host '…'`, `bash -c '…'`, `sops exec-env FILE '…'`.
+    /// Interprets a script that is passed as an argument, as in `ssh host '…'`, `bash -c '…'` or
+    /// `sops exec-env FILE '…'`.
     fn within(
         &mut self,
         mut state: State,
@@ -206,13 +208,13 @@ impl Runner<'_, '_> {
             let ways = self.env_file(state, &file, true);
             return self.nested(ways, &words[at]);
         }
-        // `ssh host cd folder '&&' docker …` is one script as well.
+        // `ssh` joins all its arguments into one script, as in `ssh host cd app '&&' docker …`.
         let script = if program == "ssh" { words[at..].join(" ") } else { words[at].clone() };
         self.nested(vec![state], &script)
     }
 }
 
-/// The file whose content a word is.
+/// Returns the path if a word is a placeholder for the content of a file.
 fn content(word: &str) -> Option<String> {
     match placeholder::parts(word).as_slice() {
         [Part::Content(path) | Part::Excerpt(path), ..] => Some((*path).to_owned()),
@@ -220,7 +222,7 @@ fn content(word: &str) -> Option<String> {
     }
 }
 
-/// Whether a word holds commands that are worth a look.
+/// Returns whether a word looks like a script that runs Docker.
 fn is_script(word: &str) -> bool {
     word.contains(' ') && word.contains("docker")
 }

@@ -1,9 +1,10 @@
-//! Where words, quotes and brackets of the shell end.
+//! Finds the ends of shell words, quoted strings and parentheses.
 
-/// How deep brackets are followed into each other.
+/// The maximum nesting depth of quotes and brackets.
 const DEPTH: usize = 30;
 
-/// The length of the word at the start of a text; 0 where none stands there.
+/// Returns the length in bytes of the word at the start of `text`, or 0 if `text` does not start
+/// with one.
 pub(super) fn word(text: &str) -> usize {
     let bytes = text.as_bytes();
     let mut at = 0;
@@ -20,12 +21,13 @@ pub(super) fn word(text: &str) -> usize {
     at.min(text.len())
 }
 
-/// The length of one character, or of all that quotes and `$(…)` hold together.
+/// Returns the length in bytes of the first unit of `text`: a character, an escape, a quoted string
+/// or a substitution.
 pub(super) fn step(text: &str) -> usize {
     deep_step(text, 0)
 }
 
-/// The length up to and with the bracket that closes an open one.
+/// Returns the length in bytes up to and including the `)` that closes an already open parenthesis.
 pub(super) fn bracket(text: &str) -> usize {
     until(text, b'(', b')', 0)
 }
@@ -40,7 +42,7 @@ fn deep_step(text: &str, depth: usize) -> usize {
         Some(b'"') if !is_deep => {
             let mut at = 1;
             while at < bytes.len() && bytes[at] != b'"' {
-                // An apostrophe is one there.
+                // A single quote is an ordinary character inside double quotes.
                 at += if bytes[at] == b'\'' { 1 } else { deep_step(&text[at..], depth + 1) };
             }
             at + 1

@@ -1,9 +1,9 @@
-//! Which variables of a script have a part in what it deploys. Only these are followed, as every value
-//! that differs between two branches doubles the ways through a script.
+//! Finds the variables of a script that can affect what it deploys. Only these are tracked, because
+//! each value that differs between two branches doubles the number of paths to follow.
 
 use std::collections::BTreeSet;
 
-/// Words of lines whose variables matter.
+/// Substrings that mark a line whose variables are relevant.
 const MARKS: [&str; 16] = [
     "stack", "docker", "compose", "deploy", "cd ", "pushd", "source ", ". ", "envsubst", "cp ",
     "mv ", "for ", "case ", "eval", "find ", "> ",
@@ -12,7 +12,7 @@ const MARKS: [&str; 16] = [
 /// The maximum number of assignments that are considered in one line.
 const MAX_PER_LINE: usize = 16;
 
-/// Adds the names that matter in a text.
+/// Adds the relevant variables of a script to `names`.
 pub(super) fn add(text: &str, names: &mut BTreeSet<String>) {
     let mut functions = BTreeSet::new();
     let mut assignments: Vec<(&str, &str)> = Vec::new();
@@ -40,7 +40,7 @@ pub(super) fn add(text: &str, names: &mut BTreeSet<String>) {
             }
         }
     }
-    // A value may come from other variables.
+    // A variable that is assigned to a relevant one is relevant too.
     for _ in 0..6 {
         let before = names.len();
         for (name, value) in &assignments {
@@ -54,7 +54,7 @@ pub(super) fn add(text: &str, names: &mut BTreeSet<String>) {
     }
 }
 
-/// The names after each `$`.
+/// Returns the names of the variables that `text` refers to with `$`.
 pub(in crate::project) fn used(text: &str) -> impl Iterator<Item = String> {
     text.split('$').skip(1).filter_map(|after| {
         let name = after.trim_start_matches(['{', '!', '#']);

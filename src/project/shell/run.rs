@@ -1,5 +1,5 @@
-//! Walks through a script as a shell would, and does nothing: both branches are taken where nobody can
-//! say which, and loops go over the files of the tree.
+//! Interprets a script without side effects. If a condition cannot be decided, both branches are
+//! followed. Loops over globs use the files of the repository.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -14,7 +14,7 @@ use crate::project::shell::state::{Flow, Output, State};
 use crate::project::world::{World, has_glob};
 
 /// The maximum number of paths through a script that are followed.
-const WAYS: usize = 16;
+const MAX_STATES: usize = 16;
 
 /// The maximum depth of function calls and nested scripts.
 const DEPTH: usize = 24;
@@ -28,22 +28,22 @@ pub(in crate::project) struct Runner<'w, 't> {
     pub(super) facts: &'w mut ScriptFacts,
     pub(super) functions: BTreeMap<String, Rc<Vec<Command>>>,
     called: BTreeSet<String>,
-    /// What `<(…)` prints, by its number.
+    /// The outputs of process substitutions, `<(…)`, indexed by the number in their placeholder.
     pub(super) streams: Vec<Output>,
-    /// Where the command that runs begins: a byte offset in the outermost script.
+    /// The byte offset of the current command in the outermost script.
     pub(super) at: usize,
-    /// How many scripts within words of the script are open.
+    /// The current depth of embedded scripts, such as those of `$(…)` and `bash -c`.
     inner: usize,
     /// The number of command lists and expansions that are running.
     pub(super) nesting: usize,
     depth: usize,
-    /// Variables that have a part in a deploy.
+    /// The variables that can affect a deploy.
     pub(super) relevant: BTreeSet<String>,
-    /// Variables that the script reads and never sets: its surroundings give them.
-    pub(super) asked: BTreeSet<String>,
-    /// Whether the surroundings give more than anybody can read.
+    /// The variables that the script reads but never sets, and so expects from its environment.
+    pub(super) inputs: BTreeSet<String>,
+    /// Whether the environment may have additional variables that the repository does not show.
     pub(super) has_more: bool,
-    /// How many scripts started this one.
+    /// The number of scripts in the call chain above this one.
     pub(super) calls: usize,
 }
 
@@ -65,13 +65,13 @@ impl<'w, 't> Runner<'w, 't> {
             nesting: 0,
             depth: 0,
             relevant: BTreeSet::new(),
-            asked: BTreeSet::new(),
+            inputs: BTreeSet::new(),
             has_more: false,
             calls: 0,
         }
     }
 
-    /// Runs a whole script, then what it defines and never calls.
+    /// Interprets a whole script, then the functions that it defines but never calls.
     pub(in crate::project) fn script(&mut self, state: State, text: &str) -> Vec<State> {
         if !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return vec![state];
@@ -92,15 +92,15 @@ impl<'w, 't> Runner<'w, 't> {
             }
         }
         for it in &mut self.facts.deploys[first..] {
-            if self.facts.budget.spend(64 * self.asked.len()) {
-                it.given.extend(self.asked.iter().cloned());
+            if self.facts.budget.spend(64 * self.inputs.len()) {
+                it.given.extend(self.inputs.iter().cloned());
             }
             it.others |= self.has_more;
         }
         states
     }
 
-    /// A script that stands within a word of the script.
+    /// Interprets an embedded script, such as the argument of `eval` or `bash -c`.
     pub(super) fn nested(&mut self, states: Vec<State>, text: &str) -> Vec<State> {
         if self.depth >= DEPTH || !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return states;
@@ -126,7 +126,7 @@ impl<'w, 't> Runner<'w, 't> {
             let others = states.len().saturating_sub(1);
             let mut next = Vec::with_capacity(states.len());
             for state in states {
-                // Each state is compared with the others.
+                // Charge for `distinct`, which compares each state with the others.
                 let comparisons =
                     others * (state.variables.len() + state.given.len() + state.literals.len());
                 if !self.facts.budget.spend(comparisons) || state.flow != Flow::On {
@@ -179,7 +179,8 @@ impl<'w, 't> Runner<'w, 't> {
         }
     }
 
-    /// Where the input comes from, and the file that the output goes to.
+    /// Applies input redirections to the state, and returns it with the path of the output file, if
+    /// any.
     pub(super) fn redirected(
         &mut self,
         mut state: State,
@@ -208,7 +209,7 @@ impl<'w, 't> Runner<'w, 't> {
         (state, made)
     }
 
-    /// What a command prints goes on to the next, or into a file.
+    /// Records a command's output as the file `made`, or else appends it to the state's output.
     pub(super) fn deliver(&mut self, state: &mut State, printed: Output, made: Option<&str>) {
         match made {
             Some(path) => self.facts.made(self.place, state.source(path), printed),
@@ -226,7 +227,7 @@ impl<'w, 't> Runner<'w, 't> {
             }
             ways = self.list(ways, std::slice::from_ref(stage));
         }
-        // Every stage is a process of its own, which leaves nothing but its output.
+        // Each stage runs in a subshell, so only its output survives.
         let mut outputs: Vec<Output> = Vec::new();
         for it in ways {
             if !outputs.contains(&it.output) {
@@ -344,7 +345,7 @@ fn is_position(name: &str) -> bool {
     name == "@" || name.bytes().all(|it| it.is_ascii_digit()) && name != "0"
 }
 
-/// Joins equivalent states, and drops those beyond the limit.
+/// Merges equivalent states, and drops those beyond the limit.
 pub(super) fn distinct(states: Vec<State>) -> Vec<State> {
     if states.len() < 2 {
         return states;
@@ -353,7 +354,7 @@ pub(super) fn distinct(states: Vec<State>) -> Vec<State> {
     for state in states {
         if let Some(same) = kept.iter_mut().find(|it| it.is_equivalent(&state)) {
             same.intersect_literals(&state);
-        } else if kept.len() < WAYS {
+        } else if kept.len() < MAX_STATES {
             kept.push(state);
         } else {
             for other in &mut kept {

@@ -1,4 +1,4 @@
-//! What a script knows at one point of its way.
+//! The state of a script at one point of its execution.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, DerefMut};
@@ -27,13 +27,13 @@ pub(in crate::project) struct State {
     pub(in crate::project) given: Shared<BTreeSet<String>>,
     /// The variables whose exact values are written in the script.
     pub(super) literals: Shared<BTreeMap<String, Rc<str>>>,
-    /// Whether the surroundings may give others.
+    /// Whether the environment may have variables other than those in `given`.
     pub(in crate::project) others: bool,
     /// Files that were read into the environment.
     pub(in crate::project) env_files: Vec<String>,
-    /// Where the script may stand: the likeliest folder first.
+    /// The possible working directories, the most likely first.
     pub(in crate::project) folders: Vec<String>,
-    /// `set -a`
+    /// Whether `set -a` is in effect, which exports every assignment.
     pub(super) exports_all: bool,
     pub(super) input: Output,
     pub(super) output: Output,
@@ -65,37 +65,37 @@ impl<T: Clone + Eq> DerefMut for Shared<T> {
     }
 }
 
-/// Whether commands go on.
+/// The control flow of a state, which determines whether the next command runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Flow {
     #[default]
     On,
-    /// `continue`: until the next turn.
+    /// After `continue` or `break`: commands are skipped until the next iteration.
     Next,
-    /// `return`: until the end of the function.
+    /// After `return`: commands are skipped until the function ends.
     Returned,
-    /// `exit`
+    /// After `exit`: no more commands run.
     Ended,
 }
 
-/// What a program prints.
+/// The output of a program.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::project) struct Output {
-    /// Its text, where it is known.
+    /// The text, if it is known.
     pub(in crate::project) text: Option<String>,
-    /// Whether a program chose or changed some of what its sources hold.
+    /// Whether a program has filtered or changed the content of the sources.
     pub(in crate::project) is_changed: bool,
-    /// The files that it is made of, as the script names them, and the folders that it stands in.
+    /// The files from which the output was produced.
     pub(in crate::project) sources: Vec<Source>,
-    /// Env files whose values were put in.
+    /// The env files whose values were interpolated.
     pub(in crate::project) env_files: Vec<String>,
-    /// Whether values may come from an env file that the repository does not keep.
+    /// Whether values may come from an env file that is not in the repository.
     pub(in crate::project) others: bool,
     /// The programs that produced it from its sources.
     pub(in crate::project) processing: Processing,
 }
 
-/// A file as a script names it.
+/// A path as a script writes it, with the working directories that it may be relative to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::project) struct Source {
     pub(in crate::project) path: String,
@@ -103,12 +103,12 @@ pub(in crate::project) struct Source {
 }
 
 impl State {
-    /// The value of a variable, as far as it is known.
+    /// Returns the value of a variable, or a placeholder if it is not set.
     pub(super) fn value(&self, name: &str) -> String {
         self.variables.get(name).cloned().unwrap_or_else(|| placeholder::variable(name, None))
     }
 
-    /// Returns a text with the variables of this state in place of their placeholders.
+    /// Replaces the placeholders in `text` with the values of this state's variables.
     pub(in crate::project) fn resolve(&self, text: &str, budget: &Budget) -> String {
         placeholder::resolve(text, |name| {
             self.variables.get(name).filter(|it| budget.spend(it.len())).cloned()
@@ -209,7 +209,7 @@ impl State {
         self.copied_size([0; 3])
     }
 
-    /// Returns a file as it is named from here.
+    /// Pairs a path with the current working directories.
     pub(in crate::project) fn source(&self, path: &str) -> Source {
         Source { path: path.to_owned(), folders: self.folders.clone() }
     }
@@ -251,7 +251,7 @@ impl Output {
         *self == Self::default()
     }
 
-    /// What two programs print one after the other.
+    /// Appends the output of a later command.
     pub(super) fn add(&mut self, more: Self) {
         if self.is_empty() {
             *self = more;

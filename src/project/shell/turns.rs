@@ -1,4 +1,4 @@
-//! Loops: over words, files, folders, and the lines of a file.
+//! Interprets loops over words, files, directories and the lines of a file.
 
 use crate::project::path;
 use crate::project::placeholder;
@@ -27,7 +27,7 @@ impl Runner<'_, '_> {
         self.turns(state, name, &values, body)
     }
 
-    /// The body of a loop, once for each value.
+    /// Runs the body of a loop once for each value.
     fn turns(
         &mut self,
         state: State,
@@ -52,7 +52,8 @@ impl Runner<'_, '_> {
         states
     }
 
-    /// What a word of a loop stands for: files, folders, or the words of a file.
+    /// Adds the values that a word of a `for` list expands to: the words of a file, the matches of
+    /// a glob, or the word itself.
     pub(super) fn values(&self, state: &State, word: &str, found: &mut Vec<String>) {
         if let [placeholder::Part::Content(path)] = placeholder::parts(word).as_slice()
             && let Some(text) = self.text(state, path)
@@ -71,7 +72,8 @@ impl Runner<'_, '_> {
         found.push(word.to_owned());
     }
 
-    /// The files and folders that a pattern means, written as the pattern is.
+    /// Returns the files or directories that match a glob, in the form in which the shell would
+    /// print them.
     pub(super) fn glob(&self, state: &State, word: &str) -> Vec<String> {
         let wants_folders = word.ends_with('/');
         for folder in &state.folders {
@@ -87,13 +89,13 @@ impl Runner<'_, '_> {
             if found.is_empty() {
                 found = self.world.matching(&pattern, Among::Folders);
             }
-            // The shell leaves hidden files out.
+            // Globs do not match hidden files.
             found.retain(|it| word.contains("/.") || !path::name(&it.path).starts_with('.'));
             if found.is_empty() {
                 continue;
             }
             self.facts.budget.spend(128 * found.len());
-            // Each comes back as seen from where the script stands.
+            // Make each match relative to the working directory again.
             let steps = word.split('/').filter(|it| !it.is_empty() && *it != ".").count();
             let up: String = word.split_inclusive('/').take_while(|it| *it == "../").collect();
             let written = found.into_iter().map(|file| {
@@ -109,13 +111,14 @@ impl Runner<'_, '_> {
         Vec::new()
     }
 
-    /// The text of a file that a script reads.
+    /// Returns the text of a file that the script reads, if it is in the repository.
     pub(super) fn text(&self, state: &State, path: &str) -> Option<String> {
         let text = read_script(self.world.tree, &self.find(state, path).first()?.path)?;
         self.facts.budget.spend(8 * text.len()).then_some(text)
     }
 
-    /// `while read name; do …; done < file`
+    /// Interprets a `while` loop. `while read name` runs once per line of its input, and other
+    /// loops run once.
     pub(super) fn repeat(
         &mut self,
         state: State,
