@@ -1,4 +1,4 @@
-//! Programs in other languages: the commands that stand in their strings and lists.
+//! Finds deploy commands in the strings and lists of programs in other languages.
 
 use crate::project::placeholder;
 use crate::project::script::budget::Budget;
@@ -7,7 +7,7 @@ use crate::project::script_facts::{Place, ScriptFacts};
 use crate::project::shell::{Runner, State, is_name};
 use crate::project::world::World;
 
-/// Lines that are longer are made by programs.
+/// The maximum length of a line in bytes. Longer lines are machine-generated.
 const LINE: usize = 4000;
 
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
@@ -35,7 +35,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     }
 }
 
-/// `NAME = 'value'` gives a variable that commands may use.
+/// Returns the initial state with a variable for each simple assignment such as `NAME = 'value'`.
 fn constants(path: &str, lines: &[&str]) -> State {
     let mut state = start(path);
     for line in lines.iter().filter(|it| it.len() < LINE) {
@@ -52,7 +52,8 @@ fn constants(path: &str, lines: &[&str]) -> State {
     state
 }
 
-/// A string of several lines: between `'''`, `"""`, or in a here-document.
+/// Reads a triple-quoted string or here-document that mentions a deploy. Returns its text and the
+/// number of lines that it spans.
 fn block(lines: &[&str], budget: &Budget) -> Option<(String, usize)> {
     let first = lines[0];
     let quote = ["'''", "\"\"\""].into_iter().find(|it| first.matches(it).count() == 1);
@@ -75,7 +76,8 @@ fn block(lines: &[&str], budget: &Budget) -> Option<(String, usize)> {
     mentions_deploy(&text).then(|| (text.replace("${env.", "${"), length + 2))
 }
 
-/// A command in one line, in a string or in a list.
+/// Reads a deploy command that starts on the first line, as a string or as a list of words. Returns
+/// it with the number of lines that it spans.
 fn command(lines: &[&str]) -> Option<(String, usize)> {
     let line = lines[0];
     let trimmed = line.trim_start();
@@ -92,7 +94,7 @@ fn command(lines: &[&str]) -> Option<(String, usize)> {
     Some(listed(lines)).filter(|it| mentions_deploy(&it.0))
 }
 
-/// A command within a string, with the lines that a backslash adds.
+/// Reads a command from a string, joining lines that end in a backslash.
 fn gathered(lines: &[&str]) -> (String, usize) {
     let mut text = String::new();
     let mut used = 0;
@@ -113,7 +115,7 @@ fn gathered(lines: &[&str]) -> (String, usize) {
     (filled(code), used)
 }
 
-/// A list of words: `["docker", "stack", "deploy", "-c", file, name]`.
+/// Reads a command from a list of words, such as `["docker", "stack", "deploy", "-c", file, name]`.
 fn listed(lines: &[&str]) -> (String, usize) {
     let before = lines[0].split("stack").next().unwrap_or_default();
     let start = before.char_indices().next_back().map_or(0, |it| it.0);
@@ -150,7 +152,8 @@ fn listed(lines: &[&str]) -> (String, usize) {
     (format!("docker {}", words.join(" ")), used)
 }
 
-/// `{name}`, `#{name}` and `${name}` in a string are values of the program.
+/// Replaces the interpolations `{name}`, `#{name}` and `${name}` with placeholders for unknown
+/// values.
 fn filled(code: &str) -> String {
     let (mut text, mut rest) = (String::new(), code);
     while let Some(start) = rest.find('{') {

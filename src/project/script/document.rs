@@ -1,4 +1,4 @@
-//! Texts for people: the commands in their code blocks.
+//! Finds deploy commands in the code blocks of documentation.
 
 use crate::project::placeholder;
 use crate::project::script::text::Dialect;
@@ -35,7 +35,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     }
 }
 
-/// Lines of code with their numbers.
+/// A code block: its language, and its lines with their numbers.
 type Block = (Dialect, Vec<(usize, String)>);
 
 /// Returns the fenced and indented blocks, and the inline code that mentions a deploy.
@@ -46,7 +46,7 @@ fn blocks(text: &str) -> Vec<Block> {
     for (at, line) in text.lines().enumerate() {
         let trimmed = line.trim_start();
         let mark = ["```", "~~~"].into_iter().find(|it| trimmed.starts_with(it));
-        // ```code``` in one line is no fence.
+        // A line that also closes its backticks is inline code, not a fence.
         if let Some(mark) = mark.filter(|it| !trimmed[3..].contains(*it)) {
             fence = if fence.is_some() { None } else { Some(mark) };
             dialect = Dialect::from_name(trimmed[3..].trim());
@@ -70,7 +70,7 @@ fn blocks(text: &str) -> Vec<Block> {
     blocks
 }
 
-/// `<name>` and `[name]` are for the reader to fill in.
+/// Replaces `<name>` and `[name]`, which the reader is expected to fill in, with unknown values.
 fn placeholders(line: &str) -> String {
     let (mut filled, mut rest) = (String::with_capacity(line.len()), line);
     while let Some(start) = rest.find(['<', '[']) {

@@ -23,7 +23,7 @@ struct Justfile<'t> {
 }
 
 struct Recipe<'t> {
-    /// As written, such as `$TAG="1"`.
+    /// The parameters as written, such as `$TAG="1"`.
     parameters: Vec<&'t str>,
     /// Each line of the body with its number, counted from one.
     body: Vec<(usize, &'t str)>,

@@ -42,7 +42,7 @@ struct Variables {
 struct Rule {
     targets: String,
     needs: String,
-    /// Each with its line, counted from one.
+    /// The commands of the recipe, each with its 1-based line number.
     commands: Vec<(usize, String)>,
 }
 
@@ -58,7 +58,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         state: start(&script.path),
         included: Some(BTreeSet::new()),
         is_exact: true,
-        asked: Vec::new(),
+        inputs: Vec::new(),
     };
     scope.include();
     let base = scope.state.clone();
@@ -92,7 +92,7 @@ struct Scope<'s, 't> {
     world: &'s World<'t>,
     budget: &'s Rc<Budget>,
     make: &'s Makefile,
-    /// The target-specific variables that apply, the strongest first.
+    /// The target-specific variables that apply, in order of precedence.
     specific: Vec<&'s Variables>,
     /// `$@` and the other automatic variables.
     automatic: BTreeMap<String, String>,
@@ -102,7 +102,7 @@ struct Scope<'s, 't> {
     /// Cleared when an expansion uses a value that is only approximated.
     is_exact: bool,
     /// Variables that nothing sets. They come from the command line or the environment.
-    asked: Vec<String>,
+    inputs: Vec<String>,
 }
 
 impl<'s> Scope<'s, '_> {
@@ -136,7 +136,7 @@ impl<'s> Scope<'s, '_> {
         }
     }
 
-    /// Returns the variables that apply, the strongest first.
+    /// Returns the sets of variables that apply, in order of precedence.
     fn layers(&self) -> Vec<&'s Variables> {
         self.specific.iter().copied().chain([&self.make.global]).collect()
     }
@@ -165,7 +165,7 @@ impl<'s> Scope<'s, '_> {
                 self.export();
             }
             let mut state = std::mem::take(&mut self.state);
-            state.given.extend(self.asked.drain(..));
+            state.given.extend(self.inputs.drain(..));
             let lines = (*line..*line + text.split('\n').count()).collect();
             let place = Place { path: path.to_owned(), is_document: false, text, lines };
             Runner::new(self.world, &place, facts).script(state, &place.text);
@@ -187,7 +187,7 @@ impl<'s> Scope<'s, '_> {
             return;
         }
         self.state.given.extend(defaulted);
-        let asked = self.asked.len();
+        let inputs = self.inputs.len();
         for name in exported {
             let is_specific = self.specific.iter().any(|it| it.values.contains_key(name));
             let is_included = self.included.as_ref().is_none_or(|it| it.contains(name));
@@ -207,7 +207,7 @@ impl<'s> Scope<'s, '_> {
                 self.state.set_literal(name, None);
             }
         }
-        self.asked.truncate(asked);
+        self.inputs.truncate(inputs);
     }
 
     fn expand(&mut self, text: &str, depth: usize) -> String {
@@ -251,7 +251,7 @@ impl<'s> Scope<'s, '_> {
         done + rest
     }
 
-    /// `$(NAME)`, `$(NAME:a=b)` or `$(function words)`.
+    /// Evaluates the inside of `$(NAME)`, `$(NAME:a=b)` or `$(function words)`.
     fn reference(&mut self, inner: &str, depth: usize) -> String {
         if let Some((function, words)) = inner.split_once([' ', '\t']) {
             return self.function(function, words.trim_start(), depth);
@@ -291,7 +291,7 @@ impl<'s> Scope<'s, '_> {
             "MAKE" => "make".to_owned(),
             _ => {
                 if is_name(name) {
-                    self.asked.push(name.to_owned());
+                    self.inputs.push(name.to_owned());
                 }
                 placeholder::variable(name, None)
             }
@@ -377,13 +377,14 @@ impl<'s> Scope<'s, '_> {
     }
 }
 
-/// Changes each word of a list.
+/// Applies `change` to each word of a whitespace-separated list.
 fn each(list: &str, change: &dyn Fn(&str) -> String, budget: &Budget) -> String {
     let changed = list.split_whitespace().map(change).take_while(|it| budget.spend(32 + it.len()));
     changed.collect::<Vec<_>>().join(" ")
 }
 
-/// `%.yml` becomes `%`, as in `$(patsubst …)`.
+/// Replaces the pattern `from` with `to` in one word, as `$(patsubst …)` does. `%` matches any
+/// text.
 fn substitute(word: &str, from: &str, to: &str) -> String {
     let Some((start, end)) = from.split_once('%') else {
         return if word == from { to.to_owned() } else { word.to_owned() };
@@ -392,7 +393,8 @@ fn substitute(word: &str, from: &str, to: &str) -> String {
     stem.map_or(word.to_owned(), |it| to.replacen('%', it, 1))
 }
 
-/// Where the bracket at the start of a text is closed.
+/// Returns the offset of the bracket that closes the one at the start of `text`, or the length of
+/// `text` if it is unclosed.
 fn closing(text: &str, open: char, close: char) -> usize {
     let mut depth = 0;
     for (at, it) in text.char_indices() {
@@ -438,7 +440,8 @@ fn read(text: &str, budget: &Budget) -> Makefile {
             _ if text == "export" || text.starts_with(".EXPORT_ALL_VARIABLES") => {
                 make.exports_all = true;
             }
-            // `export $(shell sed 's/=.*//' .env)`
+            // This is the idiom that exports a whole env file:
+            // `export $(shell sed 's/=.*//' .env)`.
             "export" if text["export".len()..].trim_start().starts_with('$') => {
                 make.exports_all = true;
             }
@@ -515,14 +518,14 @@ fn rule(line: usize, text: &str, is_conditional: bool, make: &mut Makefile, budg
     make.rules.push(Rule { targets: targets.to_owned(), needs: needs.to_owned(), commands });
 }
 
-/// Lines, with those that a backslash continues as one.
+/// Returns the logical lines with their 1-based numbers, joining those that end in a backslash.
 fn joined(text: &str) -> Vec<(usize, String)> {
     let mut found: Vec<(usize, String)> = Vec::new();
     let mut is_open = false;
     for (at, line) in text.lines().enumerate() {
         match found.last_mut() {
             Some((_, last)) if is_open => {
-                // A recipe keeps its line breaks, which the shell takes away.
+                // In a recipe, Make keeps the backslash and line break, and the shell removes them.
                 let is_recipe = last.starts_with('\t');
                 if is_recipe {
                     last.push('\n');

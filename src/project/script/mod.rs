@@ -46,7 +46,7 @@ struct ToolReader {
 const TOOL_READERS: [ToolReader; 4] =
     [doco_cd::READER, komodo::READER, portainer::READER, swarm_cd::READER];
 
-/// Returns whether a text contains `stack deploy`, also as a list of words.
+/// Returns whether `text` contains `stack deploy`, possibly written as a list of words.
 pub(super) fn mentions_deploy(text: &str) -> bool {
     let bytes = text.as_bytes();
     let after = |at: usize| {
@@ -58,7 +58,7 @@ pub(super) fn mentions_deploy(text: &str) -> bool {
         || memmem::find_iter(bytes, b"docker deploy").next().is_some()
 }
 
-/// Returns whether a text names a script of the repository that deploys.
+/// Returns whether `text` names one of the repository's deploy scripts.
 fn starts(world: &World, text: &str) -> bool {
     world.scripts.keys().any(|it| text.contains(path::name(it)))
 }

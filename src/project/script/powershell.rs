@@ -21,7 +21,7 @@ pub(super) fn translate(script: &str) -> String {
 #[derive(Debug)]
 struct Token {
     kind: Kind,
-    /// Counted from zero.
+    /// The 0-based line number.
     line: usize,
 }
 
@@ -128,7 +128,7 @@ impl<'t> Lexer<'t> {
                 self.skip_past("\n'@");
                 Kind::Word(UNKNOWN.to_owned())
             } else if self.eat("[") {
-                // A type or an attribute.
+                // Skip a type annotation or an attribute.
                 self.take_while(|it| !matches!(it, ']' | '\n'));
                 self.take_while(|it| it == ']');
                 continue;

@@ -170,7 +170,7 @@ pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
     states
 }
 
-/// `${{ name }}` and `{{ name }}` stand for values.
+/// Replaces `${{ name }}` and `{{ name }}` with placeholders for their values.
 pub(super) fn expressions(text: &str) -> String {
     let (mut done, mut rest) = (String::new(), text);
     while let Some(start) = rest.find("{{") {

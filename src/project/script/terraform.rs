@@ -29,7 +29,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     code::find_deploys(world, &Script { text, ..script.clone() }, facts);
 }
 
-/// `name = "value"`, and the defaults of variables.
+/// Adds the assignments `name = "value"` and the defaults of `variable` blocks to `values`.
 fn read(text: &str, values: &mut BTreeMap<String, String>) {
     let mut variable = None;
     for line in text.lines().map(str::trim) {

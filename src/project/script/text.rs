@@ -1,4 +1,4 @@
-//! Decodes scripts in the encodings, line endings and dialects in which people save them.
+//! Decodes scripts from their various encodings, line endings and dialects.
 
 use crate::project::script::{batch, powershell};
 use crate::project::tree::Tree;

@@ -1,4 +1,5 @@
-//! Workflows, playbooks and lists in YAML: the commands in their texts, and the entries that name stacks.
+//! Finds deploys in YAML files such as workflows and playbooks: both shell commands and entries
+//! that name stack files.
 
 use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
@@ -172,7 +173,7 @@ impl Reader<'_, '_> {
             return;
         }
         self.listed(map, &scope, name);
-        // GitLab runs both in one shell.
+        // GitLab runs `before_script` and `script` in the same shell.
         let parts = ["before_script", "script"].map(|it| map.get(it).and_then(Node::as_list));
         if let [Some(before), Some(script)] = parts {
             self.script(&before.iter().chain(script).collect::<Vec<_>>(), &scope);
@@ -188,7 +189,7 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// Texts that one shell runs after each other.
+    /// Interprets the strings in `nodes` as consecutive lines of one shell script.
     fn script(&mut self, nodes: &[&Node], scope: &Scope) {
         let (mut text, mut lines) = (String::new(), Vec::new());
         let mut all: Vec<(&Node, &str)> = Vec::new();
@@ -223,12 +224,12 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// Whether a text starts a script that deploys.
+    /// Returns whether `text` names one of the repository's deploy scripts.
     fn starts(&self, text: &str) -> bool {
         starts(self.world, text)
     }
 
-    /// A command as a list of its words.
+    /// Interprets a command that is written as a list of words.
     fn argv(&mut self, items: &[Node], scope: &Scope) {
         let words: Vec<String> = items
             .iter()
@@ -314,7 +315,7 @@ impl Reader<'_, '_> {
             has("repo") || has("branch") || has("stack_name") || has("stack-name") || has("stack");
         for entry in &map.entries {
             let key = entry.key.text.as_str();
-            // A role's variables: `name` and `compose` in a list of stacks.
+            // The variables of an Ansible role can list stacks with `name` and `compose`.
             let is_pair = key == "compose" && has("name") && name.contains("stack");
             if !is_pair
                 && (!KEYS.contains(&key) || key.to_lowercase().starts_with("compose") && !is_swarm)
@@ -358,7 +359,7 @@ fn prepares_deploy(text: &str) -> bool {
         || text.contains("compose ") && text.contains(" config")
 }
 
-/// The texts of a list, also of lists within it, as anchors bring them.
+/// Collects the strings of a list, including those of nested lists, which aliases often create.
 fn flat<'n>(node: &'n Node, found: &mut Vec<(&'n Node, &'n str)>) {
     match &node.value {
         Value::Text(text) => found.push((node, text)),
@@ -373,7 +374,7 @@ fn is_argv(items: &[Node]) -> bool {
     words.contains("stack") && words.contains("deploy")
 }
 
-/// Where lines begin.
+/// An index from byte offsets to line numbers.
 struct Lines<'t> {
     text: &'t str,
     starts: BTreeMap<usize, usize>,
