@@ -2,6 +2,7 @@
 
 use crate::secret::leak::{Confidence, Gravity, Leak, LeakKind};
 use crate::secret::strength::is_sample;
+use crate::secret::value::is_sentence;
 use crate::secret::written::Written;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -16,6 +17,20 @@ pub(super) struct RawLeak {
     pub confidence: Confidence,
 }
 
+/// Whether the surroundings suggest that a value under a credential's name is not a credential.
+fn is_doubtful(written: &Written, leak: &RawLeak) -> bool {
+    let (Some(name), Some(value)) = (&leak.name, written.text.get(leak.range.clone())) else {
+        return false;
+    };
+    // Java ships its store of public certificates with this password.
+    if value == "changeit" && name.to_ascii_lowercase().contains("store") {
+        return true;
+    }
+    // Scripts print messages such as `echo "password: not found"`.
+    let is_assigned = ["=\"", "='"].iter().any(|it| written.text[..leak.range.start].ends_with(it));
+    written.is_script && !is_assigned && is_sentence(value)
+}
+
 /// The non-overlapping source ranges that have been classified as a leak or as harmless.
 #[derive(Debug, Default)]
 pub(super) struct LeakCollector {
@@ -28,6 +43,8 @@ impl LeakCollector {
     pub(super) fn add(&mut self, written: &Written, found: RawLeak) {
         let range = written.range(&found.range);
         let in_default = written.in_default(&found.range);
+        let confidence =
+            if is_doubtful(written, &found) { Confidence::Low } else { found.confidence };
         let value = written.text.get(found.range).unwrap_or_default();
         let has_shape = matches!(found.kind, LeakKind::Token { .. } | LeakKind::PrivateKey);
         let is_example = in_default && !has_shape && is_sample(value);
@@ -35,7 +52,7 @@ impl LeakCollector {
             kind: found.kind,
             name: found.name,
             gravity: if is_example { found.gravity.min(Gravity::Minor) } else { found.gravity },
-            confidence: found.confidence,
+            confidence,
             in_default,
             length: value.chars().count(),
             range: range.clone(),

@@ -24,6 +24,12 @@ const READERS: &[(&str, bool)] = &[("chpasswd", true), ("--password-stdin", fals
 /// A credential and the index of the list item that contains it.
 pub(super) type Hit = (usize, RawLeak);
 
+/// Whether the text starts with a `#!` line that names a shell.
+pub(super) fn is_shell_script(text: &str) -> bool {
+    let first = text.strip_prefix("#!").and_then(|it| it.lines().next()).unwrap_or_default();
+    first.split(['/', ' ', '\t']).any(|it| SHELLS.contains(&it))
+}
+
 /// Finds credentials in one command line.
 pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut LeakCollector) {
     let script = Word::verbatim(&written.text[range.clone()], range.start, 0);

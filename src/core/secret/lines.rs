@@ -26,7 +26,7 @@ pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollecto
     if text.starts_with("#!") {
         command::find(&(0..text.len()), written, found);
     }
-    let is_program = context == Context::Config && is_program(text);
+    let is_program = context == Context::Config && !written.is_script && is_program(text);
     let has_users = text.contains("PlainLoginModule ") || text.contains("DigestLoginModule ");
     let mut start = 0;
     let mut end_of_comment = 0;
@@ -56,6 +56,9 @@ pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollecto
             formats::find(trimmed(text, range.clone(), &[]), written, found);
         }
         for (name, value) in settings(text, range.clone(), context) {
+            if written.is_script && is_empty_in_script(name, text, &value) {
+                continue;
+            }
             let name = match name {
                 "value" => named.take().unwrap_or(name),
                 // Kafka's JAAS configuration lists passwords as `user_NAME="password"`.
@@ -130,7 +133,7 @@ fn settings(text: &str, range: Range<usize>, context: Context) -> Vec<(&str, Ran
         let found = elements(text, &range);
         return if found.is_empty() { attributes(text, &range) } else { found };
     }
-    if line.contains('{') && line.contains('}') && !line.contains("{{") {
+    if has_inline_map(line) {
         return braced(text, &range);
     }
     setting(text, range.clone(), &[':', '='])
@@ -155,6 +158,23 @@ fn setting<'a>(
         && name.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-. []'\"/\\@".contains(&it));
     let value = range.end - rest.len()..range.end;
     is_name.then(|| (name, unquoted(text, value)))
+}
+
+/// Whether the line has braces that enclose settings. Those of a template, a shell variable or a
+/// command substitution are part of a value.
+fn has_inline_map(line: &str) -> bool {
+    let Some((before, _)) = line.split_once('{') else { return false };
+    let is_shell = before.ends_with('$') || before.contains("$(");
+    line.contains('}') && !line.contains("{{") && !is_shell
+}
+
+/// Whether the shell syntax around an apparent setting shows that it has no value, as in
+/// `read -p "Password: " answer` or `PASSWORD=; next`.
+fn is_empty_in_script(name: &str, text: &str, value: &Range<usize>) -> bool {
+    let closes_name =
+        |quote| text[..value.start].ends_with(quote) && name.matches(quote).count() == 1;
+    text[..value.start].ends_with('=') && text[value.start..].starts_with(';')
+        || ['"', '\''].into_iter().any(closes_name)
 }
 
 /// Parses an inline map such as `{ user: x, password: y }`.

@@ -92,7 +92,13 @@ pub fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
 }
 
 fn read(value: &str, context: Context) -> Written<'_> {
-    if context.is_interpolated() { Written::interpolated(value) } else { Written::plain(value) }
+    if context.is_interpolated() {
+        Written::interpolated(value)
+    } else if context == Context::Config && command::is_shell_script(value) {
+        Written::script(value)
+    } else {
+        Written::plain(value)
+    }
 }
 
 /// Finds the credentials that are recognizable in any context: tokens, hashes, passwords in URLs
@@ -102,7 +108,7 @@ fn find_shapes(text: &Text, written: &Written, found: &mut LeakCollector) {
         return;
     }
     token::find(written, found);
-    if text.context.is_interpolated() && text.value.contains('$') {
+    if (text.context.is_interpolated() || written.is_script) && text.value.contains('$') {
         // Interpolation corrupts a hash whose `$` is not escaped, but the file still exposes it.
         token::find_hashes(text.value, found);
     }

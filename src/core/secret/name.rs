@@ -175,7 +175,10 @@ pub(super) fn level(name: &str) -> Level {
     if words[end..].iter().any(|it| LIFETIMES.contains(it)) {
         return Level::None;
     }
-    if is_switch(&words[..end - 1]) { level.min(Level::Evidence) } else { level }
+    let before = &words[..end - 1];
+    // `PATH_SECRET` is more often the path of a secret than the secret of a path.
+    let is_location = matches!(before, ["path" | "dir" | "directory", ..]);
+    if is_location || is_switch(before) { level.min(Level::Evidence) } else { level }
 }
 
 /// Whether the preceding words make the name a flag, as in `ALLOW_EMPTY_PASSWORD`.

@@ -1,6 +1,6 @@
 //! Distinguishes file paths from base64 keys that start with a slash.
 
-use crate::secret::strength::entropy;
+use crate::secret::strength::{entropy, looks_random};
 
 /// Whether the value is a file path.
 pub(super) fn is_path(value: &str) -> bool {
@@ -35,6 +35,20 @@ fn is_relative_path(value: &str) -> bool {
     let plain = |it: char| it.is_ascii_alphanumeric() || "._-/@+".contains(it);
     let Some((stem, ending)) = value.rsplit_once('.') else { return false };
     !stem.is_empty() && ENDINGS.contains(&ending) && value.chars().all(plain)
+}
+
+/// Whether the value is a relative path without an extension, as secret stores use: `kv/shop/db`.
+pub(super) fn is_store_path(value: &str) -> bool {
+    let Some((mount, rest)) = value.split_once('/') else { return false };
+    let is_name =
+        |it: &str| it.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-/".contains(&it));
+    mount.starts_with(|it: char| it.is_ascii_lowercase())
+        && !mount.contains(|it: char| it.is_ascii_uppercase())
+        && !rest.is_empty()
+        && is_name(value)
+        // A key in base64 can contain a slash too.
+        && !looks_like_base64(value)
+        && !rest.split(['/', '-', '_']).any(looks_random)
 }
 
 fn looks_like_base64(value: &str) -> bool {

@@ -43,7 +43,7 @@ fn is_filler(value: &str) -> bool {
     let lower = value.to_ascii_lowercase();
     let mut signs = lower.chars().filter(|it| !matches!(it, '-' | '_'));
     let Some(first) = signs.next() else { return value.len() >= 3 };
-    "x*.?#".contains(first) && value.len() >= 3 && signs.all(|it| it == first)
+    (first == 'x' || "*.?#".contains(first) && value.len() >= 3) && signs.all(|it| it == first)
 }
 
 /// Whether the value asks to be replaced, as in `insert-token-here`.

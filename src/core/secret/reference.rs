@@ -30,6 +30,7 @@ const MARKS: &[Mark] = &[
     Begins("projects/"),
     Begins("ref+"),
     Begins("secret://"),
+    Begins("secret/data/"),
     Begins("sm://"),
     Begins("sops:"),
     Begins("ssm:"),
@@ -62,7 +63,7 @@ pub(super) fn is_reference(value: &str) -> bool {
     MARKS.iter().any(has)
         || value.contains(UNKNOWN) && !is_cut_key(value)
         || is_command(value)
-        || is_variable(value)
+        || starts_with_variable(value)
         || is_tagged(value)
         || is_format(value)
 }
@@ -89,9 +90,12 @@ pub(super) fn has_shell_variable(word: &str) -> bool {
     })
 }
 
-/// Whether the value has a command substitution, such as `$(cat /run/secrets/x)`.
+/// Whether the value has a command substitution, such as `$(cat /run/secrets/x)`. The closing
+/// parenthesis is missing if the value was cut at a nested quote or at the end of a line.
 fn is_command(value: &str) -> bool {
-    value.split_once("$(").is_some_and(|(_, rest)| rest.contains(')'))
+    value
+        .split_once("$(")
+        .is_some_and(|(before, rest)| before.is_empty() || rest.contains([')', ' ']))
         || value.starts_with('`') && value.contains([' ', '/'])
 }
 
@@ -109,6 +113,15 @@ fn is_cut_key(value: &str) -> bool {
 fn is_tagged(value: &str) -> bool {
     let tag = value.strip_prefix('!').and_then(|it| it.split_once(' '));
     tag.is_some_and(|(tag, _)| !tag.is_empty() && tag.bytes().all(|it| it.is_ascii_alphabetic()))
+}
+
+/// Whether the value starts with a shell variable and continues like a command line or with other
+/// variables, as in `$word psql` or `$user:$word`.
+fn starts_with_variable(value: &str) -> bool {
+    // A script that writes another script escapes its variables.
+    let value = value.strip_prefix('\\').unwrap_or(value);
+    let first = value.split([' ', ';', '"']).next().unwrap_or_default();
+    is_variable(value) || first.split([':', '/', '@', '-', '.']).all(is_variable)
 }
 
 /// Whether the value is a shell variable.

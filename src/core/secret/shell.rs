@@ -68,6 +68,15 @@ impl Reader<'_> {
                         self.push(at + 1, '(');
                     }
                 }
+                '`' if quote != Some('\'') && script.text[at + 1..].contains('`') => {
+                    self.push(at, letter);
+                    for (at, letter) in letters.by_ref() {
+                        self.push(at, letter);
+                        if letter == '`' {
+                            break;
+                        }
+                    }
+                }
                 ')' if open > 0 => {
                     open -= 1;
                     self.push(at, letter);
@@ -117,6 +126,7 @@ mod tests {
         for (script, words) in [
             ("a 'b c' \"d\\\"e\" f\\ g", "a|b c|d\"e|f g"),
             ("a --x=\"$(cat /x y)\" b", "a|--x=$(cat /x y)|b"),
+            ("a x=`b c; d` e`f", "a|x=`b c; d`|e`f"),
             ("a && b; c | d", "a/b/c/d"),
             ("a '' b", "a||b"),
             ("(a; b)", "a/b"),

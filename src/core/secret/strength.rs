@@ -13,10 +13,12 @@ pub(super) fn is_weak(value: &str) -> bool {
 }
 
 /// Whether a value is built around a word that samples use, also with digits and signs for letters,
-/// as in `myp@ssw0rd`.
+/// as in `myp@ssw0rd`, or around a run of adjacent keys.
 pub(super) fn is_sample(value: &str) -> bool {
     const WORDS: &[&str] =
         &["admin", "change", "default", "demo", "example", "pass", "sample", "secret", "test"];
+    const RUNS: &[&str] = &["12345678", "abcdefgh", "asdfgh", "qwerty"];
+    let lower = value.to_ascii_lowercase();
     let letter = |sign| match sign {
         '@' | '4' => 'a',
         '3' => 'e',
@@ -26,7 +28,7 @@ pub(super) fn is_sample(value: &str) -> bool {
         other => char::to_ascii_lowercase(&other),
     };
     let letters: String = value.chars().map(letter).collect();
-    WORDS.iter().any(|it| letters.contains(it))
+    WORDS.iter().any(|it| letters.contains(it)) || RUNS.iter().any(|it| lower.contains(it))
 }
 
 /// Whether a word in lower case is made of common words: `mypassword`.

@@ -5,6 +5,7 @@ use crate::secret::checksum;
 use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::prefilter::Prefilter;
+use crate::secret::strength::entropy;
 use crate::secret::written::{UNKNOWN, Written};
 use memchr::memmem::Finder;
 use regex::bytes::{Regex, RegexBuilder};
@@ -266,7 +267,12 @@ fn report(
     };
     let (provider, kind) = (shape.provider, shape.kind);
     let is_key = kind.starts_with("private-key-pem") || kind == "putty-key";
-    let range = if kind == "private-key-pem" { to_end_of_key(&written.text, range) } else { range };
+    let (range, gravity) = if kind == "private-key-pem" {
+        let Some(key) = pem_key(&written.text, range) else { return };
+        key
+    } else {
+        (range, gravity)
+    };
     let kind = match provider {
         "hash" => LeakKind::Hash { scheme: kind },
         "generic" if is_key => LeakKind::PrivateKey,
@@ -274,6 +280,32 @@ fn report(
     };
     let name = name.map(ToOwned::to_owned);
     found.add(written, RawLeak { range, kind, name, gravity, confidence });
+}
+
+/// Returns the range and gravity of the private key with the given PEM header, or `None` if the
+/// header belongs to a search pattern or a template.
+fn pem_key(text: &str, header: Range<usize>) -> Option<(Range<usize>, Gravity)> {
+    let key = to_end_of_key(text, header.clone());
+    if key == header {
+        // The body may be in another string, such as the next comment line, so only a header that
+        // is quoted on its own and not followed by key data is dismissed.
+        let rest = &text[header.end..];
+        let nearby = &rest[..rest.char_indices().nth(200).map_or(rest.len(), |(at, _)| at)];
+        let is_pattern = rest.starts_with(['"', '\'']) && !has_key_data(nearby);
+        return (!is_pattern).then_some((key, Gravity::Major));
+    }
+    let body = &text[header.end..key.end];
+    if has_key_data(body) {
+        Some((key, Gravity::Major))
+    } else {
+        (!body.contains(UNKNOWN) && !body.contains("{{")).then_some((key, Gravity::Placeholder))
+    }
+}
+
+/// Whether the text has a line of base64 that can be part of a key, unlike `...` or filler words.
+fn has_key_data(text: &str) -> bool {
+    let mut runs = text.split(|it: char| !it.is_ascii_alphanumeric() && !matches!(it, '+' | '/'));
+    runs.any(|run| run.len() >= 32 && run.contains(char::is_uppercase) && entropy(run) >= 3.0)
 }
 
 /// Extends the range of a PEM header through the key's `-----END …-----` line.

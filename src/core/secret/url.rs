@@ -158,7 +158,10 @@ fn report(range: Range<usize>, written: &Written, found: &mut LeakCollector) {
     let is_sample = |it: &Gravity| *it < Gravity::Major && is_comment(line);
     if let Some(gravity) = gravity.filter(|it| !is_sample(it)) {
         let kind = LeakKind::UrlPassword;
-        let confidence = Confidence::High;
+        // Documentation writes `scheme://username:password@host`.
+        let is_template =
+            gravity < Gravity::Major && line.to_ascii_lowercase().ends_with("/username:");
+        let confidence = if is_template { Confidence::Low } else { Confidence::High };
         found.add(written, RawLeak { range, kind, name: None, gravity, confidence });
     }
 }

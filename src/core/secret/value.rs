@@ -3,7 +3,7 @@
 
 use crate::secret::leak::Gravity;
 use crate::secret::name::Level;
-use crate::secret::path::is_path;
+use crate::secret::path::{is_path, is_store_path};
 use crate::secret::placeholder::is_placeholder;
 use crate::secret::reference::is_reference;
 use crate::secret::strength::{is_weak, looks_random};
@@ -24,6 +24,7 @@ const HARMLESS: &[(Test, Level)] = &[
     (is_duration, Level::Password),
     (is_about_password, Level::Password),
     (is_description, Level::Secret),
+    (is_store_path, Level::Secret),
     (is_licence, Level::Evidence),
 ];
 
@@ -67,7 +68,7 @@ fn weight(value: &str) -> Gravity {
 fn is_switch(value: &str) -> bool {
     let lower = value.to_ascii_lowercase();
     value.trim_matches(['"', '\'']).is_empty()
-        || value == "~"
+        || matches!(value, "~" | "*")
         || words().booleans.contains(lower.as_str())
         || lower.split_whitespace().all(|it| words().enumerations.contains(it))
 }
@@ -171,7 +172,7 @@ fn is_key_of_numbers(value: &str) -> bool {
 }
 
 /// Whether the value has several words and no digits.
-fn is_sentence(value: &str) -> bool {
+pub(super) fn is_sentence(value: &str) -> bool {
     value.split_whitespace().count() >= 2 && !value.bytes().any(|it| it.is_ascii_digit())
 }
 

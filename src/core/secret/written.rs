@@ -17,6 +17,8 @@ const NESTING: usize = 4;
 #[derive(Debug)]
 pub(super) struct Written<'a> {
     pub text: Cow<'a, str>,
+    /// Whether the source is a shell script.
+    pub is_script: bool,
     /// The source map. Empty if `text` is identical to the source.
     pieces: Vec<Piece>,
 }
@@ -55,9 +57,26 @@ impl<'a> Written<'a> {
         Self::read(raw, false)
     }
 
+    /// Like [`plain`](Self::plain), but also marks everything else that a shell expands: `$name`,
+    /// `$1`, `${name%suffix}` and the start of a command in backticks. The contents of command
+    /// substitutions are kept, because they can contain credentials.
+    pub(super) fn script(raw: &'a str) -> Self {
+        let mut builder = Builder { text: String::new(), pieces: Vec::new(), interpolated: false };
+        let mut copied = 0;
+        for (expansion, is_marked) in shell_expansions(raw) {
+            builder.add(&raw[copied..expansion.start], copied, 0);
+            if is_marked {
+                builder.unknown(expansion.start, expansion.len(), 0);
+            }
+            copied = expansion.end;
+        }
+        builder.add(&raw[copied..], copied, 0);
+        Self { text: Cow::Owned(builder.text), is_script: true, pieces: builder.pieces }
+    }
+
     /// Wraps `raw` without interpolating it.
     pub(super) fn verbatim(raw: &'a str) -> Self {
-        Self { text: Cow::Borrowed(raw), pieces: Vec::new() }
+        Self { text: Cow::Borrowed(raw), is_script: false, pieces: Vec::new() }
     }
 
     fn read(raw: &'a str, interpolated: bool) -> Self {
@@ -66,7 +85,7 @@ impl<'a> Written<'a> {
         }
         let mut it = Builder { text: String::new(), pieces: Vec::new(), interpolated };
         it.add(raw, 0, 0);
-        Self { text: Cow::Owned(it.text), pieces: it.pieces }
+        Self { text: Cow::Owned(it.text), is_script: false, pieces: it.pieces }
     }
 
     fn piece(&self, at: usize) -> Piece {
@@ -145,6 +164,50 @@ impl Builder {
         let at = self.text.len();
         self.pieces.push(Piece { at, raw, stands_for: length, in_default: depth > 0 });
         self.text.push(UNKNOWN);
+    }
+}
+
+/// Returns the byte ranges that a shell expands and [`Written::plain`] does not, in order. The
+/// flag is `false` for a closing backtick, which is dropped instead of marked as unknown.
+fn shell_expansions(script: &str) -> Vec<(Range<usize>, bool)> {
+    let bytes = script.as_bytes();
+    let mut expansions = Vec::new();
+    let (mut quote, mut in_backticks) = (None, false);
+    let mut at = 0;
+    while let Some(&byte) = bytes.get(at) {
+        let mut end = at + 1;
+        match (byte, quote) {
+            // An apostrophe in a comment or a here-document must not affect later lines.
+            (b'\n', _) => (quote, in_backticks) = (None, false),
+            _ if quote == Some(byte) => quote = None,
+            (_, Some(b'\'')) => {}
+            (b'\'' | b'"', None) => quote = Some(byte),
+            (b'\\', _) => end += 1,
+            (b'`', _) => {
+                in_backticks = !in_backticks;
+                expansions.push((at..end, in_backticks));
+            }
+            (b'$', _) => {
+                if let Reference::Variable { end: length, .. } = reference(&script[at..], false) {
+                    end = at + length;
+                } else if let Some(length) = parameter_length(&bytes[at..]) {
+                    end = at + length;
+                    expansions.push((at..end, true));
+                }
+            }
+            _ => {}
+        }
+        at = end;
+    }
+    expansions
+}
+
+/// Returns the length of the shell parameter at the start of `bytes`, including its `$`.
+fn parameter_length(bytes: &[u8]) -> Option<usize> {
+    match bytes.get(1)? {
+        b'{' => closing_brace(bytes).map(|close| close + 1),
+        b'0'..=b'9' | b'@' | b'*' => Some(2),
+        _ => Some(1 + name_length(&bytes[1..])).filter(|it| *it > 1),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Tests each token format on generated examples, and each context on values with and without
 //! credentials.
 
+mod certainty;
 mod example;
 
 use crate::secret::leak::{Gravity, LeakKind};
@@ -219,13 +220,17 @@ fn a_leak_has_a_gravity_but_not_the_value() {
 proptest! {
     #[test]
     fn ranges_are_always_within_the_input(
-        value in "(?s)([a-z$:/@=\"'{}<> \\-\u{e9}\n,;()]|://|\\$\\{A:-|password|mysql -p|--token ){0,40}",
+        value in "(?s)([a-z$:/@=\"'{}<> \\-\u{e9}\n,;()]|://|\\$\\{A:-|`|\\\\|password|mysql -p|--token ){0,40}",
         name in any::<String>(),
     ) {
         for &context in CONTEXTS {
             for leak in find(&Text { name: Some(&name), value: &value, context }) {
                 prop_assert!(value.get(leak.range.clone()).is_some(), "{:?}", leak.range);
             }
+        }
+        let script = format!("#!/bin/sh\n{value}");
+        for leak in find(&Text { name: None, value: &script, context: Context::Config }) {
+            prop_assert!(script.get(leak.range.clone()).is_some(), "{:?}", leak.range);
         }
         let words: Vec<&str> = value.split(' ').collect();
         for (at, leak) in find_in_words(&words) {
