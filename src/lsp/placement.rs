@@ -95,7 +95,7 @@ fn describe_update(it: &Update) -> String {
         120..=7_199 => format!("{}m", seconds.div_ceil(60)),
         _ => format!("{}h", seconds.div_ceil(3_600)),
     };
-    format!("update ~{time}, at least {} running", it.course.min_running)
+    format!("update takes ~{time}, at least {} running", it.course.min_running)
 }
 
 impl Placement {

@@ -107,7 +107,7 @@ fn lenses_show_duration_and_pending_tasks_with_an_inventory() {
     let uri = folder.uri("stack.yml");
     client.open(&uri, &STACK.replace("nginx:1.27", "nginx:1.28"));
     let titles = lenses(&mut client, &uri);
-    assert!(titles[0].starts_with("1 restarts 3 tasks, ~"), "{titles:?}");
+    assert!(titles[0].starts_with("1 restarts 3 tasks, takes ~"), "{titles:?}");
     assert!(titles[0].ends_with("s: image changed"), "{titles:?}");
     let at = json!({ "textDocument": { "uri": uri }, "position": { "line": 1, "character": 3 } });
     let hover = client.ask("textDocument/hover", at)["contents"]["value"].to_string();
