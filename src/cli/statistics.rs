@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use std::time::Duration;
 
 use crate::output::CheckView;
+use crate::plural;
 
 /// Writes the statistics, starting with the rule that has the most findings.
 pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> io::Result<()> {
@@ -24,9 +25,8 @@ pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> i
         lines += it.lines() - usize::from(it.text.is_empty() || it.text.ends_with('\n'));
         bytes += it.text.len();
     }
-    let many =
-        |count: usize, word: &str| format!("{count} {word}{}", if count == 1 { "" } else { "s" });
-    let (stacks, files) = (many(report.stacks.len(), "stack"), many(files, "file"));
-    let (lines, bytes) = (many(lines, "line"), many(bytes, "byte"));
+    let (stacks, files) =
+        (plural::count(report.stacks.len(), "stack"), plural::count(files, "file"));
+    let (lines, bytes) = (plural::count(lines, "line"), plural::count(bytes, "byte"));
     writeln!(out, "{stacks}, {files}, {lines}, {bytes} in {:.3} s", took.as_secs_f64())
 }

@@ -15,6 +15,7 @@ use crate::diagnostic::{Diagnostic, Safety};
 use crate::fix::{self, Applied, Fixed};
 use crate::hidden::{Clues, Hidden};
 use crate::output;
+use crate::plural;
 use crate::source::{SourceId, Sources};
 use crate::stack::Stack;
 use crate::stack::model::is_true;
@@ -215,8 +216,8 @@ impl Fixer {
         match self.count {
             0 => format!("{verb} nothing{more}"),
             count => {
-                let problems = counted(count, "problem");
-                let files = counted(self.files.len(), "file");
+                let problems = plural::count(count, "problem");
+                let files = plural::count(self.files.len(), "file");
                 format!("{verb} {problems} in {files}{more}")
             }
         }
@@ -231,8 +232,4 @@ fn external_secrets(stack: &Stack) -> BTreeSet<String> {
 
 fn text(sources: &Sources, file: SourceId) -> &str {
     &sources.get(file).text
-}
-
-fn counted(count: usize, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
 }

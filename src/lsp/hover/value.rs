@@ -10,6 +10,7 @@ use crate::lsp::hover::is_at;
 use crate::lsp::placement::Placement;
 use crate::lsp::server::Server;
 use crate::lsp::target::Target;
+use crate::plural;
 use crate::stack::keys::{self, NEWEST, Shape};
 use crate::value::{constraint, duration, port, size};
 
@@ -154,7 +155,7 @@ fn spelled(nanoseconds: i64) -> String {
         let count = rest / size;
         rest %= size;
         if count > 0 {
-            words.push(format!("{count} {name}{}", if count == 1 { "" } else { "s" }));
+            words.push(plural::count(count, name));
         }
     }
     let sign = if nanoseconds < 0 { "minus " } else { "" };

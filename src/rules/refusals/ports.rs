@@ -1,5 +1,6 @@
 //! Ports in short form that Docker cannot read.
 
+use crate::plural;
 use crate::rules::refusals::{Words, words};
 use crate::rules::words::code;
 
@@ -10,14 +11,12 @@ pub(super) fn port(text: &str) -> Words {
             "write `[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]`, such as `8080:80/tcp`",
         );
     };
-    let many =
-        |count: u32, noun: &str| format!("{count} {noun}{}", if count == 1 { "" } else { "s" });
     words(
         format!(
             "{} has {} for {}",
             code(text),
-            many(published, "published port"),
-            many(targets, "target port")
+            plural::count(published, "published port"),
+            plural::count(targets, "target port")
         ),
         "write 2 ranges of the same length",
     )
