@@ -123,7 +123,7 @@ pub(super) fn has_static_error(constraints: &[ParsedConstraint]) -> bool {
         let value = &parsed.constraint.value.text;
         let is_invalid = match parsed.constraint.key {
             Key::Role => !role::is_role(value),
-            Key::Arch => arch::reported_name(value).is_some(),
+            Key::Arch => arch::reported_name(value).is_some() || pattern::has_wildcard(value),
             _ => parsed.constraint.is_hopeless() || pattern::has_wildcard(value),
         };
         is_invalid || constraints[..index].iter().any(|it| contradiction::contradict(it, parsed))
