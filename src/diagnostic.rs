@@ -8,6 +8,9 @@ use crate::sentence::Sentence;
 use crate::source::{Place, Span, Spanned};
 use crate::stack::problem::Problem;
 
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::shortened;
+
 /// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {
@@ -60,7 +63,6 @@ pub struct Diagnostic {
     pub rule: &'static str,
     pub severity: Severity,
     /// A one-line description of the problem, without a final period.
-    #[deprecated(note = "see `Diagnostic::message`")]
     pub message: String,
     pub span: Span,
     /// The service that the finding is about.
@@ -68,10 +70,8 @@ pub struct Diagnostic {
     /// Related locations that explain the finding.
     pub related: Vec<Label>,
     /// Advice on how to resolve the finding.
-    #[deprecated(note = "see `Diagnostic::advice`")]
     pub help: Option<String>,
     /// Additional information, such as Docker's own error message.
-    #[deprecated(note = "see `Diagnostic::remarks`")]
     pub notes: Vec<String>,
     pub fix: Option<Fix>,
 }
@@ -83,7 +83,7 @@ pub const ALSO_HERE: &str = "also here";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {
     pub span: Span,
-    #[deprecated(note = "see `Label::text`")]
+    /// The text that is shown at the span.
     pub text: String,
 }
 
@@ -91,7 +91,6 @@ pub struct Label {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fix {
     /// A description of the edits, such as "quote the value".
-    #[deprecated(note = "see `Fix::title`")]
     pub title: String,
     pub safety: Safety,
     pub edits: Vec<Edit>,
@@ -137,7 +136,6 @@ pub struct Change {
     pub adds: Option<String>,
 }
 
-#[expect(deprecated, reason = "the fields are part of the released API")]
 impl Label {
     pub fn new(span: Span, text: impl Into<String>) -> Self {
         Self { span, text: text.into() }
@@ -150,7 +148,6 @@ impl Label {
 
 impl Fix {
     /// Returns a description of the edits, such as "quote the value".
-    #[expect(deprecated, reason = "the field is part of the released API")]
     pub fn title(&self) -> &Sentence {
         Sentence::of(&self.title)
     }
@@ -162,7 +159,6 @@ impl Fix {
     }
 }
 
-#[expect(deprecated, reason = "the fields are part of the released API")]
 impl Diagnostic {
     /// Creates a finding with only a message and a location.
     pub fn new(
@@ -273,10 +269,4 @@ impl From<&Problem> for Spot {
     fn from(problem: &Problem) -> Self {
         Self { span: problem.span, via: problem.via }
     }
-}
-
-/// Removes the middle of a very long message.
-#[deprecated(note = "see `Sentence::shortened`")]
-pub fn shortened(text: String) -> String {
-    Sentence::from(text).shortened().into()
 }

@@ -9,6 +9,9 @@ use crate::diagnostic::{ALSO_HERE, Diagnostic, Label, Severity};
 use crate::sentence::Sentence;
 use crate::source::Span;
 
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::Untold;
+
 /// The maximum number of findings that are listed per rule and stack.
 pub const MOST: usize = 1000;
 
@@ -36,10 +39,6 @@ pub struct Unlisted {
     pub severity: Severity,
     pub count: usize,
 }
-
-/// The former name of [`Unlisted`].
-#[deprecated(note = "use `Unlisted`")]
-pub type Untold = Unlisted;
 
 impl Unlisted {
     /// Creates an entry for `count` findings of a rule whose messages are unknown.

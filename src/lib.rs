@@ -1,20 +1,129 @@
-//! Checks Docker Swarm stack files and predicts what a deploy would do.
+//! A dry run for Docker Swarm: checks stack files, and predicts what a deploy would do.
 //!
-//! Modules are listed in the order data flows, and **a module uses only modules above it**;
-//! `tests/project.rs` enforces this. The first ones are a package of their own, `src/core/`.
+//! Most programs need only four entry points:
 //!
-//! ```text
-//! text ─ yaml ─▶ tree ─ stack ─▶ Stack ─ swarm ─▶ specs
-//! Stack, specs ─ rules ─▶ diagnostics ─ output ─▶ people and machines
+//! | Task | Entry point |
+//! |---|---|
+//! | Check a stack | [`analysis::analyze`] |
+//! | Print its findings | [`output::CheckFormat::write`] |
+//! | Place its tasks on nodes | [`plan::plan`] |
+//! | Compare two versions | [`plan::diff::diff`] |
+//!
+//! They read files only through [`source::Files`], and never contact Docker.
+//!
+//! # Check a stack
+//!
+//! ```
+//! use std::path::Path;
+//!
+//! use swarm_plan::analysis::{self, Analysis, Request};
+//! use swarm_plan::output::{CheckFormat, CheckView, Checked};
+//! use swarm_plan::source::{NoFiles, Sources};
+//!
+//! fn analyze(text: &str) -> (Sources, Analysis) {
+//!     let mut sources = Sources::default();
+//!     let request = Request {
+//!         files: &[sources.add("stack.yml", text)],
+//!         working_dir: Path::new("/srv/shop"),
+//!         environment: &Default::default(),
+//!         disk: &NoFiles, // `disk::Disk` reads env files, configs and secrets
+//!         levels: &Default::default(),
+//!         stack_name: "shop",
+//!         existing: &Default::default(),
+//!         cluster: None,
+//!         inventory: &[],
+//!     };
+//!     let analysis = analysis::analyze(&mut sources, &request);
+//!     (sources, analysis)
+//! }
+//!
+//! let (sources, analysis) = analyze("services: {web: {image: 'nginx:1.27', networks: [back]}}");
+//! assert!(analysis.diagnostics.iter().any(|it| it.rule == "undefined-network"));
+//!
+//! let stacks = [Checked::new(&sources, &analysis.diagnostics)];
+//! let mut report = termcolor::NoColor::new(Vec::new());
+//! CheckFormat::Short.write(CheckView::of(&stacks), &mut report)?;
+//! assert!(report.get_ref().starts_with(b"stack.yml:1:"));
+//! # Ok::<(), std::io::Error>(())
 //! ```
 //!
-//! Everything above [`diagnostic`] records facts; only [`rules`] words them.
+//! # Plan a deploy
 //!
-//! With the feature `miette`, `output::miette` gives findings as `miette::Diagnostic`, to programs that
-//! print their own errors with miette.
+//! ```
+//! # use swarm_plan::{analysis::{self, Analysis, Request}, source::{NoFiles, Sources}};
+//! # fn analyze(text: &str) -> (Sources, Analysis) {
+//! #     let mut sources = Sources::default();
+//! #     let request = Request {
+//! #         files: &[sources.add("stack.yml", text)], working_dir: "/srv/shop".as_ref(),
+//! #         environment: &Default::default(), disk: &NoFiles, levels: &Default::default(),
+//! #         stack_name: "shop", existing: &Default::default(), cluster: None, inventory: &[],
+//! #     };
+//! #     let analysis = analysis::analyze(&mut sources, &request);
+//! #     (sources, analysis)
+//! # }
+//! use swarm_plan::{cluster, plan};
+//!
+//! let (mut sources, analysis) = analyze(
+//!     "services:
+//!        web:
+//!          image: nginx:1.27
+//!          deploy: {replicas: 3, placement: {max_replicas_per_node: 1}}",
+//! );
+//! let nodes = "nodes: {m1: {role: manager}, w1: {}}";
+//! let (cluster, mistakes) = cluster::inventory::read(sources.add("nodes.yml", nodes), nodes);
+//! assert!(mistakes.is_empty());
+//!
+//! let plan = plan::plan(&plan::Request {
+//!     stack: "shop",
+//!     specs: &analysis.specs,
+//!     cluster: &cluster,
+//!     policy: &Default::default(),
+//!     what_if: &Default::default(),
+//!     assumptions: Default::default(),
+//! });
+//! // Two nodes have no room for the third replica.
+//! assert!(!plan.succeeds());
+//! assert_eq!(plan.pending.len(), 1);
+//! ```
+//!
+//! # Compare two versions
+//!
+//! ```
+//! # use swarm_plan::{analysis::{self, Analysis, Request}, source::{NoFiles, Sources}};
+//! # fn analyze(text: &str) -> (Sources, Analysis) {
+//! #     let mut sources = Sources::default();
+//! #     let request = Request {
+//! #         files: &[sources.add("stack.yml", text)], working_dir: "/srv/shop".as_ref(),
+//! #         environment: &Default::default(), disk: &NoFiles, levels: &Default::default(),
+//! #         stack_name: "shop", existing: &Default::default(), cluster: None, inventory: &[],
+//! #     };
+//! #     let analysis = analysis::analyze(&mut sources, &request);
+//! #     (sources, analysis)
+//! # }
+//! use swarm_plan::plan::diff::{self, Outcome};
+//!
+//! let (_, old) = analyze("services: {web: {image: 'nginx:1.27'}}");
+//! let (_, new) = analyze("services: {web: {image: 'nginx:1.28'}}");
+//! let running = swarm_plan::side::running("the old version", &old.specs);
+//! let diff = diff::diff(&diff::Request {
+//!     name: "shop",
+//!     stack: &new.stack,
+//!     specs: &new.specs,
+//!     running: &running,
+//!     prune: false,
+//!     cluster: None,
+//! });
+//! assert!(diff.changes().any(|it| it.name == "shop_web" && it.outcome == Outcome::Restart));
+//! ```
+//!
+//! # Features
+//!
+//! With `miette`, `output::miette` provides findings as `miette::Diagnostic`.
 
 #![cfg_attr(test, expect(clippy::disallowed_methods, reason = "tests read recorded answers"))]
 
+// The modules are in the order of the data flow, and each uses only those above it.
+// `tests/project.rs` enforces this.
 #[doc(inline)]
 pub use swarm_plan_core::{
     cluster, hidden, image, plan, ports, rollout, scheduler, secret, sentence, source, stack,
@@ -24,16 +133,16 @@ pub use swarm_plan_core::{
 /// Counts with the right form of their noun.
 mod plural;
 
-/// What we tell people: a message, places, a fix.
+/// Findings, each with a message, its locations and an optional fix.
 pub mod diagnostic;
 
-/// Characters that cannot be seen, as the cause of an error.
+/// Explains errors that are caused by invisible characters.
 mod invisible;
 
-/// Edits that keep every other byte: how a rule says what a fix does.
+/// Edits of YAML files that preserve the formatting. Rules build their fixes from them.
 pub mod edit;
 
-/// What was found, of each rule the first findings in full.
+/// Collects the findings of a stack, up to a limit for each rule.
 pub mod found;
 
 /// Comments in a stack file that silence rules.
@@ -42,48 +151,48 @@ pub mod suppression;
 /// The tools that deploy stacks, and how each differs from `docker stack deploy`.
 mod tools;
 
-/// What a rule is.
+/// The definition of a rule.
 pub mod rule;
 
-/// Every rule, one file each: the only place where anything is worded.
+/// All rules, each with its messages and its page in one file.
 pub mod rules;
 
-/// What Docker's error texts mean, and what to do about them.
+/// Explanations of Docker's error messages.
 pub mod explain;
 
 /// A team's own rules, as JSON Schemas.
 mod policy;
 
-/// The settings file: which rules run, and how loudly.
+/// The settings file, which selects rules and their severities.
 pub mod settings;
 
-/// From files to findings in one call.
+/// Loads a stack and runs the rules on it.
 pub mod analysis;
 
-/// Applies fixes, and sees to it that nothing else changes.
+/// Applies fixes, and verifies that they change nothing else.
 pub mod fix;
 
 /// The checks that a report could not make.
 mod not_checked;
 
-/// Findings for people and machines.
+/// Reports in all formats.
 pub mod output;
 
 /// Writes a stack file for a running stack.
 mod export;
 
-/// Files and folders of this machine.
-#[expect(clippy::disallowed_methods, reason = "somebody has to read files")]
+/// Access to the file system and to Git.
+#[expect(clippy::disallowed_methods, reason = "this module reads the disk for the others")]
 pub mod disk;
 
-/// Which stacks a repository deploys: read from its scripts, its lists and the look of its files.
+/// Finds the stacks of a repository from its deploy scripts, its settings and its file names.
 pub mod project;
 
-/// Work shared among the processors.
+/// Runs work on all CPUs.
 mod parallel;
 
-/// The swarm as the Docker Engine API tells it, read only.
-#[expect(clippy::disallowed_methods, reason = "somebody has to ask, and to look at the clock")]
+/// A read-only client for the Docker Engine API.
+#[expect(clippy::disallowed_methods, reason = "requests have a time limit")]
 pub mod engine;
 
 /// Manifests and configs of images, read from registries.
@@ -98,13 +207,16 @@ mod images;
 #[expect(clippy::disallowed_methods, reason = "the inputs of a deploy are files and variables")]
 mod deploy;
 
-/// A stack as one side of a comparison: what its deploy sends, now or at a revision.
+/// One side of a comparison: a stack and the specs that its deploy sends.
 pub mod side;
 
-/// The language server: what an editor shows while a stack file is written.
-#[expect(clippy::disallowed_methods, reason = "an editor's files lie on the disk")]
+/// The language server.
+#[expect(clippy::disallowed_methods, reason = "the server reads the files of a workspace")]
 pub mod lsp;
 
-/// Commands, files and exit codes: reads and prints.
-#[expect(clippy::disallowed_methods, reason = "somebody has to read files")]
+/// The command line.
+#[expect(clippy::disallowed_methods, reason = "commands read and write files")]
 pub mod cli;
+
+/// Deprecated items of earlier releases.
+mod compat;

@@ -37,7 +37,8 @@ fn modules_use_only_modules_above_them() {
             assert!(!hidden, "{}:{}: name modules as `crate::module`", path.display(), at + 1);
             for used in line.split("crate::").skip(1) {
                 let used = used.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap();
-                let Some(other) = order.get(used) else { continue };
+                // A module re-exports its deprecated items from `compat`.
+                let Some(other) = order.get(used).filter(|_| used != "compat") else { continue };
                 assert!(
                     other <= rank,
                     "{}:{}: `{own}` uses `{used}`, which comes after it in lib.rs",

@@ -16,10 +16,10 @@ use swarm_plan::output::{Checked, Format, Report, fingerprints};
 use swarm_plan::plan::{self, diff};
 use swarm_plan::rollout::{DeadEnd, Left, Status, Stuck, What};
 use swarm_plan::scheduler::{Fate, Pass, Scheduled};
-use swarm_plan::source::Span;
+use swarm_plan::source::{Place, Span};
 use swarm_plan::stack::check::json_problems;
 use swarm_plan::stack::problem::{Grammar, Refused};
-use swarm_plan::stack::{Kind, Problem, Verdict};
+use swarm_plan::stack::{Fact, Kind, Problem, Verdict};
 use swarm_plan::swarm::newer::Newer;
 use swarm_plan::swarm::validate;
 use swarm_plan::value::cast::Cast;
@@ -67,6 +67,19 @@ fn swarm_status_messages_are_strings() {
     let _ = |it: What| -> Option<Rc<str>> {
         if let What::Waits(text) = it { Some(text) } else { None }
     };
+}
+
+#[test]
+fn problem_new_accepts_the_arguments_of_both_releases() {
+    let place = Place::at(Span::default());
+    for problem in
+        [Problem::new(Kind::ImageMissing, place), Problem::new(Fact::ImageMissing, place)]
+    {
+        assert!(matches!((problem.kind, problem.fact), (Kind::ImageMissing, Fact::ImageMissing)));
+    }
+    let problem = Problem::at(Kind::ImageInvalid { reason: "too long".to_owned() }, place.span);
+    assert!(matches!(problem.kind, Kind::ImageInvalid { reason } if reason == "too long"));
+    assert!(matches!(problem.fact, Fact::Syntax { message, .. } if message == "too long"));
 }
 
 /// The methods accept any `impl Into<String>`.

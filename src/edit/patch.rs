@@ -48,7 +48,6 @@ impl Patch {
         patch.map(|it| it.fix(title.into(), Safety::Unsafe))
     }
 
-    #[expect(deprecated, reason = "the text is kept as programs know it")]
     fn fix(self, title: String, safety: Safety) -> Fix {
         let Self { edits, changes } = self;
         let (effect, services) = (Effect::Changed, [].into());

@@ -31,14 +31,13 @@ pub struct Fixed {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
     pub rule: &'static str,
-    #[deprecated(note = "see `Applied::title`")]
+    /// A description of the edits, such as "quote the value".
     pub title: String,
     pub safety: Safety,
     /// The source that the fix changed.
     pub source: SourceId,
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Applied {
     fn new(rule: &'static str, title: Sentence, safety: Safety, source: SourceId) -> Self {
         Self { rule, title: title.into(), safety, source }

@@ -23,7 +23,6 @@ mod plan;
 mod ports;
 mod pull_request;
 pub(crate) mod redact;
-mod report;
 mod sarif;
 #[cfg(test)]
 mod schema;
@@ -45,6 +44,8 @@ use crate::plural;
 use crate::source::{Columns, Sources, Span};
 use crate::suppression::Silenced;
 
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::{Format, Report};
 pub use changes::{Comparison, Overview, StackChange, View, service_lines};
 pub(crate) use changes::{Introduced, Review, Reviewed};
 pub(crate) use check::CheckExtras;
@@ -58,8 +59,6 @@ pub use mask::masked;
 pub(crate) use plan::PlanExtras;
 pub use plan::{PlanFormat, PlanSection, PlanView, write_nodes};
 pub use ports::{Clients, Firewall, Peers, PortsFormat, PortsView};
-#[expect(deprecated, reason = "programs know them by these names")]
-pub use report::{Format, Report};
 pub(crate) use service_note::missing_tasks;
 pub use signs::{Sign, Signs};
 pub(crate) use text::{few, shortened, wrap_to};

@@ -3,7 +3,7 @@
 use crate::rules::entry::Page;
 use crate::rules::{Entry, refusals};
 
-/// A rule by its group and its file.
+/// The entry of a rule whose page is the header of the file `GROUP/NAME.rs`.
 macro_rules! entry {
     ($group:ident::$name:ident) => {
         entry!($group::$name, ".rs")
@@ -21,14 +21,14 @@ macro_rules! entry {
     };
 }
 
-/// A rule whose page stands before several files.
+/// The entry of a rule that has a directory. Its page is the header of `mod.rs`.
 macro_rules! folder {
     ($group:ident::$name:ident) => {
         entry!($group::$name, "/mod.rs")
     };
 }
 
-/// What Docker or the manager refuses, by its id.
+/// The entry of a rule in the table of refusals by Docker or the manager.
 macro_rules! refusal {
     ($id:literal) => {
         Entry {

@@ -10,7 +10,6 @@ pub struct Problem {
     pub kind: Kind,
     pub span: Span,
     /// A one-line description of the problem.
-    #[deprecated(note = "see `Problem::message`")]
     pub message: String,
 }
 
@@ -80,7 +79,6 @@ impl Kind {
     }
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Problem {
     pub(crate) fn new(kind: Kind, span: Span) -> Self {
         let message = kind.to_string();

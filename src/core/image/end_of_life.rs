@@ -68,11 +68,6 @@ pub(super) fn images() -> impl Iterator<Item = &'static str> {
     table().product.iter().flat_map(|it| &it.images).map(String::as_str)
 }
 
-#[deprecated(note = "see `ended_by`")]
-pub fn ended(image: &str) -> Option<&'static str> {
-    ended_by(image, None)
-}
-
 #[cfg(test)]
 mod tests {
     use super::{Table, ended_by, table};

@@ -24,8 +24,8 @@ mod version;
 pub use agent::{is_node_agent, is_socket_proxy};
 pub use end_of_life::{checked, ended_by};
 
-#[expect(deprecated, reason = "programs may call it")]
-pub use end_of_life::ended;
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::ended;
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
 pub use newest::newest;
 pub use offered::{names, traefik_options, variables, versions};

@@ -13,14 +13,12 @@ use std::rc::Rc;
 pub struct Crash {
     pub state: UpdateState,
     /// Swarm's status message for the update.
-    #[deprecated(note = "see `Crash::message`")]
     pub message: String,
     pub min_running: u64,
     /// The number of tasks of the previous version that are running at the end.
     pub old_running: u64,
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Crash {
     /// Returns Swarm's status message for the update.
     pub fn message(&self) -> &Sentence {
@@ -45,7 +43,6 @@ pub(super) fn crash(
     Crash { min_running, ..usual }
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
 fn crashed(old: &[&ServiceSpec], service: &Service, timeline: &Timeline) -> Crash {
     let Some(course) = timeline.course(service.name) else { return Crash::default() };
     let is_of = |image: &str, it: &ServiceSpec| it.task_template.container_spec.image == image;

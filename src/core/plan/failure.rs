@@ -65,7 +65,7 @@ pub enum Outcome {
     To(u32),
     /// No node accepts the task. Holds Swarm's message, and whether eligible nodes exist but are
     /// full.
-    Pending(#[deprecated(note = "see `Outcome::message`")] String, bool),
+    Pending(String, bool),
     /// The task is not rescheduled because the managers have no quorum.
     NoQuorum,
     /// The task belongs to a job, and Swarm waits until its node returns or a day has passed.
@@ -76,7 +76,6 @@ pub enum Outcome {
     Gone,
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Outcome {
     /// Returns Swarm's message if the task stays pending.
     pub fn message(&self) -> Option<&Sentence> {

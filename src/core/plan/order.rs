@@ -16,13 +16,11 @@ const MAX_NODES: usize = 3;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waits {
     /// Swarm's message, which counts all nodes.
-    #[deprecated(note = "see `Waits::message`")]
     pub message: String,
     /// The reasons for which the eligible nodes reject the task.
     pub near: Vec<Reason>,
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Waits {
     fn new(message: &Sentence, near: Vec<Reason>) -> Self {
         Self { message: message.into(), near }

@@ -16,7 +16,6 @@ pub struct Pending {
     /// An index into the plan's services.
     pub service: usize,
     /// Swarm's messages, each with the number of tasks that it applies to.
-    #[deprecated(note = "see `Pending::messages`")]
     pub messages: Vec<(String, usize)>,
     /// The reasons for which nodes reject another task, starting with the easiest to fix.
     pub reasons: Vec<Reason>,
@@ -24,7 +23,6 @@ pub struct Pending {
     pub remedies: Vec<Remedy>,
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Pending {
     fn new(service: usize, messages: Vec<(Sentence, usize)>, reasons: Vec<Reason>) -> Self {
         let messages = messages.into_iter().map(|(it, tasks)| (it.into(), tasks)).collect();

@@ -18,7 +18,6 @@ pub struct Service<'a> {
     /// The tasks, sorted by slot and then by node.
     pub tasks: Vec<Task>,
     /// Swarm's message for the pending tasks that are not bound to a node.
-    #[deprecated(note = "see `Service::sentence_of`")]
     pub message: Option<String>,
     /// Whether Swarm's random choices could distribute the tasks differently.
     pub varies: bool,
@@ -60,7 +59,6 @@ pub struct Change {
     pub refused: Option<&'static str>,
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
 impl<'a> Service<'a> {
     /// Returns Swarm's message for the pending tasks that are not bound to a node.
     pub fn sentence(&self) -> Option<&Sentence> {
@@ -122,11 +120,6 @@ impl<'a> Service<'a> {
     /// Returns Swarm's message for `task`, or `None` if it is not pending.
     pub fn sentence_of(&self, task: &Task) -> Option<Sentence> {
         task.fate.message(self.message.as_deref()).map(Sentence::from)
-    }
-
-    #[deprecated(note = "see `sentence_of`")]
-    pub fn message_of<'s>(&'s self, task: &'s Task) -> Option<&'s str> {
-        task.fate.message(self.message.as_deref())
     }
 
     /// Returns the number of replaced tasks if the file changes nothing but the deploy resumes an

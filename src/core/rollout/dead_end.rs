@@ -19,11 +19,9 @@ pub struct DeadEnd {
     /// The task that the update is waiting for, as an index into the timeline's tasks.
     pub task: Option<u32>,
     /// Swarm's message for the task, or an empty string.
-    #[deprecated(note = "see `DeadEnd::sentence`")]
     pub message: Rc<str>,
 }
 
-#[expect(deprecated, reason = "the field is part of the released API")]
 impl DeadEnd {
     fn new(kind: DeadEndKind, task: Option<u32>, message: Rc<str>) -> Self {
         Self { kind, task, message }
@@ -69,7 +67,6 @@ pub(super) fn is_start_first(config: Option<&UpdateConfig>) -> bool {
     config.is_some_and(|it| it.order == "start-first")
 }
 
-#[expect(deprecated, reason = "the field is part of the released API")]
 fn classify(stuck: &Stuck, start_first: bool) -> DeadEnd {
     let refused = |name: &str| stuck.refused.iter().any(|&it| FILTERS[it].name == name);
     let kind = match stuck.state {

@@ -77,7 +77,6 @@ pub(super) fn clusters(scenario: &Scenario) -> Vec<Cluster> {
 }
 
 /// Returns the tasks that a service has at the end of the simulation.
-#[expect(deprecated, reason = "the field is part of the released API")]
 fn left(tasks: &[Task], service: &Service) -> Vec<Left> {
     let all = service.places.values().flatten();
     let all = all.map(|&task| (task, &tasks[task as usize]));
@@ -218,7 +217,6 @@ impl<'a> Run<'a> {
         false
     }
 
-    #[expect(deprecated, reason = "the field is part of the released API")]
     pub(super) fn finish(mut self) -> Timeline {
         let end = if self.is_cut { self.world.clock.now } else { self.scenario.until };
         let mut services = Vec::new();

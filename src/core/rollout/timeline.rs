@@ -76,7 +76,7 @@ pub enum Place {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Status {
     pub state: UpdateState,
-    #[deprecated(note = "see `Timeline::sentence`")]
+    /// Swarm's message, without the name of the task. [`Timeline::sentence`] completes it.
     pub message: String,
     /// The task that caused this status. Its name completes the message.
     pub task: Option<u32>,
@@ -154,7 +154,6 @@ pub struct Left {
     pub state: TaskState,
     pub desired: TaskState,
     /// Swarm's message for a pending task. Empty for other tasks.
-    #[deprecated(note = "see `Left::sentence`")]
     pub message: Rc<str>,
     /// Whether the task was created from the final spec of its service.
     pub is_current: bool,
@@ -167,13 +166,11 @@ pub struct Stuck {
     pub task: u32,
     pub state: TaskState,
     /// Swarm's message for a pending task. Empty for other tasks.
-    #[deprecated(note = "see `Stuck::sentence`")]
     pub message: Rc<str>,
     /// The indexes of the filters that reject at least one node.
     pub refused: Vec<usize>,
 }
 
-#[expect(deprecated, reason = "the field is part of the released API")]
 impl Status {
     /// If `task` is given, its name is appended to `message` when the status is displayed.
     pub(super) fn new(state: UpdateState, message: impl Into<String>, task: Option<u32>) -> Self {
@@ -181,7 +178,6 @@ impl Status {
     }
 }
 
-#[expect(deprecated, reason = "the field is part of the released API")]
 impl Left {
     /// Returns Swarm's message for a pending task. It is empty for other tasks.
     pub fn sentence(&self) -> Sentence {
@@ -189,7 +185,6 @@ impl Left {
     }
 }
 
-#[expect(deprecated, reason = "the field is part of the released API")]
 impl Stuck {
     /// Returns Swarm's message for a pending task. It is empty for other tasks.
     pub fn sentence(&self) -> Sentence {
@@ -230,14 +225,8 @@ impl Timeline {
     }
 
     /// Returns the message of an update status, including the name of the task that caused it.
-    #[expect(deprecated, reason = "the field is part of the released API")]
     pub fn sentence(&self, status: &Status) -> Sentence {
         let task = status.task.map(|it| self.name(it)).unwrap_or_default();
         format!("{}{task}", status.message).into()
-    }
-
-    #[deprecated(note = "see `Timeline::sentence`")]
-    pub fn message(&self, status: &Status) -> String {
-        self.sentence(status).into()
     }
 }

@@ -422,7 +422,6 @@ pub struct Pass<'a> {
     pub placed: Vec<Held<'a>>,
     /// Swarm's message for the remaining tasks. It counts only the nodes that were rejected after
     /// the last accepted one.
-    #[deprecated(note = "see `Pass::sentence`")]
     pub message: String,
 }
 
@@ -445,7 +444,6 @@ impl<'a> State<'a> {
     }
 }
 
-#[expect(deprecated, reason = "the field is part of the released API")]
 impl<'a> Pass<'a> {
     fn new(placed: Vec<Held<'a>>, message: Sentence) -> Self {
         Self { placed, message: message.into() }

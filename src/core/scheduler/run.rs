@@ -356,7 +356,6 @@ impl<'a> Service<'a> {
     }
 
     /// Builds the result, which lists the existing, new and pending tasks.
-    #[expect(deprecated, reason = "the field is part of the released API")]
     pub(super) fn finish(self, state: &State<'a>) -> Scheduled<'a> {
         let has_slots = matches!(self.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_));
         let mut tasks = Vec::with_capacity(self.old.len() + self.placed.len() + self.pending());

@@ -70,7 +70,6 @@ pub struct Scheduled<'a> {
     pub tasks: Vec<Task>,
     pub live: Live,
     /// Swarm's message for the pending tasks that are not bound to a node.
-    #[deprecated(note = "see `Scheduled::sentence`")]
     pub message: Option<String>,
     /// The number of replicas that are omitted from `tasks` because the schedule is too large.
     pub beyond: u64,
@@ -100,7 +99,7 @@ pub enum Fate {
     /// The task is new and has a node.
     Placed,
     /// No node accepts the task. Holds Swarm's message if the task is bound to one node.
-    Pending(#[deprecated(note = "see `Scheduled::sentence_of`")] Option<Box<str>>),
+    Pending(Option<Box<str>>),
     /// The task is shut down because its node is lost or no longer meets the constraints.
     Leaving,
     /// The task is removed because the service is scaled down.
@@ -111,7 +110,6 @@ pub enum Fate {
     Ended,
 }
 
-#[expect(deprecated, reason = "the field is part of the released API")]
 impl Fate {
     /// Returns Swarm's message for a pending task, falling back to that of its service.
     pub(crate) fn message<'a>(&'a self, of_service: Option<&'a str>) -> Option<&'a str> {
@@ -123,7 +121,6 @@ impl Fate {
     }
 }
 
-#[expect(deprecated, reason = "the field is part of the released API")]
 impl Scheduled<'_> {
     /// Returns Swarm's message for the pending tasks that are not bound to a node.
     pub fn sentence(&self) -> Option<&Sentence> {
@@ -133,11 +130,6 @@ impl Scheduled<'_> {
     /// Returns Swarm's message for `task`, or `None` if it is not pending.
     pub fn sentence_of(&self, task: &Task) -> Option<Sentence> {
         task.fate.message(self.message.as_deref()).map(Sentence::from)
-    }
-
-    #[deprecated(note = "see `sentence_of`")]
-    pub fn message_of<'s>(&'s self, task: &'s Task) -> Option<&'s str> {
-        task.fate.message(self.message.as_deref())
     }
 
     /// Returns the number of pending tasks.

@@ -36,7 +36,7 @@ pub use interpolate::VariableUse;
 pub use load::{Combine, load_documents};
 pub use load::{Input, load};
 pub use model::{FileObject, Network, Service, Volume};
-#[expect(deprecated, reason = "programs know it by this name")]
+#[expect(deprecated, reason = "part of the released API")]
 pub use problem::Kind;
 pub use problem::{Object, Problem, Refusal, Step};
 pub use search::Search;

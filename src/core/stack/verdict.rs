@@ -9,7 +9,7 @@ use crate::stack::problem::{FileStep, Problem, Refusal, Step};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     pub step: Step,
-    #[deprecated(note = "see `Verdict::sentence`")]
+    /// Docker's error message.
     pub text: String,
     /// The location of the error, or `None` if it concerns the stack name.
     pub at: Option<Span>,
@@ -57,7 +57,6 @@ pub fn config_verdict<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Op
     Some(verdict)
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Verdict {
     fn new(step: Step, text: Sentence, at: Option<Span>) -> Self {
         Self { step, text: text.into(), at }

@@ -86,12 +86,6 @@ impl Cast {
         }
     }
 
-    /// Like [`Self::read`], but returns the error as a string.
-    #[deprecated(note = "see `Cast::read`")]
-    pub fn apply(self, text: &str) -> Result<Scalar, String> {
-        self.read(text).map_err(|it| it.to_string())
-    }
-
     /// Returns Docker's complete message for a value at `path` that cannot be cast.
     pub fn message(path: &str, reason: &str) -> String {
         format!("error while interpolating {path}: failed to cast to expected type: {reason}")

@@ -2,7 +2,10 @@
 
 use num_bigint::BigUint;
 
-use crate::value::{Misfit, Refusal};
+use crate::value::Misfit;
+
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::parse_cpus as parse;
 
 /// The maximum input length. No real value is longer, and big-number arithmetic would be slow.
 const MAX_LENGTH: usize = 1 << 16;
@@ -31,12 +34,6 @@ pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
     };
     let nano_cpus = low_bits as i64;
     Ok(if number.negative { nano_cpus.wrapping_neg() } else { nano_cpus })
-}
-
-/// Like [`read`], but the error holds only Docker's message.
-#[deprecated(note = "see `read`")]
-pub fn parse(text: &str) -> Result<i64, Refusal> {
-    read(text).map_err(Refusal::from)
 }
 
 /// The value `numerator / denominator × 2^twos × 5^fives`.

@@ -1,6 +1,9 @@
 //! Content digests such as `sha256:…`.
 
-use crate::value::{Misfit, Refusal};
+use crate::value::Misfit;
+
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::check_digest as check;
 
 /// The reason why a digest is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -40,12 +43,6 @@ pub fn verify(text: &str) -> Result<(), Misfit<Reason>> {
         return refuse(Reason::Format, start);
     }
     Ok(())
-}
-
-/// Like [`verify`], but the error holds only Docker's message.
-#[deprecated(note = "see `verify`")]
-pub fn check(text: &str) -> Result<(), Refusal> {
-    verify(text).map_err(Refusal::from)
 }
 
 /// Whether all characters are lower-case hexadecimal digits.

@@ -3,7 +3,10 @@
 use std::fmt::Write;
 use std::ops::Range;
 
-use crate::value::{Misfit, Refusal};
+use crate::value::Misfit;
+
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::parse_duration as parse;
 
 const LIMIT: u64 = 1 << 63;
 const SECOND: u64 = 1_000_000_000;
@@ -69,12 +72,6 @@ pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
         (false, LIMIT) => Err(invalid(0..text.len())),
         (false, _) => Ok(total as i64),
     }
-}
-
-/// Like [`read`], but the error holds only Docker's message.
-#[deprecated(note = "see `read`")]
-pub fn parse(text: &str) -> Result<i64, Refusal> {
-    read(text).map_err(Refusal::from)
 }
 
 /// Parses decimal digits. Returns `None` above 2^63.

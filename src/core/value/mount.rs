@@ -4,7 +4,10 @@ use std::ops::Range;
 
 use crate::value::path::{Resolved, resolve_bind};
 use crate::value::quote::is_letter;
-use crate::value::{Misfit, Part, Refusal};
+use crate::value::{Misfit, Part};
+
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::parse_mount as parse;
 
 /// The type of a mount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -85,12 +88,6 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
         mount.kind = Kind::Bind;
     }
     Ok(mount)
-}
-
-/// Like [`read`], but the error holds only Docker's message.
-#[deprecated(note = "see `read`")]
-pub fn parse(text: &str) -> Result<Mount, Refusal> {
-    read(text).map_err(Refusal::from)
 }
 
 impl Mount {

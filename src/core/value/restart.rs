@@ -1,8 +1,11 @@
 //! The short `restart` policies, which apply if `deploy.restart_policy` is absent.
 
+use crate::value::Misfit;
 use crate::value::number::read_integer;
 use crate::value::release::Release;
-use crate::value::{Misfit, Refusal};
+
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::{Restart, parse_restart as parse};
 
 /// The meaning of a short restart policy in a swarm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,31 +47,6 @@ fn unknown(text: &str, release: Release) -> String {
 /// Parses a policy such as `on-failure:3`. Docker prefixes the error with `service NAME: `.
 pub fn read(text: &str) -> Result<Policy, Misfit<Reason>> {
     read_as(text, Release::default())
-}
-
-/// A restart policy as client 28 interprets it.
-#[deprecated(note = "see `Policy`")]
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Restart {
-    /// `no` or an empty string. Swarm then uses its default, which is to always restart.
-    Unsaid,
-    /// `always` and `unless-stopped`.
-    Any,
-    /// `on-failure`. A count of 0 means unlimited.
-    OnFailure { max_attempts: u64 },
-}
-
-/// Parses a policy as client 28 does. The error holds only Docker's message.
-#[deprecated(note = "see `read`")]
-#[expect(deprecated, reason = "returns the deprecated type")]
-pub fn parse(text: &str) -> Result<Restart, Refusal> {
-    Ok(match read_as(text, Release::V28)? {
-        Policy::Unsaid => Restart::Unsaid,
-        Policy::Any { .. } => Restart::Any,
-        Policy::OnFailure { max_attempts } => {
-            Restart::OnFailure { max_attempts: max_attempts.unwrap_or_default() }
-        }
-    })
 }
 
 /// Like [`read`], but with the behavior of a specific client release.

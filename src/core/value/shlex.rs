@@ -3,7 +3,10 @@
 use std::iter::Peekable;
 use std::str::CharIndices;
 
-use crate::value::{Misfit, Refusal};
+use crate::value::Misfit;
+
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::split_shlex as split;
 
 /// The reason why a command cannot be split.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -31,12 +34,6 @@ pub fn words(text: &str) -> Result<Vec<String>, Misfit<Reason>> {
         }
     }
     Ok(words)
-}
-
-/// Like [`words`], but the error holds only Docker's message.
-#[deprecated(note = "see `words`")]
-pub fn split(text: &str) -> Result<Vec<String>, Refusal> {
-    words(text).map_err(Refusal::from)
 }
 
 fn word(text: &str, rest: &mut Text) -> Result<String, Misfit<Reason>> {

@@ -2,9 +2,12 @@
 
 use std::ops::Range;
 
+use crate::value::Misfit;
 use crate::value::number::{self, read_float};
 use crate::value::quote::lower_text;
-use crate::value::{Misfit, Refusal};
+
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::parse_size as parse;
 
 /// The reason why a memory size is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -46,12 +49,6 @@ pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
     let suffix = lower_text(suffix);
     let factor = factor(&suffix).ok_or_else(|| refuse(&suffix))?;
     Ok(to_integer(number * factor))
-}
-
-/// Like [`read`], but the error holds only Docker's message.
-#[deprecated(note = "see `read`")]
-pub fn parse(text: &str) -> Result<i64, Refusal> {
-    read(text).map_err(Refusal::from)
 }
 
 fn factor(suffix: &str) -> Option<f64> {

@@ -19,7 +19,6 @@ struct Advice {
 }
 
 /// Builds the error for a fault. Prefers the cause that recovery found to go-yaml's message.
-#[expect(deprecated, reason = "the field is part of the released API")]
 pub(super) fn explain(source: SourceId, text: &str, fault: &Fault) -> Error {
     let failure = &fault.failure;
     let advice = by_cause(text, failure, fault.cause)

@@ -13,7 +13,6 @@ const LONGEST_NAME: usize = 100;
 
 /// Builds the document for `graph`. `syntax` holds the syntax errors, and `known` is the number of
 /// unknown aliases that come before the first of them.
-#[expect(deprecated, reason = "the field is part of the released API")]
 pub(super) fn document(
     source: SourceId,
     text: &str,

@@ -49,7 +49,6 @@ pub struct Document {
     pub duplicates: Vec<Duplicate>,
     /// Docker's complete error for the duplicate keys, assuming that there is no other error. It
     /// lists every pair, and repeats a pair for each alias that leads to it.
-    #[deprecated(note = "see `Document::duplicates_sentence`")]
     pub duplicates_answer: Option<String>,
     /// Every comment of the first document.
     pub comments: Vec<Comment>,
@@ -64,7 +63,6 @@ pub struct Document {
 pub struct Error {
     pub span: Span,
     /// The message for users. It replaces go-yaml's message if that is unclear.
-    #[deprecated(note = "see `Error::message`")]
     pub message: String,
     /// Whether the message repeats a value, which may be a secret.
     pub repeats_value: bool,
@@ -73,13 +71,10 @@ pub struct Error {
     ///
     /// Empty if the error is only a limit of this parser: the depth, the number of values, or a
     /// size of 4 GiB.
-    #[deprecated(note = "see `Error::docker`")]
     pub docker: String,
     /// Advice on how to fix the error.
-    #[deprecated(note = "see `Error::help`")]
     pub help: Option<String>,
     /// A related location with its label, such as the bracket that was not closed.
-    #[deprecated(note = "see `Error::related`")]
     pub related: Option<(Span, String)>,
     /// The edits that recovery applied, if they lose no content.
     pub repair: Option<Correction>,
@@ -94,7 +89,6 @@ pub struct Correction {
     pub edits: Vec<(Span, String)>,
 }
 
-#[expect(deprecated, reason = "the fields are part of the released API")]
 impl Error {
     /// Creates an error for a limit of this parser that Docker does not have.
     fn parser_limit(span: Span, message: impl Into<String>, help: impl Into<String>) -> Self {
@@ -137,7 +131,6 @@ impl Error {
     }
 }
 
-#[expect(deprecated, reason = "the field is part of the released API")]
 impl Document {
     /// Returns Docker's complete error for the duplicate keys, assuming that there is no other
     /// error.

@@ -6,7 +6,6 @@
 mod compare;
 mod leftovers;
 mod normal;
-mod note;
 mod objects;
 mod place;
 mod ports;
@@ -18,9 +17,9 @@ mod tasks;
 mod update;
 mod users;
 
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::Note;
 pub use compare::{Difference, Keyed};
-#[expect(deprecated, reason = "programs know it by this name")]
-pub use note::Note;
 pub(super) use reveal::revealed;
 
 use std::collections::BTreeMap;
@@ -144,7 +143,6 @@ impl Object {
     }
 }
 
-#[expect(deprecated, reason = "the text is kept as programs know it")]
 impl Change {
     /// Returns Docker's error message if it rejects the change or might reject it.
     pub fn message(&self) -> Option<&Sentence> {
@@ -231,7 +229,6 @@ pub struct Change {
     pub outcome: Outcome,
     pub fields: Vec<Field>,
     /// Docker's error message if it rejects the change or might reject it.
-    #[deprecated(note = "see `Change::message`")]
     pub message: Option<String>,
     /// Whether Docker rejects the change because another service publishes the same port.
     pub is_port_taken: bool,
@@ -239,7 +236,7 @@ pub struct Change {
     #[doc(hidden)]
     pub service_notes: Vec<ServiceNote>,
     #[deprecated(note = "see `Change::remarks`")]
-    #[expect(deprecated, reason = "programs know them by this type")]
+    #[expect(deprecated, reason = "part of the released API")]
     pub notes: Vec<Note>,
     /// The object's location in the stack file.
     pub span: Option<Span>,

@@ -146,7 +146,7 @@ fn is_refused(change: &Change) -> bool {
 }
 
 impl Change {
-    #[expect(deprecated, reason = "the text is kept as programs know it")]
+    #[expect(deprecated, reason = "the field `notes` is part of the released API")]
     pub(super) fn of(object: Object, name: &str, outcome: Outcome) -> Self {
         Self {
             object,

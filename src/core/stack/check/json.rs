@@ -3,8 +3,6 @@
 use crate::source::Span;
 use crate::stack::fact::Fact;
 use crate::stack::fault::Undecodable;
-use crate::stack::problem::{FileStep, Problem, Step};
-use crate::value::release::Release;
 use crate::yaml::{Entry, Node, Value};
 
 /// Docker's error for a file whose root is not a mapping with string keys.
@@ -46,17 +44,6 @@ fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
         }
     }
     found
-}
-
-/// Like [`unprintable`], but returns Docker's error messages.
-#[deprecated(note = "see `unprintable`")]
-pub fn json_problems(root: &Node) -> Vec<(Span, String)> {
-    let step = Step::File(0, FileStep::Encode);
-    let answer = |(span, kind): (Span, Fact)| {
-        let problem = Problem::at(kind, span).refused(Release::default(), step);
-        (span, problem.answer().map(String::from).unwrap_or_default())
-    };
-    unprintable(root).into_iter().map(answer).collect()
 }
 
 fn go(number: f64) -> &'static str {

@@ -10,8 +10,8 @@ use crate::source::{Place, Span};
 use crate::stack::keys::{KeyDoc, Names, Record, Type, Usage};
 use crate::yaml::{Key, Node};
 
-#[expect(deprecated, reason = "programs may call it")]
-pub use json::json_problems;
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::json_problems;
 pub use json::unprintable;
 
 /// Validators for the string formats of the schema.

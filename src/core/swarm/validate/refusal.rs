@@ -15,7 +15,6 @@ pub struct Refusal {
     #[deprecated(note = "see `Refused::by`")]
     pub by: By,
     /// The message, without the manager's `rpc error` prefix.
-    #[deprecated(note = "print the `reason`")]
     pub message: String,
 }
 

@@ -7,7 +7,10 @@ use std::ops::Range;
 
 pub use matching::{Address, NodeFacts, Role};
 
-use crate::value::{Misfit, Part, Refusal};
+use crate::value::{Misfit, Part};
+
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::parse_constraint as parse;
 
 const NODE_LABELS: &str = "node.labels.";
 const ENGINE_LABELS: &str = "engine.labels.";
@@ -112,12 +115,6 @@ pub fn read(text: &str) -> Result<Constraint, Misfit<Reason>> {
         return Err(Misfit::new(Reason::Value { value: value.text }, value.range));
     }
     Ok(Constraint { key: Key::read(&key_part.text), key_part, operator, value })
-}
-
-/// Like [`read`], but the error holds only Docker's message.
-#[deprecated(note = "see `read`")]
-pub fn parse(text: &str) -> Result<Constraint, Refusal> {
-    read(text).map_err(Refusal::from)
 }
 
 fn trimmed(text: &str, range: Range<usize>) -> Part {

@@ -9,7 +9,10 @@ use regex::Regex;
 
 use crate::value::digest::{self, is_hexadecimal};
 use crate::value::quote::lower_text;
-use crate::value::{Misfit, Part, Refusal};
+use crate::value::{Misfit, Part};
+
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::parse_image as parse;
 
 const DEFAULT_DOMAIN: &str = "docker.io";
 const LEGACY_DOMAIN: &str = "index.docker.io";
@@ -160,12 +163,6 @@ pub fn read(text: &str) -> Result<Image, Misfit<Reason>> {
         domain_range: written.map(|it| 0..it),
         path_range,
     })
-}
-
-/// Like [`read`], but the error holds only Docker's message.
-#[deprecated(note = "see `read`")]
-pub fn parse(text: &str) -> Result<Image, Refusal> {
-    read(text).map_err(Refusal::from)
 }
 
 /// The capture groups of the reference grammar.

@@ -14,12 +14,6 @@ pub fn read_float(text: &str) -> Result<f64, Error> {
     Ok(number)
 }
 
-/// Like [`read_float`], but returns the error as a string.
-#[deprecated(note = "see `read_float`")]
-pub fn parse_float(text: &str) -> Result<f64, String> {
-    read_float(text).map_err(|it| it.to_string())
-}
-
 fn special(text: &str) -> Option<f64> {
     if text.eq_ignore_ascii_case("nan") {
         return Some(f64::NAN);

@@ -3,7 +3,7 @@
 mod float;
 
 #[expect(deprecated, reason = "part of the released API")]
-pub use float::parse_float;
+pub use crate::compat::{atoi, parse_float};
 pub use float::read_float;
 
 use crate::value::quote::quote;
@@ -15,12 +15,6 @@ pub fn read_integer(text: &str) -> Result<i64, Error> {
         return Err(Error::new("Atoi", text, Fault::Syntax));
     }
     text.parse().map_err(|_| Error::new("Atoi", text, Fault::Range))
-}
-
-/// Like [`read_integer`], but returns the error as a string.
-#[deprecated(note = "see `read_integer`")]
-pub fn atoi(text: &str) -> Result<i64, String> {
-    read_integer(text).map_err(|it| it.to_string())
 }
 
 /// Formats a number for a label or variable, like Go's `FormatFloat(x, 'g', -1, 64)`. Uses the

@@ -5,7 +5,10 @@ use std::net::IpAddr;
 use std::ops::{Range, RangeInclusive};
 
 use crate::value::release::Release;
-use crate::value::{Misfit, Part, Refusal};
+use crate::value::{Misfit, Part};
+
+#[expect(deprecated, reason = "part of the released API")]
+pub use crate::compat::parse_port as parse;
 
 /// The transport protocol of a port.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -85,12 +88,6 @@ pub enum Reason {
 /// does not match the format.
 pub fn read(text: &str) -> Result<Ports, Misfit<Reason>> {
     read_as(text, Release::default())
-}
-
-/// Like [`read`], but the error holds only Docker's message.
-#[deprecated(note = "see `read`")]
-pub fn parse(text: &str) -> Result<Ports, Refusal> {
-    read(text).map_err(Refusal::from)
 }
 
 /// Like [`read`], but with the behavior of a specific client release.

@@ -1,14 +1,26 @@
-//! Deprecated types that are kept for compatibility. They forward to [`CheckView`] and
-//! [`CheckFormat`].
+//! Deprecated functions and types of earlier releases. Each forwards to its replacement, and is
+//! re-exported at its old path.
 
-#![expect(deprecated, reason = "all of it is kept for programs that know it")]
+#![expect(deprecated, reason = "this module defines the deprecated items")]
 
 use std::io;
 use std::path::Path;
 
 use termcolor::WriteColor;
 
+use crate::found::Unlisted;
 use crate::output::{CheckFormat, CheckView, Checked};
+use crate::sentence::Sentence;
+
+/// The former name of [`Unlisted`].
+#[deprecated(note = "use `Unlisted`")]
+pub type Untold = Unlisted;
+
+/// Removes the middle of a very long message.
+#[deprecated(note = "see `Sentence::shortened`")]
+pub fn shortened(text: String) -> String {
+    Sentence::from(text).shortened().into()
+}
 
 /// The stacks of one run, in order.
 #[deprecated(note = "see `CheckView`")]

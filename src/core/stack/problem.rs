@@ -1,11 +1,10 @@
 //! A problem in a stack, and the step of a deploy at which Docker refuses it.
 
-mod kind;
-
 #[expect(deprecated, reason = "programs know them by these names")]
-pub use kind::{Grammar, Kind, Refused};
+pub use crate::compat::{Grammar, Kind, Refused};
 
 use crate::source::{Place, Span};
+use crate::stack::answer::Together;
 use crate::stack::fact::Fact;
 use crate::value::release::Release;
 
@@ -39,7 +38,7 @@ pub struct Refusal {
     /// Docker's name for the field, such as `Deploy.Resources.Limits.memory`, or the path of a
     /// file. Empty if the message has neither.
     pub field: String,
-    #[deprecated(note = "see `Problem::answer`")]
+    /// Docker's message for this problem alone. [`Problem::answer`] returns it too.
     pub text: String,
     /// The priority within a step. Docker prints the error with the highest weight.
     pub weight: usize,
@@ -107,10 +106,11 @@ impl Object {
 
 #[expect(deprecated, reason = "the kind and Docker's words are kept as programs know them")]
 impl Problem {
-    pub fn new(fact: Fact, place: Place) -> Self {
+    /// Creates a problem from a [`Fact`], or from the deprecated [`Kind`].
+    pub fn new(fact: impl Clone + Into<Fact> + Into<Kind>, place: Place) -> Self {
         Self {
-            kind: Kind::from(&fact),
-            fact,
+            kind: fact.clone().into(),
+            fact: fact.into(),
             span: place.span,
             via: place.via,
             service: None,
@@ -119,7 +119,8 @@ impl Problem {
         }
     }
 
-    pub fn at(fact: Fact, span: Span) -> Self {
+    /// Like [`Problem::new`], for a value that is not used through an alias.
+    pub fn at(fact: impl Clone + Into<Fact> + Into<Kind>, span: Span) -> Self {
         Self::new(fact, Place::at(span))
     }
 
@@ -132,7 +133,7 @@ impl Problem {
     pub fn refused_at(mut self, release: Release, step: Step, field: String) -> Self {
         let (text, group) = (String::new(), String::new());
         self.refusal = Some(Refusal { step, release, field, text, weight: 0, group });
-        self.in_dockers_words()
+        self.with_updated_text()
     }
 
     /// Sets the priority of the refusal among those of the same step.
@@ -145,16 +146,28 @@ impl Problem {
 
     pub fn of_service(mut self, name: &str) -> Self {
         self.service = Some(name.to_owned());
-        self.in_dockers_words()
+        self.with_updated_text()
     }
 
-    /// Updates the deprecated `text` and `group` fields, which depend on the service.
-    fn in_dockers_words(mut self) -> Self {
+    /// Updates the `text` and `group` fields, which depend on the service.
+    fn with_updated_text(mut self) -> Self {
         let Some(refusal) = &self.refusal else { return self };
         let words = (self.line(refusal), self.group());
         if let Some(refusal) = &mut self.refusal {
             (refusal.text, refusal.group) = words;
         }
         self
+    }
+
+    /// Returns a key that is shared by the errors that Docker prints in one message.
+    fn group(&self) -> String {
+        match self.together() {
+            Together::Alone if matches!(self.fact, Fact::DuplicateKey { .. }) => "yaml".to_owned(),
+            Together::Alone => String::new(),
+            Together::Decoding => {
+                format!("decode {}", self.service.as_deref().unwrap_or_default())
+            }
+            Together::Forbidden => "forbidden".to_owned(),
+        }
     }
 }
