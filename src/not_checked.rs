@@ -6,6 +6,7 @@ use serde::ser::{Serialize, Serializer};
 
 /// An input that a report lacks. The order is that of the report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Kind {
     /// Whether external networks exist. The names are their keys in the stack file.
@@ -59,7 +60,22 @@ impl Kind {
 /// Names are keys and texts as the stack file has them, so a variable cannot put a secret in them.
 /// Paths are masked.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct NotChecked(BTreeMap<Kind, BTreeSet<String>>);
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[cfg_attr(test, schemars(description = "The checks that would matter and could not be made."))]
+pub(crate) struct NotChecked(
+    #[cfg_attr(test, schemars(with = "Vec<Entry>"))] BTreeMap<Kind, BTreeSet<String>>,
+);
+
+/// A check that could not be made, and the things that it would cover.
+#[derive(serde::Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct Entry<'a> {
+    /// New kinds can be added.
+    kind: Kind,
+    names: &'a BTreeSet<String>,
+    /// How to make the check.
+    remedy: &'static str,
+}
 
 impl NotChecked {
     /// Records names of one kind. Without names, nothing is recorded.
@@ -99,13 +115,6 @@ impl<'a> FromIterator<&'a Self> for NotChecked {
 
 impl Serialize for NotChecked {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        #[derive(serde::Serialize)]
-        struct Entry<'a> {
-            kind: Kind,
-            names: &'a BTreeSet<String>,
-            remedy: &'static str,
-        }
-
         let entries = self.iter().map(|(kind, names)| Entry { kind, names, remedy: kind.remedy() });
         serializer.collect_seq(entries)
     }

@@ -154,6 +154,7 @@ fn the_schema_takes_what_the_program_takes() {
     let schema = read(&root().join("schemas/settings.schema.json"));
     let schema: Value = serde_json::from_str(&schema).unwrap();
     let validator = jsonschema::validator_for(&schema).unwrap();
+    let policy = "policies = [{ id = \"own\", schema = \"own.json\" }]";
     let cases = [
         FULL,
         "",
@@ -178,6 +179,17 @@ fn the_schema_takes_what_the_program_takes() {
         "object-names = \"{stack}-{name}-{md5}\"",
         "object-names = \"{stack}_{name}\"",
         "object-names = \"{stack}_{sha256}\"",
+        "docker = 28",
+        "docker = \"27\"",
+        "deployed-with = \"komodo\"",
+        "deployed-with = \"komodor\"",
+        "overrides = [{ files = [], rules = { own = \"off\" } }]",
+        "policies = []\nrules = { own = \"off\" }",
+        &format!("{policy}\nrules = {{ own = \"off\", unknown-key = \"hint\" }}"),
+        &format!("{policy}\nrules = {{ own = {{ level = \"hint\" }} }}"),
+        &format!("{policy}\nrules = {{ own = \"loud\" }}"),
+        &format!("{policy}\nrules = {{ Own_Rule = \"off\" }}"),
+        &format!("{policy}\noverrides = [{{ files = [], rules = {{ own = \"off\" }} }}]"),
     ];
     for text in cases {
         let instance: Value = toml::from_str(text).unwrap();

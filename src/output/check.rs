@@ -101,17 +101,18 @@ impl<'a> CheckView<'a> {
     }
 }
 
-/// What a report says of a stack itself. Paths are as the user sees them.
+/// The name and the inputs of a stack. Paths are in the form that the user sees.
 #[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct About {
     pub name: String,
-    /// In the order in which they are merged.
+    /// The stack files, in the order in which Docker merges them.
     pub files: Vec<String>,
-    /// Files of `NAME=value` lines that fill in its variables.
+    /// Files with `NAME=value` lines for its variables.
     pub env_files: Vec<String>,
-    /// Variables whose values only the deploy knows.
+    /// Variables that get their values during the deploy.
     pub given: Vec<String>,
-    /// What says that it is deployed, such as `deployed by Makefile:12`.
+    /// The location of its deploy command, such as `deployed by Makefile:12`.
     pub from: String,
 }
 

@@ -1,5 +1,4 @@
-//! JSON for machines: `swarm-plan/check/1`, as in `schemas/check.schema.json`. Fields are only ever
-//! added.
+//! The JSON output of `check`. These types and their comments generate `schemas/check.schema.json`.
 
 use std::io;
 
@@ -11,16 +10,25 @@ use crate::not_checked::NotChecked;
 use crate::output::CheckExtras;
 use crate::output::escape::write_json;
 use crate::output::fingerprint::fingerprints;
+#[cfg(test)]
+use crate::output::schema;
 use crate::output::{About, CheckView, place};
 use crate::sentence::Sentence;
 use crate::source::{Sources, Span};
 
+const SCHEMA: &str = "swarm-plan/check/1";
+
+/// Findings in stack files. New versions only add fields.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Check<'a> {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
     schema: &'static str,
+    /// The version of swarm-plan.
     version: &'static str,
-    /// What was checked, also where nothing was found.
+    /// The checked stacks, including those without findings.
     stacks: Vec<Stack<'a>>,
+    /// The findings of each stack, in the order of the file.
     findings: Vec<Finding<'a>>,
     summary: Summary,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -28,73 +36,100 @@ struct Check<'a> {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Stack<'a> {
     #[serde(flatten)]
     about: &'a About,
+    /// The program that deploys the stack.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(extend("enum" = crate::settings::schema::tool_names())))]
     deployed_with: Option<&'static str>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Finding<'a> {
+    /// The ID of the rule, such as `unknown-key`.
     rule: &'a str,
+    #[cfg_attr(test, schemars(extend("enum" = Severity::ALL.map(Severity::word))))]
     severity: &'static str,
+    /// The problem, in one line.
     message: &'a str,
+    /// The path of the file, or `<stdin>` for standard input.
     path: &'a str,
     range: Range,
+    /// The service of the finding.
     service: Option<&'a str>,
+    /// Other locations that explain the finding.
     related: Vec<Related<'a>>,
+    /// How to solve the problem.
     help: Option<&'a str>,
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
     notes: Vec<&'a Sentence>,
+    /// Edits that fix the finding. Apply all of them together.
     fix: Option<Fix<'a>>,
-    /// Stays the same when lines move and words change.
+    /// Identifies the finding, even if its location or its message changes.
     fingerprint: String,
-    /// The keys above the place, and its own.
+    /// The keys that lead to the location, such as `services.web.image`.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     key: String,
 }
 
+/// A part of a file. The end is not included.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Range {
     start: Position,
     end: Position,
 }
 
-/// Counted from one; columns in characters.
+/// Lines and columns start at 1. Columns count characters.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Position {
+    #[cfg_attr(test, schemars(range(min = 1)))]
     line: usize,
+    #[cfg_attr(test, schemars(range(min = 1)))]
     column: usize,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Related<'a> {
     message: &'a str,
+    /// The path of the file, or `<stdin>` for standard input.
     path: &'a str,
     range: Range,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Fix<'a> {
     title: &'a str,
+    /// Whether the fix keeps the meaning of the file, or restores the intended one.
     safe: bool,
     edits: Vec<Edit<'a>>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Edit<'a> {
+    /// The path of the file, or `<stdin>` for standard input.
     path: &'a str,
     range: Range,
     replacement: &'a str,
 }
 
 #[derive(Serialize, Default)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[cfg_attr(test, schemars(extend("additionalProperties" = { "type": "integer", "minimum": 0 })))]
 struct Summary {
     stacks: usize,
     errors: usize,
     warnings: usize,
     infos: usize,
     hints: usize,
-    /// What comments silence.
+    /// The number of findings that comments silence.
     silenced: usize,
 }
 
@@ -108,9 +143,9 @@ pub(super) fn write(
     for (stack, prints) in report.stacks.iter().zip(fingerprints(report)) {
         summary.silenced += stack.silenced.len();
         let names = prints.diagnostics.into_iter().zip(prints.keys);
-        for (it, names) in stack.diagnostics.iter().zip(names) {
-            findings.push(finding(stack.sources, it, names));
-            *match it.severity {
+        for (diagnostic, names) in stack.diagnostics.iter().zip(names) {
+            findings.push(finding(stack.sources, diagnostic, names));
+            *match diagnostic.severity {
                 Severity::Error => &mut summary.errors,
                 Severity::Warning => &mut summary.warnings,
                 Severity::Info => &mut summary.infos,
@@ -125,24 +160,22 @@ pub(super) fn write(
     };
     let stacks = report.about.iter().copied().enumerate().map(stack).collect();
     let not_checked = extras.map(|it| it.not_checked);
-    let check =
-        Check { schema: "swarm-plan/check/1", version, stacks, findings, summary, not_checked };
+    let check = Check { schema: SCHEMA, version, stacks, findings, summary, not_checked };
     write_json(out, &check)?;
     writeln!(out)
 }
 
-/// A finding with its fingerprint and its key.
 fn finding<'a>(
     sources: &'a Sources,
-    it: &'a Diagnostic,
+    diagnostic: &'a Diagnostic,
     (fingerprint, key): (String, String),
 ) -> Finding<'a> {
-    let related = it.related.iter().map(|label| Related {
+    let related = diagnostic.related.iter().map(|label| Related {
         message: label.text(),
         path: path(sources, label.span),
         range: range(sources, label.span),
     });
-    let fix = it.fix.as_ref().map(|fix| Fix {
+    let fix = diagnostic.fix.as_ref().map(|fix| Fix {
         title: fix.title(),
         safe: fix.safety == Safety::Safe,
         edits: (fix.edits.iter())
@@ -154,15 +187,15 @@ fn finding<'a>(
             .collect(),
     });
     Finding {
-        rule: it.rule,
-        severity: it.severity.word(),
-        message: it.message(),
-        path: path(sources, it.span),
-        range: range(sources, it.span),
-        service: it.service.as_deref(),
+        rule: diagnostic.rule,
+        severity: diagnostic.severity.word(),
+        message: diagnostic.message(),
+        path: path(sources, diagnostic.span),
+        range: range(sources, diagnostic.span),
+        service: diagnostic.service.as_deref(),
         related: related.collect(),
-        help: it.advice().map(AsRef::as_ref),
-        notes: it.remarks().collect(),
+        help: diagnostic.advice().map(AsRef::as_ref),
+        notes: diagnostic.remarks().collect(),
         fix,
         fingerprint,
         key,
@@ -179,4 +212,9 @@ fn range(sources: &Sources, span: Span) -> Range {
         Position { line, column }
     };
     Range { start: position(span.start()), end: position(span.end()) }
+}
+
+#[test]
+fn the_published_schema_is_current() {
+    schema::assert_output::<Check>("check", "swarm-plan check --format json");
 }

@@ -1,5 +1,5 @@
-//! What nothing needs: for people the commands that remove it, for machines `swarm-plan/unused/1`, as in
-//! `schemas/unused.schema.json`. Fields are only ever added.
+//! The output of `unused`: the commands that remove unused objects, as text or JSON. The JSON types
+//! and their comments generate `schemas/unused.schema.json`.
 
 use std::io;
 
@@ -8,6 +8,8 @@ use termcolor::WriteColor;
 
 use crate::output::escape::write_json;
 use crate::output::plan::{Page, count};
+#[cfg(test)]
+use crate::output::schema;
 use crate::output::signs::Sign;
 use crate::output::text::{either, few, listed};
 use crate::stack::Object;
@@ -34,28 +36,43 @@ const KINDS: [Object; 3] = [Object::Config, Object::Secret, Object::Network];
 /// What lists the volumes of one node that no container has.
 const VOLUMES: &str = "docker volume ls --filter dangling=true";
 
+const SCHEMA: &str = "swarm-plan/unused/1";
+
+/// The configs, secrets and networks that nothing needs. New versions only add fields.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Document<'a> {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
     schema: &'static str,
+    /// The version of swarm-plan.
     version: &'static str,
+    /// The address of the Docker Engine, such as `unix:///var/run/docker.sock`.
     source: &'a str,
+    /// The number of stacks in the repository. Objects that their files declare are not unused.
     stacks: usize,
     unused: Vec<Entry<'a>>,
+    /// The commands that remove everything in `unused`, in order.
     commands: Vec<String>,
+    /// The lists that the manager, or a proxy in front of it, does not show.
+    #[cfg_attr(test, schemars(extend("items" = { "type": "string", "enum": KINDS.map(list) })))]
     unknown: &'a [&'static str],
     volumes: Volumes<'a>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Entry<'a> {
+    #[cfg_attr(test, schemars(extend("enum" = KINDS.map(Object::word))))]
     object: &'static str,
     id: &'a str,
     name: &'a str,
+    /// The stack that created it, or null.
     stack: Option<&'a str>,
 }
 
-/// What each node has to be asked.
+/// Each node has its own volumes: the command lists the unused ones of one node.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Volumes<'a> {
     nodes: &'a [String],
     command: &'static str,
@@ -70,7 +87,7 @@ impl UnusedReport<'_> {
             stack: it.stack.as_deref(),
         });
         let document = Document {
-            schema: "swarm-plan/unused/1",
+            schema: SCHEMA,
             version: env!("CARGO_PKG_VERSION"),
             source: self.source,
             stacks: self.stacks,
@@ -138,4 +155,9 @@ fn list(kind: Object) -> &'static str {
         Object::Secret => "secrets",
         _ => "networks",
     }
+}
+
+#[test]
+fn the_published_schema_is_current() {
+    schema::assert_output::<Document>("unused", "swarm-plan unused --format json");
 }

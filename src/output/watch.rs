@@ -1,5 +1,5 @@
-//! The output of `watch`: a line for each service and a verdict, or one JSON event per line. The events
-//! follow `schemas/watch.schema.json`, and new versions only add fields.
+//! The output of `watch`: a line for each service and a verdict, or one JSON event per line. The event
+//! types and their comments generate `schemas/watch.schema.json`.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -11,6 +11,8 @@ use termcolor::WriteColor;
 use crate::cluster::hide;
 use crate::output::escaped;
 use crate::output::plan::{Page, count, time};
+#[cfg(test)]
+use crate::output::schema;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::value::shell;
@@ -36,12 +38,12 @@ impl WatchEnd {
         matches!(self, Self::AsDeclared { .. } | Self::Converged)
     }
 
-    fn word(&self) -> &'static str {
+    fn result(&self) -> DeployResult {
         match self {
-            Self::AsDeclared { .. } | Self::Converged => "converged",
-            Self::Differs(_) => "differs",
-            Self::Failed(_) => "failed",
-            Self::TimedOut(_) => "timeout",
+            Self::AsDeclared { .. } | Self::Converged => DeployResult::Converged,
+            Self::Differs(_) => DeployResult::Differs,
+            Self::Failed(_) => DeployResult::Failed,
+            Self::TimedOut(_) => DeployResult::Timeout,
         }
     }
 }
@@ -57,42 +59,109 @@ pub struct WatchView {
     pub nodes: BTreeMap<String, String>,
 }
 
-#[derive(Serialize)]
-struct Line<'a> {
-    schema: &'static str,
-    event: &'static str,
-    at_ms: u64,
-    service: &'a str,
-    state: State,
-    done: u64,
-    tasks: u64,
-    old_tasks: u64,
-    stalled_ms: Option<u64>,
-    expected_ms: Option<u64>,
-    text: String,
-    cause: Option<Reason<'a>>,
+/// One event of a deploy. Each line of the output is an event. New versions only add fields.
+#[cfg(test)]
+#[derive(schemars::JsonSchema)]
+#[schemars(untagged, extend("type" = "object"))]
+#[expect(dead_code, reason = "only its schema is used")]
+enum Event<'a> {
+    Service(ServiceEvent<'a>),
+    End(EndEvent<'a>),
 }
 
+/// The state of a service.
 #[derive(Serialize)]
-struct Reason<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct ServiceEvent<'a> {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
+    schema: &'static str,
+    #[cfg_attr(test, schemars(extend("const" = "service")))]
+    event: &'static str,
+    /// Milliseconds since the first response of the manager.
+    at_ms: u64,
+    service: &'a str,
+    /// The states from `converged` on are final; `paused` and those after it are failures.
+    #[cfg_attr(test, schemars(with = "String", extend("enum" = STATES)))]
+    state: State,
+    /// The number of running tasks of the new version; for a job, of tasks that ended without an error.
+    done: u64,
+    /// The desired number of tasks.
+    tasks: u64,
+    /// The number of running tasks of other versions than the service's current one.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    old_tasks: u64,
+    /// Milliseconds since a task last changed, once that is 30 seconds or more; otherwise null.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    stalled_ms: Option<u64>,
+    /// The predicted duration of the update in milliseconds, or null.
+    expected_ms: Option<u64>,
+    /// The state as text.
+    text: String,
+    /// The task that failed last, or null.
+    cause: Option<FailedTask<'a>>,
+}
+
+#[cfg(test)]
+const STATES: [State; 15] = [
+    State::Starting,
+    State::Updating,
+    State::Restarting,
+    State::RollingBack,
+    State::Watched,
+    State::Converged,
+    State::Paused,
+    State::RolledBack,
+    State::RollbackPaused,
+    State::Pending,
+    State::Crashing,
+    State::Failed,
+    State::NoImage,
+    State::NoNetwork,
+    State::Removed,
+];
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct FailedTask<'a> {
+    /// The name of the task, such as `shop_web.1`.
     task: &'a str,
     node: Option<&'a str>,
     exit_code: Option<i64>,
+    /// Swarm's message, without secrets.
     error: String,
+    /// The number of tasks that failed in the same slot, or on the same node for a global service.
     failures: usize,
 }
 
+/// The result of the deploy.
 #[derive(Serialize)]
-struct End<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct EndEvent<'a> {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
     schema: &'static str,
+    #[cfg_attr(test, schemars(extend("const" = "end")))]
     event: &'static str,
+    /// Milliseconds since the first response of the manager.
     at_ms: u64,
     stack: &'a str,
-    result: &'static str,
+    /// The exit code is 0 with `converged`, and 1 otherwise.
+    result: DeployResult,
     /// Whether the services were compared with stack files.
     compared: bool,
+    /// The services that did not converge, or differ from the files.
     services: Vec<&'a str>,
+    /// The keys that differ, by service. The list is empty for a service that does not exist.
     differences: &'a BTreeMap<String, Vec<String>>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "lowercase")]
+enum DeployResult {
+    Converged,
+    Differs,
+    Failed,
+    Timeout,
 }
 
 const SCHEMA: &str = "swarm-plan/watch/1";
@@ -217,14 +286,14 @@ impl WatchView {
         details: Option<&Details>,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let cause = it.cause.as_ref().map(|it| Reason {
+        let cause = it.cause.as_ref().map(|it| FailedTask {
             task: &it.task,
             node: self.nodes.get(&it.node).map(String::as_str),
             exit_code: it.exit_code,
             error: without_secrets(&it.error),
             failures: it.failures,
         });
-        let event = Line {
+        let event = ServiceEvent {
             schema: SCHEMA,
             event: "service",
             at_ms: now,
@@ -248,12 +317,12 @@ impl WatchView {
             WatchEnd::Differs(them) => (them.keys().map(String::as_str).collect(), them),
             _ => (late(end).iter().map(|it| it.service.as_str()).collect(), &none),
         };
-        let event = End {
+        let event = EndEvent {
             schema: SCHEMA,
             event: "end",
             at_ms: now,
             stack: &self.name,
-            result: end.word(),
+            result: end.result(),
             compared: matches!(end, WatchEnd::AsDeclared { .. } | WatchEnd::Differs(_)),
             services,
             differences,
@@ -400,4 +469,9 @@ fn next(it: &Progress) -> String {
 pub(crate) fn without_secrets(text: &str) -> String {
     let hidden = hide::hidden(&json!({ "Err": text }));
     escaped(hidden["Err"].as_str().unwrap_or_default()).into_owned()
+}
+
+#[test]
+fn the_published_schema_is_current() {
+    schema::assert_output::<Event>("watch", "swarm-plan watch --format json");
 }

@@ -3,6 +3,8 @@
 mod additions;
 mod declare;
 mod read;
+#[cfg(test)]
+pub(crate) mod schema;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;

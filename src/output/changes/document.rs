@@ -1,5 +1,5 @@
-//! The document that every format shows: `swarm-plan/diff/1`, as in `schemas/diff.schema.json`.
-//! Fields are only ever added.
+//! The result of `diff`, from which every format is rendered. These types and their comments
+//! generate `schemas/diff.schema.json`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -14,38 +14,61 @@ use crate::output::changes::{Introduced, Reviewed, advice, left, words};
 use crate::output::escape::write_json;
 use crate::output::place;
 use crate::output::plan::PlanJson;
+#[cfg(test)]
+use crate::output::schema;
 use crate::output::service_note;
 use crate::plan::diff::{self, Object};
 use crate::plan::effect::Unit;
 use crate::source::Span;
 
+const SCHEMA: &str = "swarm-plan/diff/1";
+
+#[cfg(test)]
+const OBJECTS: [Object; 4] = [Object::Service, Object::Network, Object::Secret, Object::Config];
+
+/// The changes that a deploy would make, step by step. New versions only add fields.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Document<'a> {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
     schema: &'static str,
+    /// The version of swarm-plan.
     version: &'static str,
+    /// The name of the stack.
     stack: &'a str,
-    /// What the old side is called.
+    /// The old side of the comparison: a file, a revision or a swarm.
     old: &'a str,
     pub(super) summary: Summary,
+    /// All 5 steps, in Docker's order.
+    #[cfg_attr(test, schemars(length(equal = diff::Stage::ALL.len())))]
     pub(super) steps: Vec<Step<'a>>,
-    left: Vec<Left<'a>>,
+    /// Objects that are not in the file any more, but that the deploy does not remove.
+    left: Vec<OrphanedObject<'a>>,
+    /// Named volumes that no service uses after the deploy. Their data stays on the nodes.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     volumes: Vec<Volume<'a>>,
     /// The errors and warnings that the change introduces.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     pub(super) findings: Vec<Introduced>,
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     not_checked: &'a NotChecked,
-    /// The version of each running service, where it is known.
+    /// The version of each running service, if known.
     versions: BTreeMap<&'a str, u64>,
-    /// As the schema `plan` has it.
+    /// The plan for the nodes, with the schema `plan`; null without nodes.
+    #[cfg_attr(test, schemars(with = "Value", extend("type" = ["object", "null"])))]
     plan: Option<PlanJson<'a>>,
-    /// Where the whole swarm is compared: the stacks that run and that no file has.
+    /// Stacks that run and that no file of the repository has. Only if `diff --live` compares the
+    /// whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub(super) undeclared: Vec<Undeclared<'a>>,
 }
 
-/// A stack that runs and that no file has.
+/// A running stack that has no stack file.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Undeclared<'a> {
     name: &'a str,
+    /// The names of its services in the swarm.
     services: &'a [String],
 }
 
@@ -56,47 +79,58 @@ impl<'a> Undeclared<'a> {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Summary {
-    /// `good`; `doubtful`: something cannot be known before; `bad`.
+    /// `doubtful`: part of the result is only known after the deploy.
+    #[cfg_attr(test, schemars(extend("enum" = schema::VERDICTS)))]
     pub(super) verdict: &'static str,
     pub(super) text: String,
-    /// Whether the deploy comes to its end.
+    /// Whether the deploy finishes and all tasks can run.
     pub(super) succeeds: bool,
-    /// Whether anything is other than it was.
+    /// Whether the deploy changes anything, as far as this is known before the deploy.
     pub(super) changes: bool,
+    /// The number of objects for each outcome.
     pub(super) counts: BTreeMap<&'static str, usize>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Step<'a> {
+    #[cfg_attr(test, schemars(range(min = 1, max = diff::Stage::ALL.len())))]
     n: usize,
+    #[cfg_attr(test, schemars(extend("enum" = diff::Stage::ALL.map(diff::Stage::word))))]
     kind: &'static str,
-    /// How much of it is done: `all`, `part` or `none`.
+    /// How much of the step is done before the deploy stops.
+    #[cfg_attr(test, schemars(extend("enum" = [diff::Reach::All, diff::Reach::Part, diff::Reach::Not].map(words::reach))))]
     done: &'static str,
-    /// What it means that the deploy stops here.
+    /// The effect if the deploy stops in this step; otherwise empty.
     pub(super) halt: Vec<String>,
     pub(super) changes: Vec<Change<'a>>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Change<'a> {
+    #[cfg_attr(test, schemars(extend("enum" = OBJECTS.map(Object::word))))]
     object: &'static str,
+    /// The name in the swarm.
     name: &'a str,
     /// The name in the stack file.
     key: Option<&'a str>,
-    outcome: &'static str,
-    /// How many tasks run, or are to run.
+    #[serde(with = "Outcome")]
+    outcome: diff::Outcome,
+    /// The number of tasks that run, or that must run; null if unknown.
     tasks: Option<u64>,
-    /// How many of them the deploy replaces.
+    /// The number of running tasks that the deploy replaces; null if unknown.
     replaced: Option<u64>,
     pub(super) fields: Vec<Field<'a>>,
-    /// The unknown variables that decide whether the service changes.
+    /// The variables with unknown values that decide whether the service changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     depends_on: Option<&'a BTreeSet<String>>,
-    /// Docker's own words.
+    /// Docker's message, if it refuses the change.
     pub(super) message: Option<String>,
     pub(super) notes: Vec<String>,
-    /// Those of the notes that people need, without the advice.
+    /// The notes for text output, which omits the advice and the users of an object.
     #[serde(skip)]
     pub(super) told: Vec<String>,
     #[serde(skip)]
@@ -104,44 +138,75 @@ pub(super) struct Change<'a> {
     pub(super) place: Option<Place<'a>>,
 }
 
+/// `in_place`: changes without a restart; `restart`: Swarm replaces tasks; `ignored`: Docker ignores
+/// the change; `unknown`: only known after the deploy; `none`: nothing changes.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(remote = "diff::Outcome", rename_all = "snake_case")]
+enum Outcome {
+    None,
+    Ignored,
+    InPlace,
+    Scale,
+    Unknown,
+    Create,
+    Restart,
+    Delete,
+    Fails,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Field<'a> {
+    /// The path in the Engine API, such as `TaskTemplate.ContainerSpec.Env[LOG_LEVEL]`.
     pub(super) path: &'a str,
-    /// By the keys of a stack file.
+    /// The keys of the stack file, such as `environment LOG_LEVEL`.
     pub(super) name: String,
+    /// Null if there was no value, or if it is unknown.
     pub(super) old: Option<Value>,
+    /// Null if there is no value any more.
     pub(super) new: Option<Value>,
-    /// Whether something of the values is not shown.
+    /// Whether a part of the values is hidden, because it is secret.
     pub(super) hidden: bool,
-    /// Whether only the order is another one.
+    /// Whether only the order is different. `old` and `new` are then keys.
     pub(super) order: bool,
-    outcome: &'static str,
+    #[serde(with = "Outcome")]
+    outcome: diff::Outcome,
     pub(super) note: Option<String>,
     pub(super) place: Option<Place<'a>>,
     #[serde(skip)]
     pub(super) unit: Unit,
-    /// Whether the note says more than the outcome.
+    /// Whether the note is specific to this field, instead of a description of the outcome.
     #[serde(skip)]
     pub(super) is_explained: bool,
 }
 
+/// The location in the stack file.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Place<'a> {
     pub(super) file: &'a str,
+    /// Starts at 1.
+    #[cfg_attr(test, schemars(range(min = 1)))]
     pub(super) line: usize,
+    /// Starts at 1, in characters.
+    #[cfg_attr(test, schemars(range(min = 1)))]
     column: usize,
 }
 
 #[derive(Serialize)]
-struct Left<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct OrphanedObject<'a> {
+    #[cfg_attr(test, schemars(extend("enum" = OBJECTS.map(Object::word))))]
     object: &'static str,
     name: &'a str,
+    #[cfg_attr(test, schemars(extend("const" = "left")))]
     outcome: &'static str,
     note: String,
 }
 
-/// A volume without a user.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Volume<'a> {
     name: &'a str,
     /// The service that used it.
@@ -152,8 +217,8 @@ struct Volume<'a> {
 impl<'a> Document<'a> {
     pub(super) fn of(it: &Reviewed<'a>, veil: &SecretFilter) -> Self {
         let diff = it.diff;
-        let work = Work { comparison: it, veil };
-        let steps = diff.steps.iter().enumerate().map(|(at, step)| work.step(at, step));
+        let builder = StepBuilder { comparison: it, veil };
+        let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
         // Those without an error only begin.
         let is_down =
             |it: &diff::Remark| matches!(it, diff::Remark::NotRunning { error: Some(_), .. });
@@ -172,7 +237,7 @@ impl<'a> Document<'a> {
         };
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
         Self {
-            schema: "swarm-plan/diff/1",
+            schema: SCHEMA,
             version: env!("CARGO_PKG_VERSION"),
             stack: diff.name,
             old: &diff.running.name,
@@ -189,7 +254,7 @@ impl<'a> Document<'a> {
             },
             steps: steps.collect(),
             left: (diff.left.iter())
-                .map(|it| Left {
+                .map(|it| OrphanedObject {
                     object: it.object.word(),
                     name: &it.name,
                     outcome: "left",
@@ -214,12 +279,12 @@ impl<'a> Document<'a> {
 }
 
 /// What a document is made with.
-struct Work<'w, 'a> {
+struct StepBuilder<'w, 'a> {
     comparison: &'w Reviewed<'a>,
     veil: &'w SecretFilter<'w>,
 }
 
-impl<'a> Work<'_, 'a> {
+impl<'a> StepBuilder<'_, 'a> {
     fn step(&self, at: usize, step: &'a diff::Step) -> Step<'a> {
         let diff = self.comparison.diff;
         let halt = diff.halt.filter(|it| it.stage == step.stage);
@@ -234,19 +299,20 @@ impl<'a> Work<'_, 'a> {
 
     fn change(&self, it: &'a diff::Change) -> Change<'a> {
         let note = |it: &diff::Remark| Some(self.veil.text(&words::note(it)?));
-        let is_told = |it: &&diff::Remark| !matches!(it, diff::Remark::UsedBy { .. });
+        let is_for_text = |it: &&diff::Remark| !matches!(it, diff::Remark::UsedBy { .. });
         let reason = self.comparison.review.image_reasons.get(&it.name);
         let reason = reason.filter(|_| it.object == Object::Service).map(|it| self.veil.text(it));
         let more = it.service_notes.iter().map(|it| self.veil.text(&service_note::sentence(it)));
         let more = more.chain(reason);
-        let told = it.remarks.iter().filter(is_told).filter_map(note).chain(more.clone()).collect();
+        let told =
+            it.remarks.iter().filter(is_for_text).filter_map(note).chain(more.clone()).collect();
         let advice = advice::advice(self.comparison.diff, it);
         let notes = it.remarks.iter().filter_map(note).chain(more).chain(advice.clone()).collect();
         Change {
             object: it.object.word(),
             name: &it.name,
             key: it.key.as_deref(),
-            outcome: it.outcome.word(),
+            outcome: it.outcome,
             tasks: it.tasks,
             replaced: it.replaced(),
             fields: it.fields.iter().map(|field| self.field(it, field)).collect(),
@@ -283,7 +349,7 @@ impl<'a> Work<'_, 'a> {
             name: self.veil.text(&it.name),
             hidden,
             order: it.is_order,
-            outcome: it.outcome.word(),
+            outcome: it.outcome,
             note,
             place: self.place(it.span),
             unit: it.unit,
@@ -308,4 +374,9 @@ fn content(object: Object, value: &Value) -> Value {
         Object::Secret => json!({ "bytes": bytes }),
         _ => json!({ "bytes": bytes, "sha256": value.get("sha256") }),
     }
+}
+
+#[test]
+fn the_published_schema_is_current() {
+    schema::assert_output::<Document>("diff", "swarm-plan diff --format json");
 }

@@ -1,5 +1,5 @@
-//! What changes of several stacks: `swarm-plan/diffs/1`, as in `schemas/diffs.schema.json`. Fields are
-//! only ever added.
+//! The output of `diff` for several stacks. The JSON types and their comments generate
+//! `schemas/diffs.schema.json`.
 
 use std::io;
 
@@ -9,7 +9,7 @@ use termcolor::{Buffer, ColorSpec, WriteColor};
 
 use crate::not_checked::NotChecked;
 use crate::output::changes::answer::Answer;
-use crate::output::changes::document::{Document as One, Undeclared};
+use crate::output::changes::document::{Document as StackDocument, Undeclared};
 use crate::output::changes::human::{self, wrap};
 use crate::output::changes::markdown::{self, fold};
 use crate::output::changes::value::SecretFilter;
@@ -17,6 +17,8 @@ use crate::output::changes::{Comparison, Review, Reviewed, View};
 use crate::output::escape::write_json;
 use crate::output::markdown::{Comment, code, plain};
 use crate::output::plan::count;
+#[cfg(test)]
+use crate::output::schema;
 use crate::output::signs::Sign;
 use crate::output::text::padded;
 use crate::output::{About, PlanFormat, escaped, not_checked};
@@ -44,6 +46,7 @@ pub struct StackChange {
 
 /// What becomes of a stack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 enum State {
     /// Docker does not take it.
@@ -98,7 +101,7 @@ impl StackChange {
         mut out: Buffer,
     ) -> io::Result<Self> {
         let veil = SecretFilter::of(it.hidden);
-        let document = One::of(it, &veil);
+        let document = StackDocument::of(it, &veil);
         let answer = Answer::of(it, &document);
         let state = match (document.summary.succeeds, is_new, document.summary.changes) {
             (false, _, _) => State::Fails,
@@ -156,31 +159,47 @@ impl StackChange {
     }
 }
 
+const SCHEMA: &str = "swarm-plan/diffs/1";
+
+/// The changes that deploys would make to all stacks of a repository. New versions only add fields.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Document<'a> {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
     schema: &'static str,
+    /// The version of swarm-plan.
     version: &'static str,
     stacks: Vec<Entry<'a>>,
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     not_checked: NotChecked,
-    /// Where the whole swarm is compared: the stacks that run and that no file has.
+    /// Stacks that run and that no file of the repository has. Only if `diff --live` compares the
+    /// whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     undeclared: Vec<Undeclared<'a>>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Entry<'a> {
     #[serde(flatten)]
     about: &'a About,
+    /// `gone`: no file deploys it any more, but it still runs; `fails`: the deploy does not finish,
+    /// or some tasks cannot run; `refused`: Docker refuses the file.
     state: State,
-    left: Vec<Left<'a>>,
-    /// As the schema `diff` has it; null where there is nothing to compare.
+    /// The services that still run, of a stack that is not in the repository any more.
+    left: Vec<OrphanedService<'a>>,
+    /// The changes, with the schema `diff`; null if there is nothing to compare.
+    #[cfg_attr(test, schemars(extend("type" = ["object", "null"])))]
     diff: Value,
 }
 
 #[derive(Serialize)]
-struct Left<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct OrphanedService<'a> {
+    #[cfg_attr(test, schemars(extend("const" = "service")))]
     object: &'static str,
     name: &'a str,
+    #[cfg_attr(test, schemars(extend("const" = "left")))]
     outcome: &'static str,
 }
 
@@ -212,7 +231,7 @@ impl Overview<'_> {
             about: &stack.about,
             state: stack.state,
             left: (stack.left.iter())
-                .map(|name| Left { object: "service", name, outcome: "left" })
+                .map(|name| OrphanedService { object: "service", name, outcome: "left" })
                 .collect(),
             diff: serde_json::from_slice(&stack.whole).unwrap_or_default(),
         });
@@ -220,8 +239,7 @@ impl Overview<'_> {
         let stacks = entries.collect();
         let undeclared = Undeclared::all(undeclared);
         let not_checked = self.not_checked();
-        let schema = "swarm-plan/diffs/1";
-        write_json(out, &Document { schema, version, stacks, not_checked, undeclared })?;
+        write_json(out, &Document { schema: SCHEMA, version, stacks, not_checked, undeclared })?;
         writeln!(out)
     }
 
@@ -342,4 +360,12 @@ impl Overview<'_> {
             more => writeln!(out, "\nUnchanged: {} (--show unchanged)", count(more, "stack")),
         }
     }
+}
+
+#[test]
+fn the_published_schema_is_current() {
+    schema::assert_output::<Document>(
+        "diffs",
+        "swarm-plan diff --format json, over several stacks",
+    );
 }

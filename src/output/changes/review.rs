@@ -28,22 +28,26 @@ pub(crate) struct Review {
 
 /// A finding that the old side does not have.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct Introduced {
     pub rule: &'static str,
     #[serde(serialize_with = "severity")]
+    #[cfg_attr(test, schemars(with = "String", extend("enum" = ["error", "warning"])))]
     pub severity: Severity,
     pub message: String,
     /// The name of the service in the stack file.
     pub service: Option<String>,
     pub help: Option<String>,
     pub path: String,
-    /// Counted from one.
+    /// Starts at 1.
+    #[cfg_attr(test, schemars(range(min = 1)))]
     pub line: usize,
-    /// Counted from one, in characters.
+    /// Starts at 1, in characters.
+    #[cfg_attr(test, schemars(range(min = 1)))]
     pub column: usize,
     /// Whether the deploy is refused, or its tasks do not run, because of it.
     pub breaks: bool,
-    /// Whether the table or the plan says the same, so that people need not read it again.
+    /// Whether the table or the plan already reports the problem. If so, text output omits it.
     #[serde(skip)]
     pub is_repeated: bool,
 }

@@ -1,5 +1,4 @@
-//! JSON for machines: `swarm-plan/ports/1`, as in `schemas/ports.schema.json`. Fields are only ever
-//! added.
+//! The JSON output of `ports`. These types and their comments generate `schemas/ports.schema.json`.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -10,54 +9,93 @@ use termcolor::WriteColor;
 use crate::cluster::firewall::Ports;
 use crate::output::escape::write_json;
 use crate::output::ports::words;
+#[cfg(test)]
+use crate::output::schema;
 use crate::ports::{Matrix, Purpose, Row};
 use crate::value::constraint::Role;
 
+const SCHEMA: &str = "swarm-plan/ports/1";
+
+/// The ports between nodes, and the published ports. New versions only add fields.
 #[derive(Serialize)]
-struct Printed<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct Document<'a> {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
     schema: &'static str,
+    /// The version of swarm-plan.
     version: &'static str,
-    /// Null where only the inventory is looked at.
+    /// The name of the stack; null without a stack.
     stack: Option<&'a str>,
-    /// Whether every node reaches every other as it must, as far as the inventory says.
+    /// Whether the firewalls in the inventory allow all needed ports. If so, the exit code is 0.
     open: bool,
     nodes: Vec<Node<'a>>,
+    /// The ports between nodes, then the published ports.
     needs: Vec<Need<'a>>,
-    /// Services with a port that Docker chooses when a task starts.
+    /// Services with a port in host mode whose number Docker chooses when a task starts.
     unforeseen: &'a BTreeSet<&'a str>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Node<'a> {
     name: &'a str,
+    #[cfg_attr(test, schemars(extend("enum" = ["manager", "worker"])))]
     role: &'static str,
     address: Option<&'a str>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Need<'a> {
-    /// `tcp`, `udp`, `sctp`, `esp`.
+    #[cfg_attr(test, schemars(extend("enum" = ["tcp", "udp", "sctp", "esp"])))]
     protocol: &'static str,
-    /// Null for a protocol without ports.
+    /// The first port; null for a protocol without ports.
+    #[cfg_attr(test, schemars(range(min = 1)))]
     first: Option<u16>,
+    /// The last port.
+    #[cfg_attr(test, schemars(range(min = 1)))]
     last: Option<u16>,
-    /// `nodes` or `clients`.
-    from: &'static str,
+    /// The source of the traffic: every node, or clients.
+    from: TrafficSource,
+    /// The nodes that must allow the access.
     to: Vec<&'a str>,
-    /// `control`, `gossip`, `data-path`, `encryption`, `ingress`, `host`.
+    #[cfg_attr(test, schemars(extend("enum" = PURPOSES.each_ref().map(words::word))))]
     purpose: &'static str,
+    /// The services that publish the port.
     services: Vec<&'a str>,
+    /// The encrypted networks that need it.
     networks: Vec<&'a str>,
+    /// The purpose as text.
     text: String,
-    /// Whether Docker lets it in by itself, whatever the machine's own firewall says.
+    /// Whether Docker opens the port before the firewall of the node can block it.
     opened_by_docker: bool,
+    /// The nodes that block the port, according to the inventory.
     closed: Vec<Closed<'a>>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "lowercase")]
+enum TrafficSource {
+    Nodes,
+    Clients,
+}
+
+#[cfg(test)]
+static PURPOSES: [Purpose; 6] = [
+    Purpose::Control,
+    Purpose::Gossip,
+    Purpose::DataPath,
+    Purpose::Encryption(BTreeSet::new()),
+    Purpose::Ingress(BTreeSet::new()),
+    Purpose::Host(BTreeSet::new()),
+];
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Closed<'a> {
     node: &'a str,
-    /// The nodes that are kept out; empty where it is clients.
+    /// The blocked nodes; empty for clients.
     from: Vec<&'a str>,
 }
 
@@ -67,8 +105,8 @@ pub(super) fn write(matrix: &Matrix, out: &mut dyn WriteColor) -> io::Result<()>
         role: if it.role.value == Role::Manager { "manager" } else { "worker" },
         address: Some(it.address.value.as_str()).filter(|it| !it.is_empty()),
     });
-    let printed = Printed {
-        schema: "swarm-plan/ports/1",
+    let document = Document {
+        schema: SCHEMA,
         version: env!("CARGO_PKG_VERSION"),
         stack: matrix.stack,
         open: matrix.is_open(),
@@ -76,7 +114,7 @@ pub(super) fn write(matrix: &Matrix, out: &mut dyn WriteColor) -> io::Result<()>
         needs: matrix.rows.iter().map(|it| need(matrix, it)).collect(),
         unforeseen: &matrix.unforeseen,
     };
-    write_json(out, &printed)?;
+    write_json(out, &document)?;
     writeln!(out)
 }
 
@@ -95,7 +133,7 @@ fn need<'m>(matrix: &'m Matrix, row: &'m Row) -> Need<'m> {
         protocol: words::transport(&row.ports).unwrap_or("esp"),
         first,
         last,
-        from: if row.purpose.is_inner() { "nodes" } else { "clients" },
+        from: if row.purpose.is_inner() { TrafficSource::Nodes } else { TrafficSource::Clients },
         to: row.to.iter().map(|it| matrix.node(*it)).collect(),
         purpose: words::word(&row.purpose),
         services,
@@ -111,4 +149,9 @@ fn need<'m>(matrix: &'m Matrix, row: &'m Row) -> Need<'m> {
             })
             .collect(),
     }
+}
+
+#[test]
+fn the_published_schema_is_current() {
+    schema::assert_output::<Document>("ports", "swarm-plan ports --format json");
 }

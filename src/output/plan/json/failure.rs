@@ -1,4 +1,4 @@
-//! Losses of nodes and what follows.
+//! Simulated node failures in the JSON output of `plan`.
 
 use serde::Serialize;
 
@@ -6,59 +6,94 @@ use crate::output::plan::words;
 use crate::plan::{self, Lost, Outcome, Plan};
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Failure<'a> {
-    /// `node`, `zone`, `host`, `managers`, `asked`.
-    kind: &'static str,
-    /// What is lost, in words.
+    kind: FailureKind,
+    /// The failed nodes or zone, as text.
     lost: String,
-    /// What follows, in words.
+    /// The result as text.
     text: String,
+    /// The names of the failed nodes in the inventory.
     nodes: Vec<&'a str>,
+    /// Whether all tasks run again, with their data.
     survived: bool,
-    /// Managers that still hear each other.
+    /// The number of managers that can still reach each other.
     managers: usize,
     quorum: bool,
     moves: Vec<Move<'a>>,
-    services: Vec<Hit<'a>>,
+    services: Vec<AffectedService<'a>>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+enum FailureKind {
+    Node,
+    Zone,
+    Host,
+    Managers,
+    Asked,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Move<'a> {
+    /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
+    /// The number of a replicated task; null for tasks of global services.
     slot: Option<u64>,
+    /// The name of the failed node in the inventory.
     from: &'a str,
     to: Option<&'a str>,
-    /// `moved`, `pending`, `no-quorum`, `not-moved`, `not-restarted`, `gone`.
-    outcome: &'static str,
-    /// Swarm's sentence, for a task that stays pending.
+    outcome: MoveOutcome,
+    /// Docker's message for a pending task.
     message: Option<&'a str>,
+    /// Volumes and directories on the failed node.
     left_behind: &'a [String],
 }
 
 #[derive(Serialize)]
-struct Hit<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+enum MoveOutcome {
+    Moved,
+    Pending,
+    NoQuorum,
+    NotMoved,
+    NotRestarted,
+    Gone,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct AffectedService<'a> {
+    /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
+    /// The number of running tasks before.
     before: usize,
+    /// The number of running tasks immediately after the failure.
     at_once: usize,
+    /// The number of running tasks after recovery.
     after: usize,
-    /// When that is, in milliseconds from the loss; null where nothing is replaced.
+    /// The time from the failure to recovery; null if Swarm replaces nothing.
     back_after_ms: Option<u64>,
-    /// Whether `after` depends on Swarm's random order. Only for `--down` and `--drain`.
+    /// Only in `what_if`: whether `after` depends on the random order in which Swarm schedules
+    /// services.
     #[serde(skip_serializing_if = "Option::is_none")]
     varies: Option<bool>,
 }
 
 impl<'a> Failure<'a> {
-    pub(super) fn of(plan: &'a Plan, it: &'a plan::Failure) -> Self {
+    pub(super) fn new(plan: &'a Plan, it: &'a plan::Failure) -> Self {
         let kind = match it.lost {
-            Lost::Node(_) => "node",
-            Lost::Zone(_) => "zone",
-            Lost::Host(_) => "host",
-            Lost::Managers(..) => "managers",
-            Lost::Asked { .. } => "asked",
+            Lost::Node(_) => FailureKind::Node,
+            Lost::Zone(_) => FailureKind::Zone,
+            Lost::Host(_) => FailureKind::Host,
+            Lost::Managers(..) => FailureKind::Managers,
+            Lost::Asked { .. } => FailureKind::Asked,
         };
         let varying = matches!(it.lost, Lost::Asked { .. }).then(|| plan.left_to_chance());
-        let hit = |hit: &plan::Hit| Hit {
+        let hit = |hit: &plan::Hit| AffectedService {
             varies: varying.as_ref().map(|it| it.contains(&hit.service)),
             service: plan.services[hit.service].name,
             before: hit.before,
@@ -74,20 +109,22 @@ impl<'a> Failure<'a> {
             survived: it.is_survived(),
             managers: it.managers,
             quorum: it.has_quorum,
-            moves: it.moves.iter().map(|it| step(plan, it)).collect(),
+            moves: it.moves.iter().map(|it| task_move(plan, it)).collect(),
             services: it.hits.iter().map(hit).collect(),
         }
     }
 }
 
-fn step<'a>(plan: &'a Plan, it: &'a plan::Move) -> Move<'a> {
+fn task_move<'a>(plan: &'a Plan, it: &'a plan::Move) -> Move<'a> {
     let (outcome, to, message) = match &it.outcome {
-        Outcome::To(node) => ("moved", Some(plan.node(*node)), None),
-        Outcome::Pending(..) => ("pending", None, it.outcome.message().map(AsRef::as_ref)),
-        Outcome::NoQuorum => ("no-quorum", None, None),
-        Outcome::NotMoved => ("not-moved", None, None),
-        Outcome::NotRestarted => ("not-restarted", None, None),
-        Outcome::Gone => ("gone", None, None),
+        Outcome::To(node) => (MoveOutcome::Moved, Some(plan.node(*node)), None),
+        Outcome::Pending(..) => {
+            (MoveOutcome::Pending, None, it.outcome.message().map(AsRef::as_ref))
+        }
+        Outcome::NoQuorum => (MoveOutcome::NoQuorum, None, None),
+        Outcome::NotMoved => (MoveOutcome::NotMoved, None, None),
+        Outcome::NotRestarted => (MoveOutcome::NotRestarted, None, None),
+        Outcome::Gone => (MoveOutcome::Gone, None, None),
     };
     Move {
         service: plan.services[it.service].name,

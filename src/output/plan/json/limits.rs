@@ -1,4 +1,4 @@
-//! The managers' quorum, addresses, room to grow, and what the settings want.
+//! The quorum, network addresses and spare capacity in the JSON output of `plan`.
 
 use serde::Serialize;
 
@@ -6,38 +6,42 @@ use crate::output::plan::words;
 use crate::plan::{self, Plan};
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Quorum<'a> {
+    /// The names of the managers in the inventory.
     managers: Vec<&'a str>,
     reachable: usize,
     needed: usize,
-    /// How many more may be lost.
+    /// The number of further failures that the managers tolerate.
     spare: usize,
     kept: bool,
-    /// Zones that take the quorum with them.
+    /// Zones whose failure ends the quorum.
     deciding_zones: Vec<&'a str>,
-    /// Machines that bear several managers.
-    shared_hosts: Vec<Shared<'a>>,
-    /// What managers share, in words.
+    /// Physical machines with several managers.
+    shared_hosts: Vec<SharedHost<'a>>,
+    /// Warnings about managers that share a zone or a machine.
     warnings: Vec<String>,
 }
 
 #[derive(Serialize)]
-struct Shared<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct SharedHost<'a> {
     host: &'a str,
     managers: Vec<&'a str>,
-    /// Whether its loss is the quorum's.
+    /// Whether its failure ends the quorum.
     decides: bool,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Addresses<'a> {
     network: &'a str,
-    /// Null where Swarm chooses it.
+    /// Null if Swarm chooses it.
     subnet: Option<&'a str>,
-    /// How many there are to give; null where that is not known.
+    /// The number of available addresses; null if unknown.
     size: Option<u64>,
     used: u64,
-    /// How many are used while all services of the stack are updated at once.
+    /// The number of used addresses while all services of the stack are updated at the same time.
     used_in_update: u64,
     tasks: u64,
     services: u64,
@@ -45,16 +49,19 @@ pub(super) struct Addresses<'a> {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Capacity<'a> {
+    /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
-    /// How many more replicas fit; null where nothing sets a limit.
+    /// The number of further replicas that can run; null if there is no limit.
     more: Option<u64>,
     limits: Vec<Limit>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Limit {
-    /// What runs out, in words.
+    /// The resource that runs out, as text.
     what: String,
     nodes: usize,
 }
@@ -70,7 +77,7 @@ pub(super) fn quorum<'p>(plan: &'p Plan) -> Quorum<'p> {
         deciding_zones: it.deciding_zones().collect(),
         shared_hosts: it
             .shared_hosts()
-            .map(|(host, managers)| Shared {
+            .map(|(host, managers)| SharedHost {
                 host,
                 managers: managers.iter().map(|it| plan.node(*it)).collect(),
                 decides: it.decide(managers),

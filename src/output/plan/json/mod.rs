@@ -1,5 +1,4 @@
-//! JSON for machines: `swarm-plan/plan/1`, as in `schemas/plan.schema.json`. Fields are only ever
-//! added.
+//! The JSON output of `plan`. These types and their comments generate `schemas/plan.schema.json`.
 
 mod failure;
 mod limits;
@@ -13,6 +12,7 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
+use crate::not_checked::NotChecked;
 use crate::output::escape::write_json;
 use crate::output::plan::json::failure::Failure;
 use crate::output::plan::json::limits::{Addresses, Capacity, Quorum};
@@ -21,104 +21,145 @@ use crate::output::plan::json::pending::Pending;
 use crate::output::plan::json::placement::{Leaving, Service, Task};
 use crate::output::plan::json::update::Update;
 use crate::output::plan::{PlanExtras, words};
+#[cfg(test)]
+use crate::output::schema;
 use crate::plan::{self, Plan};
 
+const SCHEMA: &str = "swarm-plan/plan/1";
+
+/// The predicted result of a deploy. New versions only add fields.
 #[derive(Serialize)]
-struct Printed<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct Document<'a> {
+    #[serde(flatten)]
+    plan: PlanFields<'a>,
+    /// If several stacks are planned together, their names in the order of their deploys.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    stacks: &'a [&'a str],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    not_checked: Option<&'a NotChecked>,
+}
+
+/// The fields that the output of `plan` shares with the plan in the output of `diff`.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct PlanFields<'a> {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
     schema: &'static str,
+    /// The version of swarm-plan.
     version: &'static str,
+    /// The name of the stack.
     stack: &'a str,
     summary: Summary<'a>,
+    /// All tasks that run or must run, including those of other stacks.
     placement: Vec<Task<'a>>,
+    /// Tasks that stop.
     leaving: Vec<Leaving<'a>>,
     services: Vec<Service<'a>>,
     pending: Vec<Pending<'a>>,
+    /// 2 deploy orders of the services, if one has more pending tasks than the other. Docker uses a
+    /// random order. Null if there are none.
     order: Option<Order<'a>>,
     nodes: Vec<Node<'a>>,
-    /// What would happen when the tasks of a service are replaced.
+    /// How Swarm replaces the tasks of each service, in this deploy or in the next one that changes
+    /// the service.
     update: Vec<Update<'a>>,
+    /// The jobs of the stack.
     jobs: Vec<Job<'a>>,
     assumptions: Assumptions,
+    /// The result if a node, a zone or a pair of managers fails.
     failures: Vec<Failure<'a>>,
-    /// How many losses were not looked at, the cluster being large.
+    /// The number of failures that the plan does not simulate, because the swarm is large.
     failures_left_out: usize,
-    /// What happens to the nodes that `--down` and `--drain` name.
+    /// The result if the nodes of `--down` and `--drain` fail.
     what_if: Option<Failure<'a>>,
     quorum: Quorum<'a>,
     addresses: Vec<Addresses<'a>>,
     capacity: Vec<Capacity<'a>>,
-    /// What the settings want and the plan does not hold, in words.
+    /// Requirements in the settings that the plan does not meet.
     breaches: Vec<String>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Summary<'a> {
-    /// `good`; `doubtful`: with luck, or until it is updated; `bad`.
+    /// `doubtful`: it can fail in some cases, or during the next update.
+    #[cfg_attr(test, schemars(extend("enum" = schema::VERDICTS)))]
     verdict: &'static str,
-    /// The verdict in words.
+    /// The verdict as text, without the name of the stack.
     text: &'a str,
+    /// The problems of the plan.
     causes: Vec<Cause<'a>>,
-    /// Whether everything that the plan promises holds.
+    /// Whether the exit code is 0.
     succeeds: bool,
-    /// Those of the stack.
+    /// The number of tasks of the stack.
     tasks: u64,
     pending: usize,
-    /// Whether only one of the possible courses was looked at, the cluster being large.
+    /// Whether the plan simulates only one possible result, because the swarm is large.
     abridged: bool,
-    /// What was not simulated for that, in words.
+    /// The parts that the plan does not simulate, because the swarm is large.
     left_out: Option<String>,
 }
 
-/// Something that speaks against a plan.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Cause<'a> {
+    #[cfg_attr(test, schemars(extend("enum" = schema::VERDICTS)))]
     verdict: &'static str,
     text: &'a str,
 }
 
-/// How long containers are taken to need in an update.
+/// The assumed times of containers during an update.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[expect(clippy::struct_field_names, reason = "the unit belongs to the name")]
 struct Assumptions {
     pull_ms: u64,
     start_ms: u64,
-    /// From the signal.
+    /// The time from the stop signal until the container exits.
     stop_ms: u64,
-    /// From a task's end being ordered until the signal, where it is in a network.
+    /// The fixed time before Docker sends the stop signal to a task on a network.
     withdrawal_ms: u64,
-    /// For a job's task to do its work.
+    /// The run time of a job's task.
     work_ms: u64,
 }
 
-/// How a job would go.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Job<'a> {
+    /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
+    /// The maximum number of tasks at the same time.
     at_once: u64,
+    /// The number of tasks that must succeed.
     total: u64,
+    /// The number of tasks that can succeed.
     completed: u64,
-    /// Null where some of its tasks never find a node.
+    /// Null if some tasks stay pending.
     duration_ms: Option<u64>,
 }
 
-/// Orders of deploying services that Docker may as well draw.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Order<'a> {
+    /// The names of the services in the order with fewer pending tasks.
     better: Vec<&'a str>,
     better_pending: usize,
+    /// The names of the services in the order with more pending tasks.
     worse: Vec<&'a str>,
     worse_pending: usize,
-    /// The services of which tasks wait in the worse order.
+    /// The services with pending tasks in the worse order.
     waiting: Vec<&'a str>,
-    /// How many orders were tried.
+    /// The number of tested orders.
     tried: usize,
-    /// How many of them leave more tasks waiting than the better one.
+    /// The number of tested orders with more pending tasks than the better one.
     failing: usize,
-    /// Whether equal nodes were drawn by lot as well.
+    /// Whether the same order can also have different results, because Swarm chooses randomly
+    /// between equal nodes.
     luck: bool,
-    /// All of it in words.
+    /// These facts as text.
     text: String,
-    /// What would make the order matter no more, in words.
+    /// Fixes that make the order irrelevant.
     remedies: Vec<String>,
 }
 
@@ -127,28 +168,26 @@ pub(super) fn write(
     extras: Option<PlanExtras>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    #[derive(Serialize)]
-    struct Document<'a> {
-        #[serde(flatten)]
-        plan: PlanJson<'a>,
-        #[serde(flatten)]
-        extras: Option<PlanExtras<'a>>,
-    }
-
-    write_json(out, &Document { plan: PlanJson(plan), extras })?;
+    let verdict = words::verdict(plan);
+    let document = Document {
+        plan: plan_fields(plan, &verdict),
+        stacks: extras.map(|it| it.stacks).unwrap_or_default(),
+        not_checked: extras.map(|it| it.not_checked),
+    };
+    write_json(out, &document)?;
     writeln!(out)
 }
 
-/// A plan, alone or as a part of another document. Nothing is worked out before it is written.
+/// A plan inside another document. Its fields are computed only when it is serialized.
 pub(in crate::output) struct PlanJson<'a>(pub(in crate::output) &'a Plan<'a>);
 
 impl Serialize for PlanJson<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        printed(self.0, &words::verdict(self.0)).serialize(serializer)
+        plan_fields(self.0, &words::verdict(self.0)).serialize(serializer)
     }
 }
 
-fn printed<'a>(plan: &'a Plan, verdict: &'a words::Verdict) -> Printed<'a> {
+fn plan_fields<'a>(plan: &'a Plan, verdict: &'a words::Verdict) -> PlanFields<'a> {
     let names = |them: &[usize]| them.iter().map(|it| plan.services[*it].name).collect();
     let order = plan.order.as_ref().map(|order| Order {
         better: names(&order.better),
@@ -162,8 +201,8 @@ fn printed<'a>(plan: &'a Plan, verdict: &'a words::Verdict) -> Printed<'a> {
         text: words::order(plan, order),
         remedies: plan.order_remedies.iter().map(|it| words::remedy(plan, it)).collect(),
     });
-    Printed {
-        schema: "swarm-plan/plan/1",
+    PlanFields {
+        schema: SCHEMA,
         version: env!("CARGO_PKG_VERSION"),
         stack: plan.stack,
         summary: Summary {
@@ -186,7 +225,7 @@ fn printed<'a>(plan: &'a Plan, verdict: &'a words::Verdict) -> Printed<'a> {
         placement: placement::tasks(plan),
         leaving: placement::leaving(plan),
         services: placement::services(plan),
-        pending: plan.pending.iter().map(|it| Pending::of(plan, it)).collect(),
+        pending: plan.pending.iter().map(|it| Pending::new(plan, it)).collect(),
         order,
         nodes: node::nodes(plan),
         update: plan.updates.iter().map(|it| update::update(plan, it)).collect(),
@@ -206,12 +245,17 @@ fn printed<'a>(plan: &'a Plan, verdict: &'a words::Verdict) -> Printed<'a> {
             withdrawal_ms: plan::WITHDRAWAL,
             work_ms: plan.assumptions.work,
         },
-        failures: plan.failures.iter().map(|it| Failure::of(plan, it)).collect(),
+        failures: plan.failures.iter().map(|it| Failure::new(plan, it)).collect(),
         failures_left_out: plan.failures_left_out,
-        what_if: plan.what_if.as_ref().map(|it| Failure::of(plan, it)),
+        what_if: plan.what_if.as_ref().map(|it| Failure::new(plan, it)),
         quorum: limits::quorum(plan),
         addresses: plan.addresses.iter().map(limits::addresses).collect(),
         capacity: plan.capacities.iter().map(|it| limits::capacity(plan, it)).collect(),
         breaches: plan.breaches.iter().map(|it| words::breach(plan, it)).collect(),
     }
+}
+
+#[test]
+fn the_published_schema_is_current() {
+    schema::assert_output::<Document>("plan", "swarm-plan plan --format json");
 }

@@ -1,4 +1,4 @@
-//! Nodes and what is reserved on them.
+//! Nodes and their reserved resources in the JSON output of `plan`.
 
 use std::collections::BTreeMap;
 
@@ -8,10 +8,15 @@ use crate::plan::{Load, Plan, Share};
 use crate::value::constraint::Role;
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Node<'a> {
+    /// The name of the node in the inventory.
     name: &'a str,
+    #[cfg_attr(test, schemars(extend("enum" = [Role::Manager, Role::Worker].map(role))))]
     role: &'static str,
+    #[cfg_attr(test, schemars(extend("enum" = crate::cluster::Availability::WORDS)))]
     availability: &'static str,
+    #[cfg_attr(test, schemars(extend("enum" = crate::cluster::NodeStatus::WORDS)))]
     state: &'static str,
     zone: Option<&'a str>,
     tasks: u32,
@@ -20,11 +25,13 @@ pub(super) struct Node<'a> {
     generic: BTreeMap<&'a str, Amount>,
 }
 
-/// What there is, what is reserved, and the sum of what tasks are limited to.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Amount {
+    /// Null if unknown.
     total: Option<i64>,
     reserved: i64,
+    /// The sum of the limits of all tasks.
     limit: i64,
 }
 

@@ -1,4 +1,4 @@
-//! Tasks that stay pending, and why.
+//! Pending tasks and their reasons in the JSON output of `plan`.
 
 use serde::Serialize;
 
@@ -7,49 +7,61 @@ use crate::plan::{self, Plan};
 use crate::sentence::Sentence;
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Pending<'a> {
+    /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
     tasks: usize,
     messages: Vec<Message<'a>>,
-    reasons: Vec<Reason<'a>>,
+    /// The nodes with the fewest reasons are first.
+    reasons: Vec<RejectedNodes<'a>>,
+    /// Tested fixes, the best one first.
     remedies: Vec<Remedy>,
 }
 
-/// Swarm's sentence, and for how many tasks.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Message<'a> {
+    /// Docker's message.
     text: &'a str,
+    /// The number of tasks with this message.
     tasks: usize,
 }
 
-/// What would help, in words, and how many tasks it leaves waiting.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Remedy {
     text: String,
+    /// The number of tasks that are still pending with this fix.
     leaves: usize,
 }
 
-/// Nodes that refuse a task for the same reasons.
+/// Nodes that cannot run a task for the same reasons.
 #[derive(Serialize)]
-struct Reason<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct RejectedNodes<'a> {
+    /// The names of the nodes in the inventory.
     nodes: Vec<&'a str>,
-    refusals: Vec<Refusal>,
+    /// All reasons why the nodes cannot run the task, in Swarm's order. Swarm's own message counts
+    /// only the first.
+    refusals: Vec<FailedFilter>,
 }
 
-/// One of Swarm's filters, in Swarm's order.
 #[derive(Serialize)]
-struct Refusal {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct FailedFilter {
+    #[cfg_attr(test, schemars(extend("enum" = crate::scheduler::FILTERS.each_ref().map(|it| it.name))))]
     filter: &'static str,
     lacks: Vec<String>,
 }
 
 impl<'a> Pending<'a> {
-    pub(super) fn of(plan: &'a Plan, it: &'a plan::Pending) -> Self {
+    pub(super) fn new(plan: &'a Plan, it: &'a plan::Pending) -> Self {
         let message = |(text, tasks): (&'a Sentence, usize)| Message { text, tasks };
-        let reason = |given: &'a plan::Reason| Reason {
+        let reason = |given: &'a plan::Reason| RejectedNodes {
             nodes: given.nodes.iter().map(|it| plan.node(*it)).collect(),
             refusals: (given.refusals.iter())
-                .map(|it| Refusal {
+                .map(|it| FailedFilter {
                     filter: it.name(),
                     lacks: it.lacks.iter().map(words::lack).collect(),
                 })

@@ -1,129 +1,165 @@
-//! Services and their tasks.
+//! Services and their tasks in the JSON output of `plan`.
 
 use std::collections::BTreeMap;
 
 use serde::Serialize;
 
 use crate::output::plan::words;
+#[cfg(test)]
+use crate::output::schema;
 use crate::plan::{self, Plan, is_pending, is_running};
 use crate::scheduler::Fate;
 use crate::sentence::Sentence;
 use crate::swarm::spec::ServiceSpec;
 
-/// A task that runs, or is to run. A pending task of a global service has its node already.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Task<'a> {
+    /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
+    /// The number of a replicated task; null for tasks of global services.
     slot: Option<u64>,
+    /// The node of the task. A pending task of a global service already has a node.
     node: Option<&'a str>,
-    /// Swarm's sentence, for a task that stays pending.
+    /// Docker's message for a pending task; otherwise null.
+    #[cfg_attr(test, schemars(with = "Option<String>"))]
     message: Option<Sentence>,
-    /// Whether it runs already.
+    /// Whether the task already runs.
     existing: bool,
-    /// How many other nodes were as good.
+    /// The number of other nodes that Swarm could also choose.
     ties: u32,
-    /// Named resources that it is given: kinds and names.
+    /// The named resources of the task: kinds and names.
+    #[cfg_attr(test, schemars(with = "Vec<[String; 2]>"))]
     resources: &'a [(String, String)],
 }
 
-/// A task that ends.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Leaving<'a> {
+    /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
+    /// The number of a replicated task; null for tasks of global services.
     slot: Option<u64>,
     node: Option<&'a str>,
-    /// `removed`: one too many; `replaced`: by one made from the new spec; `displaced`: its node is
-    /// lost or no longer meets the constraints.
-    reason: &'static str,
+    reason: StopReason,
+}
+
+/// `removed`: there are fewer replicas; `replaced`: a new task replaces it; `displaced`: its node is
+/// down or does not match the constraints any more.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "lowercase")]
+enum StopReason {
+    Removed,
+    Replaced,
+    Displaced,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Service<'a> {
+    /// The name of the service in the swarm, such as `shop_web`.
     name: &'a str,
-    /// Its name in the stack file; null where it is not of the stack.
+    /// The name in the stack file; null for services of other stacks.
     key: Option<&'a str>,
+    #[cfg_attr(test, schemars(extend("enum" = ["replicated", "global", "replicated-job", "global-job"])))]
     mode: &'static str,
     wanted: u64,
     placed: usize,
     pending: usize,
-    /// Whether Swarm may as well spread the tasks otherwise.
+    /// Whether Swarm could also choose other nodes.
     varies: bool,
-    /// What each task reserves.
+    /// The reservations of each task.
     reservations: Reservations,
-    /// What the deploy changes of it; null where it is new, or not of the stack.
+    /// The changes of the deploy; null for new services, and for other stacks.
     change: Option<Change<'a>>,
-    /// That tasks which stay do not run now; null where all of them do.
+    /// The running tasks, if the deploy does not change the service and not all of its tasks run now.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     down: Option<Down<'a>>,
-    /// Why its tasks are where they are; null where it is not of the stack, and in large clusters.
+    /// Why Swarm chooses these nodes; null for other stacks, and in large swarms.
     why: Option<Why<'a>>,
-    /// Docker's error where the nodes reject its tasks, so that none can start.
+    /// Docker's error if the nodes reject all tasks of the service; else null.
     rejected: Option<String>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Down<'a> {
     running: u64,
     tasks: u64,
+    /// Docker's reason, if a task failed.
     error: Option<&'a str>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Why<'a> {
-    /// The same in words; null where none of its tasks has a node.
+    /// These facts as text; null if none of the service's tasks has a node.
     text: Option<String>,
-    /// How many nodes may run it, whether they have room or not.
+    /// The number of nodes that match, even if they do not have enough free resources.
     candidates: usize,
-    /// How many others lack nothing but that they take no tasks.
+    /// The number of other nodes that match, but do not accept new tasks: drained, paused or down.
     closed: usize,
-    /// Constraints that turn nodes away, and how many.
-    constraints: Vec<Turned<'a>>,
-    /// What else nodes lack for good, and how many do.
-    lacks: Vec<Lacking>,
+    /// Constraints that do not match some nodes, and the number of these nodes.
+    constraints: Vec<UnmetConstraint<'a>>,
+    /// Other requirements that some nodes do not meet, such as a plugin, and the number of these nodes.
+    lacks: Vec<UnmetRequirement>,
+    /// The labels over which Swarm spreads the tasks, with the number of tasks for each value. Nodes
+    /// without the label have an empty value.
     spread: Vec<Spread<'a>>,
-    /// Nodes that may run it, have fewer of its tasks than others, and have no room.
-    full: Vec<Full<'a>>,
-    /// Whether all of its tasks stay where they run.
+    /// Nodes that match and have fewer tasks of the service, but do not have enough free resources for
+    /// 1 more.
+    full: Vec<FullNodes<'a>>,
+    /// Whether all of its tasks already run, and Swarm does not replace them.
     stays: bool,
 }
 
 #[derive(Serialize)]
-struct Turned<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct UnmetConstraint<'a> {
     constraint: &'a str,
     nodes: usize,
 }
 
 #[derive(Serialize)]
-struct Lacking {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct UnmetRequirement {
     text: String,
     nodes: usize,
 }
 
-/// A label, and the tasks by its values.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Spread<'a> {
     label: &'a str,
     tasks: &'a BTreeMap<String, usize>,
-    /// Values of nodes none of which may run it, among which Swarm divides all the same.
+    /// Values whose nodes cannot run the service. Swarm also counts these values.
     idle: &'a [String],
 }
 
 #[derive(Serialize)]
-struct Full<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct FullNodes<'a> {
     nodes: Vec<&'a str>,
     lacks: String,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Change<'a> {
+    /// The changed keys of the stack file.
     fields: &'a [&'static str],
+    /// The number of replaced tasks.
     replaced: usize,
-    /// Whether all of the service is known, and not only what an inventory tells.
+    /// Whether all settings of the running service are known. If not, tasks might also restart.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     complete: bool,
-    /// Swarm's words where it refuses the change.
+    /// Docker's message, if Swarm refuses the change.
     refused: Option<&'static str>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Reservations {
     nano_cpus: i64,
     memory_bytes: i64,
@@ -152,9 +188,9 @@ pub(super) fn leaving<'p>(plan: &'p Plan) -> Vec<Leaving<'p>> {
     for service in &plan.services {
         for it in &service.tasks {
             let reason = match it.fate {
-                Fate::Removed => "removed",
-                Fate::Replaced => "replaced",
-                Fate::Leaving => "displaced",
+                Fate::Removed => StopReason::Removed,
+                Fate::Replaced => StopReason::Replaced,
+                Fate::Leaving => StopReason::Displaced,
                 _ => continue,
             };
             let node = it.node.map(|it| plan.node(it));
@@ -198,16 +234,16 @@ fn why<'p>(plan: &'p Plan, service: &plan::Service, it: &'p plan::Why) -> Why<'p
         candidates: it.candidates.len(),
         closed: it.closed,
         constraints: (it.constraints.iter())
-            .map(|(constraint, nodes)| Turned { constraint, nodes: *nodes })
+            .map(|(constraint, nodes)| UnmetConstraint { constraint, nodes: *nodes })
             .collect(),
         lacks: (it.lacks.iter())
-            .map(|(lack, nodes)| Lacking { text: words::lack(lack), nodes: *nodes })
+            .map(|(lack, nodes)| UnmetRequirement { text: words::lack(lack), nodes: *nodes })
             .collect(),
         spread: (it.spread.iter())
             .map(|it| Spread { label: &it.label, tasks: &it.values, idle: &it.idle })
             .collect(),
         full: (it.full.iter())
-            .map(|it| Full { nodes: names(&it.nodes), lacks: words::lacks(plan, it) })
+            .map(|it| FullNodes { nodes: names(&it.nodes), lacks: words::lacks(plan, it) })
             .collect(),
         stays: it.stays,
     }

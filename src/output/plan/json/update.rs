@@ -1,4 +1,4 @@
-//! How the replacement of a service's tasks would go.
+//! Simulated rolling updates in the JSON output of `plan`.
 
 use serde::Serialize;
 
@@ -8,118 +8,138 @@ use crate::rollout::{DeadEndKind, UpdateState};
 use crate::sentence::Sentence;
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Update<'a> {
+    /// The name of the service in the swarm, such as `shop_web`.
     service: &'a str,
-    /// Whether the deploy makes it; else it is the next one, whatever it will change.
+    /// Whether this deploy updates the service. Otherwise, this is the next update.
     deploy: bool,
-    /// `stop-first` or `start-first`.
-    order: &'static str,
+    order: UpdateOrder,
     at_once: u64,
+    /// The number of running tasks before.
     running: u64,
-    /// The lowest availability.
+    /// The lowest number of running tasks.
     min_running: u64,
-    /// The most tasks that hold resources at once, old and new.
+    /// The maximum number of old and new tasks that use resources at the same time.
     max_alive: u64,
-    /// Null where it never ends.
+    /// Null if it never finishes.
     duration_ms: Option<u64>,
-    /// For how long fewer tasks run than before.
+    /// The time with fewer running tasks than before.
     below_ms: u64,
-    /// Swarm's word, such as `COMPLETED`.
+    /// Swarm's name for the state, such as `COMPLETED`.
     state: String,
     dead_ends: Vec<DeadEnd>,
     steps: Vec<Step>,
-    /// What happens when the new version ends with an error after a second.
+    /// The result if the new version crashes after 1s.
     crash: Crash<'a>,
-    /// What would let it end, where it waits without limit, in words.
+    /// Fixes, if the update cannot finish.
     remedies: Vec<String>,
-    /// Whether a smaller reservation in the new version would not.
+    /// Whether the update waits for free resources, and a smaller reservation in the new version does
+    /// not help.
     less_is_no_help: bool,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+enum UpdateOrder {
+    StopFirst,
+    StartFirst,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct DeadEnd {
-    kind: &'static str,
-    /// Swarm's words for why the task waits; empty where it has none.
+    #[serde(with = "DeadEndName")]
+    kind: DeadEndKind,
+    /// Docker's message for the pending task, or an empty string.
+    #[cfg_attr(test, schemars(with = "String"))]
     message: Sentence,
     text: String,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(remote = "DeadEndKind", rename_all = "kebab-case")]
+enum DeadEndName {
+    StartFirstHostPort,
+    StartFirstMaxReplicas,
+    StartFirstNoRoom,
+    Pending,
+    Silent,
+    Overlap,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Step {
     at_ms: u64,
     task: String,
-    /// `stops`, `stopped`, `made`, `runs`, `fails`.
-    what: &'static str,
+    #[serde(with = "StepName")]
+    what: Happens,
+    /// The number of running tasks after this step.
     running: u64,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(remote = "Happens", rename_all = "kebab-case")]
+enum StepName {
+    Stops,
+    Stopped,
+    Made,
+    Runs,
+    Fails,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Crash<'a> {
-    /// How it ends, in words.
+    /// The result as text.
     text: String,
     state: String,
+    /// Docker's message.
     message: &'a str,
     min_running: u64,
+    /// The number of tasks with the old version after that.
     old_running: u64,
 }
 
-pub(super) fn update<'p>(plan: &'p Plan, it: &'p plan::Update) -> Update<'p> {
-    let update = it;
+pub(super) fn update<'p>(plan: &'p Plan, update: &'p plan::Update) -> Update<'p> {
     let step = |step: &plan::Step| Step {
         at_ms: step.at,
-        task: words::place(plan, it, step.place),
-        what: happens(step.what),
+        task: words::place(plan, update, step.place),
+        what: step.what,
         running: step.running,
     };
-    let state = it.course.update.as_ref().map(|it| it.state).unwrap_or_default();
+    let state = update.course.update.as_ref().map(|it| it.state).unwrap_or_default();
     Update {
-        service: plan.services[it.service].name,
-        deploy: it.is_deploy,
-        order: if it.start_first { "start-first" } else { "stop-first" },
-        at_once: it.at_once,
-        running: it.course.initial_running,
-        min_running: it.course.min_running,
-        max_alive: it.course.max_alive,
-        duration_ms: it.course.done_at,
-        below_ms: it.course.below_initial,
+        service: plan.services[update.service].name,
+        deploy: update.is_deploy,
+        order: if update.start_first { UpdateOrder::StartFirst } else { UpdateOrder::StopFirst },
+        at_once: update.at_once,
+        running: update.course.initial_running,
+        min_running: update.course.min_running,
+        max_alive: update.course.max_alive,
+        duration_ms: update.course.done_at,
+        below_ms: update.course.below_initial,
         state: state.to_string(),
-        dead_ends: (it.dead_ends.iter())
-            .map(|it| DeadEnd {
-                kind: kind(it.kind),
-                message: it.sentence(),
-                text: words::dead_end(plan, update, it),
+        dead_ends: (update.dead_ends.iter())
+            .map(|dead_end| DeadEnd {
+                kind: dead_end.kind,
+                message: dead_end.sentence(),
+                text: words::dead_end(plan, update, dead_end),
             })
             .collect(),
-        steps: it.steps.iter().map(step).collect(),
+        steps: update.steps.iter().map(step).collect(),
         crash: Crash {
-            text: words::crash(it),
-            state: UpdateState::to_string(&it.crash.state),
-            message: it.crash.message(),
-            min_running: it.crash.min_running,
-            old_running: it.crash.old_running,
+            text: words::crash(update),
+            state: UpdateState::to_string(&update.crash.state),
+            message: update.crash.message(),
+            min_running: update.crash.min_running,
+            old_running: update.crash.old_running,
         },
-        remedies: it.remedies.iter().map(|it| words::remedy(plan, it)).collect(),
-        less_is_no_help: it.less_is_no_help,
-    }
-}
-
-fn happens(what: Happens) -> &'static str {
-    match what {
-        Happens::Stops => "stops",
-        Happens::Stopped => "stopped",
-        Happens::Made => "made",
-        Happens::Runs => "runs",
-        Happens::Fails => "fails",
-    }
-}
-
-fn kind(kind: DeadEndKind) -> &'static str {
-    match kind {
-        DeadEndKind::StartFirstHostPort => "start-first-host-port",
-        DeadEndKind::StartFirstMaxReplicas => "start-first-max-replicas",
-        DeadEndKind::StartFirstNoRoom => "start-first-no-room",
-        DeadEndKind::Pending => "pending",
-        DeadEndKind::Silent => "silent",
-        DeadEndKind::Overlap => "overlap",
+        remedies: update.remedies.iter().map(|it| words::remedy(plan, it)).collect(),
+        less_is_no_help: update.less_is_no_help,
     }
 }
