@@ -1,4 +1,4 @@
-//! Files that are read ahead: the search for stacks and their check both ask for those that the user names.
+//! A cache of the files on the command line, which both the search for stacks and their check read.
 
 use std::ffi::OsString;
 use std::io;
@@ -9,7 +9,7 @@ use rustc_hash::FxHashMap;
 use crate::disk::{Disk, absolute};
 use crate::source::Files;
 
-/// The disk, some of its files as they were at the start: by their absolute paths.
+/// The disk, with the cached content of some files by absolute path.
 #[derive(Debug, Default)]
 pub(crate) struct ReadAhead(FxHashMap<OsString, Vec<u8>>);
 
@@ -21,12 +21,12 @@ impl ReadAhead {
         Some(absolute)
     }
 
-    /// Takes over what another one has read.
+    /// Adds the files of another cache.
     pub(crate) fn append(&mut self, other: Self) {
         self.0.extend(other.0);
     }
 
-    /// Whether a path names a folder.
+    /// Returns whether a path is a directory. A cached file needs no system call.
     pub(crate) fn is_folder(&self, path: &Path) -> bool {
         !absolute(path).is_ok_and(|it| self.0.contains_key(it.as_os_str())) && path.is_dir()
     }

@@ -1,4 +1,5 @@
-//! Overrides by Docker's naming: `docker-compose.prod.yml` adds to `docker-compose.yml`.
+//! Recognizes override files by their names: `docker-compose.prod.yml` extends
+//! `docker-compose.yml`.
 
 use std::path::{Path, PathBuf};
 
@@ -7,11 +8,13 @@ use crate::disk::decode::decode;
 use crate::source::{Files, SourceId};
 use crate::yaml::{self, Node};
 
-/// What a base is called, without its ending.
+/// The names of base files, without the extension.
 const BASES: [&str; 4] = ["compose", "docker-compose", "docker-stack", "stack"];
 
-/// The file beside this one that it only adds to: it has the name of an override, and no service in
-/// it has an image, so that it is no stack of its own.
+/// Returns the base file that `path` extends, in the same directory.
+///
+/// Returns `None` unless `path` is named like an override and none of its services has an image,
+/// which shows that it cannot be deployed alone.
 pub fn base_of(path: &Path) -> Option<PathBuf> {
     let name = path.file_name()?.to_str()?;
     let stem = name.strip_suffix(".yml").or_else(|| name.strip_suffix(".yaml"))?;
@@ -19,9 +22,9 @@ pub fn base_of(path: &Path) -> Option<PathBuf> {
     if !BASES.contains(&base) {
         return None;
     }
-    let mut beside =
+    let mut siblings =
         ["yml", "yaml"].map(|it| path.with_file_name(format!("{base}.{it}"))).into_iter();
-    let base = beside.find(|it| it.is_file())?;
+    let base = siblings.find(|it| it.is_file())?;
     lacks_images(&decode(Disk.read(path).ok()?).ok()?).then_some(base)
 }
 
@@ -39,7 +42,7 @@ mod tests {
     use super::lacks_images;
 
     #[test]
-    fn an_override_has_no_image_at_all() {
+    fn an_override_has_no_service_with_an_image() {
         assert!(lacks_images("services: {web: {deploy: {replicas: 2}}, db: }"));
         assert!(!lacks_images("services: {web: {deploy: {}}, db: {image: postgres}}"));
         assert!(!lacks_images("services: {}"));

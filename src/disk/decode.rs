@@ -1,8 +1,8 @@
-//! Bytes → text, as Docker's YAML library takes them: UTF-8, or UTF-16 with a byte order mark.
+//! Decodes files as Docker's YAML library does: UTF-8, or UTF-16 with a byte order mark.
 
 use thiserror::Error;
 
-/// Bytes that are no text.
+/// The reason why a file cannot be decoded.
 #[derive(Debug, PartialEq, Eq, Error)]
 pub enum Undecodable {
     #[error("byte {offset} (line {line}) is not UTF-8")]
@@ -15,10 +15,10 @@ pub enum Undecodable {
     Binary { offset: usize },
 }
 
-/// At how many pairs of bytes to look for a text that does not say what it is.
-const LOOKED_AT: usize = 100;
+/// The number of byte pairs that are examined to detect UTF-16 without a byte order mark.
+const SAMPLE_PAIRS: usize = 100;
 
-/// The text that the bytes are.
+/// Decodes the content of a file as UTF-8, or as UTF-16 if it starts with a byte order mark.
 pub fn decode(bytes: Vec<u8>) -> Result<String, Undecodable> {
     match bytes.as_slice() {
         [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
@@ -31,7 +31,7 @@ fn utf8(bytes: Vec<u8>) -> Result<String, Undecodable> {
     if bytes.contains(&0)
         && let Some(offset) = bytes.iter().position(|it| *it == 0)
     {
-        let is_unmarked = looks_wide(&bytes);
+        let is_unmarked = looks_like_utf16(&bytes);
         return Err(if is_unmarked {
             Undecodable::Unmarked
         } else {
@@ -46,12 +46,13 @@ fn utf8(bytes: Vec<u8>) -> Result<String, Undecodable> {
     })
 }
 
-/// Whether most pairs of bytes are a character of ASCII.
-fn looks_wide(bytes: &[u8]) -> bool {
+/// Returns whether more than 90% of the first byte pairs have exactly one zero byte, as ASCII in
+/// UTF-16 does.
+fn looks_like_utf16(bytes: &[u8]) -> bool {
     let (pairs, rest) = bytes.as_chunks::<2>();
-    let looked_at = &pairs[..pairs.len().min(LOOKED_AT)];
-    let wide = looked_at.iter().filter(|it| (it[0] == 0) != (it[1] == 0)).count();
-    rest.is_empty() && wide * 10 > looked_at.len() * 9
+    let sample = &pairs[..pairs.len().min(SAMPLE_PAIRS)];
+    let wide = sample.iter().filter(|it| (it[0] == 0) != (it[1] == 0)).count();
+    rest.is_empty() && wide * 10 > sample.len() * 9
 }
 
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, Undecodable> {
@@ -71,14 +72,14 @@ mod tests {
     use super::{Undecodable, decode};
 
     #[test]
-    fn text_is_utf_8_or_utf_16_with_a_mark() {
+    fn decodes_utf_8_and_utf_16_with_a_byte_order_mark() {
         assert_eq!(decode(b"a: \xc3\xa4\n".to_vec()), Ok("a: ä\n".to_owned()));
         assert_eq!(decode(b"\xff\xfea\0:\0\n\0".to_vec()), Ok("a:\n".to_owned()));
         assert_eq!(decode(b"\xfe\xff\xd8\x3d\xde\x00".to_vec()), Ok("😀".to_owned()));
     }
 
     #[test]
-    fn other_bytes_are_named_by_their_place() {
+    fn errors_include_the_offset() {
         let latin1 = decode(b"a: b\nc: \xe4\n".to_vec());
         assert_eq!(latin1, Err(Undecodable::Utf8 { offset: 8, line: 2 }));
         assert_eq!(decode(b"\x7fELF\0".to_vec()), Err(Undecodable::Binary { offset: 4 }));

@@ -1,4 +1,4 @@
-//! Which files below a folder are stack files.
+//! Finds the stack files under a directory by their names and content.
 
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
@@ -11,34 +11,34 @@ use crate::disk::{Disk, ignores};
 use crate::source::{Files, SourceId};
 use crate::yaml::{self, Document, Node};
 
-/// What a search found, in the order of the paths.
+/// The result of a search for stack files, sorted by path.
 #[derive(Debug, Default)]
 pub struct Found {
     pub files: Vec<PathBuf>,
-    /// What was passed over, and why.
+    /// The files that are named like stack files but were skipped, with the reason.
     pub skipped: Vec<(PathBuf, &'static str)>,
-    /// What could not be looked at, and why.
+    /// An error message for each entry that could not be read.
     pub unreadable: Vec<String>,
 }
 
-/// How a file's name speaks for it.
+/// The type of file that a file name suggests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// A stack file, if it holds services.
+    /// A name such as `stack.yml`. The file is a stack file if it has `services`.
     Stack,
-    /// A stack file, if a service has a `deploy` key.
+    /// A name such as `compose.yml`. The file is a stack file if a service has a `deploy` key.
     Compose,
 }
 
-/// The stack files below a folder. What `.gitignore` names, hidden folders and symbolic links are
-/// passed over.
+/// Finds the stack files under a directory. Skips paths that `.gitignore` matches, hidden
+/// directories and symbolic links.
 pub fn discover(folder: &Path) -> Found {
     let (send, receive) = mpsc::channel();
     let walk = ignores::walker(folder).hidden(true).build_parallel();
     walk.run(|| {
         let send = send.clone();
         Box::new(move |entry| {
-            if let Some(seen) = look(entry) {
+            if let Some(seen) = classify(entry) {
                 // The receiver outlives the walk.
                 let _ = send.send(seen);
             }
@@ -46,31 +46,31 @@ pub fn discover(folder: &Path) -> Found {
         })
     });
     drop(send);
-    let mut seen: Vec<Seen> = receive.into_iter().collect();
+    let mut seen: Vec<Candidate> = receive.into_iter().collect();
     seen.sort();
     let mut found = Found::default();
     for it in seen {
         match it {
-            Seen::File(path) => found.files.push(path),
-            Seen::Skipped(path, reason) => found.skipped.push((path, reason)),
-            Seen::Unreadable(text) => found.unreadable.push(text),
+            Candidate::File(path) => found.files.push(path),
+            Candidate::Skipped(path, reason) => found.skipped.push((path, reason)),
+            Candidate::Unreadable(text) => found.unreadable.push(text),
         }
     }
     found
 }
 
-/// A file whose name says that it may be a stack file, or what could not be looked at.
+/// A file that is named like a stack file, or an entry that could not be read.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Seen {
+enum Candidate {
     File(PathBuf),
     Skipped(PathBuf, &'static str),
     Unreadable(String),
 }
 
-fn look(entry: Result<DirEntry, ignore::Error>) -> Option<Seen> {
+fn classify(entry: Result<DirEntry, ignore::Error>) -> Option<Candidate> {
     let entry = match entry {
         Ok(entry) => entry,
-        Err(error) => return Some(Seen::Unreadable(super::walk::reason(&error.to_string()))),
+        Err(error) => return Some(Candidate::Unreadable(super::walk::reason(&error.to_string()))),
     };
     let kind = kind_of(entry.file_name())?;
     if !entry.file_type().is_some_and(|it| it.is_file()) {
@@ -78,12 +78,12 @@ fn look(entry: Result<DirEntry, ignore::Error>) -> Option<Seen> {
     }
     let path = entry.path().strip_prefix("./").unwrap_or(entry.path()).to_owned();
     Some(match reason_to_skip(&path, kind) {
-        Some(reason) => Seen::Skipped(path, reason),
-        None => Seen::File(path),
+        Some(reason) => Candidate::Skipped(path, reason),
+        None => Candidate::File(path),
     })
 }
 
-/// What a file's name says about it; none where it is no name of a stack file.
+/// Classifies a file by its name. Returns `None` if it is not named like a stack file.
 pub fn kind_of(name: &OsStr) -> Option<Kind> {
     let name = name.to_str()?;
     let stem = name.strip_suffix(".yml").or_else(|| name.strip_suffix(".yaml"))?;
@@ -102,25 +102,26 @@ pub fn kind_of(name: &OsStr) -> Option<Kind> {
     compose.then_some(Kind::Compose)
 }
 
-/// A file that cannot be read is a stack file: whoever checks it says what is wrong.
+/// Returns why a file is not a stack file. An unreadable file is not skipped, so that `check`
+/// reports the error.
 fn reason_to_skip(path: &Path, kind: Kind) -> Option<&'static str> {
     reason_to_pass(&decode(Disk.read(path).ok()?).ok()?, kind)
 }
 
-/// Why a text is no stack file, whatever its file's name says.
+/// Returns why the content of a file of this kind is not a stack, or `None` if it is one.
 pub fn reason_to_pass(text: &str, kind: Kind) -> Option<&'static str> {
-    if glance(text, kind) {
+    if is_obvious_stack(text, kind) {
         return None;
     }
     let document = yaml::parse(SourceId::default(), text);
     match kind {
-        Kind::Stack => (!holds_services(&document)).then_some("no `services`"),
-        Kind::Compose => (!holds_deploy(&document)).then_some("no service has a `deploy` key"),
+        Kind::Stack => (!has_services(&document)).then_some("no `services`"),
+        Kind::Compose => (!has_deploy(&document)).then_some("no service has a `deploy` key"),
     }
 }
 
-/// Whether the lines say what usual files say, so that nothing has to be read as YAML.
-fn glance(text: &str, kind: Kind) -> bool {
+/// Recognizes a typical stack file by scanning its lines, which is faster than parsing YAML.
+fn is_obvious_stack(text: &str, kind: Kind) -> bool {
     let mut lines = text.lines().skip_while(|it| !it.starts_with("services:"));
     lines.next().is_some()
         && match kind {
@@ -131,11 +132,11 @@ fn glance(text: &str, kind: Kind) -> bool {
         }
 }
 
-fn holds_services(document: &Document) -> bool {
+fn has_services(document: &Document) -> bool {
     !document.errors.is_empty() || document.root.get("services").is_some()
 }
 
-fn holds_deploy(document: &Document) -> bool {
+fn has_deploy(document: &Document) -> bool {
     let services = document.root.get("services").and_then(Node::as_map);
     services.is_some_and(|map| map.entries.iter().any(|it| it.node.get("deploy").is_some()))
 }

@@ -1,13 +1,15 @@
-//! Lines of `NAME=value` that give variables to a stack.
+//! Parses env files, whose `NAME=value` lines set the variables of a stack.
 
 use crate::invisible;
 
-/// The lines of a file, however they end: in LF, in CR LF, or all of them in CR alone.
+/// Splits a file at LF, or at CR if it has only CR line endings. A line from a CR LF file keeps its
+/// CR.
 pub(crate) fn lines(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split(if text.trim_end().contains('\n') { '\n' } else { '\r' })
 }
 
-/// A line as a shell that sources the file would take it, as far as no shell is needed.
+/// Parses a line as a shell would when sourcing the file, but without expansions. Returns `None`
+/// for a comment or an empty line.
 pub fn parse(line: &str) -> Result<Option<(String, String)>, &'static str> {
     let line = line.trim_start_matches('\u{feff}').trim();
     if line.is_empty() || line.starts_with('#') {
@@ -28,7 +30,7 @@ pub fn parse(line: &str) -> Result<Option<(String, String)>, &'static str> {
     Ok(Some((name.to_owned(), read(value))))
 }
 
-/// A value without its quotes, and without the comment after it.
+/// Removes the quotes and the trailing comment from a value.
 fn read(value: &str) -> String {
     let Some(quote) = value.chars().next().filter(|it| matches!(it, '"' | '\'')) else {
         return value[..comment(value)].trim_end().to_owned();
@@ -39,18 +41,20 @@ fn read(value: &str) -> String {
     {
         return text;
     }
-    // Quotes in quotes, such as those of JSON.
+    // The value has unescaped quotes inside, as JSON does. Only the outer ones are removed.
     inner.strip_suffix(quote).unwrap_or(value).to_owned()
 }
 
-/// Where the comment begins: at a `#` after a blank.
+/// Returns the offset of the first `#` after a space or tab, or the length of `text` if there is
+/// none.
 fn comment(text: &str) -> usize {
-    let after_blank = |(at, _): &(usize, &str)| text[..*at].ends_with([' ', '\t']);
-    text.match_indices('#').find(after_blank).map_or(text.len(), |it| it.0)
+    let follows_space = |(at, _): &(usize, &str)| text[..*at].ends_with([' ', '\t']);
+    text.match_indices('#').find(follows_space).map_or(text.len(), |it| it.0)
 }
 
-/// The text up to the closing quote, and what comes after it. Between double quotes a backslash takes
-/// the meaning of the character after it, where it has one there.
+/// Splits `text` at the closing quote and unescapes the first part. As in a shell, a backslash is
+/// an escape only between double quotes, and only before a quote, backslash, dollar sign or
+/// backtick.
 fn quoted(text: &str, quote: char) -> Option<(String, &str)> {
     let mut found = String::new();
     let mut chars = text.char_indices().peekable();
@@ -79,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_are_variables_comments_or_wrong() {
+    fn parses_variables_and_comments_and_rejects_other_lines() {
         assert_eq!(parse("A=b c"), Ok(Some(pair("A", "b c"))));
         assert_eq!(parse("export A='b'"), Ok(Some(pair("A", "b"))));
         assert_eq!(parse("export\tA=b\r"), Ok(Some(pair("A", "b"))));
@@ -91,9 +95,9 @@ mod tests {
         assert!(parse("A B=c").is_err());
     }
 
-    /// As `sh` takes these lines.
+    /// The expected values are those that `sh` gives.
     #[test]
-    fn a_comment_after_the_value_is_none_of_it() {
+    fn trailing_comments_are_removed() {
         for (line, value) in [
             ("A=info  # checked", "info"),
             ("A=\"1.4\" # quoted", "1.4"),
@@ -110,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn quotes_in_quotes_are_kept() {
+    fn inner_quotes_are_kept() {
         assert_eq!(parse(r#"A="{"x":1}""#), Ok(Some(pair("A", r#"{"x":1}"#))));
     }
 }

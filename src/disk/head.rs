@@ -1,4 +1,4 @@
-//! Whether another commit is checked out than before: Git's own files tell, and no program is run.
+//! Detects that a different commit is checked out, by reading Git's files instead of running Git.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,17 +6,18 @@ use std::time::SystemTime;
 
 use crate::disk::{git, read_regular};
 
-/// Is another one once a commit is made or checked out. The same for every folder without a repository.
+/// A fingerprint of `HEAD` that changes with each commit or checkout. It is equal for all
+/// directories without a repository.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Head {
-    /// A branch or a commit.
+    /// The content of `HEAD`: a branch or a commit.
     text: Vec<u8>,
-    /// When each file was written that Git writes then, and how long it is.
+    /// The modification time and size of each file that a commit or checkout can write.
     files: Vec<Option<(Option<SystemTime>, u64)>>,
 }
 
 impl Head {
-    /// What the repository at `root` has now.
+    /// Returns the current fingerprint of the repository at `root`.
     pub fn of(root: &Path) -> Self {
         let Some(folder) = git::folder(root) else { return Self::default() };
         let text = read_regular(&folder.join("HEAD")).unwrap_or_default();

@@ -28,15 +28,15 @@ pub use head::Head;
 pub(crate) use path::{absolute, below, is_tidy};
 pub use remembered::Remembered;
 
-/// The disk.
+/// Reads files from the real file system.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Disk;
 
-/// The largest text that is read, in bytes.
+/// The maximum size of a file, in bytes.
 pub const LARGEST: u64 = 64 << 20;
 
-/// What people name where there is no file.
-const NOTHING: &str = "/dev/null";
+/// The path that users pass for an empty file.
+const DEV_NULL: &str = "/dev/null";
 
 impl Files for Disk {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
@@ -50,7 +50,7 @@ impl Files for Disk {
         if metadata.is_dir() {
             return Err(ErrorKind::IsADirectory.into());
         }
-        if !metadata.is_file() && path != Path::new(NOTHING) {
+        if !metadata.is_file() && path != Path::new(DEV_NULL) {
             // Opening a named pipe blocks until it has a writer.
             return Err(io::Error::new(ErrorKind::Unsupported, "not a regular file"));
         }
@@ -69,13 +69,13 @@ impl Files for Disk {
 /// Reads a regular file of at most [`LARGEST`] bytes. Use it directly only for content that is never printed.
 fn read_regular(path: &Path) -> io::Result<Vec<u8>> {
     let size = Disk.size(path)?;
-    if path == Path::new(NOTHING) {
+    if path == Path::new(DEV_NULL) {
         return Ok(Vec::new());
     }
     read_all(File::open(path)?, size)
 }
 
-/// Whether a path stands for what another program writes, as a shell makes one of `<(…)`.
+/// Returns whether a path is a pipe from a shell's process substitution, `<(…)`.
 pub fn is_handed_over(path: &Path) -> bool {
     #[cfg(unix)]
     {
@@ -90,12 +90,13 @@ pub fn is_handed_over(path: &Path) -> bool {
     }
 }
 
-/// What another program writes there, up to its end.
+/// Reads a pipe until its writer closes it. Fails after [`LARGEST`] bytes.
 pub fn read_pipe(path: &Path) -> io::Result<Vec<u8>> {
     read_all(File::open(path)?, 0)
 }
 
-/// Everything that comes, up to the limit; `size` is a guess.
+/// Reads to the end of the input, and fails after [`LARGEST`] bytes. `size` is the expected size,
+/// or 0 if it is unknown.
 pub fn read_all(from: impl Read, size: u64) -> io::Result<Vec<u8>> {
     let too_large = || {
         let text = format!("larger than the {} MiB that are read", LARGEST >> 20);
@@ -109,13 +110,13 @@ pub fn read_all(from: impl Read, size: u64) -> io::Result<Vec<u8>> {
     if bytes.len() as u64 > LARGEST { Err(too_large()) } else { Ok(bytes) }
 }
 
-/// A path in one line: the name of a file may hold line breaks, too.
+/// Formats a path on one line, by escaping control characters such as line breaks.
 pub fn shown(path: &Path) -> String {
     escaped(&path.display().to_string()).into_owned()
 }
 
-/// The folder's name, as far as Swarm takes it: what stands in its place is a guess, and must not
-/// be what is wrong.
+/// Guesses the name of a stack from its directory. Characters that Swarm rejects are replaced, so
+/// that the guess cannot cause an error.
 pub fn stack_name(folder: &Path) -> String {
     let name = folder.file_name().map(|it| it.to_string_lossy().to_lowercase());
     let name = name.unwrap_or_default();

@@ -1,5 +1,5 @@
-//! The disk as one run sees it: whether something is there is asked once. The folders above a thousand
-//! stacks are the same.
+//! A cache of file metadata for one run. Many stacks share their parent directories, and look for
+//! the same files there.
 
 use std::cell::RefCell;
 use std::ffi::OsString;
@@ -12,14 +12,15 @@ use rustc_hash::FxHashMap;
 use crate::disk::{Disk, walk};
 use crate::source::Files;
 
-/// In a folder with more entries, asking for a few names is faster than listing all.
-const MOST_ENTRIES: usize = 32;
+/// The maximum size of a cached directory listing. In larger directories, looking up a few names is
+/// faster than listing all of them.
+const MAX_ENTRIES: usize = 32;
 
-/// Remembers sizes, and what is a folder or not there at all.
+/// The disk, with a cache of file sizes, lookup errors and directory listings.
 #[derive(Debug, Default)]
 pub struct Remembered {
     sizes: RefCell<FxHashMap<OsString, Result<u64, ErrorKind>>>,
-    /// The entries of folders; none where a folder is large or cannot be listed.
+    /// The entries of each directory, or `None` if it is too large or cannot be listed.
     folders: FxHashMap<OsString, Option<Vec<Entry>>>,
 }
 
@@ -31,17 +32,18 @@ struct Entry {
 }
 
 impl Remembered {
-    /// Lists a small folder, so that the disk is not asked for each name that it lacks.
+    /// Caches the entries of a small directory, so that looking up a missing file there needs no
+    /// system call.
     pub(crate) fn list(&mut self, folder: &Path) {
         self.folders.entry(folder.into()).or_insert_with(|| entries(folder));
     }
 
-    /// Takes over the folders that another one has listed.
+    /// Adds the directory listings of another cache.
     pub(crate) fn append(&mut self, other: Self) {
         self.folders.extend(other.folders);
     }
 
-    /// What [`walk::beside`] returns.
+    /// Like [`walk::beside`], but uses the cached listing if there is one.
     pub(crate) fn beside(&self, folder: &Path) -> (Vec<String>, Vec<String>) {
         let Some(entries) = self.listed(folder) else { return walk::beside(folder) };
         let files = entries.iter().filter(|it| it.is_file).map(|it| it.name.clone());
@@ -52,7 +54,8 @@ impl Remembered {
         self.folders.get(folder.as_os_str())?.as_deref()
     }
 
-    /// Whether the list of its folder shows that a file is not there, also on a disk that ignores case.
+    /// Returns whether the cached listing proves that a file does not exist, even on a
+    /// case-insensitive file system.
     fn lacks(&self, path: &Path) -> bool {
         let parts = path.to_str().and_then(|it| it.rsplit_once(std::path::is_separator));
         let Some((folder, name)) = parts else { return false };
@@ -63,11 +66,11 @@ impl Remembered {
     }
 }
 
-/// None where they are too many, or one cannot be read.
+/// Lists a directory. Returns `None` if it has too many entries, or one cannot be read.
 fn entries(folder: &Path) -> Option<Vec<Entry>> {
     let mut found = Vec::new();
     for it in fs::read_dir(folder).ok()? {
-        let it = it.ok().filter(|_| found.len() < MOST_ENTRIES)?;
+        let it = it.ok().filter(|_| found.len() < MAX_ENTRIES)?;
         let is_file = it.file_type().ok()?.is_file();
         found.push(Entry { name: it.file_name().into_string().ok()?, is_file });
     }
@@ -111,8 +114,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_listed_folder_answers_as_the_disk_does() {
-        for others in [0, MOST_ENTRIES] {
+    fn cached_listings_give_the_same_results_as_the_disk() {
+        for others in [0, MAX_ENTRIES] {
             let folder = tempfile::TempDir::new().unwrap();
             let folder = folder.path();
             fs::create_dir(folder.join(".git")).unwrap();

@@ -1,4 +1,4 @@
-//! The files of a repository as they were at a revision: git is asked for them.
+//! Reads the files of a repository at a revision, by running Git.
 
 use std::fmt;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
@@ -11,9 +11,9 @@ use crate::source::Files;
 
 /// A revision of a repository.
 pub struct Revision {
-    /// The top of the repository: absolute.
+    /// The absolute path of the root of the repository.
     root: PathBuf,
-    /// The full name of the commit.
+    /// The full hash of the commit.
     commit: String,
     git: Mutex<Git>,
 }
@@ -21,8 +21,8 @@ pub struct Revision {
 /// A running `git cat-file --batch`.
 struct Git {
     child: Child,
-    ask: ChildStdin,
-    answers: BufReader<ChildStdout>,
+    requests: ChildStdin,
+    responses: BufReader<ChildStdout>,
 }
 
 impl fmt::Debug for Revision {
@@ -34,13 +34,13 @@ impl fmt::Debug for Revision {
 impl Drop for Revision {
     fn drop(&mut self) {
         let git = self.git.get_mut().unwrap_or_else(PoisonError::into_inner);
-        // It has nothing to lose.
+        // Killing the process is safe, because it only reads.
         let _ = git.child.kill().and_then(|()| git.child.wait());
     }
 }
 
 impl Revision {
-    /// Opens a revision of the repository at `root`; none where there is no such revision.
+    /// Opens a revision of the repository at `root`. Returns `None` if the revision does not exist.
     ///
     /// # Errors
     ///
@@ -58,14 +58,14 @@ impl Revision {
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .spawn()?;
-        let (ask, answers) =
+        let (requests, responses) =
             child.stdin.take().zip(child.stdout.take()).ok_or(ErrorKind::BrokenPipe)?;
-        let git = Mutex::new(Git { child, ask, answers: BufReader::new(answers) });
+        let git = Mutex::new(Git { child, requests, responses: BufReader::new(responses) });
         Ok(Some(Self { root: root.to_owned(), commit, git }))
     }
 
-    /// The paths of all files from the root, with `/` between their parts, sorted; links and names that
-    /// are no text are left out.
+    /// Returns the sorted paths of all files, relative to the root and with `/` as the separator.
+    /// Skips links and names that are not UTF-8.
     ///
     /// # Errors
     ///
@@ -82,24 +82,24 @@ impl Revision {
         Ok(files)
     }
 
-    /// A file as it was.
+    /// Returns the content of a file at this revision. `path` is relative to the root.
     fn show(&self, path: &str) -> io::Result<Vec<u8>> {
         if path.contains('\n') {
             return Err(ErrorKind::NotFound.into());
         }
         let git = &mut *self.git.lock().unwrap_or_else(PoisonError::into_inner);
-        writeln!(git.ask, "{}:{path}", self.commit)?;
-        git.ask.flush()?;
+        writeln!(git.requests, "{}:{path}", self.commit)?;
+        git.requests.flush()?;
         let mut line = String::new();
-        git.answers.read_line(&mut line)?;
-        // `<hash> blob <size>`, or what was asked for and `missing`.
+        git.responses.read_line(&mut line)?;
+        // The response is `<hash> blob <size>`, or the request followed by `missing`.
         let mut words = line.trim_end().rsplit(' ');
         let size = words.next().and_then(|it| it.parse::<usize>().ok());
         let (Some(size), Some(kind)) = (size, words.next()) else {
             return Err(ErrorKind::NotFound.into());
         };
         let mut bytes = vec![0; size + 1];
-        git.answers.read_exact(&mut bytes)?;
+        git.responses.read_exact(&mut bytes)?;
         bytes.pop();
         if kind == "blob" { Ok(bytes) } else { Err(ErrorKind::IsADirectory.into()) }
     }
@@ -113,13 +113,13 @@ impl Files for Revision {
                 let text = inside.to_str().ok_or(ErrorKind::NotFound)?;
                 self.show(&if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() })
             }
-            // Beside the repository nothing has revisions.
+            // Files outside the repository have no history, so the current version is used.
             Err(_) => Disk.read(&path),
         }
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
-        // The repository itself is one, whatever was in it.
+        // `.git` is in no commit, but callers look for it to find the root.
         if path == self.root.join(".git") {
             return Err(ErrorKind::IsADirectory.into());
         }
@@ -127,7 +127,8 @@ impl Files for Revision {
     }
 }
 
-/// The last commits that changed any of these files, the newest first: their short names and days.
+/// Returns the short hashes and dates of up to `most` commits that changed any of these files,
+/// newest first.
 ///
 /// # Errors
 ///

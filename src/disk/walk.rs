@@ -1,4 +1,4 @@
-//! Every file of a repository, or of a folder that is in none.
+//! Lists the files of a repository, or of a directory outside any repository.
 
 use std::fs::{self, DirEntry};
 use std::io::{self, ErrorKind};
@@ -11,7 +11,7 @@ use ignore::gitignore::Gitignore;
 use crate::disk::{git, ignores};
 use crate::source::without_number;
 
-/// Names what is passed over, in a repository or not.
+/// The file with patterns to skip. Unlike `.gitignore`, it also applies outside a repository.
 const IGNORE: &str = ".ignore";
 
 /// Returns the sorted paths of the files below a directory, with `/` as the separator, and a message for
@@ -65,8 +65,8 @@ fn committed_but_ignored(root: &Path, listed: &[String]) -> Vec<String> {
     paths
 }
 
-/// The same without the folders below, for one that is in no repository. Those above are not asked what
-/// to pass over.
+/// Like [`files`], but without subdirectories, for a directory outside any repository. Ignore files
+/// in parent directories do not apply.
 pub fn beside(folder: &Path) -> (Vec<String>, Vec<String>) {
     let (mut found, mut unreadable) = (Vec::new(), Vec::new());
     let mut add = |it: io::Result<DirEntry>| match it {
@@ -78,14 +78,14 @@ pub fn beside(folder: &Path) -> (Vec<String>, Vec<String>) {
     };
     match fs::read_dir(folder) {
         Ok(all) => all.for_each(add),
-        // Whoever asks for a file there is told of the file.
+        // The caller reports the missing file, which is clearer than a missing directory.
         Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {}
         Err(error) => add(Err(error)),
     }
     (without_ignored(folder, found), unreadable)
 }
 
-/// The names of a folder's files that its `.ignore` does not name, sorted.
+/// Removes the file names that the directory's `.ignore` matches, and sorts the rest.
 pub(super) fn without_ignored(folder: &Path, mut found: Vec<String>) -> Vec<String> {
     if found.iter().any(|it| it == IGNORE) {
         let (ignore, _) = Gitignore::new(folder.join(IGNORE));
@@ -95,13 +95,13 @@ pub(super) fn without_ignored(folder: &Path, mut found: Vec<String>) -> Vec<Stri
     found
 }
 
-/// A path in the form that Git and scripts write on every system.
+/// Returns a path with `/` as the separator, or `None` if it is not UTF-8.
 fn slashed(path: &Path) -> Option<String> {
     let text = path.to_str()?;
     Some(if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() })
 }
 
-/// What could not be looked at and why, in words.
+/// Removes the OS error number and a leading `./` from an error message.
 pub(super) fn reason(text: &str) -> String {
     without_number(&text).trim_start_matches("./").to_owned()
 }
@@ -114,7 +114,7 @@ mod tests {
     use super::beside;
 
     #[test]
-    fn beside_a_file_are_the_files_of_its_folder_that_nobody_ignores() {
+    fn listing_one_directory_skips_subdirectories_and_ignored_files() {
         let folder = tempfile::TempDir::new().unwrap();
         let names = || beside(folder.path()).0;
         fs::create_dir(folder.path().join("below")).unwrap();
