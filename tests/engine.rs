@@ -1,5 +1,5 @@
-//! What is read of a swarm, and what is said where it cannot be read: against small servers that
-//! answer as an Engine does, or as one that is broken.
+//! Tests of reading a swarm and of the errors on failure, against small servers that imitate a
+//! working or a broken Engine.
 
 use std::io::{Read, Write};
 use std::net::TcpListener;
@@ -14,14 +14,14 @@ use swarm_plan::cluster::snapshot::Snapshot;
 
 use crate::support::{expect_file, read, root};
 
-/// What a server sends for a path, byte for byte.
+/// Returns the raw response for a path.
 type Answers = dyn Fn(&str) -> Vec<u8> + Send + Sync;
 
-/// A server on a socket and on a port of this machine.
+/// A mock server that listens on a Unix socket and a local TCP port.
 pub struct Server {
     folder: tempfile::TempDir,
     port: u16,
-    /// The first lines of what was asked.
+    /// The request lines that were received.
     asked: Arc<Mutex<Vec<String>>>,
 }
 
@@ -55,7 +55,7 @@ impl Server {
         format!("unix://{}", self.folder.path().join("docker.sock").display())
     }
 
-    /// The first line of each question so far.
+    /// Returns the request lines received so far.
     pub fn asked(&self) -> Vec<String> {
         self.asked.lock().unwrap().clone()
     }
@@ -65,8 +65,8 @@ impl Server {
     }
 }
 
-/// Answers what is asked on one connection. An answer that ends in the word STALL is not ended, one
-/// that ends in ENDLESS never ends.
+/// Serves one connection. A marker at the end of a response makes the server hang (`STALL`), send
+/// data forever (`ENDLESS`) or disconnect (`CLOSE`).
 fn serve(mut stream: impl Read + Write, answers: &Answers, asked: &Mutex<Vec<String>>) {
     let mut bytes = Vec::new();
     loop {
@@ -106,7 +106,7 @@ pub fn answer(status: &str, body: &str) -> Vec<u8> {
     (head + body).into_bytes()
 }
 
-/// What a socket proxy says where something may not be asked.
+/// Returns the response of a socket proxy that denies access.
 pub fn forbidden() -> Vec<u8> {
     answer("403 Forbidden", "")
 }
@@ -115,7 +115,7 @@ fn ok(body: &Value) -> Vec<u8> {
     answer("200 OK", &body.to_string())
 }
 
-/// In chunks, with what nobody asked for between them.
+/// Returns a chunked response with an interim status, chunk extensions and a trailer.
 fn chunked(body: &Value) -> Vec<u8> {
     let mut out =
         "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -128,12 +128,12 @@ fn chunked(body: &Value) -> Vec<u8> {
     (out + "0\r\nTrailer: x\r\n\r\n").into_bytes()
 }
 
-/// The swarm of `fixtures/engine/swarm.json`: what each path answers.
+/// Loads `fixtures/engine/swarm.json`, which maps API paths to response bodies.
 pub fn swarm() -> Value {
     serde_json::from_str(&read(&root().join("fixtures/engine/swarm.json"))).unwrap()
 }
 
-/// Answers as the Engine of this swarm does.
+/// Returns a handler that imitates the Engine of this swarm.
 pub fn engine(swarm: Value) -> impl Fn(&str) -> Vec<u8> + Send + Sync + 'static {
     move |path| {
         if path == "/_ping" {
@@ -149,8 +149,8 @@ pub fn engine(swarm: Value) -> impl Fn(&str) -> Vec<u8> + Send + Sync + 'static 
     }
 }
 
-/// The same, but for one path.
-fn but(path: &'static str, it: Vec<u8>) -> impl Fn(&str) -> Vec<u8> + Send + Sync {
+/// Like `engine` for the default swarm, but with a different response for one path.
+fn engine_except(path: &'static str, it: Vec<u8>) -> impl Fn(&str) -> Vec<u8> + Send + Sync {
     let rest = engine(swarm());
     move |asked| if asked.ends_with(path) { it.clone() } else { rest(asked) }
 }
@@ -170,16 +170,16 @@ fn out(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).unwrap()
 }
 
-/// What is said where it fails, with exit code 2.
+/// Asserts exit code 2 and empty standard output, and returns standard error.
 #[track_caller]
-fn complaint(output: &Output) -> String {
-    let said = String::from_utf8(output.stderr.clone()).unwrap();
-    assert_eq!((output.status.code(), out(output).as_str()), (Some(2), ""), "{said}");
-    said
+fn failure_message(output: &Output) -> String {
+    let message = String::from_utf8(output.stderr.clone()).unwrap();
+    assert_eq!((output.status.code(), out(output).as_str()), (Some(2), ""), "{message}");
+    message
 }
 
 #[test]
-fn a_snapshot_holds_a_swarm_and_none_of_its_secrets() {
+fn a_snapshot_contains_the_swarm_but_no_secrets() {
     let server = Server::start(engine(swarm()));
     let (by_socket, by_tcp) =
         (run(&["snapshot", "-H", &server.socket()]), run(&["snapshot", "--host", &server.tcp()]));
@@ -202,7 +202,7 @@ fn a_snapshot_holds_a_swarm_and_none_of_its_secrets() {
 }
 
 #[test]
-fn the_published_schema_takes_snapshots() {
+fn snapshots_match_the_published_schema() {
     let schema = read(&root().join("schemas/snapshot.schema.json"));
     let schema = jsonschema::validator_for(&serde_json::from_str(&schema).unwrap()).unwrap();
     let mut snapshot: Value =
@@ -214,7 +214,7 @@ fn the_published_schema_takes_snapshots() {
 }
 
 #[test]
-fn a_file_is_written_whole_and_for_its_owner_alone() {
+fn output_files_are_written_atomically_and_are_private() {
     use std::os::unix::fs::PermissionsExt;
     let server = Server::start(engine(swarm()));
     let folder = tempfile::tempdir().unwrap();
@@ -225,20 +225,20 @@ fn a_file_is_written_whole_and_for_its_owner_alone() {
     assert_eq!((written.status.code(), out(&written).as_str()), (Some(0), ""));
     assert_eq!(read(&file), out(&run(&["snapshot", "-H", &server.socket()])));
     assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
-    // What cannot be read leaves what is there.
-    complaint(&run(&["snapshot", "-H", "unix:///nonexistent", "-o", path]));
+    // If the swarm cannot be read, the existing file is kept.
+    failure_message(&run(&["snapshot", "-H", "unix:///nonexistent", "-o", path]));
     assert!(read(&file).starts_with('{'));
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
-    // An inventory may hold what was written by hand.
-    let said = complaint(&run(&["nodes", "export", "-H", &server.socket(), "-o", path]));
-    assert!(said.contains("already exists and can contain manual changes"), "{said}");
+    // An inventory can contain manual changes, so it is not overwritten.
+    let message = failure_message(&run(&["nodes", "export", "-H", &server.socket(), "-o", path]));
+    assert!(message.contains("already exists and can contain manual changes"), "{message}");
     let forced = run(&["nodes", "export", "-H", &server.socket(), "-o", path, "--force"]);
     assert_eq!(forced.status.code(), Some(0));
     assert!(read(&file).contains("nodes:\n"));
 }
 
 #[test]
-fn an_inventory_is_exported_that_plans_read() {
+fn plan_reads_an_exported_inventory() {
     let server = Server::start(engine(swarm()));
     let exported = run(&["nodes", "export", "-H", &server.socket()]);
     let text = out(&exported);
@@ -250,8 +250,8 @@ fn an_inventory_is_exported_that_plans_read() {
         let stack = stack.to_str().unwrap();
         let args = [&["plan", "--format", "json", "-s", "shop", "-c", stack], more].concat();
         let output = run(&args);
-        let said = String::from_utf8(output.stderr.clone()).unwrap();
-        assert!(said.is_empty(), "{said}");
+        let message = String::from_utf8(output.stderr.clone()).unwrap();
+        assert!(message.is_empty(), "{message}");
         serde_json::from_str::<Value>(&out(&output)).unwrap()
     };
     let live = plan(&["--live", "-H", &server.socket()]);
@@ -260,7 +260,7 @@ fn an_inventory_is_exported_that_plans_read() {
     let nodes: Vec<_> =
         live["placement"].as_array().unwrap().iter().map(|it| it["node"].clone()).collect();
     assert!(nodes.contains(&json!("w1")), "{nodes:?}");
-    // The running swarm tells more than the file: that the command is another.
+    // Only the running swarm shows that the command changes. An inventory does not record it.
     let fields = |plan: &Value| plan["services"][0]["change"]["fields"].to_string();
     assert!(fields(&live).contains("command") && !fields(&file).contains("command"));
 }
@@ -274,42 +274,43 @@ fn stacks_are_checked_on_the_running_swarm() {
     let text = out(&check);
     let line = text.lines().find(|it| it.contains("[single-manager]")).expect(&text);
     assert!(line.starts_with(&server.socket()), "{line}");
-    let said = complaint(&run(&["check", "-H", &server.socket(), stack]));
-    assert!(said.contains("`--live`"), "{said}");
+    let message = failure_message(&run(&["check", "-H", &server.socket(), stack]));
+    assert!(message.contains("`--live`"), "{message}");
 }
 
-/// A server that goes wrong at one path, and what is said of it.
-fn wrong(path: &'static str, it: Vec<u8>, expected: &str) {
-    let server = Server::start(but(path, it));
+/// Asserts that `snapshot` prints the expected error if the server sends this response for one
+/// path.
+fn assert_fails(path: &'static str, it: Vec<u8>, expected: &str) {
+    let server = Server::start(engine_except(path, it));
     for host in [server.socket(), server.tcp()] {
         let start = Instant::now();
-        let said = complaint(&run(&["snapshot", "-H", &host]));
-        assert!(said.contains(expected), "{path}: {said}");
-        assert!(said.contains(&host), "{said}");
+        let message = failure_message(&run(&["snapshot", "-H", &host]));
+        assert!(message.contains(expected), "{path}: {message}");
+        assert!(message.contains(&host), "{message}");
         assert!(start.elapsed() < Duration::from_secs(12), "{path}: {:?}", start.elapsed());
     }
 }
 
 #[test]
-fn whoever_is_no_manager_says_so() {
+fn engines_that_are_not_managers_are_reported() {
     let state = |state: &str, control: bool| {
         ok(&json!({ "Swarm": { "LocalNodeState": state, "ControlAvailable": control } }))
     };
-    wrong("/info", state("inactive", false), "it is not in a swarm; choose a manager");
-    wrong("/info", state("active", false), "it is a worker");
-    wrong("/info", state("locked", false), "docker swarm unlock");
+    assert_fails("/info", state("inactive", false), "it is not in a swarm; choose a manager");
+    assert_fails("/info", state("active", false), "it is a worker");
+    assert_fails("/info", state("locked", false), "docker swarm unlock");
     let words = |it: &str| answer("503 Service Unavailable", &json!({ "message": it }).to_string());
-    wrong(
+    assert_fails(
         "/nodes",
         words("This node is not a swarm manager. Use \"docker swarm init\""),
         "not in a swarm",
     );
-    wrong(
+    assert_fails(
         "/nodes",
         words("This node is not a swarm manager. Worker nodes can't be used to view"),
         "it is a worker",
     );
-    wrong(
+    assert_fails(
         "/tasks",
         answer("500 Internal", r#"{"message": "rpc error: The swarm does not have a leader"}"#),
         "GET /tasks failed with status 500: rpc error: The swarm does not have a leader",
@@ -317,7 +318,7 @@ fn whoever_is_no_manager_says_so() {
 }
 
 #[test]
-fn what_is_no_engine_is_told_from_one() {
+fn rejects_responses_that_are_not_from_docker() {
     for (path, it) in [
         ("/_ping", b"SSH-2.0-OpenSSH_9.2\r\n\r\n".to_vec()),
         ("/nodes", answer("200 OK", "<html>It works!</html>")),
@@ -329,16 +330,16 @@ fn what_is_no_engine_is_told_from_one() {
         ("/tasks", b"HTTP/1.1 200 OK\r\nTransfer-Encoding: gzip\r\n\r\n".to_vec()),
         ("/tasks", b"HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n".to_vec()),
     ] {
-        wrong(path, it, "is not from Docker Engine");
+        assert_fails(path, it, "is not from Docker Engine");
     }
-    // As Go says it.
+    // This is the response of Go's HTTP server.
     let words =
         "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\nCLOSE";
-    wrong("", words.as_bytes().to_vec(), "it requires TLS; set DOCKER_TLS_VERIFY=1");
+    assert_fails("", words.as_bytes().to_vec(), "it requires TLS; set DOCKER_TLS_VERIFY=1");
 }
 
 #[test]
-fn versions_are_agreed_on() {
+fn the_api_version_is_negotiated() {
     for (version, expected) in [
         ("1.40", Err(())),
         ("2.0", Err(())),
@@ -346,11 +347,12 @@ fn versions_are_agreed_on() {
         ("1.41", Ok("1.41")),
         ("1.99", Ok("1.51")),
     ] {
-        let told = version.to_owned();
+        let reported = version.to_owned();
         let server = Server::start(move |path| {
             if path == "/_ping" {
-                let head =
-                    format!("HTTP/1.1 200 OK\r\nApi-Version: {told}\r\nContent-Length: 0\r\n\r\n");
+                let head = format!(
+                    "HTTP/1.1 200 OK\r\nApi-Version: {reported}\r\nContent-Length: 0\r\n\r\n"
+                );
                 return head.into_bytes();
             }
             ok(&swarm()[&path[path[1..].find('/').unwrap() + 1..]])
@@ -358,8 +360,8 @@ fn versions_are_agreed_on() {
         let output = run(&["snapshot", "-H", &server.socket()]);
         match expected {
             Err(()) => {
-                let said = complaint(&output);
-                assert!(said.contains(&format!("it uses version `{version}`")), "{said}");
+                let message = failure_message(&output);
+                assert!(message.contains(&format!("it uses version `{version}`")), "{message}");
             }
             Ok(agreed) => {
                 assert_eq!(output.status.code(), Some(0));
@@ -368,7 +370,7 @@ fn versions_are_agreed_on() {
             }
         }
     }
-    // Where `/_ping` says nothing, `/version` does.
+    // If `/_ping` is forbidden, the version comes from `/version`.
     let rest = engine(swarm());
     let server = Server::start(move |path| match path {
         "/_ping" => answer("403 Forbidden", "<html>"),
@@ -379,49 +381,53 @@ fn versions_are_agreed_on() {
 }
 
 #[test]
-fn what_breaks_off_or_never_ends_is_an_error_in_time() {
+fn truncated_and_endless_responses_are_errors() {
     let start = b"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n[".to_vec();
     let ends_in = |word: &str| [&start[..], word.as_bytes()].concat();
-    wrong(
+    assert_fails(
         "/services",
         ends_in("CLOSE"),
         "the connection closed during the answer to GET /v1.43/services",
     );
-    wrong("/_ping", b"CLOSE".to_vec(), "the connection closed during the answer to GET /_ping");
+    assert_fails(
+        "/_ping",
+        b"CLOSE".to_vec(),
+        "the connection closed during the answer to GET /_ping",
+    );
     let chunks = b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n[CLOSE".to_vec();
-    wrong("/services", chunks, "the connection closed during");
+    assert_fails("/services", chunks, "the connection closed during");
     let endless = b"HTTP/1.1 200 OK\r\n\r\n[ENDLESS".to_vec();
-    wrong("/tasks", endless, "is larger than 64 MiB");
+    assert_fails("/tasks", endless, "is larger than 64 MiB");
     let large = b"HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n".to_vec();
-    wrong("/tasks", large, "is larger than 64 MiB");
+    assert_fails("/tasks", large, "is larger than 64 MiB");
 }
 
 #[test]
-fn who_does_not_answer_is_not_waited_for() {
-    wrong("/nodes", b"STALL".to_vec(), "no answer to GET /v1.43/nodes within 5s");
+fn a_stalled_server_causes_a_timeout() {
+    assert_fails("/nodes", b"STALL".to_vec(), "no answer to GET /v1.43/nodes within 5s");
 }
 
 #[test]
-fn where_nobody_listens_it_is_said_what_to_do() {
+fn connection_errors_include_advice() {
     let folder = tempfile::tempdir().unwrap();
     let at = |name: &str| format!("unix://{}", folder.path().join(name).display());
-    let said = complaint(&run(&["snapshot", "-H", &at("none")]));
-    assert!(said.contains("no such socket"), "{said}");
-    // A socket that a dead Docker left.
+    let message = failure_message(&run(&["snapshot", "-H", &at("none")]));
+    assert!(message.contains("no such socket"), "{message}");
+    // A stale socket, as a crashed daemon leaves it.
     drop(std::os::unix::net::UnixListener::bind(folder.path().join("dead")).unwrap());
-    let said = complaint(&run(&["snapshot", "-H", &at("dead")]));
-    assert!(said.contains("connection refused"), "{said}");
+    let message = failure_message(&run(&["snapshot", "-H", &at("dead")]));
+    assert!(message.contains("connection refused"), "{message}");
     let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-    let said = complaint(&run(&["snapshot", "-H", &format!("tcp://127.0.0.1:{port}")]));
-    assert!(said.contains("connection refused"), "{said}");
-    let said = complaint(&run(&["snapshot", "--context", "nowhere"]));
-    assert!(said.contains("there is no context with this name"), "{said}");
-    let said = complaint(&run(&["snapshot", "-H", "http://a"]));
-    assert!(said.contains("not a valid address"), "{said}");
+    let message = failure_message(&run(&["snapshot", "-H", &format!("tcp://127.0.0.1:{port}")]));
+    assert!(message.contains("connection refused"), "{message}");
+    let message = failure_message(&run(&["snapshot", "--context", "nowhere"]));
+    assert!(message.contains("there is no context with this name"), "{message}");
+    let message = failure_message(&run(&["snapshot", "-H", "http://a"]));
+    assert!(message.contains("not a valid address"), "{message}");
 }
 
 #[test]
-fn what_a_proxy_forbids_is_not_known() {
+fn lists_that_a_proxy_forbids_are_unknown() {
     let rest = engine(swarm());
     let server = Server::start(move |path| {
         let forbidden = ["/info", "/secrets", "/configs"].iter().any(|it| path.ends_with(it));
@@ -429,12 +435,12 @@ fn what_a_proxy_forbids_is_not_known() {
     });
     let output = run(&["snapshot", "-H", &server.socket()]);
     assert_eq!(output.status.code(), Some(0));
-    let said = String::from_utf8(output.stderr.clone()).unwrap();
+    let message = String::from_utf8(output.stderr.clone()).unwrap();
     let host = server.socket();
     let line = |it: &str| {
         format!("swarm-plan: cannot read the {it}: {host} forbids GET /{it} (status 403)\n")
     };
-    assert_eq!(said, line("configs") + &line("secrets"));
+    assert_eq!(message, line("configs") + &line("secrets"));
     let snapshot = Snapshot::read(&out(&output)).unwrap();
     assert_eq!((snapshot.secrets, snapshot.configs), (None, None));
     assert!(snapshot.services.is_some());
@@ -445,14 +451,15 @@ fn what_a_proxy_forbids_is_not_known() {
     let server = Server::start(move |path| {
         if path.ends_with("/nodes") { answer("403 Forbidden", "") } else { rest(path) }
     });
-    let said = complaint(&run(&["-q", "nodes", "export", "-H", &server.socket()]));
-    assert!(said.contains("access to GET /nodes is forbidden"), "{said}");
+    let message = failure_message(&run(&["-q", "nodes", "export", "-H", &server.socket()]));
+    assert!(message.contains("access to GET /nodes is forbidden"), "{message}");
 }
 
-/// A stand-in for Docker's client, which passes bytes on.
+/// Installs a script as `docker` in `folder`, and returns a `PATH` that finds it first.
 fn client(folder: &Path, script: &str) -> String {
     std::fs::write(folder.join("script"), format!("#!/bin/sh\n{script}\n")).unwrap();
-    // Were it written here, a program that another test starts could hold it open: "text file busy".
+    // If this process wrote the file, a child of another test could inherit the descriptor and
+    // cause "text file busy".
     let copied = Command::new("sh")
         .args(["-c", "rm -f docker; cp script docker && chmod 755 docker"])
         .current_dir(folder)
@@ -462,7 +469,7 @@ fn client(folder: &Path, script: &str) -> String {
 }
 
 #[test]
-fn dockers_own_client_leads_to_far_engines() {
+fn ssh_connections_use_the_docker_cli() {
     let server = Server::start(engine(swarm()));
     let folder = tempfile::tempdir().unwrap();
     let run = |script: &str, path: Option<&str>| {
@@ -490,18 +497,18 @@ fn dockers_own_client_leads_to_far_engines() {
     assert!(out(&output).contains("\"source\": \"ssh://deploy@manager\""));
     let args = read(&folder.path().join("args"));
     assert_eq!(args, "--host ssh://deploy@manager system dial-stdio\n");
-    let said = complaint(&run(
+    let message = failure_message(&run(
         "echo 'deploy@manager: Permission denied (publickey).' >&2; exit 255",
         None,
     ));
     assert!(
-        said.contains("cannot use ssh://deploy@manager: deploy@manager: Permission denied"),
-        "{said}"
+        message.contains("cannot use ssh://deploy@manager: deploy@manager: Permission denied"),
+        "{message}"
     );
-    let said = complaint(&run("exec sleep 60", None));
-    assert!(said.contains("no answer to GET /_ping within 10s"), "{said}");
-    let said = complaint(&run("", Some("/nonexistent")));
-    assert!(said.contains("need the Docker CLI"), "{said}");
+    let message = failure_message(&run("exec sleep 60", None));
+    assert!(message.contains("no answer to GET /_ping within 10s"), "{message}");
+    let message = failure_message(&run("", Some("/nonexistent")));
+    assert!(message.contains("need the Docker CLI"), "{message}");
 }
 
 #[test]
@@ -513,27 +520,27 @@ fn an_inventory_is_compared_with_the_running_swarm() {
         std::fs::write(&file, text).unwrap();
         let output =
             run(&[&["nodes", "check", "--format", "short", file.to_str().unwrap()], more].concat());
-        let said = String::from_utf8(output.stderr.clone()).unwrap();
-        assert!(said.is_empty(), "{said}");
+        let message = String::from_utf8(output.stderr.clone()).unwrap();
+        assert!(message.is_empty(), "{message}");
         (output.status.code(), out(&output))
     };
     let live = ["--live", "-H", &server.socket()];
     let text = read(&root().join("fixtures/engine/nodes.yml"));
-    let (code, said) = check(&text, &live);
-    assert_eq!((code, said.contains("[inventory-drift]")), (Some(0), false), "{said}");
-    assert!(said.contains("[single-manager]"), "{said}");
+    let (code, message) = check(&text, &live);
+    assert_eq!((code, message.contains("[inventory-drift]")), (Some(0), false), "{message}");
+    assert!(message.contains("[single-manager]"), "{message}");
     let other = text.replace("labels: {zone: b}", "labels: {zone: c}");
-    let (code, said) = check(&other, &live);
-    assert_eq!((code, said.matches("[inventory-drift]").count()), (Some(1), 2), "{said}");
+    let (code, message) = check(&other, &live);
+    assert_eq!((code, message.matches("[inventory-drift]").count()), (Some(1), 2), "{message}");
     assert!(
-        said.contains("nodes.yml:30:14: error: the label `zone` of `w1` has a different value"),
-        "{said}"
+        message.contains("nodes.yml:30:14: error: the label `zone` of `w1` has a different value"),
+        "{message}"
     );
-    // Without the swarm only the file itself is judged.
+    // Without `--live`, only the file itself is checked.
     assert_eq!(check(&other, &[]).0, Some(0));
     assert_eq!(check("nodes: {a: {rol: worker}}", &[]).0, Some(1));
-    let said = complaint(&run(&["nodes", "check"]));
-    assert!(said.contains("no inventory found"), "{said}");
+    let message = failure_message(&run(&["nodes", "check"]));
+    assert!(message.contains("no inventory found"), "{message}");
     let gone = run(&[
         "nodes",
         "check",
@@ -542,13 +549,13 @@ fn an_inventory_is_compared_with_the_running_swarm() {
         "unix:///nonexistent",
         "fixtures/engine/nodes.yml",
     ]);
-    assert!(complaint(&gone).contains("no such socket"));
+    assert!(failure_message(&gone).contains("no such socket"));
 }
 
-/// Nothing else looks like these: what a swarm holds, and what a stack is to bring.
+/// Two distinctive secrets: one for the running swarm, and one for the new stack.
 const MARKED: [&str; 2] = ["Zq7-wV93kTmX-41pR", "Hn4-bY62sLdQ-90cW"];
 
-/// A stack with a value wherever a secret may stand, rightly or wrongly.
+/// Returns a stack with `value` in every position that can hold a secret.
 fn marked(value: &str) -> String {
     format!(
         r#"
@@ -571,8 +578,8 @@ secrets: {{key: {{file: ./{value}/site}}}}
     .replace(&format!("./{value}"), if value == MARKED[0] { "./old" } else { "./new" })
 }
 
-/// A swarm that runs the stack with the first value, and the stack with the second one; the server,
-/// the folder of the stack, and its path.
+/// Starts a server whose stack has the first secret, and writes a stack file with the second.
+/// Returns the server, the directory and the path of the file.
 fn marked_swarm() -> (Server, tempfile::TempDir, String) {
     let folder = tempfile::tempdir().unwrap();
     let at = |name: &str| folder.path().join(name).display().to_string();
@@ -604,40 +611,40 @@ fn no_command_shows_a_secret_of_a_running_swarm() {
     out(&run(&["snapshot", "-H", &host, "--show-secrets", "-o", &shown]));
     out(&run(&["nodes", "export", "-H", &host, "-o", &nodes]));
     assert!(read(Path::new(&shown)).contains(MARKED[0]));
-    let said = |args: &[&str]| {
+    let message = |args: &[&str]| {
         let output = run(args);
-        let said = out(&output) + &String::from_utf8_lossy(&output.stderr);
+        let message = out(&output) + &String::from_utf8_lossy(&output.stderr);
         assert!(
-            output.status.code().is_some_and(|it| it < 2) && said.len() > 40,
-            "{args:?} {said}"
+            output.status.code().is_some_and(|it| it < 2) && message.len() > 40,
+            "{args:?} {message}"
         );
         for value in MARKED {
-            assert!(!said.contains(value), "{args:?} {said}");
+            assert!(!message.contains(value), "{args:?} {message}");
         }
     };
-    said(&["snapshot", "-H", &host]);
-    said(&["nodes", "export", "-H", &host]);
-    said(&["check", "--live", "-H", &host, &stack]);
-    said(&["ports", "--live", "-H", &host, "-c", &stack]);
+    message(&["snapshot", "-H", &host]);
+    message(&["nodes", "export", "-H", &host]);
+    message(&["check", "--live", "-H", &host, &stack]);
+    message(&["ports", "--live", "-H", &host, "-c", &stack]);
     for swarm in [&["--live", "-H", &host][..], &["-n", &hashed], &["-n", &shown], &["-n", &nodes]]
     {
         for format in ["human", "json", "markdown", "html"] {
-            said(&[&["plan", "-s", "shop", "-c", &stack, "--format", format], swarm].concat());
+            message(&[&["plan", "-s", "shop", "-c", &stack, "--format", format], swarm].concat());
         }
     }
     let olds = [&["--live", "-H", &host][..], &["--snapshot", &hashed], &["--snapshot", &shown]];
     for old in olds {
         for format in ["human", "json", "markdown", "html"] {
-            said(&[&["diff", "-s", "shop", &stack, "--format", format], old].concat());
+            message(&[&["diff", "-s", "shop", &stack, "--format", format], old].concat());
         }
     }
 }
 
 #[test]
-fn a_snapshot_stands_for_the_running_swarm() {
+fn a_snapshot_gives_the_same_diff_as_the_running_swarm() {
     let (server, folder, stack) = marked_swarm();
     let host = server.socket();
-    // As long as the other name, for lines to break in the same places.
+    // The path gets the length of the address, so that lines wrap identically.
     let name = "s".repeat(host.len() - folder.path().display().to_string().len() - 1);
     let file = folder.path().join(name).display().to_string();
     out(&run(&["snapshot", "-H", &host, "-o", &file]));

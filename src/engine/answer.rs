@@ -1,4 +1,4 @@
-//! An answer of the Engine, or of what stands before it, and what it means.
+//! Interprets the responses of the Engine, or of a proxy in front of it.
 
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -7,17 +7,17 @@ use crate::engine::error::{Error, Kind, quoted};
 use crate::engine::http::Http;
 use crate::engine::keep::{Keep, pruned};
 
-/// What came back.
+/// An HTTP response.
 pub(super) struct Answer {
     pub(super) status: u16,
-    /// What the Engine says of the newest version that it speaks.
+    /// The header `Api-Version`: the newest version that the Engine supports.
     pub(super) api_version: Option<String>,
     pub(super) body: Vec<u8>,
 }
 
-/// An answer that is none.
+/// The meaning of an unsuccessful response.
 pub(super) enum Refused {
-    /// It may not be seen.
+    /// Access was denied with this HTTP status.
     Forbidden(u16),
     Error(Error),
 }
@@ -27,14 +27,15 @@ impl Answer {
         serde_json::from_slice(&self.body).map_err(|_| http.error(Kind::Foreign(path.to_owned())))
     }
 
-    /// An object, as far as it is needed.
+    /// Parses the body as an object, with only the fields in `keep`.
     pub(super) fn pruned(&self, path: &str, keep: &Keep, http: &Http) -> Result<Value, Error> {
         let foreign = || http.error(Kind::Foreign(path.to_owned()));
         let it = pruned(&self.body, keep).map_err(|_| foreign())?;
         if it.is_object() { Ok(it) } else { Err(foreign()) }
     }
 
-    /// A list of objects that have an id and, but for tasks, a name or a specification.
+    /// Parses the body as a list of Docker objects, with only the fields in `keep`. Fails unless
+    /// each has an ID and a name, a spec or a service ID.
     pub(super) fn list(&self, path: &str, keep: &Keep, http: &Http) -> Result<Vec<Value>, Error> {
         let foreign = || http.error(Kind::Foreign(path.to_owned()));
         let has_text = |it: &Value, key: &str| {
@@ -46,7 +47,7 @@ impl Answer {
                 || (has_text(it, "Id") && is_named)
         };
         match pruned(&self.body, keep).map_err(|_| foreign())? {
-            // Go writes an empty list so, sometimes.
+            // Go serializes a nil slice as `null`.
             Value::Null => Ok(Vec::new()),
             Value::Array(them) if them.iter().all(is_one) => Ok(them),
             _ => Err(foreign()),
@@ -64,12 +65,12 @@ impl Answer {
     pub(super) fn refused(&self, path: &str, http: &Http) -> Refused {
         let message = self.message();
         let status = self.status;
-        let says = |words: &str| message.contains(words);
+        let contains = |words: &str| message.contains(words);
         let kind = match status {
-            _ if says("HTTP request to an HTTPS server") => Kind::Tls,
-            _ if says("not a swarm manager") && says("Worker") => Kind::NoManager,
-            _ if says("not a swarm manager") => Kind::NoSwarm,
-            _ if says("needs to be unlocked") => Kind::Locked,
+            _ if contains("HTTP request to an HTTPS server") => Kind::Tls,
+            _ if contains("not a swarm manager") && contains("Worker") => Kind::NoManager,
+            _ if contains("not a swarm manager") => Kind::NoSwarm,
+            _ if contains("needs to be unlocked") => Kind::Locked,
             401 | 403 | 405 | 407 => return Refused::Forbidden(status),
             _ => Kind::Status {
                 path: path.to_owned(),
@@ -82,7 +83,7 @@ impl Answer {
 }
 
 impl Refused {
-    /// The error where there is no doing without.
+    /// Converts to an error, for a request whose result is required.
     pub(super) fn error(self, path: &str, http: &Http) -> Error {
         match self {
             Self::Forbidden(_) => http.error(Kind::Forbidden { path: path.to_owned() }),

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::engine::target::Way;
+use crate::engine::target::Transport;
 use crate::engine::{Error, Surroundings, Target};
 
 /// The connection options of a `docker` command, other than `--host` and `--context`.
@@ -29,7 +29,7 @@ impl ClientOptions {
         surroundings.tls |=
             self.tls.iter().any(|it| it == "--tls" || it.starts_with("--tlsverify"));
         let mut target = Target::find(host, context, &surroundings)?;
-        if let Way::Client(arguments) = &mut target.way {
+        if let Transport::Client(arguments) = &mut target.transport {
             arguments.extend(self.config.iter().map(|it| format!("--config={}", it.display())));
             arguments.extend(self.tls.iter().cloned());
         }

@@ -1,4 +1,4 @@
-//! A stream of bytes to an engine, in which nothing lasts longer than it may.
+//! A byte stream to an Engine, with a timeout on connecting and reading.
 
 use std::io::{self, ErrorKind, Read, Write};
 use std::net::TcpStream;
@@ -11,19 +11,19 @@ use std::time::Duration;
 
 use crate::engine::Clock;
 use crate::engine::error::{Kind, quoted};
-use crate::engine::target::Way;
+use crate::engine::target::Transport;
 
-/// How long a connection may take.
-const CONNECT: Duration = Duration::from_secs(3);
+/// The timeout for connecting.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// How long the next bytes may take.
-const READ: Duration = Duration::from_secs(5);
+/// The timeout for a single read or write on a socket.
+const IO_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// What is read at once.
+/// The size of the read buffer, in bytes.
 const CHUNK: usize = 64 << 10;
 
-/// So many pieces wait to be taken.
-const PIECES: usize = 4;
+/// The maximum number of chunks from the Docker CLI that are buffered.
+const MAX_CHUNKS: usize = 4;
 
 /// An open connection.
 pub(super) enum Connection {
@@ -34,29 +34,33 @@ pub(super) enum Connection {
 }
 
 impl Connection {
-    pub(super) fn open(way: &Way, clock: Clock) -> Result<Self, Kind> {
-        let limit = CONNECT.min(clock.left().unwrap_or_default());
-        let opened = match way.clone() {
-            Way::Client(args) => Client::start(&args).map(Self::Client),
-            Way::Tcp(address) => in_time(limit, move || TcpStream::connect(address)).map(Self::Tcp),
+    pub(super) fn open(transport: &Transport, clock: Clock) -> Result<Self, Kind> {
+        let limit = CONNECT_TIMEOUT.min(clock.left().unwrap_or_default());
+        let opened = match transport.clone() {
+            Transport::Client(args) => Client::start(&args).map(Self::Client),
+            Transport::Tcp(address) => {
+                with_timeout(limit, move || TcpStream::connect(address)).map(Self::Tcp)
+            }
             #[cfg(unix)]
-            Way::Unix(path) => in_time(limit, move || UnixStream::connect(path)).map(Self::Unix),
+            Transport::Unix(path) => {
+                with_timeout(limit, move || UnixStream::connect(path)).map(Self::Unix)
+            }
             #[cfg(not(unix))]
-            Way::Unix(_) => Err(ErrorKind::Unsupported.into()),
+            Transport::Unix(_) => Err(ErrorKind::Unsupported.into()),
         };
-        opened.map_err(|error| match (error.kind(), way) {
-            (ErrorKind::NotFound, Way::Client(_)) => Kind::NoClient,
-            (ErrorKind::NotFound, Way::Unix(_)) => Kind::NoSocket,
+        opened.map_err(|error| match (error.kind(), transport) {
+            (ErrorKind::NotFound, Transport::Client(_)) => Kind::NoClient,
+            (ErrorKind::NotFound, Transport::Unix(_)) => Kind::NoSocket,
             (ErrorKind::PermissionDenied, _) => Kind::Denied,
             (ErrorKind::ConnectionRefused, _) => Kind::Refused,
-            (ErrorKind::TimedOut, _) => Kind::Unreachable(CONNECT.as_secs()),
+            (ErrorKind::TimedOut, _) => Kind::Unreachable(CONNECT_TIMEOUT.as_secs()),
             _ => Kind::Io(error),
         })
     }
 
-    /// Writes all of it.
+    /// Writes all bytes, or fails.
     pub(super) fn write(&mut self, bytes: &[u8], clock: Clock) -> io::Result<()> {
-        let limit = Some(clock.left().ok_or(ErrorKind::TimedOut)?.min(READ));
+        let limit = Some(clock.left().ok_or(ErrorKind::TimedOut)?.min(IO_TIMEOUT));
         match self {
             Self::Tcp(it) => {
                 it.set_write_timeout(limit)?;
@@ -74,21 +78,21 @@ impl Connection {
         }
     }
 
-    /// Reads what comes next; nothing more where the connection ends.
+    /// Reads the next chunk. Returns an empty vector at the end of the stream.
     pub(super) fn read(&mut self, clock: Clock) -> io::Result<Vec<u8>> {
         let left = clock.left().ok_or(ErrorKind::TimedOut)?;
-        let limit = Some(left.min(READ));
+        let limit = Some(left.min(IO_TIMEOUT));
         match self {
             Self::Tcp(it) => {
                 it.set_read_timeout(limit)?;
-                piece(it)
+                read_chunk(it)
             }
             #[cfg(unix)]
             Self::Unix(it) => {
                 it.set_read_timeout(limit)?;
-                piece(it)
+                read_chunk(it)
             }
-            // To log in somewhere may take longer.
+            // An SSH login can be slow, so only the overall deadline applies.
             Self::Client(it) => match it.output.recv_timeout(left) {
                 Ok(it) => it,
                 Err(RecvTimeoutError::Timeout) => Err(ErrorKind::TimedOut.into()),
@@ -97,20 +101,20 @@ impl Connection {
         }
     }
 
-    /// Why the connection ended, where somebody can tell.
-    pub(super) fn complaint(&mut self) -> Option<Kind> {
+    /// Returns the error that the Docker CLI printed, if the connection uses it.
+    pub(super) fn cli_error(&mut self) -> Option<Kind> {
         let Self::Client(it) = self else { return None };
-        let words = it.complaint.recv_timeout(Duration::from_secs(1)).ok()?;
+        let words = it.cli_error.recv_timeout(Duration::from_secs(1)).ok()?;
         Some(Kind::Client(quoted(&words))).filter(|_| !words.trim().is_empty())
     }
 }
 
-fn piece(from: &mut impl Read) -> io::Result<Vec<u8>> {
+fn read_chunk(from: &mut impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = vec![0; CHUNK];
     loop {
         match from.read(&mut bytes) {
             Err(error) if error.kind() == ErrorKind::Interrupted => {}
-            // That is how a socket says it.
+            // On Unix, a socket reports a read timeout as `WouldBlock`.
             Err(error) if error.kind() == ErrorKind::WouldBlock => {
                 return Err(ErrorKind::TimedOut.into());
             }
@@ -122,8 +126,9 @@ fn piece(from: &mut impl Read) -> io::Result<Vec<u8>> {
     }
 }
 
-/// Does what has no limit of its own: looking up names, waiting to be let in.
-fn in_time<T: Send + 'static>(
+/// Runs `work` on another thread and waits for at most `limit`. DNS lookups and `connect` have no
+/// timeout of their own.
+fn with_timeout<T: Send + 'static>(
     limit: Duration,
     work: impl FnOnce() -> io::Result<T> + Send + 'static,
 ) -> io::Result<T> {
@@ -132,12 +137,12 @@ fn in_time<T: Send + 'static>(
     receiver.recv_timeout(limit).unwrap_or_else(|_| Err(ErrorKind::TimedOut.into()))
 }
 
-/// Docker's own client, which passes bytes on.
+/// A running `docker system dial-stdio`, which forwards bytes to and from the Engine.
 pub(super) struct Client {
     child: Child,
     input: ChildStdin,
     output: Receiver<io::Result<Vec<u8>>>,
-    complaint: Receiver<String>,
+    cli_error: Receiver<String>,
 }
 
 impl Client {
@@ -154,13 +159,13 @@ impl Client {
         else {
             return Err(ErrorKind::BrokenPipe.into());
         };
-        let (sender, pieces) = mpsc::sync_channel(PIECES);
-        let (words, complaint) = mpsc::sync_channel(1);
-        let client = Self { child, input, output: pieces, complaint };
-        thread::Builder::new().spawn(move || pass_on(output, &sender))?;
+        let (sender, chunks) = mpsc::sync_channel(MAX_CHUNKS);
+        let (words, cli_error) = mpsc::sync_channel(1);
+        let client = Self { child, input, output: chunks, cli_error };
+        thread::Builder::new().spawn(move || forward(output, &sender))?;
         thread::Builder::new().spawn(move || {
             let mut text = Vec::new();
-            // Whatever came before an error is what there is to tell.
+            // If the read fails, the output up to that point is still worth reporting.
             let _ = errors.take(CHUNK as u64).read_to_end(&mut text);
             words.send(String::from_utf8_lossy(&text).into_owned())
         })?;
@@ -170,15 +175,15 @@ impl Client {
 
 impl Drop for Client {
     fn drop(&mut self) {
-        // It has ended already, or is to end now.
+        // Errors are ignored, because the process may have exited already.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
 }
 
-fn pass_on(mut output: impl Read, to: &SyncSender<io::Result<Vec<u8>>>) {
+fn forward(mut output: impl Read, to: &SyncSender<io::Result<Vec<u8>>>) {
     loop {
-        let read = piece(&mut output);
+        let read = read_chunk(&mut output);
         let is_last = read.as_ref().map_or(true, Vec::is_empty);
         if to.send(read).is_err() || is_last {
             return;

@@ -4,7 +4,7 @@ use serde::Deserialize;
 
 use crate::engine::error::{Error, Kind};
 use crate::engine::http::Http;
-use crate::engine::target::Way;
+use crate::engine::target::Transport;
 use crate::engine::{Clock, Engine, Target, negotiate};
 use crate::image::facts::ImagePlatform;
 use crate::value::digest;
@@ -12,7 +12,8 @@ use crate::value::digest;
 /// Messages with which a registry states that an image does not exist.
 const MISSING: &[&str] = &["manifest unknown", "name unknown", "manifest_unknown", "name_unknown"];
 
-/// Messages with which a registry refuses a client. A proxy before the manager uses other words.
+/// Messages with which a registry refuses a client. They distinguish this from a proxy that denies
+/// access to the manager.
 const DENIED: &[&str] = &[
     "no basic auth credentials",
     "pull access denied",
@@ -62,7 +63,7 @@ pub(crate) struct Resolver<'a> {
 impl<'a> Resolver<'a> {
     /// Returns how many connections to open at the same time. Each one over SSH is a login.
     pub(crate) fn max_connections(target: &Target) -> usize {
-        if matches!(target.way, Way::Client(_)) { 4 } else { 16 }
+        if matches!(target.transport, Transport::Client(_)) { 4 } else { 16 }
     }
 
     /// Connects to the manager.

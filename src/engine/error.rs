@@ -1,4 +1,4 @@
-//! Why a swarm could not be read, and what to do about it.
+//! Errors from reading a swarm, each with advice.
 
 use std::io;
 
@@ -6,16 +6,16 @@ use thiserror::Error;
 
 use crate::secret;
 
-/// Completes `swarm-plan: …`.
+/// A failure to read a swarm. The message is meant to follow `swarm-plan: `.
 #[derive(Debug, Error)]
 #[error("cannot use {place}: {kind}")]
 pub struct Error {
-    /// The address, or what else is wrong.
+    /// The address, context or file that cannot be used.
     place: String,
     pub(super) kind: Kind,
 }
 
-/// What is wrong. Paths are those of the API.
+/// The cause of an error. Paths are those of the Engine API.
 #[derive(Debug, Error)]
 pub(super) enum Kind {
     #[error("no such socket; start Docker, or choose an engine with `--host` or `--context`")]
@@ -67,12 +67,12 @@ pub(super) enum Kind {
          address with `--host`"
     )]
     NoClient,
-    /// Docker's client could not connect.
+    /// The Docker CLI could not connect, and printed this message.
     #[error("{0}")]
     Client(String),
     #[error("there is no context with this name; run `docker context ls` to list all contexts")]
     NoContext,
-    /// A file of Docker's client.
+    /// A configuration file of the Docker CLI is invalid.
     #[error("cannot read its file ({0}); repair the file, or choose an engine with `--host`")]
     Config(String),
     #[error(
@@ -89,23 +89,25 @@ impl Error {
         Self { place: place.to_owned(), kind }
     }
 
-    /// Something that may not be seen, and that there is no doing without.
+    /// Creates the error for a required API path that the Engine at `place` denies access to.
     pub fn forbids(path: &str, place: &str) -> Self {
         Self::at(place, Kind::Forbidden { path: path.to_owned() })
     }
 }
 
-/// Another's words in one line, without what may be secret.
+/// Prepares a message from another program for display: on one line, shortened, and with possible
+/// secrets masked.
 pub(super) fn quoted(words: &str) -> String {
-    /// More of it does not help.
-    const MOST: usize = 500;
-    /// Nothing that begins in what is shown is longer.
-    const READ: usize = 20_000;
-    let words: String = words.chars().take(READ).collect();
+    /// The maximum number of characters that are shown.
+    const MAX_SHOWN: usize = 500;
+    /// The number of characters that are scanned, enough to find the end of a secret that starts in
+    /// the shown part.
+    const MAX_SCANNED: usize = 20_000;
+    let words: String = words.chars().take(MAX_SCANNED).collect();
     let line = words.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut secrets = secret::suspects(&line);
     secrets.extend(secret::shapes(&line));
-    // What follows a command is no part of its last word.
+    // In `command: error`, the colon is not part of the last argument.
     secrets.extend(secret::in_commands(&line.replace(": ", "  ")));
     secrets.sort_unstable_by_key(|it| it.start);
     let (mut shown, mut at) = (String::new(), 0);
@@ -117,7 +119,7 @@ pub(super) fn quoted(words: &str) -> String {
         at = at.max(it.end);
     }
     shown.push_str(&line[at..]);
-    shown.chars().take(MOST).collect()
+    shown.chars().take(MAX_SHOWN).collect()
 }
 
 #[cfg(test)]
@@ -125,7 +127,7 @@ mod tests {
     use super::quoted;
 
     #[test]
-    fn secrets_in_the_words_of_others_are_not_shown() {
+    fn secrets_in_quoted_messages_are_masked() {
         for (words, expected) in [
             ("no such\n  service", "no such service"),
             ("login failed: password=Kx9vTq27LmW is wrong", "login failed: password=*** is wrong"),

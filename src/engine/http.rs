@@ -1,5 +1,5 @@
-//! HTTP/1.1, as far as `GET` needs it: a head, a body in one piece, in chunks or up to the end, and
-//! the next question on the same connection.
+//! A minimal HTTP/1.1 client for `GET` requests. It reuses connections, and reads bodies that have
+//! a length, are chunked, or end with the connection.
 
 use std::io::ErrorKind;
 
@@ -9,23 +9,23 @@ use crate::engine::error::{Error, Kind};
 use crate::engine::target::Target;
 use crate::engine::{Clock, TIME};
 
-/// The largest body that is read, in bytes.
+/// The maximum size of a body, in bytes.
 pub(super) const LARGEST: usize = 64 << 20;
 
-/// The largest head, and the longest line of a chunk.
-const LONGEST_HEAD: usize = 64 << 10;
-const MOST_HEADERS: usize = 100;
+/// The maximum size of the headers, and of the size line of a chunk, in bytes.
+const MAX_HEAD: usize = 64 << 10;
+const MAX_HEADERS: usize = 100;
 
-/// Questions to one engine.
+/// An HTTP client for one Engine.
 pub(super) struct Http<'a> {
     target: &'a Target,
     clock: Clock,
-    open: Option<Incoming>,
+    open: Option<BufferedConnection>,
 }
 
-/// Why there is no answer.
-enum Fault {
-    /// The connection ended before the answer began.
+/// The reason why a request got no usable response.
+enum RequestFailure {
+    /// The connection closed before the response began. Holds the Docker CLI's error, if any.
     Early(Option<Kind>),
     Closed,
     Slow,
@@ -38,7 +38,7 @@ impl<'a> Http<'a> {
         Self { target, clock, open: None }
     }
 
-    /// Gives the next questions their own time.
+    /// Sets a new deadline for the following requests.
     pub(super) fn renew(&mut self, clock: Clock) {
         self.clock = clock;
     }
@@ -68,10 +68,11 @@ impl<'a> Http<'a> {
         let fault = match self.open.take().map(|it| self.exchange(it, &request)) {
             Some(Ok(answer)) => return Ok(answer),
             // The server can close an idle connection, so reconnect once.
-            None | Some(Err(Fault::Early(_))) => {
-                let way = &self.target.way;
-                let opened = Connection::open(way, self.clock).map_err(|it| self.error(it))?;
-                let opened = Incoming { connection: opened, bytes: Vec::new(), at: 0 };
+            None | Some(Err(RequestFailure::Early(_))) => {
+                let transport = &self.target.transport;
+                let opened =
+                    Connection::open(transport, self.clock).map_err(|it| self.error(it))?;
+                let opened = BufferedConnection { connection: opened, bytes: Vec::new(), at: 0 };
                 match self.exchange(opened, &request) {
                     Ok(answer) => return Ok(answer),
                     Err(fault) => fault,
@@ -81,22 +82,26 @@ impl<'a> Http<'a> {
         };
         let path = path.to_owned();
         Err(self.error(match fault {
-            Fault::Early(Some(kind)) => kind,
-            Fault::Early(None) | Fault::Closed => Kind::Closed(path),
-            Fault::Slow => {
+            RequestFailure::Early(Some(kind)) => kind,
+            RequestFailure::Early(None) | RequestFailure::Closed => Kind::Closed(path),
+            RequestFailure::Slow => {
                 let left = self.clock.left().unwrap_or_default();
                 Kind::Slow { path, seconds: TIME.saturating_sub(left).as_secs().max(1) }
             }
-            Fault::TooLarge => Kind::TooLarge { path, most: LARGEST },
-            Fault::Foreign => Kind::Foreign(path),
+            RequestFailure::TooLarge => Kind::TooLarge { path, most: LARGEST },
+            RequestFailure::Foreign => Kind::Foreign(path),
         }))
     }
 
-    fn exchange(&mut self, mut on: Incoming, request: &str) -> Result<Answer, Fault> {
+    fn exchange(
+        &mut self,
+        mut on: BufferedConnection,
+        request: &str,
+    ) -> Result<Answer, RequestFailure> {
         if let Err(error) = on.connection.write(request.as_bytes(), self.clock) {
             return Err(match error.kind() {
-                ErrorKind::TimedOut | ErrorKind::WouldBlock => Fault::Slow,
-                _ => Fault::Early(on.connection.complaint()),
+                ErrorKind::TimedOut | ErrorKind::WouldBlock => RequestFailure::Slow,
+                _ => RequestFailure::Early(on.connection.cli_error()),
             });
         }
         let head = on.head(self.clock)?;
@@ -128,24 +133,24 @@ enum Body {
     ToTheEnd,
 }
 
-/// What comes in on a connection.
-struct Incoming {
+/// A connection with a read buffer.
+struct BufferedConnection {
     connection: Connection,
     bytes: Vec<u8>,
-    /// How many of the bytes were taken.
+    /// The number of buffered bytes that were already consumed.
     at: usize,
 }
 
-impl Incoming {
+impl BufferedConnection {
     fn left(&self) -> &[u8] {
         &self.bytes[self.at..]
     }
 
-    /// Waits for more; false where the connection ends.
-    fn more(&mut self, clock: Clock) -> Result<bool, Fault> {
+    /// Reads more bytes into the buffer. Returns false at the end of the stream.
+    fn more(&mut self, clock: Clock) -> Result<bool, RequestFailure> {
         let read = self.connection.read(clock).map_err(|error| match error.kind() {
-            ErrorKind::TimedOut => Fault::Slow,
-            _ => Fault::Closed,
+            ErrorKind::TimedOut => RequestFailure::Slow,
+            _ => RequestFailure::Closed,
         })?;
         if self.at > 0 {
             self.bytes.drain(..self.at);
@@ -155,53 +160,59 @@ impl Incoming {
         Ok(!read.is_empty())
     }
 
-    fn head(&mut self, clock: Clock) -> Result<Head, Fault> {
+    fn head(&mut self, clock: Clock) -> Result<Head, RequestFailure> {
         loop {
             while self.left().is_empty() {
                 match self.more(clock) {
                     Ok(true) => {}
-                    Ok(false) | Err(Fault::Closed) => {
-                        return Err(Fault::Early(self.connection.complaint()));
+                    Ok(false) | Err(RequestFailure::Closed) => {
+                        return Err(RequestFailure::Early(self.connection.cli_error()));
                     }
                     Err(fault) => return Err(fault),
                 }
             }
-            let mut headers = [httparse::EMPTY_HEADER; MOST_HEADERS];
+            let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
             let mut response = httparse::Response::new(&mut headers);
             match response.parse(self.left()) {
                 Ok(httparse::Status::Complete(length)) => {
                     let head = Head::of(&response)?;
                     self.at += length;
-                    // Such an answer only announces another.
+                    // A 1xx response is informational, and the real one follows.
                     if head.status >= 200 {
                         return Ok(head);
                     }
                 }
-                Ok(httparse::Status::Partial) if self.left().len() < LONGEST_HEAD => {
+                Ok(httparse::Status::Partial) if self.left().len() < MAX_HEAD => {
                     if !self.more(clock)? {
-                        return Err(Fault::Closed);
+                        return Err(RequestFailure::Closed);
                     }
                 }
-                _ => return Err(Fault::Foreign),
+                _ => return Err(RequestFailure::Foreign),
             }
         }
     }
 
-    fn exactly(&mut self, length: usize, clock: Clock) -> Result<Vec<u8>, Fault> {
+    fn exactly(&mut self, length: usize, clock: Clock) -> Result<Vec<u8>, RequestFailure> {
         if length > LARGEST {
-            return Err(Fault::TooLarge);
+            return Err(RequestFailure::TooLarge);
         }
         let mut body = Vec::new();
         self.take(length, &mut body, clock)?;
         Ok(body)
     }
 
-    /// Moves so many bytes over, without waiting for room that nobody fills.
-    fn take(&mut self, length: usize, to: &mut Vec<u8>, clock: Clock) -> Result<(), Fault> {
+    /// Appends the next `length` bytes to `to`. Memory is allocated as they arrive, because the
+    /// announced length can be wrong.
+    fn take(
+        &mut self,
+        length: usize,
+        to: &mut Vec<u8>,
+        clock: Clock,
+    ) -> Result<(), RequestFailure> {
         let mut missing = length;
         while missing > 0 {
             if self.left().is_empty() && !self.more(clock)? {
-                return Err(Fault::Closed);
+                return Err(RequestFailure::Closed);
             }
             let count = missing.min(self.left().len());
             to.extend_from_slice(&self.left()[..count]);
@@ -211,29 +222,29 @@ impl Incoming {
         Ok(())
     }
 
-    fn chunks(&mut self, clock: Clock) -> Result<Vec<u8>, Fault> {
+    fn chunks(&mut self, clock: Clock) -> Result<Vec<u8>, RequestFailure> {
         let mut body = Vec::new();
         loop {
             let line = self.line(clock)?;
             let digits = line.split(|it| b"; \t".contains(it)).next().unwrap_or_default();
             let digits = std::str::from_utf8(digits).unwrap_or_default();
-            let size = usize::from_str_radix(digits, 16).map_err(|_| Fault::Foreign)?;
+            let size = usize::from_str_radix(digits, 16).map_err(|_| RequestFailure::Foreign)?;
             if size == 0 {
                 while !self.line(clock)?.is_empty() {}
                 return Ok(body);
             }
             if size > LARGEST.saturating_sub(body.len()) {
-                return Err(Fault::TooLarge);
+                return Err(RequestFailure::TooLarge);
             }
             self.take(size, &mut body, clock)?;
             if !self.line(clock)?.is_empty() {
-                return Err(Fault::Foreign);
+                return Err(RequestFailure::Foreign);
             }
         }
     }
 
-    /// A line without its end.
-    fn line(&mut self, clock: Clock) -> Result<Vec<u8>, Fault> {
+    /// Reads a line, without its line ending.
+    fn line(&mut self, clock: Clock) -> Result<Vec<u8>, RequestFailure> {
         let mut seen = 0;
         loop {
             if let Some(end) = self.left()[seen..].iter().position(|it| *it == b'\n') {
@@ -243,22 +254,22 @@ impl Incoming {
                 return Ok(line);
             }
             seen = self.left().len();
-            if seen > LONGEST_HEAD {
-                return Err(Fault::Foreign);
+            if seen > MAX_HEAD {
+                return Err(RequestFailure::Foreign);
             }
             if !self.more(clock)? {
-                return Err(Fault::Closed);
+                return Err(RequestFailure::Closed);
             }
         }
     }
 
-    fn rest(&mut self, clock: Clock) -> Result<Vec<u8>, Fault> {
+    fn rest(&mut self, clock: Clock) -> Result<Vec<u8>, RequestFailure> {
         let mut body = Vec::new();
         loop {
             body.extend_from_slice(self.left());
             self.at = self.bytes.len();
             if body.len() > LARGEST {
-                return Err(Fault::TooLarge);
+                return Err(RequestFailure::TooLarge);
             }
             if !self.more(clock)? {
                 return Ok(body);
@@ -268,21 +279,21 @@ impl Incoming {
 }
 
 impl Head {
-    fn of(response: &httparse::Response) -> Result<Self, Fault> {
+    fn of(response: &httparse::Response) -> Result<Self, RequestFailure> {
         let header = |name: &str| {
             let is = |it: &&httparse::Header| it.name.eq_ignore_ascii_case(name);
             let found = response.headers.iter().find(is)?;
             Some(String::from_utf8_lossy(found.value).trim().to_lowercase())
         };
-        let status = response.code.ok_or(Fault::Foreign)?;
+        let status = response.code.ok_or(RequestFailure::Foreign)?;
         let length = header("content-length").map(|it| it.parse::<usize>());
         let body = match (status, header("transfer-encoding"), length) {
             (204 | 304, ..) => Body::None,
             (_, Some(it), _) if it == "chunked" => Body::Chunked,
             (_, None, Some(Ok(length))) => Body::Sized(length),
             (_, None, None) => Body::ToTheEnd,
-            // Anything that is packed is not what was asked for.
-            _ => return Err(Fault::Foreign),
+            // The length is invalid, or the body has an encoding that was not requested.
+            _ => return Err(RequestFailure::Foreign),
         };
         let closes = header("connection").is_some_and(|it| it.contains("close"));
         let stays_open = response.version == Some(1) && !closes;

@@ -1,5 +1,5 @@
-//! What is kept of the Engine's answers: what has no use here is passed over while it is read, so that
-//! it takes no room and is never told.
+//! The fields that are kept from the Engine's responses. All others are skipped during parsing, so
+//! they use no memory and cannot appear in any output.
 
 use std::fmt;
 
@@ -7,10 +7,10 @@ use serde::Deserialize;
 use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
 
-/// How much of a value is kept.
+/// The part of a JSON value to keep.
 pub(super) enum Keep {
     All,
-    /// Of an object, or of each in a list, these keys.
+    /// Only these keys of an object, or of each object in a list.
     Of(&'static [(&'static str, Keep)]),
 }
 
@@ -77,7 +77,7 @@ pub(super) static TASK: Keep = Of(&[
     ("JobIteration", All),
 ]);
 
-/// A task with the ids of all that it needs, its image, and how it ended.
+/// A task with its image, its exit status, and the IDs of the objects that it uses.
 pub(super) static TASK_IN_FULL: Keep = Of(&[
     ("ID", All),
     ("ServiceID", All),
@@ -126,7 +126,7 @@ pub(super) static NETWORK: Keep = Of(&[
     ("Labels", All),
 ]);
 
-/// The Engine never tells what a secret holds; should another do, it is passed over.
+/// The Engine never returns the content of a secret. If another server does, it is dropped.
 pub(super) static SECRET: Keep = Of(&[
     ("ID", All),
     ("Version", All),
@@ -139,7 +139,7 @@ pub(super) static CONFIG: Keep = Of(&[
     ("Spec", Of(&[("Name", All), ("Labels", All), ("Data", All), ("Templating", All)])),
 ]);
 
-/// Reads JSON, as far as it is kept.
+/// Parses JSON, with only the fields in `keep`.
 pub(super) fn pruned(json: &[u8], keep: &Keep) -> serde_json::Result<Value> {
     let mut deserializer = serde_json::Deserializer::from_slice(json);
     let value = Pruned(keep).deserialize(&mut deserializer)?;
@@ -201,8 +201,8 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn what_has_no_use_is_passed_over() {
-        for (keep, told, expected) in [
+    fn unused_fields_are_dropped() {
+        for (keep, response, expected) in [
             (
                 &TASK,
                 json!([{ "ID": "t", "Version": 1, "Status": { "State": "new", "Pid": 1 } }]),
@@ -220,7 +220,7 @@ mod tests {
             ),
             (&SECRET, json!(null), json!(null)),
         ] {
-            let read = pruned(told.to_string().as_bytes(), keep).expect("JSON");
+            let read = pruned(response.to_string().as_bytes(), keep).expect("JSON");
             assert_eq!(read, expected);
         }
         for foreign in ["", "1", "\"text\"", "[1]", "[{}", "[{}] x", "<html>"] {

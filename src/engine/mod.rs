@@ -32,19 +32,20 @@ use crate::engine::answer::{Answer, Refused};
 use crate::engine::http::Http;
 use crate::engine::keep::{CONFIG, INFO, Keep, NETWORK, NODE, SECRET, SERVICE, TASK};
 
-/// How long all questions together may take.
+/// The total time limit for reading a swarm, or for one request of a [`Session`].
 pub const TIME: Duration = Duration::from_secs(10);
 
-/// The oldest API version that is spoken: Docker 20.10.
+/// The oldest supported API version: Docker 20.10.
 const OLDEST: (u32, u32) = (1, 41);
 
-/// The newest one that is known.
+/// The newest supported API version.
 const NEWEST: (u32, u32) = (1, 51);
 
-/// The most networks that are asked for one by one: those that every node has and no list tells.
-const SINGLE_NETWORKS: usize = 64;
+/// The maximum number of networks that are requested individually, because `GET /networks` omits
+/// them.
+const MAX_EXTRA_NETWORKS: usize = 64;
 
-/// When there is no time left.
+/// A deadline for requests.
 #[derive(Clone, Copy, Debug)]
 struct Clock {
     end: Instant,
@@ -55,28 +56,28 @@ impl Clock {
         Self { end: Instant::now() + TIME }
     }
 
-    /// None when the time is over.
+    /// Returns the remaining time, or `None` if the deadline has passed.
     fn left(self) -> Option<Duration> {
         Some(self.end.saturating_duration_since(Instant::now())).filter(|it| !it.is_zero())
     }
 }
 
-/// A list that the Engine, or what stands before it, does not show.
+/// A list that the Engine, or a proxy in front of it, denies access to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unknown {
-    /// `secrets`, `configs` and so on.
+    /// The name of the list in the API, such as `secrets` or `configs`.
     pub list: &'static str,
     pub status: u16,
 }
 
-/// A swarm, and the lists of it that may not be seen.
+/// The state of a swarm, and the lists that could not be read.
 #[derive(Clone, Debug)]
 pub struct Found {
     pub snapshot: Snapshot,
     pub unknown: Vec<Unknown>,
 }
 
-/// Asks for everything there is to know, contents of configs included.
+/// Reads the complete state of a swarm, including the content of configs.
 pub fn read(target: &Target) -> Result<Found, Error> {
     let clock = Clock::start();
     let mut http = Http::new(target, clock);
@@ -101,11 +102,11 @@ pub fn read(target: &Target) -> Result<Found, Error> {
     Ok(Found { snapshot, unknown: engine.unknown })
 }
 
-/// The newest version that both sides speak.
+/// Returns the newest API version that both sides support.
 fn negotiate(http: &mut Http) -> Result<String, Error> {
     let ping = http.get("/_ping")?;
-    let told = ping.api_version.filter(|_| ping.status == 200);
-    let told = match told {
+    let reported = ping.api_version.filter(|_| ping.status == 200);
+    let reported = match reported {
         Some(it) => it,
         None => version(http)?,
     };
@@ -113,29 +114,29 @@ fn negotiate(http: &mut Http) -> Result<String, Error> {
         let (major, minor) = it.split_once('.')?;
         Some((major.parse::<u32>().ok()?, minor.parse::<u32>().ok()?))
     };
-    match number(&told) {
+    match number(&reported) {
         Some(it) if it >= OLDEST && it.0 == NEWEST.0 => {
             let (major, minor) = it.min(NEWEST);
             Ok(format!("{major}.{minor}"))
         }
-        _ => Err(http.error(error::Kind::Version(told))),
+        _ => Err(http.error(error::Kind::Version(reported))),
     }
 }
 
-/// The version as it is told where `/_ping` is not answered.
+/// Reads the API version from `/version`, for servers whose `/_ping` does not report it.
 fn version(http: &mut Http) -> Result<String, Error> {
     let answer = http.get("/version")?;
     if answer.status != 200 {
         return Err(answer.refused("/version", http).error("/version", http));
     }
-    let told: Value = answer.json("/version", http)?;
-    let text = told.get("ApiVersion").and_then(Value::as_str);
+    let reported: Value = answer.json("/version", http)?;
+    let text = reported.get("ApiVersion").and_then(Value::as_str);
     text.map(str::to_owned).ok_or_else(|| http.error(error::Kind::Foreign("/version".to_owned())))
 }
 
 struct Engine<'a> {
     http: Http<'a>,
-    /// Such as `1.41`.
+    /// The negotiated API version, such as `1.41`.
     version: String,
     unknown: Vec<Unknown>,
 }
@@ -145,7 +146,7 @@ impl Engine<'_> {
         self.http.get(&format!("/v{}{path}", self.version))
     }
 
-    /// What the engine says of itself; it must be a manager, if it says so.
+    /// Requests `/info`. Fails if the response shows that the Engine is not a usable manager.
     fn info(&mut self) -> Result<Value, Error> {
         let answer = self.get("/info")?;
         let mut info = match answer.status {
@@ -157,8 +158,8 @@ impl Engine<'_> {
         };
         let swarm = info.get("Swarm");
         let state = swarm.and_then(|it| it.get("LocalNodeState")).and_then(Value::as_str);
-        let has_say = swarm.and_then(|it| it.get("ControlAvailable")).and_then(Value::as_bool);
-        let kind = match (state, has_say) {
+        let is_manager = swarm.and_then(|it| it.get("ControlAvailable")).and_then(Value::as_bool);
+        let kind = match (state, is_manager) {
             (Some("inactive"), _) => Some(error::Kind::NoSwarm),
             (Some("locked"), _) => Some(error::Kind::Locked),
             (Some(_), Some(false)) => Some(error::Kind::NoManager),
@@ -173,12 +174,12 @@ impl Engine<'_> {
         Ok(info)
     }
 
-    /// A list; none where it may not be seen.
+    /// Requests a list such as `nodes`. Returns `None` if access is denied.
     fn list(&mut self, name: &'static str, keep: &Keep) -> Result<Option<Vec<Value>>, Error> {
         self.filtered(name, "", keep)
     }
 
-    /// The same with a query, such as `?filters=…`.
+    /// Like `list`, but with a query such as `?filters=…`.
     fn filtered(
         &mut self,
         name: &'static str,
@@ -199,7 +200,7 @@ impl Engine<'_> {
         }
     }
 
-    /// Networks that services are in and that the list leaves out, such as `host`.
+    /// Adds the networks that services use but `GET /networks` omits, such as `host`.
     fn other_networks(&mut self, snapshot: &mut Snapshot) -> Result<(), Error> {
         let Some(networks) = &mut snapshot.networks else { return Ok(()) };
         let attachments = snapshot
@@ -213,7 +214,7 @@ impl Engine<'_> {
         let mut wanted: Vec<&str> = ids.filter(is_id).filter(|it| !is_listed(it)).collect();
         wanted.sort_unstable();
         wanted.dedup();
-        for id in wanted.into_iter().take(SINGLE_NETWORKS) {
+        for id in wanted.into_iter().take(MAX_EXTRA_NETWORKS) {
             let path = format!("/networks/{id}");
             let answer = self.get(&path)?;
             if answer.status == 200 {

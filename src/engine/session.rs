@@ -1,4 +1,4 @@
-//! A manager that is asked more than once: for single lists, as often as somebody wants to know.
+//! A connection to a manager for requesting single lists repeatedly.
 
 use std::time::Instant;
 
@@ -18,18 +18,18 @@ pub struct Session<'a> {
     deadline: Option<Instant>,
 }
 
-/// What can be asked for.
+/// A list of objects that a [`Session`] can request.
 #[derive(Clone, Copy, Debug)]
 pub enum List<'a> {
     Nodes,
     Services,
     /// The services with these ids.
     ServicesOf(&'a [String]),
-    /// Every task, and those that stand for containers that Swarm did not start.
+    /// All tasks, including the attachment tasks of containers that Swarm did not start.
     Tasks,
-    /// The tasks of these services, by their ids.
+    /// The tasks of the services with these ids.
     TasksOf(&'a [String]),
-    /// The same, only those that were made from what the service is now.
+    /// Like `TasksOf`, but only tasks that have the current spec of their service.
     CurrentTasksOf(&'a [String]),
     Networks,
     Secrets,
@@ -37,7 +37,7 @@ pub enum List<'a> {
 }
 
 impl<'a> Session<'a> {
-    /// Connects, and sees that it is a manager.
+    /// Connects to the Engine. Fails if it is not a manager.
     pub fn open(target: &'a Target) -> Result<Self, Error> {
         let mut http = Http::new(target, Clock::start());
         let version = negotiate(&mut http)?;
@@ -69,7 +69,7 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// A list, as far as it is needed; none where it may not be seen.
+    /// Requests a list, without unused fields. Returns `None` if access is denied.
     pub fn ask(&mut self, list: List) -> Result<Option<Vec<Value>>, Error> {
         let end = Clock::start().end;
         self.engine.http.renew(Clock { end: self.deadline.map_or(end, |it| it.min(end)) });
@@ -79,7 +79,7 @@ impl<'a> Session<'a> {
         self.engine.filtered(name, &query.unwrap_or_default(), keep)
     }
 
-    /// A list without which there is no answer. Fails if the manager does not show it.
+    /// Like [`Self::ask`], but fails if access is denied.
     pub fn need(&mut self, list: List) -> Result<Vec<Value>, Error> {
         let path = format!("/{}", list.name());
         self.ask(list)?.ok_or_else(|| self.engine.http.error(Kind::Forbidden { path }))
@@ -87,7 +87,7 @@ impl<'a> Session<'a> {
 }
 
 impl List<'_> {
-    /// Its name in the API.
+    /// Returns the name of the list in the API.
     fn name(self) -> &'static str {
         self.source().0
     }

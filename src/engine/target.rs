@@ -1,4 +1,4 @@
-//! Where the Engine is: as the options say, the variables, or the context that Docker's client uses.
+//! Finds the address of the Engine from options, environment variables and Docker contexts.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -10,13 +10,13 @@ use crate::engine::error::{Error, Kind};
 use crate::engine::headers::Headers;
 use crate::value::sha256::sha256;
 
-/// Where Docker listens unless somebody says otherwise.
-const USUAL: &str = "unix:///var/run/docker.sock";
+/// The default address of the Engine.
+const DEFAULT_HOST: &str = "unix:///var/run/docker.sock";
 
-/// A way to an engine.
+/// The address of an Engine, and how to connect to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {
-    pub(super) way: Way,
+    pub(super) transport: Transport,
     /// The address for messages, without a password.
     name: String,
     /// The value of the header `Host`.
@@ -27,12 +27,12 @@ pub struct Target {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum Transport {
     /// A socket file.
     Unix(PathBuf),
     /// A host and a port.
     Tcp(String),
-    /// Docker's client with these arguments before `system dial-stdio`.
+    /// The Docker CLI, with these arguments before `system dial-stdio`.
     Client(Vec<String>),
 }
 
@@ -42,7 +42,7 @@ impl fmt::Display for Target {
     }
 }
 
-/// What Docker's client looks at besides its options.
+/// The environment variables with which the Docker CLI finds an Engine.
 #[derive(Clone, Debug, Default)]
 pub struct Surroundings {
     /// `DOCKER_HOST`
@@ -51,12 +51,12 @@ pub struct Surroundings {
     pub context: Option<String>,
     /// Whether `DOCKER_TLS_VERIFY` or `DOCKER_TLS` is set.
     pub tls: bool,
-    /// `DOCKER_CONFIG`, or `.docker` in the home folder.
+    /// `DOCKER_CONFIG`, or `.docker` in the home directory.
     pub folder: PathBuf,
 }
 
 impl Surroundings {
-    /// Those of this process.
+    /// Reads the environment of this process.
     pub fn of_the_process() -> Self {
         let set = |name| std::env::var(name).ok().filter(|it| !it.is_empty());
         let folder = set("DOCKER_CONFIG").map(PathBuf::from);
@@ -79,7 +79,7 @@ struct ClientConfig {
     http_headers: Option<BTreeMap<String, String>>,
 }
 
-/// What Docker keeps of a context.
+/// The `meta.json` of a Docker context.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 struct Meta {
@@ -133,17 +133,17 @@ impl Target {
         Ok(Self { headers, ..target })
     }
 
-    fn new(way: Way, name: String) -> Self {
+    fn new(transport: Transport, name: String) -> Self {
         let (authority, base_path) = ("docker".to_owned(), String::new());
-        Self { way, name, authority, base_path, headers: Headers::default() }
+        Self { transport, name, authority, base_path, headers: Headers::default() }
     }
 
     fn of_context(name: &str, around: &Surroundings) -> Result<Self, Error> {
         if name.is_empty() || name == "default" {
             return match &around.host {
                 Some(host) => Self::of_host(host, around.tls),
-                None if cfg!(unix) => Self::of_host(USUAL, around.tls),
-                None => Ok(Self::new(Way::Client(Vec::new()), "Docker".to_owned())),
+                None if cfg!(unix) => Self::of_host(DEFAULT_HOST, around.tls),
+                None => Ok(Self::new(Transport::Client(Vec::new()), "Docker".to_owned())),
             };
         }
         let is_name = |it: &str| {
@@ -163,23 +163,25 @@ impl Target {
         let is_tls = keys.is_dir() || endpoint.skip_tls_verify;
         let direct = Self::of_host(&endpoint.host, is_tls)
             .map_err(|it| Error::at(&format!("context {name}"), it.kind))?;
-        Ok(match direct.way {
-            Way::Client(_) => {
-                Self { way: Way::Client(vec!["--context".to_owned(), name.to_owned()]), ..direct }
-            }
+        Ok(match direct.transport {
+            Transport::Client(_) => Self {
+                transport: Transport::Client(vec!["--context".to_owned(), name.to_owned()]),
+                ..direct
+            },
             _ => direct,
         })
     }
 
-    /// An address such as `unix:///run/docker.sock`, `tcp://10.0.0.1:2375`, `ssh://deploy@manager`.
+    /// Parses an address such as `unix:///run/docker.sock`, `tcp://10.0.0.1:2375` or
+    /// `ssh://deploy@manager`.
     fn of_host(host: &str, tls: bool) -> Result<Self, Error> {
         let name = without_password(host);
         let bad = || Error::at(&name, Kind::Address);
         let (scheme, rest) = host.split_once("://").unwrap_or(("tcp", host));
-        let client = |address: String| Way::Client(vec!["--host".to_owned(), address]);
+        let client = |address: String| Transport::Client(vec!["--host".to_owned(), address]);
         match scheme {
-            "unix" if rest.is_empty() => Self::of_host(USUAL, tls),
-            "unix" if cfg!(unix) => Ok(Self::new(Way::Unix(PathBuf::from(rest)), name)),
+            "unix" if rest.is_empty() => Self::of_host(DEFAULT_HOST, tls),
+            "unix" if cfg!(unix) => Ok(Self::new(Transport::Unix(PathBuf::from(rest)), name)),
             // A host name must never be taken for an option.
             _ if rest.starts_with('-') => Err(bad()),
             "ssh" | "npipe" => Ok(Self::new(client(host.to_owned()), name)),
@@ -187,9 +189,16 @@ impl Target {
                 let rest = rest.trim_end_matches('/');
                 let (address, base_path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
                 let authority = with_port(address);
-                let way =
-                    if tls { client(format!("tcp://{rest}")) } else { Way::Tcp(authority.clone()) };
-                Ok(Self { authority, base_path: base_path.to_owned(), ..Self::new(way, name) })
+                let transport = if tls {
+                    client(format!("tcp://{rest}"))
+                } else {
+                    Transport::Tcp(authority.clone())
+                };
+                Ok(Self {
+                    authority,
+                    base_path: base_path.to_owned(),
+                    ..Self::new(transport, name)
+                })
             }
             _ => Err(bad()),
         }
@@ -207,7 +216,7 @@ fn position(error: &serde_json::Error) -> String {
     format!("error at line {} column {}", error.line(), error.column())
 }
 
-/// A host with Docker's port where there is none.
+/// Adds Docker's default port to a host that has no port.
 fn with_port(host: &str) -> String {
     let host = if host.is_empty() { "localhost" } else { host };
     let after = host.rsplit_once(']').map_or(host, |it| it.1);
@@ -231,22 +240,22 @@ fn shown(path: &Path) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Surroundings, Target, Way};
+    use super::{Surroundings, Target, Transport};
     use std::path::PathBuf;
 
-    fn told(host: Option<&str>, context: Option<&str>, around: &Surroundings) -> String {
+    fn describe(host: Option<&str>, context: Option<&str>, around: &Surroundings) -> String {
         match Target::find(host, context, around) {
-            Ok(it) => match &it.way {
-                Way::Unix(path) => format!("{it}: socket {}", path.display()),
-                Way::Tcp(address) => format!("{it}: tcp {address}"),
-                Way::Client(args) => format!("{it}: docker {}", args.join(" ")),
+            Ok(it) => match &it.transport {
+                Transport::Unix(path) => format!("{it}: socket {}", path.display()),
+                Transport::Tcp(address) => format!("{it}: tcp {address}"),
+                Transport::Client(args) => format!("{it}: docker {}", args.join(" ")),
             },
             Err(error) => error.to_string(),
         }
     }
 
     #[test]
-    fn an_address_says_how_to_get_there() {
+    fn the_address_selects_the_transport() {
         let plain = Surroundings::default();
         let tls = Surroundings { tls: true, ..Surroundings::default() };
         for (host, around, expected) in [
@@ -261,7 +270,7 @@ mod tests {
             ("ssh://deploy@m", &plain, "ssh://deploy@m: docker --host ssh://deploy@m"),
             ("ssh://a:word17x@m", &plain, "ssh://a@m: docker --host ssh://a:word17x@m"),
         ] {
-            assert_eq!(told(Some(host), None, around), expected);
+            assert_eq!(describe(Some(host), None, around), expected);
         }
         for host in ["ssh://-oProxyCommand=x", "http://a", "fd://", "tcp://a/b?c", "tcp://u@a"] {
             assert!(Target::find(Some(host), None, &plain).is_err(), "{host}");
@@ -269,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn the_order_is_that_of_dockers_client() {
+    fn precedence_matches_the_docker_cli() {
         let folder = tempfile::tempdir().expect("a folder");
         let context = |name: &str, meta: &str| {
             let sum = crate::value::sha256::sha256(name.as_bytes());
@@ -287,20 +296,20 @@ mod tests {
         let mut around =
             Surroundings { folder: folder.path().to_owned(), ..Surroundings::default() };
         let usual = "unix:///var/run/docker.sock: socket /var/run/docker.sock";
-        assert_eq!(told(None, None, &around), usual);
+        assert_eq!(describe(None, None, &around), usual);
         std::fs::write(folder.path().join("config.json"), r#"{"currentContext": "here"}"#)
             .expect("a file");
-        assert_eq!(told(None, None, &around), "unix:///run/here.sock: socket /run/here.sock");
+        assert_eq!(describe(None, None, &around), "unix:///run/here.sock: socket /run/here.sock");
         around.context = Some("far".to_owned());
-        assert_eq!(told(None, None, &around), "ssh://deploy@far: docker --context far");
+        assert_eq!(describe(None, None, &around), "ssh://deploy@far: docker --context far");
         around.host = Some("tcp://a:1".to_owned());
-        assert_eq!(told(None, None, &around), "tcp://a:1: tcp a:1");
-        assert_eq!(told(Some("b:2"), None, &around), "b:2: tcp b:2");
-        assert_eq!(told(None, Some("safe"), &around), "tcp://safe:2376: docker --context safe");
-        assert_eq!(told(None, Some("default"), &around), "tcp://a:1: tcp a:1");
+        assert_eq!(describe(None, None, &around), "tcp://a:1: tcp a:1");
+        assert_eq!(describe(Some("b:2"), None, &around), "b:2: tcp b:2");
+        assert_eq!(describe(None, Some("safe"), &around), "tcp://safe:2376: docker --context safe");
+        assert_eq!(describe(None, Some("default"), &around), "tcp://a:1: tcp a:1");
         for name in ["none", "../here", "--help", "broken"] {
-            let said = told(None, Some(name), &around);
-            assert!(said.starts_with(&format!("cannot use context {name}: ")), "{said}");
+            let message = describe(None, Some(name), &around);
+            assert!(message.starts_with(&format!("cannot use context {name}: ")), "{message}");
         }
         std::fs::write(folder.path().join("config.json"), "{").expect("a file");
         (around.context, around.host) = (None, None);
