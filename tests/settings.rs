@@ -1,4 +1,4 @@
-//! The settings file: what it says, and what is wrong with it.
+//! Tests of reading the settings file and of its error messages.
 
 use serde_json::Value;
 use swarm_plan::diagnostic::Severity::{Error, Hint, Warning};
@@ -37,13 +37,13 @@ fn parse(text: &str) -> Result<Settings, Vec<String>> {
     let mut sources = Sources::default();
     let id = sources.add("swarm-plan.toml", text);
     let (settings, mistakes) = settings::parse(id, text);
-    let told = mistakes.into_iter().map(|it| {
+    let errors = mistakes.into_iter().map(|it| {
         let line = sources.get(id).position(it.span.start(), Columns::Chars).line + 1;
         let part = &text[it.span.range()];
         format!("{line} {part:?}: {} ({})", it.message, it.help.unwrap_or_default())
     });
-    let told: Vec<_> = told.collect();
-    if told.is_empty() { Ok(settings) } else { Err(told) }
+    let errors: Vec<_> = errors.collect();
+    if errors.is_empty() { Ok(settings) } else { Err(errors) }
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn levels_come_from_rules_and_later_overrides() {
 }
 
 #[test]
-fn a_rule_runs_if_the_preset_holds_it_or_a_level_is_given() {
+fn a_rule_runs_if_it_is_in_the_preset_or_has_a_level() {
     let rule = |id, preset| Rule {
         id,
         summary: "example",
@@ -104,14 +104,14 @@ fn a_rule_runs_if_the_preset_holds_it_or_a_level_is_given() {
 }
 
 #[test]
-fn a_milder_finding_stays_milder() {
+fn a_level_does_not_raise_a_downgraded_finding() {
     let settings = parse("rules = { config-too-large = \"error\" }").unwrap();
     let levels = settings.levels(&["stack.yml"]);
     assert_eq!(levels.severity("config-too-large", Error, Warning), Some(Warning));
 }
 
 #[test]
-fn mistakes_are_named_with_their_place() {
+fn errors_include_their_location() {
     let cases = [
         ("fail_on = \"error\"", "1 \"fail_on\": unknown key `fail_on` (did you mean `fail-on`?)"),
         (
@@ -145,12 +145,12 @@ fn mistakes_are_named_with_their_place() {
 }
 
 #[test]
-fn a_broken_grammar_is_one_mistake() {
+fn invalid_toml_gives_one_error() {
     assert_eq!(parse("[rules\nunknown-kay = 1\n= 2").unwrap_err().len(), 1);
 }
 
 #[test]
-fn the_schema_takes_what_the_program_takes() {
+fn the_schema_and_the_reader_accept_the_same_files() {
     let schema = read(&root().join("schemas/settings.schema.json"));
     let schema: Value = serde_json::from_str(&schema).unwrap();
     let validator = jsonschema::validator_for(&schema).unwrap();
@@ -197,9 +197,9 @@ fn the_schema_takes_what_the_program_takes() {
     }
 }
 
-/// A settings file of an earlier release has no mistakes because a rule has another name.
+/// Renaming a rule must not break the settings files of earlier releases.
 #[test]
-fn former_ids_are_no_mistakes() {
+fn former_rule_ids_are_accepted() {
     let text = "[rules]\ncommand-comment = \"off\"\nno-replicas = \"error\"\n";
     let levels = parse(text).unwrap().levels(&["stack.yml"]);
     assert_eq!(levels.severity("command-in-one-word", Warning, Warning), None);

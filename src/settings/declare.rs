@@ -1,18 +1,18 @@
-//! Writes variables into a settings file as given by the deploy, and leaves all else as it is.
+//! Adds variables to `given` in a settings file, and preserves its formatting.
 
 use toml::de::DeTable;
 
 use crate::settings::parse;
 use crate::source::SourceId;
 
-/// A settings file, which may be empty, after these variables are listed under `given`. None where it cannot
-/// be read.
+/// Returns the settings file `text`, which can be empty, with these variables added to `given`.
+/// Returns `None` if the file cannot be parsed or edited safely.
 pub fn declare_given(text: &str, names: &[String]) -> Option<String> {
     let (before, mistakes) = parse(SourceId::default(), text);
     let new = names.iter().filter(|it| before.given.iter().all(|own| own.value != **it));
     let new: Vec<String> = new.map(|it| format!("{it:?}")).collect();
     let new = new.join(", ");
-    let (at, added) = place(text, &new)?;
+    let (at, added) = insertion(text, &new)?;
     let mut declared = text.to_owned();
     declared.insert_str(at, &added);
     let (after, left) = parse(SourceId::default(), &declared);
@@ -20,8 +20,8 @@ pub fn declare_given(text: &str, names: &[String]) -> Option<String> {
     (has_all && left.len() == mistakes.len()).then_some(declared)
 }
 
-/// Where the names go, and what has to be written there.
-fn place(text: &str, names: &str) -> Option<(usize, String)> {
+/// Returns the offset at which to add the names, and the TOML to insert there.
+fn insertion(text: &str, names: &str) -> Option<(usize, String)> {
     let (table, errors) = DeTable::parse_recoverable(text);
     if !errors.is_empty() {
         return None;
@@ -35,7 +35,7 @@ fn place(text: &str, names: &str) -> Option<(usize, String)> {
     let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
     let line = format!("given = [{names}]{line_break}");
     let mut at = 0;
-    // Behind the example that `swarm-plan init` writes, else behind the last key of the top level.
+    // Insert after the example that `swarm-plan init` writes, or else after the last top-level key.
     let (mut example, mut last) = (None, None);
     for it in text.split_inclusive('\n') {
         if it.starts_with('[') {
@@ -60,7 +60,7 @@ mod tests {
     use super::declare_given;
 
     #[test]
-    fn variables_are_added_and_all_else_stays() {
+    fn adding_variables_preserves_the_rest_of_the_file() {
         let names = ["A".to_owned(), "B".to_owned()];
         for (text, wanted) in [
             ("", "given = [\"A\", \"B\"]\n"),

@@ -1,4 +1,5 @@
-//! The settings file, `swarm-plan.toml`: which rules run, how loudly, and which files are one stack.
+//! The settings file, `swarm-plan.toml`: which rules run, their severities, and which files form a
+//! stack.
 
 mod additions;
 mod declare;
@@ -24,22 +25,24 @@ pub(crate) use additions::Additions;
 pub use declare::declare_given;
 pub use read::parse;
 
-/// What a settings file says.
+/// The content of a settings file.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
-    /// The mildest severity that makes a run fail.
+    /// The lowest severity that makes a run fail.
     pub fail_on: Option<Severity>,
-    /// The rules that run unless something else is said about them.
+    /// The set of rules that run unless they are configured individually.
     pub preset: Option<Preset>,
-    /// The inventory, as a path from the settings file's folder; empty to have none.
+    /// The path of the inventory, relative to the settings file. An empty path disables the
+    /// inventory.
     pub nodes: Option<Spanned<String>>,
-    /// The docker client that deploys.
+    /// The version of the Docker CLI that deploys.
     pub docker: Option<Release>,
-    /// How the tool that deploys names configs and secrets, such as `{stack}_{name}_{sha256}`.
+    /// The pattern with which the deploy tool names configs and secrets, such as
+    /// `{stack}_{name}_{sha256}`.
     pub object_names: Option<String>,
-    /// Files that are stacks, each by itself, whatever they look like.
+    /// Files that are always separate stacks, regardless of their names and content.
     pub include: GlobSet,
-    /// Files that are no stacks, whatever deploys them.
+    /// Files that are never stacks, even if a script deploys them.
     pub exclude: GlobSet,
     /// Variables that get their values when a stack is deployed.
     pub given: Vec<Spanned<String>>,
@@ -49,26 +52,26 @@ pub struct Settings {
     pub overrides: Vec<Override>,
 }
 
-/// What is said about one rule.
+/// The settings of one rule.
 #[derive(Clone, Debug)]
 pub struct RuleSetting {
     pub id: &'static str,
-    /// The severity, or `off`; none where only options are given.
+    /// The level, or `None` if only options are given.
     pub level: Option<Level>,
-    /// Names that the rule lets pass.
+    /// Patterns for names that the rule allows.
     pub allow: Option<GlobSet>,
-    /// Names that the rule wants to see.
+    /// Names that the rule requires.
     pub require: Option<Vec<String>>,
 }
 
-/// How loudly a rule speaks.
+/// The configured level of a rule: off, or a severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Level {
     Off,
     At(Severity),
 }
 
-/// Several files merged into one stack. Paths start at the settings file's folder.
+/// Several files merged into one stack. Paths are relative to the settings file.
 #[derive(Clone, Debug, Default)]
 pub struct StackSetting {
     pub name: Spanned<String>,
@@ -76,24 +79,24 @@ pub struct StackSetting {
     pub env_files: Vec<Spanned<String>>,
 }
 
-/// What a plan has to hold.
+/// The requirements that a plan must meet.
 #[derive(Clone, Debug, Default)]
 pub struct Policy {
-    /// What the stack has to survive, such as `any-node`.
+    /// The failures that the stack must survive, such as `any-node`.
     pub survive: Vec<Spanned<String>>,
-    /// The fewest tasks that may run at any time, by service.
+    /// The minimum number of running tasks, by service.
     pub min_available: BTreeMap<String, u64>,
 }
 
-/// Other levels for some files.
+/// Different rule settings for some files.
 #[derive(Clone, Debug)]
 pub struct Override {
-    /// Which files, as paths from the settings file's folder.
+    /// Patterns for the files, relative to the settings file.
     pub files: GlobSet,
     pub rules: Vec<RuleSetting>,
 }
 
-/// Something in a settings file that cannot be used.
+/// An error in a settings file.
 #[derive(Clone, Debug)]
 pub struct Mistake {
     pub span: Span,
@@ -102,23 +105,23 @@ pub struct Mistake {
 }
 
 impl Mistake {
-    /// A mistake in a policy of the settings file `source`.
+    /// Converts an error in the `[[policies]]` of the settings file `source`.
     pub(crate) fn of_policy(source: SourceId, error: PolicyError) -> Self {
         let PolicyError { range, message, help } = error;
         Self { span: Span::new(source, range.start, range.end), message, help }
     }
 }
 
-/// What the settings say to each rule, for one stack.
+/// The effective settings for one stack, after overrides.
 #[derive(Clone, Debug, Default)]
 pub struct Levels {
-    /// Which rules run of those that nothing is said about.
+    /// The set of rules that run unless they are configured individually.
     pub preset: Preset,
-    /// The rules that run, whatever the settings say of them; none where nobody named any.
+    /// The rules of `--select`, which run regardless of the settings. `None` without that option.
     selected: Option<BTreeSet<&'static str>>,
     by_rule: BTreeMap<&'static str, Level>,
     options: BTreeMap<&'static str, Options>,
-    silent: Options,
+    default_options: Options,
     /// The team's own rules.
     policies: Vec<policy::Policy>,
     policy: Policy,
@@ -128,8 +131,9 @@ pub struct Levels {
 }
 
 impl Settings {
-    /// What applies to a stack of these files, given as paths from the settings file's folder. An
-    /// override applies where it names one of them; a later one wins over an earlier one.
+    /// Returns the effective settings for a stack of these files, whose paths are relative to the
+    /// settings file. An override applies if it matches any of the files, and later overrides take
+    /// precedence.
     pub fn levels(&self, files: &[impl AsRef<Path>]) -> Levels {
         let preset = self.preset.unwrap_or_default();
         let (policy, docker) = (self.plan.clone(), self.docker);
@@ -160,8 +164,8 @@ impl Levels {
         }
     }
 
-    /// Runs only the selected rules, if there are any, whatever the settings say of them; never those that
-    /// are ignored.
+    /// Applies `--select` and `--ignore`. If rules are selected, only those run, even if the
+    /// settings turn them off. Ignored rules are turned off.
     pub fn choose(
         &mut self,
         selected: Option<&BTreeSet<&'static str>>,
@@ -174,8 +178,10 @@ impl Levels {
         self.by_rule.extend(ignored.iter().map(|id| (*id, Level::Off)));
     }
 
-    /// How loudly a finding of a rule is told: `default` is the rule's own severity, `found` that
-    /// of the finding, which may be milder. None where the rule is off. What Docker refuses stays an error.
+    /// Returns the effective severity of a finding, or `None` if its rule is off.
+    ///
+    /// `default` is the severity of the rule, and `found` is that of the finding, which can be
+    /// lower. Errors with which Docker refuses a stack cannot be changed.
     pub fn severity(&self, rule: &str, default: Severity, found: Severity) -> Option<Severity> {
         match self.by_rule.get(rule) {
             _ if rules::is_refusal(rule, found) => Some(found),
@@ -186,8 +192,8 @@ impl Levels {
         }
     }
 
-    /// Whether a rule does not run at all: it is turned off, or the preset does not hold it and
-    /// nothing turns it on.
+    /// Returns whether a rule does not run: it is turned off, or it is not in the preset and not
+    /// turned on.
     #[inline]
     pub fn is_off(&self, rule: &Rule) -> bool {
         match (self.by_rule.get(rule.id), &self.selected) {
@@ -221,7 +227,8 @@ impl Levels {
         self.policies.iter().filter(runs).collect()
     }
 
-    /// The rules that are to be silent or milder, although they say what Docker refuses.
+    /// Returns the rules that the settings turn off or lower without effect, because they report
+    /// errors from Docker.
     pub fn powerless(&self) -> impl Iterator<Item = &'static str> {
         let is_less = |it: &Level| !matches!(it, Level::At(Severity::Error));
         let refuses = |id: &str| rules::is_refusal(id, Severity::Error);
@@ -229,40 +236,40 @@ impl Levels {
         all.map(|it| *it.0)
     }
 
-    /// The docker client that deploys: as the settings say, else that of the swarm's managers, else
-    /// the newest.
+    /// Returns the version of the Docker CLI that deploys: from the settings, or else that of the
+    /// swarm's managers, or else the newest.
     pub fn docker(&self, cluster: Option<&Cluster>) -> Release {
         self.docker.or_else(|| cluster?.release()).unwrap_or_default()
     }
 
-    /// The same levels for another docker client, whatever the settings say.
+    /// Returns these levels with a Docker CLI version that overrides the settings.
     pub fn with_docker(self, docker: Release) -> Self {
         Self { docker: Some(docker), ..self }
     }
 
-    /// The same levels with the keys that [`Settings`] has no fields for.
+    /// Returns these levels with the keys that [`Settings`] has no fields for.
     pub(crate) fn with_additions(self, additions: Arc<Additions>) -> Self {
         Self { additions: Some(additions), ..self }
     }
 
-    /// Those keys; `None` without a settings file.
+    /// Returns the keys that [`Settings`] has no fields for, or `None` without a settings file.
     #[expect(dead_code, reason = "no rule reads them yet")]
     pub(crate) fn additions(&self) -> Option<&Additions> {
         self.additions.as_deref()
     }
 
-    /// How the tool that deploys names configs and secrets; none where the file does.
+    /// Returns the pattern with which the deploy tool names configs and secrets, if one is set.
     pub fn object_names(&self) -> Option<&str> {
         self.object_names.as_deref()
     }
 
-    /// What the settings want a plan to hold.
+    /// Returns the requirements that a plan must meet.
     pub fn policy(&self) -> &Policy {
         &self.policy
     }
 
     #[inline]
     pub fn options(&self, rule: &str) -> &Options {
-        self.options.get(rule).unwrap_or(&self.silent)
+        self.options.get(rule).unwrap_or(&self.default_options)
     }
 }

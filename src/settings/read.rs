@@ -1,4 +1,4 @@
-//! TOML → settings, with a place for every mistake.
+//! Reads the settings from TOML, and reports each error with its location.
 
 use std::ops::Range;
 
@@ -19,13 +19,13 @@ use crate::value::release::Release;
 
 type Value<'a> = Toml<DeValue<'a>>;
 
-/// Reads a settings file. Never fails: what cannot be used is left out and listed.
+/// Reads a settings file. Never fails: invalid entries are skipped and returned as mistakes.
 pub fn parse(source: SourceId, text: &str) -> (Settings, Vec<Mistake>) {
     let (settings, _, mistakes) = parse_all(source, text);
     (settings, mistakes)
 }
 
-/// The same, with the keys that [`Settings`] has no fields for.
+/// Like [`parse`], but also returns the keys that [`Settings`] has no fields for.
 pub(super) fn parse_all(source: SourceId, text: &str) -> (Settings, Additions, Vec<Mistake>) {
     let mut reader = Reader {
         source,
@@ -34,7 +34,7 @@ pub(super) fn parse_all(source: SourceId, text: &str) -> (Settings, Additions, V
         policy_ids: Vec::new(),
     };
     let (table, errors) = DeTable::parse_recoverable(text);
-    // After an error in the grammar the rest may be half-read: one mistake is enough.
+    // Only the first syntax error is reported, because later ones are often caused by it.
     for error in errors.into_iter().take(1) {
         let at = error.span().unwrap_or(0..0);
         let message = error.message().lines().next().unwrap_or_default().to_owned();
@@ -106,16 +106,20 @@ impl Reader {
         let number = written.as_integer().map(toml::de::DeInteger::as_str);
         let release = written.as_str().or(number).and_then(|it| it.parse().ok());
         if release.is_none() {
-            self.wrong(value, "`28` or `29`");
+            self.wrong_type(value, "`28` or `29`");
         }
         release
     }
 
     fn tool(&mut self, value: &Value) -> Option<Tool> {
         let text = self.text(value)?;
-        let tool = Tool::from_name(&plain(&text));
+        let tool = Tool::from_name(&normalized(&text));
         if tool.is_none() {
-            self.no_word(value, &text, &Tool::ALL.iter().map(|it| it.name()).collect::<Vec<_>>());
+            self.invalid_choice(
+                value,
+                &text,
+                &Tool::ALL.iter().map(|it| it.name()).collect::<Vec<_>>(),
+            );
         }
         tool
     }
@@ -123,14 +127,14 @@ impl Reader {
     fn boolean(&mut self, value: &Value) -> Option<bool> {
         let boolean = value.get_ref().as_bool();
         if boolean.is_none() {
-            self.wrong(value, "`true` or `false`");
+            self.wrong_type(value, "`true` or `false`");
         }
         boolean
     }
 
     fn object_names(&mut self, value: &Value) -> Option<String> {
         let text = self.text(value)?;
-        // Without its name, two objects with the same content would be one.
+        // Without `{name}`, two objects with the same content would get the same name.
         let is_pattern =
             text.contains("{name}") && ["{sha256}", "{md5}"].iter().any(|it| text.contains(it));
         if !is_pattern {
@@ -209,7 +213,7 @@ impl Reader {
             if let Some(number) = number {
                 policy.min_available.insert(key.get_ref().to_string(), number);
             } else {
-                self.wrong(value, "a number of tasks");
+                self.wrong_type(value, "a number of tasks");
             }
         }
         policy
@@ -226,7 +230,7 @@ impl Reader {
         }
     }
 
-    /// The entries of `[[key]]`.
+    /// Reads each table of the array `[[key]]` with `read`.
     fn tables<T>(
         &mut self,
         table: &DeTable,
@@ -235,7 +239,7 @@ impl Reader {
     ) -> Vec<T> {
         let Some(value) = table.get(key) else { return Vec::new() };
         let Some(items) = value.get_ref().as_array() else {
-            self.wrong(value, &format!("a list of tables, each under `[[{key}]]`"));
+            self.wrong_type(value, &format!("a list of tables, each under `[[{key}]]`"));
             return Vec::new();
         };
         let mut found = Vec::new();
@@ -249,36 +253,36 @@ impl Reader {
 
     fn level(&mut self, value: &Value) -> Option<Level> {
         let text = self.text(value)?;
-        let word = plain(&text);
+        let word = normalized(&text);
         if word == "off" {
             return Some(Level::Off);
         }
         let severity = Severity::parse(&word);
         if severity.is_none() {
-            self.no_word(value, &text, &["off", "hint", "info", "warning", "error"]);
+            self.invalid_choice(value, &text, &["off", "hint", "info", "warning", "error"]);
         }
         severity.map(Level::At)
     }
 
     fn severity(&mut self, value: &Value) -> Option<Severity> {
         let text = self.text(value)?;
-        let severity = Severity::parse(&plain(&text));
+        let severity = Severity::parse(&normalized(&text));
         if severity.is_none() {
-            self.no_word(value, &text, &["hint", "info", "warning", "error"]);
+            self.invalid_choice(value, &text, &["hint", "info", "warning", "error"]);
         }
         severity
     }
 
     fn preset(&mut self, value: &Value) -> Option<Preset> {
         let text = self.text(value)?;
-        let preset = Preset::parse(&plain(&text));
+        let preset = Preset::parse(&normalized(&text));
         if preset.is_none() {
-            self.no_word(value, &text, &Preset::ALL.map(Preset::word));
+            self.invalid_choice(value, &text, &Preset::ALL.map(Preset::word));
         }
         preset
     }
 
-    fn no_word(&mut self, value: &Value, text: &str, words: &[&str]) {
+    fn invalid_choice(&mut self, value: &Value, text: &str, words: &[&str]) {
         let help = rules::near(text, words.iter().copied()).map(did_you_mean);
         let help = help.or_else(|| Some(format!("use one of {}", words.join(", "))));
         self.mistake(value.span(), format!("`{text}` is not a valid value"), help);
@@ -302,7 +306,7 @@ impl Reader {
 
     fn texts(&mut self, value: &Value) -> Vec<Spanned<String>> {
         let Some(items) = value.get_ref().as_array() else {
-            self.wrong(value, "a list of strings");
+            self.wrong_type(value, "a list of strings");
             return Vec::new();
         };
         items.iter().filter_map(|it| self.text(it)).collect()
@@ -310,7 +314,7 @@ impl Reader {
 
     fn text(&mut self, value: &Value) -> Option<Spanned<String>> {
         let Some(text) = value.get_ref().as_str() else {
-            self.wrong(value, "a string in quotes");
+            self.wrong_type(value, "a string in quotes");
             return None;
         };
         Some(Spanned::new(text.to_owned(), Place::at(self.span(value.span()))))
@@ -319,7 +323,7 @@ impl Reader {
     fn table<'a, 'b>(&mut self, value: &'b Value<'a>) -> Option<&'b DeTable<'a>> {
         let table = value.get_ref().as_table();
         if table.is_none() {
-            self.wrong(value, "a table");
+            self.wrong_type(value, "a table");
         }
         table
     }
@@ -336,7 +340,7 @@ impl Reader {
         }
     }
 
-    fn wrong(&mut self, value: &Value, wanted: &str) {
+    fn wrong_type(&mut self, value: &Value, wanted: &str) {
         let found = value.get_ref().type_str();
         let article = if found.starts_with(['a', 'i']) { "an" } else { "a" };
         let message = format!("this must be {wanted}, not {article} {found}");
@@ -352,8 +356,8 @@ impl Reader {
     }
 }
 
-/// A word as it is known, however it is written.
-fn plain(word: &str) -> String {
+/// Trims and lowercases a keyword.
+fn normalized(word: &str) -> String {
     word.trim().to_lowercase()
 }
 
