@@ -1,4 +1,4 @@
-//! `swarm-plan watch`: a deploy that is followed, against small servers that answer as an Engine does.
+//! Tests of `swarm-plan watch` against mock Engines.
 
 use std::path::Path;
 use std::process::{Command, Output};
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::engine::{Server, answer, engine, swarm};
 use crate::support::{read, root};
 
-/// The swarm of the tests with an update that Swarm stopped.
+/// Returns the default swarm with a paused update.
 pub fn paused() -> Value {
     let mut swarm = swarm();
     swarm["/services"][0]["UpdateStatus"] = json!({
@@ -29,8 +29,8 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8(bytes.to_vec()).unwrap()
 }
 
-/// The events that were printed, each as the schema has it.
-fn events(done: &Output) -> Vec<Value> {
+/// Parses the printed events, and validates each against the schema.
+fn events(output: &Output) -> Vec<Value> {
     let schema = read(&root().join("schemas/watch.schema.json"));
     let schema = jsonschema::validator_for(&serde_json::from_str(&schema).unwrap()).unwrap();
     let event = |line: &str| {
@@ -39,113 +39,119 @@ fn events(done: &Output) -> Vec<Value> {
         assert!(errors.is_empty(), "{line} {errors:?}");
         event
     };
-    text(&done.stdout).lines().map(event).collect()
+    text(&output.stdout).lines().map(event).collect()
 }
 
 #[test]
-fn a_paused_update_ends_it_with_the_reason_and_no_secret() {
+fn a_paused_update_fails_with_its_reason_and_no_secret() {
     let (server, folder) = (Server::start(engine(paused())), tempfile::tempdir().unwrap());
-    let done = run(folder.path(), &server.socket(), &["shop"]);
-    let said = text(&done.stdout);
-    assert_eq!(done.status.code(), Some(1), "{said}");
+    let output = run(folder.path(), &server.socket(), &["shop"]);
+    let message = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(1), "{message}");
     assert!(
-        said.contains("the update is paused: shop_api.2 on w1 failed with exit code 1"),
-        "{said}"
+        message.contains("the update is paused: shop_api.2 on w1 failed with exit code 1"),
+        "{message}"
     );
-    assert!(!said.contains("Kx9vTq27LmW"), "{said}");
-    let done = run(folder.path(), &server.socket(), &["--format", "json", "shop"]);
-    let events = events(&done);
+    assert!(!message.contains("Kx9vTq27LmW"), "{message}");
+    let output = run(folder.path(), &server.socket(), &["--format", "json", "shop"]);
+    let events = events(&output);
     assert_eq!(
         (events[0]["state"].clone(), events[1]["result"].clone()),
         (json!("paused"), json!("failed"))
     );
-    assert!(!text(&done.stdout).contains("Kx9vTq27LmW"));
+    assert!(!text(&output.stdout).contains("Kx9vTq27LmW"));
     let asked = server.asked();
     assert!(asked.iter().all(|it| it.starts_with("GET ")), "{asked:?}");
 }
 
 #[test]
-fn what_runs_is_compared_with_the_files() {
+fn running_services_are_compared_with_the_files() {
     let (server, folder) = (Server::start(engine(swarm())), tempfile::tempdir().unwrap());
-    let done = run(folder.path(), &server.socket(), &["shop"]);
-    let said = text(&done.stdout);
-    assert_eq!(done.status.code(), Some(0), "{said} {}", text(&done.stderr));
-    assert!(said.contains("No stack file was compared"), "{said}");
+    let output = run(folder.path(), &server.socket(), &["shop"]);
+    let message = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(0), "{message} {}", text(&output.stderr));
+    assert!(message.contains("No stack file was compared"), "{message}");
     let stack = "services: {api: {image: \"shop/api:1.5\", deploy: {replicas: 2}}}\n";
     std::fs::write(folder.path().join("stack.yml"), stack).unwrap();
-    let done =
+    let output =
         run(folder.path(), &server.socket(), &["shop", "-c", "stack.yml", "--format", "json"]);
-    let events = events(&done);
+    let events = events(&output);
     let last = events.last().unwrap();
-    assert_eq!((done.status.code(), &last["result"]), (Some(1), &json!("differs")), "{last}");
+    assert_eq!((output.status.code(), &last["result"]), (Some(1), &json!("differs")), "{last}");
     assert!(
         last["differences"]["shop_api"].as_array().unwrap().contains(&json!("image")),
         "{last}"
     );
 }
 
-/// Tools such as doco-cd name configs by what they hold.
+/// Tools such as doco-cd put a hash of the content in the name of a config.
 #[test]
-fn names_with_a_hash_are_no_difference() {
+fn hashed_names_do_not_count_as_differences() {
     let case = "name-with-content-hash";
     let server = Server::start(engine(crate::live::swarm(case)));
     let folder = root().join("fixtures/live").join(case);
-    let done = run(&folder, &server.socket(), &["s", "-c", "stack.yml"]);
-    let said = text(&done.stdout);
-    assert_eq!(done.status.code(), Some(0), "{said} {}", text(&done.stderr));
-    assert!(!said.contains("No stack file was compared"), "{said}");
+    let output = run(&folder, &server.socket(), &["s", "-c", "stack.yml"]);
+    let message = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(0), "{message} {}", text(&output.stderr));
+    assert!(!message.contains("No stack file was compared"), "{message}");
 }
 
 #[test]
 fn a_command_is_run_first() {
     let (server, folder) = (Server::start(engine(paused())), tempfile::tempdir().unwrap());
     let run = |words: &[&str]| {
-        let done = run(folder.path(), &server.socket(), words);
-        (done.status.code(), text(&done.stdout), text(&done.stderr))
+        let output = run(folder.path(), &server.socket(), words);
+        (output.status.code(), text(&output.stdout), text(&output.stderr))
     };
     let (code, out, _) = run(&["shop", "--", "echo", "deploys"]);
     assert!(code == Some(1) && out.starts_with("deploys\n"), "{out}");
     let (code, out, _) = run(&["shop", "--format", "json", "--", "echo", "deploys"]);
     assert!(code == Some(1) && out.starts_with('{'), "{out}");
-    let (code, _, said) = run(&["--", "true"]);
-    assert_eq!((code, said.as_str()), (Some(0), "the command changed no service\n"));
-    let (code, out, said) = run(&["--", "false"]);
-    assert_eq!((code, out.as_str(), said.as_str()), (Some(1), "", "swarm-plan: false failed\n"));
-    let (code, _, said) = run(&["--", "nowhere"]);
+    let (code, _, message) = run(&["--", "true"]);
+    assert_eq!((code, message.as_str()), (Some(0), "the command changed no service\n"));
+    let (code, out, message) = run(&["--", "false"]);
+    assert_eq!((code, out.as_str(), message.as_str()), (Some(1), "", "swarm-plan: false failed\n"));
+    let (code, _, message) = run(&["--", "nowhere"]);
     assert_eq!(
-        (code, said.as_str()),
+        (code, message.as_str()),
         (Some(2), "swarm-plan: cannot run nowhere: no such program\n")
     );
-    let (code, _, said) =
+    let (code, _, message) =
         run(&["--", "docker", "stack", "deploy", "--detach=false", "-c", "a.yml", "shop"]);
-    assert!(code == Some(2) && said.contains("can wait forever"), "{said}");
+    assert!(code == Some(2) && message.contains("can wait forever"), "{message}");
 }
 
 #[test]
-fn it_ends_in_time_and_where_nothing_can_be_asked() {
+fn timeouts_and_unreadable_swarms_end_the_watch() {
     let folder = tempfile::tempdir().unwrap();
     let mut waiting = swarm();
     waiting["/services"][0]["Spec"]["Mode"]["Replicated"]["Replicas"] = json!(3);
     let server = Server::start(engine(waiting));
-    let done = run(folder.path(), &server.socket(), &["shop", "--timeout", "1s"]);
-    let said = text(&done.stdout);
-    assert!(done.status.code() == Some(1) && said.contains("shop_api is not ready"), "{said}");
-    let done = run(folder.path(), &server.socket(), &["nowhere"]);
-    assert_eq!(done.status.code(), Some(2), "{done:?}");
-    let done = run(folder.path(), "unix:///nonexistent", &["shop"]);
-    assert_eq!(done.status.code(), Some(2), "{done:?}");
+    let output = run(folder.path(), &server.socket(), &["shop", "--timeout", "1s"]);
+    let message = text(&output.stdout);
+    assert!(
+        output.status.code() == Some(1) && message.contains("shop_api is not ready"),
+        "{message}"
+    );
+    let output = run(folder.path(), &server.socket(), &["nowhere"]);
+    assert_eq!(output.status.code(), Some(2), "{output:?}");
+    let output = run(folder.path(), "unix:///nonexistent", &["shop"]);
+    assert_eq!(output.status.code(), Some(2), "{output:?}");
     let rest = engine(swarm());
     let server = Server::start(move |path| {
         let is_forbidden = path.contains("/services");
         if is_forbidden { answer("403 Forbidden", "") } else { rest(path) }
     });
-    let done = run(folder.path(), &server.socket(), &["shop"]);
-    let said = text(&done.stderr);
-    assert!(done.status.code() == Some(2) && said.contains("GET /services is forbidden"), "{said}");
+    let output = run(folder.path(), &server.socket(), &["shop"]);
+    let message = text(&output.stderr);
+    assert!(
+        output.status.code() == Some(2) && message.contains("GET /services is forbidden"),
+        "{message}"
+    );
 }
 
 #[test]
-fn nothing_is_claimed_of_networks_that_nobody_may_list() {
+fn forbidden_networks_are_not_compared() {
     let folder = tempfile::tempdir().unwrap();
     let rest = engine(swarm());
     let server = Server::start(move |path| {
@@ -157,14 +163,14 @@ fn nothing_is_claimed_of_networks_that_nobody_may_list() {
     std::fs::write(folder.path().join("stack.yml"), stack).unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
     command.args(["diff", "--live", "-H", &server.socket()]).current_dir(folder.path());
-    let said = text(&command.output().unwrap().stdout);
-    assert!(said.contains("\nNetworks were not compared"), "{said}");
+    let message = text(&command.output().unwrap().stdout);
+    assert!(message.contains("\nNetworks were not compared"), "{message}");
     let asked = server.asked();
     assert!(asked.iter().all(|it| it.starts_with("GET ")), "{asked:?}");
 }
 
 #[test]
-fn nothing_is_claimed_of_services_that_nobody_may_list() {
+fn forbidden_services_are_not_compared() {
     let folder = tempfile::tempdir().unwrap();
     let rest = engine(swarm());
     let server = Server::start(move |path| {
@@ -173,10 +179,10 @@ fn nothing_is_claimed_of_services_that_nobody_may_list() {
     std::fs::write(folder.path().join("stack.yml"), "services: {api: {image: \"a:1\"}}\n").unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
     command.args(["diff", "--live", "-H", &server.socket()]).current_dir(folder.path());
-    let done = command.output().unwrap();
-    let said = text(&done.stdout) + &text(&done.stderr);
+    let output = command.output().unwrap();
+    let message = text(&output.stdout) + &text(&output.stderr);
     assert!(
-        !said.contains("what the files say") && said.contains("forbids GET /services"),
-        "{said}"
+        !message.contains("what the files say") && message.contains("forbids GET /services"),
+        "{message}"
     );
 }

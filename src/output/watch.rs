@@ -21,13 +21,14 @@ use crate::watch::{Cause, Details, Progress, Stall, State};
 /// The result of a followed deploy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WatchEnd {
-    /// What runs is what the files say. Whether the manager shows the networks, which are compared too.
+    /// All services run and match the files. `with_networks` is false if the networks could not be
+    /// read, and so were not compared.
     AsDeclared {
         with_networks: bool,
     },
     /// All services run; there are no files to compare them with.
     Converged,
-    /// All services run, and some are not what the files say: the keys that differ, by service.
+    /// All services run, but some differ from the files. Holds the keys that differ, by service.
     Differs(BTreeMap<String, Vec<String>>),
     Failed(Vec<Progress>),
     TimedOut(Vec<Progress>),
@@ -51,7 +52,7 @@ impl WatchEnd {
 /// The names and predictions that the output needs.
 #[derive(Clone, Debug, Default)]
 pub struct WatchView {
-    /// The stack.
+    /// The name of the stack.
     pub name: String,
     /// The predicted duration of each update in milliseconds, by service.
     pub expected: BTreeMap<String, u64>,
@@ -166,7 +167,7 @@ enum DeployResult {
 
 const SCHEMA: &str = "swarm-plan/watch/1";
 
-/// Where the manager does not show its networks, nothing is claimed of them.
+/// The note for a manager that denies access to its networks.
 pub(super) const NO_NETWORKS: &str =
     "Networks were not compared, as the manager does not show them.";
 
@@ -186,7 +187,7 @@ impl WatchView {
         parts.join("; ")
     }
 
-    /// `no progress for 2m: shop_web.1 on w2 is starting`.
+    /// Describes a stall: `no progress for 2m: shop_web.1 on w2 has not stopped yet`.
     fn stall(&self, stall: &Stall) -> String {
         let duration = time(rounded_stall(stall));
         let Some(task) = &stall.task else { return format!("no progress for {duration}") };
@@ -202,7 +203,7 @@ impl WatchView {
         format!("no progress for {duration}: {}{} {state}", task.name, self.on_node(&task.node))
     }
 
-    /// ` on w2`, or nothing if the node's name is unknown.
+    /// Returns a phrase such as ` on w2`, or an empty string if the node's name is unknown.
     fn on_node(&self, id: &str) -> String {
         self.nodes.get(id).map(|it| format!(" on {it}")).unwrap_or_default()
     }
@@ -256,7 +257,7 @@ impl WatchView {
         }
     }
 
-    /// `shop_web.1 on w2 failed with exit code 1`.
+    /// Describes a failed task: `shop_web.1 on w2 failed with exit code 1`.
     fn cause(&self, it: &Cause) -> String {
         let place = self.on_node(&it.node);
         let error = without_secrets(&it.error);
@@ -315,7 +316,7 @@ impl WatchView {
         let none = BTreeMap::new();
         let (services, differences) = match end {
             WatchEnd::Differs(them) => (them.keys().map(String::as_str).collect(), them),
-            _ => (late(end).iter().map(|it| it.service.as_str()).collect(), &none),
+            _ => (unconverged(end).iter().map(|it| it.service.as_str()).collect(), &none),
         };
         let event = EndEvent {
             schema: SCHEMA,
@@ -376,12 +377,12 @@ impl WatchView {
                 page.command(0, &format!("Next: swarm-plan diff --live -s {}", shell::word(name)))
             }
             WatchEnd::Failed(_) | WatchEnd::TimedOut(_) => {
-                let late = late(end);
-                let which = match late.as_slice() {
+                let unconverged = unconverged(end);
+                let which = match unconverged.as_slice() {
                     [only] => only.service.clone(),
-                    _ => format!("{} of {}", late.len(), count(all(end), "service")),
+                    _ => format!("{} of {}", unconverged.len(), count(all(end), "service")),
                 };
-                let verb = match (end, late.len()) {
+                let verb = match (end, unconverged.len()) {
                     (WatchEnd::TimedOut(_), 1) => format!("is not ready after {took}"),
                     (WatchEnd::TimedOut(_), _) => format!("are not ready after {took}"),
                     (_, 1) => "does not run as deployed".to_owned(),
@@ -392,8 +393,8 @@ impl WatchView {
                 let line = |it: &&Progress| {
                     (it.service.clone(), self.describe(it, details.get(&it.service)))
                 };
-                page.items(0, &late.iter().map(line).collect::<Vec<_>>(), usize::MAX)?;
-                let Some(first) = late.iter().find(|it| it.state != State::Removed) else {
+                page.items(0, &unconverged.iter().map(line).collect::<Vec<_>>(), usize::MAX)?;
+                let Some(first) = unconverged.iter().find(|it| it.state != State::Removed) else {
                     return Ok(());
                 };
                 page.blank()?;
@@ -403,7 +404,7 @@ impl WatchView {
     }
 }
 
-/// Says which tasks of a service in trouble still serve requests.
+/// Describes which tasks of a failing service still serve requests.
 fn still_running(progress: &Progress, old_tasks: u64) -> Option<String> {
     let Progress { state, done, tasks, .. } = *progress;
     let is_rollback = matches!(state, State::RolledBack | State::RollbackPaused);
@@ -435,7 +436,7 @@ fn rounded_stall(stall: &Stall) -> u64 {
     stall.duration / unit * unit
 }
 
-/// How many services were followed.
+/// Returns the number of followed services if the deploy failed or timed out, and otherwise 0.
 fn all(end: &WatchEnd) -> usize {
     match end {
         WatchEnd::Failed(all) | WatchEnd::TimedOut(all) => all.len(),
@@ -444,7 +445,7 @@ fn all(end: &WatchEnd) -> usize {
 }
 
 /// The services that did not converge.
-fn late(end: &WatchEnd) -> Vec<&Progress> {
+fn unconverged(end: &WatchEnd) -> Vec<&Progress> {
     match end {
         WatchEnd::Failed(all) => all.iter().filter(|it| it.state.is_bad()).collect(),
         WatchEnd::TimedOut(all) => {
@@ -454,7 +455,7 @@ fn late(end: &WatchEnd) -> Vec<&Progress> {
     }
 }
 
-/// The command that shows more of what went wrong.
+/// Returns the Docker command that shows details of a failure.
 fn next(it: &Progress) -> String {
     let name = shell::argument(&it.service);
     let has_run = it.cause.as_ref().is_some_and(|it| it.exit_code.is_some());

@@ -1,4 +1,4 @@
-//! Services and tasks as the Engine API has them, as far as a deploy is judged by them.
+//! The fields of the Engine API's services and tasks that are needed to follow a deploy.
 
 use std::str::FromStr;
 
@@ -17,38 +17,39 @@ pub struct Service {
     /// The stack that it was deployed with.
     pub stack: Option<String>,
     pub image: String,
-    /// Counts every change.
+    /// The version index, which increases with every change.
     pub version: u64,
     pub kind: Kind,
-    /// The state of its update, such as `paused`; empty for none.
+    /// The state of its update, such as `paused`. Empty if there is no update.
     pub update: String,
-    /// The id of the task that made Swarm stop the update; empty where it says nothing of one.
+    /// The id of the task that made Swarm stop the update. Empty if the update's message names
+    /// none.
     pub culprit: String,
-    /// For how long Swarm watches new tasks, in milliseconds.
+    /// How long Swarm monitors new tasks for failures, in milliseconds.
     pub monitor: u64,
     /// Whether Swarm pauses the update or rolls it back if tasks fail.
     pub reacts: bool,
     pub restart: Restart,
-    /// Which run of a job this is.
+    /// The number of the current run, if the service is a job.
     pub iteration: u64,
 }
 
-/// How many tasks a service has.
+/// The mode of a service, with its desired number of tasks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     Replicated(u64),
-    /// One on each node that is suitable.
+    /// One task on each eligible node.
     Global,
-    /// So many that end without an error.
+    /// A replicated job, with the number of tasks that must succeed.
     Job(u64),
     GlobalJob,
 }
 
-/// What Swarm does about a task that ended.
+/// The restart policy of a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Restart {
     Never,
-    /// Only after an error, and so often: 0 is without limit.
+    /// Restarts a task only after an error, up to this many times. 0 means no limit.
     OnFailure(u64),
     Always(u64),
 }
@@ -60,23 +61,23 @@ pub struct Task {
     pub service: String,
     pub node: String,
     pub slot: u64,
-    /// When it was made, as the API writes it.
+    /// The creation time, in RFC 3339 format.
     pub created: String,
     pub state: TaskState,
     pub desired: TaskState,
-    /// Why it waits or failed, in Swarm's words.
+    /// Swarm's message on why the task is pending or failed.
     pub error: String,
     pub exit_code: Option<i64>,
-    /// From its creation until its state became what it is, in milliseconds.
+    /// The time from its creation until it reached its current state, in milliseconds.
     pub age: u64,
     pub iteration: u64,
 }
 
-/// For how long Swarm watches new tasks where the service does not say, in milliseconds.
+/// The default `monitor` period of an update, in milliseconds.
 const MONITOR: u64 = 5_000;
 
 impl Service {
-    /// None for what is no service.
+    /// Reads an item of `GET /services`. Returns `None` if it has no spec.
     pub fn read(value: &Value) -> Option<Self> {
         let number = |path: &str| value.pointer(path).and_then(Value::as_u64);
         let spec = value.get("Spec")?;
@@ -90,7 +91,8 @@ impl Service {
         } else {
             Kind::Global
         };
-        let most = number("/Spec/TaskTemplate/RestartPolicy/MaxAttempts").unwrap_or_default();
+        let max_attempts =
+            number("/Spec/TaskTemplate/RestartPolicy/MaxAttempts").unwrap_or_default();
         let monitor = number("/Spec/UpdateConfig/Monitor").map(|it| it / 1_000_000);
         let message = text(value, "/UpdateStatus/Message");
         Some(Self {
@@ -108,8 +110,8 @@ impl Service {
             reacts: text(value, "/Spec/UpdateConfig/FailureAction") != "continue",
             restart: match text(value, "/Spec/TaskTemplate/RestartPolicy/Condition").as_str() {
                 "none" => Restart::Never,
-                "on-failure" => Restart::OnFailure(most),
-                _ => Restart::Always(most),
+                "on-failure" => Restart::OnFailure(max_attempts),
+                _ => Restart::Always(max_attempts),
             },
             iteration: number("/JobStatus/JobIteration/Index").unwrap_or_default(),
         })
@@ -121,7 +123,8 @@ impl Service {
 }
 
 impl Task {
-    /// None for what is no task of a service.
+    /// Reads an item of `GET /tasks`. Returns `None` if it belongs to no service or has an unknown
+    /// state.
     pub fn read(value: &Value) -> Option<Self> {
         let state = |path: &str| TaskState::read(&text(value, path));
         let created = text(value, "/CreatedAt");
@@ -155,7 +158,7 @@ fn text(value: &Value, path: &str) -> String {
     value.pointer(path).and_then(Value::as_str).unwrap_or_default().to_owned()
 }
 
-/// The milliseconds between two moments as the API writes them: `2026-12-23T20:26:49.789204457Z`.
+/// Returns the milliseconds between two timestamps such as `2026-12-23T20:26:49.789204457Z`.
 fn between(from: &str, to: &str) -> Option<u64> {
     let moment = |it: &str| {
         let (day, time) = it.strip_suffix('Z')?.split_once('T')?;
@@ -173,7 +176,7 @@ mod tests {
     use super::between;
 
     #[test]
-    fn times_are_compared_over_midnight() {
+    fn durations_can_span_midnight() {
         let at = |it: &str| format!("2026-12-{it}Z");
         assert_eq!(between(&at("23T23:59:59.5"), &at("24T00:00:01.75")), Some(2250));
         assert_eq!(between(&at("23T20:00:00"), &at("23T20:01:00")), Some(60_000));

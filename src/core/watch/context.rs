@@ -22,7 +22,7 @@ const HEALTH_RETRIES: u64 = 3;
 pub struct Context {
     down_nodes: BTreeSet<String>,
     drained_nodes: BTreeSet<String>,
-    /// By service id.
+    /// The delays of each service, by its id.
     delays: BTreeMap<String, Delays>,
 }
 

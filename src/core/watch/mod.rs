@@ -14,42 +14,42 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
-/// What a manager answered at one moment.
+/// The services and tasks that a manager reported at one moment.
 #[derive(Clone, Debug, Default)]
 pub struct Answers {
     pub services: Vec<Service>,
     pub tasks: Vec<Task>,
-    /// The ids of the tasks that were made from what their services are now.
+    /// The ids of the tasks that have the current spec of their service.
     pub current: BTreeSet<String>,
 }
 
-/// How a service stands.
+/// The progress of one service during a deploy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     pub service: String,
     pub state: State,
-    /// How many tasks of the new version run, or have ended as those of a job do.
+    /// The number of running tasks of the new version, or of completed tasks for a job.
     pub done: u64,
-    /// How many there are to be.
+    /// The desired number of tasks.
     pub tasks: u64,
-    /// What went wrong last, whether or not it matters in the end.
+    /// The most recent failure, even if the service has recovered from it.
     pub cause: Option<Cause>,
 }
 
-/// Where a service is on its way.
+/// The state of a service during a deploy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum State {
-    /// Its first tasks start.
+    /// The first tasks of a new service are starting.
     Starting,
-    /// Tasks are replaced.
+    /// Swarm is replacing tasks.
     Updating,
-    /// Tasks failed, and Swarm starts others.
+    /// Tasks failed, and Swarm is starting new ones.
     Restarting,
     RollingBack,
-    /// All tasks run, and are watched for some time.
+    /// All tasks run, but the monitoring period has not ended.
     Watched,
-    /// All tasks have run for as long as they are watched; those of a job have ended.
+    /// All tasks have run for the whole monitoring period, or for a job, have completed.
     Converged,
     /// Swarm stopped the update.
     Paused,
@@ -58,11 +58,11 @@ pub enum State {
     RollbackPaused,
     /// No node is suitable for a task.
     Pending,
-    /// Tasks fail again and again.
+    /// Tasks fail repeatedly.
     Crashing,
-    /// A task failed, and Swarm starts no other.
+    /// A task failed, and Swarm does not restart it.
     Failed,
-    /// No node can get the image.
+    /// The image cannot be pulled.
     NoImage,
     /// A task waits for its network.
     NoNetwork,
@@ -70,28 +70,28 @@ pub enum State {
 }
 
 impl State {
-    /// Whether the deploy has come to its end here.
+    /// Returns whether the deploy of the service has ended.
     pub fn is_final(self) -> bool {
         self >= Self::Converged
     }
 
-    /// Whether that end is a bad one.
+    /// Returns whether the deploy of the service has failed.
     pub fn is_bad(self) -> bool {
         self > Self::Converged
     }
 }
 
-/// A task that did not do what it was to do.
+/// A task that failed or cannot start.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cause {
-    /// As people call it: `shop_web.1`.
+    /// The name of the task, such as `shop_web.1`.
     pub task: String,
-    /// The id of its node; empty where it has none.
+    /// The id of its node. Empty if it has not been scheduled.
     pub node: String,
     pub exit_code: Option<i64>,
-    /// In Swarm's words.
+    /// Swarm's error message.
     pub error: String,
-    /// How many tasks failed in its place.
+    /// The number of failed tasks in the same slot.
     pub failures: usize,
 }
 
@@ -121,7 +121,7 @@ pub struct Stall {
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AwaitedTask {
-    /// Such as `shop_web.1`.
+    /// The name of the task, such as `shop_web.1`.
     pub name: String,
     /// The id of its node. Empty until the task is scheduled.
     pub node: String,
@@ -132,7 +132,7 @@ pub struct AwaitedTask {
 /// The state of a followed deploy.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// By service id.
+    /// The history of each service, by its id.
     services: BTreeMap<String, History>,
     /// When each stopping task was first seen, by task id.
     stopping: BTreeMap<String, u64>,

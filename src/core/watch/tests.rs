@@ -1,5 +1,4 @@
-//! Deploys as a real swarm went through them (Engine 20.10.24), one line for each moment at which anything
-//! changed.
+//! Replays deploys that were recorded on Engine 20.10.24. A recording has one line for each change.
 
 use std::collections::BTreeMap;
 
@@ -7,10 +6,10 @@ use serde_json::Value;
 
 use crate::watch::{Answers, Progress, Service, State, Task, Watch};
 
-/// How often a manager is asked, in milliseconds.
-const EACH: u64 = 500;
+/// The polling interval, in milliseconds.
+const POLL_INTERVAL: u64 = 500;
 
-/// What was answered at one time and another.
+/// Loads a recording: the manager's responses, each with its time.
 fn recorded(name: &str) -> Vec<(u64, Answers)> {
     let path = format!("{}/../../fixtures/watch/{name}.jsonl", env!("CARGO_MANIFEST_DIR"));
     let text = std::fs::read_to_string(path).expect("a recording");
@@ -37,12 +36,12 @@ fn recorded(name: &str) -> Vec<(u64, Answers)> {
     text.lines().map(moment).collect()
 }
 
-/// Follows a recording until it is judged: when, and how.
-fn followed(name: &str) -> (u64, Progress) {
+/// Replays a recording until the state is final. Returns that time and the result.
+fn replay(name: &str) -> (u64, Progress) {
     let recorded = recorded(name);
     let mut watch = Watch::new(&recorded[0].1.services);
     let last = recorded[recorded.len() - 1].0;
-    for now in (0..last + 20_000).step_by(EACH as usize) {
+    for now in (0..last + 20_000).step_by(POLL_INTERVAL as usize) {
         let seen = recorded.iter().rfind(|it| it.0 <= now).expect("the first is at 0");
         let found = watch.see(now, &seen.1).remove(0);
         if found.state.is_final() {
@@ -53,7 +52,7 @@ fn followed(name: &str) -> (u64, Progress) {
 }
 
 #[test]
-fn each_deploy_ends_with_the_right_word() {
+fn recorded_deploys_end_in_the_expected_state() {
     let mut wrong = Vec::new();
     for (name, state) in [
         ("good", State::Converged),
@@ -71,7 +70,7 @@ fn each_deploy_ends_with_the_right_word() {
         ("wait", State::Pending),
         ("stuck", State::Pending),
     ] {
-        let (at, found) = followed(name);
+        let (at, found) = replay(name);
         if found.state != state {
             wrong.push((name, state, at, found));
         }
