@@ -1,4 +1,4 @@
-//! `swarm-plan unused`: what piles up, against small servers that answer as an Engine does.
+//! Tests of `swarm-plan unused` against mock Engines.
 
 use std::path::Path;
 use std::process::{Command, Output};
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::engine::{Server, answer, engine, swarm};
 use crate::support::{read, root};
 
-/// The swarm of the tests after several deploys with a new config, secret and network each.
+/// Returns the default swarm after several deploys that left old configs, secrets and networks.
 pub fn deployed_often() -> Value {
     let mut swarm = swarm();
     let stack = json!({ "com.docker.stack.namespace": "shop" });
@@ -40,11 +40,11 @@ fn text(bytes: &[u8]) -> String {
 }
 
 #[test]
-fn what_a_service_or_its_rollback_needs_is_kept() {
+fn objects_of_a_service_and_its_rollback_are_kept() {
     let (server, folder) = (Server::start(engine(deployed_often())), tempfile::tempdir().unwrap());
-    let done = run(folder.path(), &server.socket(), &["--format", "json"]);
-    assert_eq!(text(&done.stderr), "");
-    let found: Value = serde_json::from_slice(&done.stdout).unwrap();
+    let output = run(folder.path(), &server.socket(), &["--format", "json"]);
+    assert_eq!(text(&output.stderr), "");
+    let found: Value = serde_json::from_slice(&output.stdout).unwrap();
     let versions = (1..=8).map(|it| format!("shop_site_v{it}")).collect::<Vec<_>>().join(" ");
     let commands = [
         format!("docker config rm {versions}"),
@@ -61,19 +61,19 @@ fn what_a_service_or_its_rollback_needs_is_kept() {
 }
 
 #[test]
-fn what_a_stack_file_declares_is_kept() {
+fn declared_objects_are_kept() {
     let (server, folder) = (Server::start(engine(deployed_often())), tempfile::tempdir().unwrap());
     let stack = "services: {web: {image: a, deploy: {replicas: 2}}}\n\
                  secrets: {old: {external: true, name: shop_key_v1}}\n\
                  configs: {old: {external: true, name: \"shop_site_v${VERSION}\"}}\n";
     std::fs::write(folder.path().join("stack.yml"), stack).unwrap();
-    let done = text(&run(folder.path(), &server.socket(), &[]).stdout);
-    assert!(done.contains("docker secret rm shop_key_v2\n"), "{done}");
-    assert!(!done.contains("docker config rm"), "{done}");
-    assert!(!done.contains("No stack file found"), "{done}");
+    let output = text(&run(folder.path(), &server.socket(), &[]).stdout);
+    assert!(output.contains("docker secret rm shop_key_v2\n"), "{output}");
+    assert!(!output.contains("docker config rm"), "{output}");
+    assert!(!output.contains("No stack file found"), "{output}");
 }
 
-/// Tools such as doco-cd name configs by what they hold.
+/// Tools such as doco-cd put a hash of the content in the name of a config.
 #[test]
 fn a_name_with_the_hash_of_a_file_is_kept() {
     let mut swarm = crate::live::swarm("name-with-content-hash");
@@ -88,14 +88,14 @@ fn a_name_with_the_hash_of_a_file_is_kept() {
     ] {
         std::fs::write(folder.path().join(name), text).unwrap();
     }
-    let done = run(folder.path(), &server.socket(), &[]);
-    let said = text(&done.stdout);
-    assert!(said.contains("s_site_deadbeef"), "{said} {}", text(&done.stderr));
-    assert!(!said.contains("s_site_73cb3858"), "{said}");
+    let output = run(folder.path(), &server.socket(), &[]);
+    let message = text(&output.stdout);
+    assert!(message.contains("s_site_deadbeef"), "{message} {}", text(&output.stderr));
+    assert!(!message.contains("s_site_73cb3858"), "{message}");
 }
 
 #[test]
-fn what_may_not_be_seen_is_not_judged() {
+fn forbidden_lists_are_reported_and_not_checked() {
     let folder = tempfile::tempdir().unwrap();
     let without = |list: &'static str| {
         let rest = engine(deployed_often());
@@ -105,15 +105,18 @@ fn what_may_not_be_seen_is_not_judged() {
         });
         (run(folder.path(), &server.socket(), &[]), server.socket())
     };
-    let (done, host) = without("/secrets");
-    assert_eq!(done.status.code(), Some(0));
-    let said = text(&done.stderr);
-    assert_eq!(said, format!("swarm-plan: cannot read the secrets: {host} forbids GET /secrets\n"));
-    assert!(!text(&done.stdout).contains("secret"), "{done:?}");
+    let (output, host) = without("/secrets");
+    assert_eq!(output.status.code(), Some(0));
+    let message = text(&output.stderr);
+    assert_eq!(
+        message,
+        format!("swarm-plan: cannot read the secrets: {host} forbids GET /secrets\n")
+    );
+    assert!(!text(&output.stdout).contains("secret"), "{output:?}");
     for list in ["/services", "/tasks"] {
-        let (done, _) = without(list);
-        assert_eq!((done.status.code(), text(&done.stdout)), (Some(2), String::new()));
-        let said = text(&done.stderr);
-        assert!(said.contains(&format!("access to GET {list} is forbidden")), "{said}");
+        let (output, _) = without(list);
+        assert_eq!((output.status.code(), text(&output.stdout)), (Some(2), String::new()));
+        let message = text(&output.stderr);
+        assert!(message.contains(&format!("access to GET {list} is forbidden")), "{message}");
     }
 }

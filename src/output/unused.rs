@@ -16,24 +16,24 @@ use crate::stack::Object;
 use crate::unused::Unused;
 use crate::value::shell;
 
-/// What there is to say of a swarm.
+/// The unused objects of a swarm, with the context that the output needs.
 #[derive(Clone, Copy, Debug)]
 pub struct UnusedReport<'a> {
-    /// Where it was asked.
+    /// The address of the Engine.
     pub source: &'a str,
     pub unused: &'a [Unused],
-    /// The lists that may not be seen.
+    /// The lists that could not be read, such as `secrets`.
     pub unknown: &'a [&'static str],
-    /// The names of the nodes, as far as they are known.
+    /// The names of the nodes. Empty if they are unknown.
     pub nodes: &'a [String],
-    /// How many stacks the repository has.
+    /// The number of stacks in the repository.
     pub stacks: usize,
 }
 
-/// In the order in which they are removed.
+/// The kinds of objects, in the order of their `rm` commands.
 const KINDS: [Object; 3] = [Object::Config, Object::Secret, Object::Network];
 
-/// What lists the volumes of one node that no container has.
+/// The command that lists the unused volumes of one node.
 const VOLUMES: &str = "docker volume ls --filter dangling=true";
 
 const SCHEMA: &str = "swarm-plan/unused/1";
@@ -100,7 +100,7 @@ impl UnusedReport<'_> {
         writeln!(out)
     }
 
-    /// For people, in lines of this width.
+    /// Writes the report as text, in lines of `width` columns.
     pub fn human(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
         let page = &mut Page { out, width };
         let seen = KINDS.iter().filter(|it| !self.unknown.contains(&list(**it)));
@@ -135,7 +135,8 @@ impl UnusedReport<'_> {
         self.unused.iter().filter(move |it| it.object == kind)
     }
 
-    /// A command for each kind. Nothing of it needs anything else, so any order works.
+    /// Returns an `rm` command for each kind. The objects do not depend on each other, so any order
+    /// works.
     fn commands(&self) -> Vec<String> {
         let name = |it: &Unused| shell::word(if it.is_ambiguous { &it.id } else { &it.name });
         let command = |kind: &Object| {
@@ -148,7 +149,7 @@ impl UnusedReport<'_> {
     }
 }
 
-/// The name of the list that has the objects of a kind.
+/// Returns the name of the API's list for a kind of object.
 fn list(kind: Object) -> &'static str {
     match kind {
         Object::Config => "configs",

@@ -8,21 +8,21 @@ use crate::stack::model::{Flag, Text, is_true};
 use crate::stack::{Object, Service, Stack};
 use crate::value::interpolation::substitute;
 
-/// Which configs, secrets and networks stack files declare.
+/// The configs, secrets and networks that stack files declare.
 #[derive(Clone, Debug, Default)]
 pub struct Declared {
     names: BTreeSet<(&'static str, String)>,
-    /// Names of which only the deploy knows some parts, by the parts between them.
+    /// Names that contain unknown variables, each as the literal parts around the variables.
     patterns: BTreeMap<&'static str, Vec<Vec<String>>>,
-    /// Files that are no stacks as they are, such as templates.
+    /// The content of files that cannot be parsed as stacks, such as templates.
     texts: Vec<String>,
 }
 
-/// Stands for a part that only the deploy knows.
+/// The placeholder for the value of an unknown variable.
 const GAP: char = '\0';
 
 impl Declared {
-    /// Adds what a stack of this name declares.
+    /// Adds the objects that the stack `name` declares.
     pub fn add(&mut self, name: &str, stack: &Stack, sources: &Sources, environment: &Environment) {
         let mut add = |object: Object, key: &str, external: &Flag, own: Option<&Text>| {
             let is_external = is_true(external);
@@ -36,7 +36,8 @@ impl Declared {
                     let parts = parts(it, sources, environment);
                     self.patterns.entry(object.word()).or_default().push(parts);
                 }
-                // The deploy creates it, whatever it will be called.
+                // The deploy creates this object under whichever name it gets, so no existing one
+                // is needed.
                 Some(_) => {}
             }
         };
@@ -60,12 +61,12 @@ impl Declared {
         }
     }
 
-    /// Adds a file of which nobody knows what it declares: it may need whatever it names.
+    /// Adds a file that cannot be parsed. Any name that occurs in it counts as declared.
     pub fn add_text(&mut self, text: String) {
         self.texts.push(text);
     }
 
-    /// Whether a file declares the object, or may.
+    /// Returns whether a file declares the object, or might.
     pub fn has(&self, object: Object, name: &str) -> bool {
         self.names.contains(&(object.word(), name.to_owned()))
             || self.patterns.get(object.word()).into_iter().flatten().any(|it| fits(it, name))
@@ -73,18 +74,19 @@ impl Declared {
     }
 }
 
-/// A name without the parts that only the deploy knows.
+/// Interpolates a name, and splits it at the unknown variables.
 fn parts(name: &Text, sources: &Sources, environment: &Environment) -> Vec<String> {
     let span = name.place.span;
     let written = sources.get(span.source).text.get(span.range()).unwrap_or_default();
     let written = written.trim_matches(['"', '\'']);
     let lookup = |it: &str| environment.get(it).cloned().or_else(|| Some(GAP.to_string()));
-    // What cannot be read may be any name.
+    // If interpolation fails, the pattern matches every name.
     let known = substitute(written, &lookup).result.unwrap_or_else(|_| GAP.to_string());
     known.split(GAP).map(str::to_owned).collect()
 }
 
-/// Whether a name begins with the first part, ends with the last and has the others between them.
+/// Returns whether a name starts with the first part, ends with the last, and contains the others
+/// in order.
 fn fits(parts: &[String], name: &str) -> bool {
     let [first, between @ .., last] = parts else { return parts.iter().any(|it| it == name) };
     let Some(mut rest) = name.strip_prefix(first.as_str()) else { return false };
@@ -100,7 +102,7 @@ mod tests {
     use super::fits;
 
     #[test]
-    fn a_name_with_gaps_fits_whatever_fills_them() {
+    fn unknown_variables_in_a_name_match_any_value() {
         let parts = |it: &str| it.split('*').map(str::to_owned).collect::<Vec<_>>();
         for (pattern, name, expected) in [
             ("cert_*", "cert_2025", true),

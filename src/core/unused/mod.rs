@@ -1,5 +1,5 @@
-//! Configs, secrets and networks of a swarm that nothing needs: no service, no version that a rollback
-//! returns to, no task that has not ended, no stack file.
+//! Finds the configs, secrets and networks that are not used by any service, rollback spec, active
+//! task or stack file.
 
 mod files;
 
@@ -14,19 +14,21 @@ use crate::cluster::running::{Activity, activity};
 use crate::stack::Object;
 use crate::swarm::convert::NAMESPACE_LABEL;
 
-/// What a manager answered, with the Engine API's own field names. A list that is none is not known.
+/// The objects of a swarm, as the Engine API returns them. A list is `None` if it could not be
+/// read.
 #[derive(Clone, Debug, Default)]
 pub struct Swarm {
-    /// With their `Spec` and `PreviousSpec`.
+    /// The services, with their `Spec` and `PreviousSpec`.
     pub services: Vec<Value>,
-    /// With their `Spec`, those of containers that Swarm did not start included.
+    /// The tasks with their `Spec`, including the attachment tasks of containers that Swarm did not
+    /// start.
     pub tasks: Vec<Value>,
     pub configs: Option<Vec<Value>>,
     pub secrets: Option<Vec<Value>>,
     pub networks: Option<Vec<Value>>,
 }
 
-/// Something that can be removed.
+/// A config, secret or network that can be removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unused {
     pub object: Object,
@@ -34,7 +36,7 @@ pub struct Unused {
     pub name: String,
     /// The stack that it was deployed with.
     pub stack: Option<String>,
-    /// Whether Docker finds something else of this name also, so that only the id is clear.
+    /// Whether another object of this kind has the same name, so that a command must use the ID.
     pub is_ambiguous: bool,
 }
 
@@ -55,7 +57,7 @@ pub fn spare_volume_secrets(unused: &mut Vec<Unused>, volumes: &[Value]) {
     unused.retain(|it| it.object != Object::Secret || !is_used(it));
 }
 
-/// Like [`unused`], but ignores tasks that were told to stop on a node that is down. `nodes` are the
+/// Like [`unused`], but ignores tasks that are due to stop on a node that is down. `nodes` are the
 /// items of `GET /nodes`.
 #[doc(hidden)]
 pub fn unused_on(swarm: &Swarm, nodes: &[Value], declared: &Declared) -> Vec<Unused> {
@@ -71,7 +73,7 @@ pub fn unused_on(swarm: &Swarm, nodes: &[Value], declared: &Declared) -> Vec<Unu
             list.iter().flatten().map(|it| (it, described(object, it))).collect();
         let is_alone = |name: &str| all.iter().filter(|it| it.1.name == name).count() < 2;
         let mut free: Vec<Unused> = (all.iter())
-            .filter(|(value, _)| object != Object::Network || is_of_the_swarm(value))
+            .filter(|(value, _)| object != Object::Network || is_removable_network(value))
             .filter(|(_, it)| !ids.contains(it.id.as_str()) && !declared.has(object, &it.name))
             .map(|(_, it)| Unused { is_ambiguous: !is_alone(&it.name), ..it.clone() })
             .collect();
@@ -81,7 +83,8 @@ pub fn unused_on(swarm: &Swarm, nodes: &[Value], declared: &Declared) -> Vec<Unu
     found
 }
 
-/// Every text in services and tasks that can be an id. Ids are random, so nothing else is equal to one.
+/// Collects every string in the service specs and active tasks. IDs are random, so a string that
+/// equals an ID is a reference to that object.
 fn used<'a>(swarm: &'a Swarm, down_nodes: &BTreeSet<String>) -> BTreeSet<&'a str> {
     let mut found = BTreeSet::new();
     let specs = swarm.services.iter().flat_map(|it| [it.get("Spec"), it.get("PreviousSpec")]);
@@ -105,8 +108,8 @@ fn has_ended(task: &Value, down_nodes: &BTreeSet<String>) -> bool {
     Activity::new(state("/Status/State"), state("/DesiredState"), is_node_down) == Activity::Ended
 }
 
-/// Whether a network is of the whole swarm, and not the one that every swarm has.
-fn is_of_the_swarm(network: &Value) -> bool {
+/// Returns whether a network has swarm scope and is not the ingress network.
+fn is_removable_network(network: &Value) -> bool {
     network.get("Scope").is_some_and(|it| it == "swarm")
         && network.get("Ingress").is_none_or(|it| it != true)
 }
@@ -124,7 +127,7 @@ fn described(object: Object, it: &Value) -> Unused {
     }
 }
 
-/// The parts of a name, so that `site_v9` is before `site_v10`.
+/// Returns a key for natural sorting, in which `site_v9` comes before `site_v10`.
 fn natural(name: &str) -> Vec<(u128, &str)> {
     let mut parts = Vec::new();
     let mut rest = name;

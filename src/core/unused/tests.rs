@@ -1,4 +1,4 @@
-//! Swarms of a few objects, and what of them is left.
+//! Tests of finding unused objects in small swarms.
 
 use std::io;
 use std::path::Path;
@@ -38,10 +38,10 @@ fn names(swarm: &Swarm, declared: &Declared) -> Vec<String> {
     unused(swarm, declared).into_iter().map(|it| it.name).collect()
 }
 
-/// A folder without files.
-struct Nothing;
+/// An empty file system.
+struct EmptyDisk;
 
-impl Files for Nothing {
+impl Files for EmptyDisk {
     fn read(&self, _: &Path) -> io::Result<Vec<u8>> {
         Err(io::ErrorKind::NotFound.into())
     }
@@ -51,7 +51,7 @@ impl Files for Nothing {
     }
 }
 
-/// What stack files of the name `shop` declare.
+/// Returns the objects that a stack file declares for the stack `shop`.
 fn declared(text: &str) -> Declared {
     let mut sources = Sources::default();
     let files = [sources.add("stack.yml", text)];
@@ -61,7 +61,7 @@ fn declared(text: &str) -> Declared {
         working_dir: Path::new("/"),
         environment: &environment,
         interpolate: true,
-        disk: &Nothing,
+        disk: &EmptyDisk,
     };
     let stack = load(&mut sources, &input);
     let mut declared = Declared::default();
@@ -69,8 +69,8 @@ fn declared(text: &str) -> Declared {
     declared
 }
 
-/// Versions 1 to 12 of everything.
-fn twelve() -> Swarm {
+/// Returns a swarm with versions 1 to 12 of a config, a secret and a network.
+fn twelve_versions() -> Swarm {
     let all = |kind: &str| (1..=12).map(|it| object(&format!("{kind}_v{it}"))).collect();
     let networks = (1..=12).map(|it| network(&format!("net_v{it}"))).collect();
     Swarm {
@@ -82,14 +82,14 @@ fn twelve() -> Swarm {
 }
 
 #[test]
-fn a_rollback_and_tasks_that_still_run_keep_what_they_need() {
+fn objects_of_rollback_specs_and_running_tasks_are_kept() {
     let now = json!({ "ID": "s", "Spec": spec("site_v12", "key_v12", "net_v12"),
         "PreviousSpec": spec("site_v11", "key_v11", "net_v11") });
     let tasks = vec![
         task("running", &spec("site_v10", "key_v10", "net_v10")),
         task("shutdown", &spec("site_v9", "key_v9", "net_v9")),
     ];
-    let swarm = Swarm { services: vec![now], tasks, ..twelve() };
+    let swarm = Swarm { services: vec![now], tasks, ..twelve_versions() };
     let expected = ["site", "key", "net"]
         .iter()
         .flat_map(|kind| (1..=9).map(move |it| format!("{kind}_v{it}")))
@@ -98,7 +98,7 @@ fn a_rollback_and_tasks_that_still_run_keep_what_they_need() {
 }
 
 #[test]
-fn the_networks_that_docker_makes_are_left_out() {
+fn ingress_and_local_networks_are_skipped() {
     let mut swarm = Swarm {
         networks: Some(vec![
             json!({ "Id": "a", "Name": "ingress", "Scope": "swarm", "Ingress": true }),
@@ -115,7 +115,7 @@ fn the_networks_that_docker_makes_are_left_out() {
 }
 
 #[test]
-fn what_a_file_declares_is_needed() {
+fn declared_objects_are_kept() {
     let swarm = Swarm {
         configs: Some(["shop_site", "cert_2025", "shop_v1", "left"].map(object).to_vec()),
         secrets: Some(["key", "shop_key"].map(object).to_vec()),
@@ -136,7 +136,7 @@ fn what_a_file_declares_is_needed() {
 }
 
 #[test]
-fn nothing_is_said_of_a_list_that_is_not_known() {
-    let swarm = Swarm { secrets: None, networks: None, ..twelve() };
+fn unreadable_lists_are_skipped() {
+    let swarm = Swarm { secrets: None, networks: None, ..twelve_versions() };
     assert!(names(&swarm, &Declared::default()).iter().all(|it| it.starts_with("site_")));
 }
