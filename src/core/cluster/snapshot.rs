@@ -1,10 +1,10 @@
-//! What a swarm holds at one moment, in one document with the Engine API's own field names: what
-//! `snapshot` saves, and what is asked of a running swarm.
+//! The state of a swarm at one moment, with the field names of the Engine API. `snapshot` saves it,
+//! and commands that query a running swarm build it in memory.
 //!
-//! Unless the user wants them shown, values that may be secret stand there as hashes, made by
-//! [`crate::value::sha256::hashed`]: variables as `NAME=sha256:…`, the content of a config as
-//! `{"sha256": "…"}`, and whatever [`crate::cluster::hide`] finds elsewhere. The content of a secret
-//! is known to nobody.
+//! Unless the user asks to see them, possible secrets are replaced with hashes from
+//! [`crate::value::sha256::hashed`]: variables with `NAME=sha256:…`, the content of a config with
+//! `{"sha256": "…"}`, and any other value that [`crate::cluster::hide`] finds. The Engine never
+//! returns the content of a secret.
 
 use crate::cluster::hide;
 use crate::source::read_json;
@@ -13,22 +13,22 @@ use rustc_hash::FxHashMap;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-/// The document's own word for its form.
+/// The name and version of the file format.
 pub const SCHEMA: &str = "swarm-plan/snapshot/1";
 
-/// The document. Items of the lists are what the Engine API's lists hold; what is not needed may be
-/// left out. A list that is absent is not known: who asked was not allowed to see it.
+/// The state of a swarm. The lists have the items of the Engine API's lists, possibly without
+/// unused fields. A list is `None` if access to it was denied.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Snapshot {
-    /// [`SCHEMA`].
+    /// The format: [`SCHEMA`].
     pub schema: String,
-    /// Where it comes from, such as the Engine's address.
+    /// The origin of the data, such as the Engine's address.
     pub source: String,
-    /// Whether what may be secret stands there as hashes. What is compared with it has to be
-    /// [hidden](hide::hidden) first.
+    /// Whether possible secrets are replaced with hashes. If so, a value must be
+    /// [hidden](hide::hidden) too before it is compared with the snapshot.
     pub hashed: bool,
-    /// Of `GET /info`.
+    /// The response to `GET /info`.
     pub info: Value,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nodes: Option<Vec<Value>>,
@@ -36,16 +36,16 @@ pub struct Snapshot {
     pub services: Option<Vec<Value>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tasks: Option<Vec<Value>>,
-    /// Whether tasks that were made from another spec than their service has now have theirs. The
-    /// others have none.
+    /// Whether outdated tasks have their `Spec`. Tasks with the current spec of their service omit
+    /// it.
     #[serde(skip_serializing_if = "is_false")]
     pub task_specs: bool,
-    /// Those of scope `swarm`, and those of the manager that answered.
+    /// The networks with swarm scope, and the local ones of the manager that answered.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub networks: Option<Vec<Value>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secrets: Option<Vec<Value>>,
-    /// `Spec.Data` is base64, or an object with the content's `sha256`.
+    /// The configs. `Spec.Data` is base64, or an object with the content's `sha256`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub configs: Option<Vec<Value>>,
 }
@@ -56,7 +56,7 @@ fn is_false(it: &bool) -> bool {
 }
 
 impl Snapshot {
-    /// Reads the document; the answer otherwise says why it is none.
+    /// Parses a snapshot. The error explains why the input is not one.
     pub fn read(text: &str) -> Result<Self, String> {
         let it: Self = read_json(text).map_err(|it| it.to_string())?;
         match it.schema.as_str() {
@@ -90,7 +90,7 @@ impl Snapshot {
         self.task_specs = self.services.is_some() && self.tasks.is_some();
     }
 
-    /// The same without a secret in it.
+    /// Returns the snapshot with possible secrets replaced by hashes.
     pub fn without_secrets(mut self) -> Self {
         if self.hashed {
             return self;
@@ -111,8 +111,8 @@ impl Snapshot {
         self
     }
 
-    /// Brings everything into an order that does not depend on the Engine's: by name, tasks by
-    /// service, slot and node.
+    /// Sorts all lists, so that the order does not depend on the Engine: tasks by service, slot and
+    /// node, and everything else by name.
     pub fn sort(&mut self) {
         for node in self.nodes.iter_mut().flatten() {
             let plugins = node.pointer_mut("/Description/Engine/Plugins");
@@ -137,7 +137,8 @@ impl Snapshot {
     }
 }
 
-/// Whether two templates are the same. Tasks do not say that they are containers.
+/// Returns whether two task templates are equal. `Runtime` is ignored, because tasks omit it for
+/// containers.
 fn is_same(one: &Value, other: &Value) -> bool {
     let (Value::Object(one), Value::Object(other)) = (one, other) else { return false };
     let has = |it: &Map<String, Value>, name: &String, value: &Value| {
@@ -146,7 +147,7 @@ fn is_same(one: &Value, other: &Value) -> bool {
     one.iter().all(|it| has(other, it.0, it.1)) && other.iter().all(|it| has(one, it.0, it.1))
 }
 
-/// The text at a path; empty where there is none.
+/// Returns the string at a JSON pointer, or an empty string if there is none.
 pub(super) fn text(value: &Value, path: &str) -> String {
     value.pointer(path).and_then(Value::as_str).unwrap_or_default().to_owned()
 }
@@ -210,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_reads_as_the_same_and_what_is_not_known_is_left_out() {
+    fn snapshots_round_trip_and_omit_unknown_lists() {
         for it in [snapshot(), snapshot().without_secrets()] {
             let text = serde_json::to_string(&it).expect("JSON");
             assert!(!text.contains("\"secrets\"") && text.contains("\"configs\":[]"), "{text}");
