@@ -17,9 +17,10 @@ pub(crate) enum Kind {
     ExternalConfigs,
     /// Whether tasks find a node. The names are services.
     Placement,
-    /// What runs now, if the old side of a comparison was never deployed. The names are stacks.
+    /// The running state, if the old side of a comparison was never deployed. The names are stacks.
     RunningState,
-    /// Whether objects that look new exist, if Portainer can hide them. The names are theirs.
+    /// Whether objects that look new already exist, since Portainer can hide them. The names are
+    /// those objects.
     HiddenObjects,
     /// The images whose lookup failed. The names are the images as written, each with the reason.
     ImageLookups,
@@ -36,7 +37,7 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    /// The way to make the check.
+    /// Returns advice on how to make the check.
     pub(crate) fn remedy(self) -> &'static str {
         match self {
             Self::ExternalNetworks
@@ -57,8 +58,8 @@ impl Kind {
 
 /// The names of everything that was not checked, by kind.
 ///
-/// Names are keys and texts as the stack file has them, so a variable cannot put a secret in them.
-/// Paths are masked.
+/// Names are recorded as written in the stack file, before interpolation, so they cannot contain
+/// the secret value of a variable. Paths are masked.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(test, schemars(description = "The checks that would matter and could not be made."))]

@@ -12,7 +12,7 @@ pub(super) struct Arguments {
     pub name: Option<String>,
 }
 
-/// Every schema: its name, what it describes, its text.
+/// The name, summary and content of each schema.
 const SCHEMAS: &[(&str, &str, &str)] = &[
     ("check", "what `check --format json` prints", include_str!("../../schemas/check.schema.json")),
     ("diff", "what `diff --format json` prints", include_str!("../../schemas/diff.schema.json")),

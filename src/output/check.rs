@@ -1,4 +1,4 @@
-//! What a run of `swarm-plan check` found, in each format.
+//! The results of `swarm-plan check`, and the formats that write them.
 
 use std::borrow::Cow;
 use std::io;
@@ -16,31 +16,33 @@ use crate::output::{
 use crate::source::{SourceId, Span, clean};
 use crate::tools::Tool;
 
-/// What a run of `swarm-plan check` gives a format to show.
+/// The results and display options that a format needs to write a report.
 #[derive(Clone, Copy, Debug)]
 pub struct CheckView<'a> {
     pub stacks: &'a [Checked<'a>],
-    /// What there is to say of each stack itself, in the same order; empty where there is nothing.
+    /// The name and inputs of each stack, in the order of `stacks`. Can be empty.
     pub about: &'a [&'a About],
-    /// The current folder, absolute: machines are told paths from here. Empty where there is none.
+    /// The absolute current directory. Machine-readable formats print paths relative to it. Empty
+    /// if it is unknown.
     pub folder: &'a Path,
-    /// The current folder as seen from the top of its repository, such as `infra/`: where a finding is
-    /// shown beside the code, paths start there. Empty at the top, and outside of a repository.
+    /// The current directory relative to the root of its repository, such as `infra/`. Formats that
+    /// annotate code prefix paths with it. Empty at the root and outside a repository.
     pub below: &'a str,
-    /// How many columns a line for people may have; `usize::MAX` where no terminal limits it.
+    /// The maximum width of text output in columns, or `usize::MAX` for no limit.
     pub width: usize,
-    /// Whether people are told every finding in full, however many there are of a kind.
+    /// Whether text output shows every finding in full, even if a rule has many.
     pub whole: bool,
-    /// The mildest severity that people are told in full; of milder findings they are told the number.
+    /// The lowest severity that text output shows in full. Less severe findings are only counted.
     pub least: Severity,
-    /// What people are told besides.
+    /// The optional sections of text output.
     pub show: Show,
-    /// The command that is running, for the commands that people are offered; none where it has no
-    /// options to see more.
+    /// The arguments of the running command, for suggesting a command that shows more. `None` if it
+    /// has no such options.
     pub again: Option<&'a Again>,
 }
 
-/// What the command knows beyond a [`CheckView`], which programs build and which cannot grow.
+/// Inputs of a report that [`CheckView`] has no fields for. That struct is public, so it cannot
+/// grow.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CheckExtras<'a> {
     /// The tool that deploys each stack.
@@ -48,16 +50,16 @@ pub(crate) struct CheckExtras<'a> {
     pub not_checked: &'a NotChecked,
 }
 
-/// What people are told of the findings beyond the default.
+/// The optional sections of text output.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Show {
-    /// The findings that are only worth knowing, each in a line.
+    /// Whether informational findings are listed, one per line.
     pub info: bool,
-    /// How many findings each stack has, however many stacks there are.
+    /// Whether the number of findings is listed for each stack, even if there are many stacks.
     pub stacks: bool,
 }
 
-/// The words of a `swarm-plan check`, as they were typed.
+/// The command-line arguments of `swarm-plan check`, as the user typed them.
 #[derive(Clone, Debug, Default)]
 pub struct Again {
     pub options: Vec<String>,
@@ -65,7 +67,7 @@ pub struct Again {
 }
 
 impl<'a> CheckView<'a> {
-    /// A report in no folder, in lines of the usual width.
+    /// Creates a view with the default width and options, and no current directory.
     pub fn of(stacks: &'a [Checked<'a>]) -> Self {
         Self {
             stacks,
@@ -80,12 +82,12 @@ impl<'a> CheckView<'a> {
         }
     }
 
-    /// The path of the file that a span is in, for machines.
+    /// Returns the path of the file that contains a span, for machine-readable formats.
     pub(super) fn path(self, stack: &'a Checked, span: Span) -> Cow<'a, str> {
         self.name(stack, span.source)
     }
 
-    /// The same, from the top of the repository where the file lies below.
+    /// Like `path`, but relative to the root of the repository, unless the path is absolute.
     pub(super) fn path_in_repository(self, stack: &'a Checked, span: Span) -> Cow<'a, str> {
         let path = self.path(stack, span);
         if self.below.is_empty() || path.starts_with('/') {
@@ -95,7 +97,8 @@ impl<'a> CheckView<'a> {
         Cow::Owned(joined.to_string_lossy().replace('\\', "/"))
     }
 
-    /// The path of a file, for machines: from the current folder where it lies below, with `/`.
+    /// Returns the path of a file with `/` as the separator, relative to the current directory if
+    /// the file is under it.
     pub(super) fn name(self, stack: &'a Checked, source: SourceId) -> Cow<'a, str> {
         from_folder(self.folder, &stack.sources.get(source).name)
     }
@@ -116,7 +119,7 @@ pub struct About {
     pub from: String,
 }
 
-/// How findings are written.
+/// The output format of `check`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CheckFormat {
     Human,
@@ -127,7 +130,7 @@ pub enum CheckFormat {
     Gitlab,
     Junit,
     Checkstyle,
-    /// For the comment on a pull request.
+    /// A comment for a pull request.
     Markdown,
 }
 
@@ -145,12 +148,13 @@ impl CheckFormat {
         Self::Markdown,
     ];
 
-    /// Whether the report is a document, which is there even when nothing was found.
+    /// Returns whether the format writes a document even if there are no findings.
     pub fn is_document(self) -> bool {
         !matches!(self, Self::Human | Self::Short | Self::Github)
     }
 
-    /// Whether a report only says how often each rule found something, and shows no text of the stacks.
+    /// Returns whether a report only counts the findings of each rule, and quotes nothing from the
+    /// stacks.
     pub(crate) fn sums_up(self, report: CheckView) -> bool {
         self == Self::Human && human::sums_up(report)
     }
@@ -160,7 +164,7 @@ impl CheckFormat {
         self.write_with(report, None, out)
     }
 
-    /// Writes a report with what only the command knows.
+    /// Like [`Self::write`], but includes the deploy tools and the checks that were not made.
     pub(crate) fn write_with(
         self,
         report: CheckView,

@@ -219,7 +219,7 @@ impl<'a> Document<'a> {
         let diff = it.diff;
         let builder = StepBuilder { comparison: it, veil };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
-        // Those without an error only begin.
+        // A task without an error is still starting.
         let is_down =
             |it: &diff::Remark| matches!(it, diff::Remark::NotRunning { error: Some(_), .. });
         let is_unknown = diff.may_stop().next().is_some()
@@ -278,7 +278,7 @@ impl<'a> Document<'a> {
     }
 }
 
-/// What a document is made with.
+/// Converts the steps of a diff for the document, and masks their secrets.
 struct StepBuilder<'w, 'a> {
     comparison: &'w Reviewed<'a>,
     veil: &'w SecretFilter<'w>,
@@ -367,7 +367,7 @@ impl<'a> StepBuilder<'_, 'a> {
     }
 }
 
-/// The hash of a config's content, and how large it is; of a secret only that.
+/// Summarizes content: the size and hash for a config, and only the size for a secret.
 fn content(object: Object, value: &Value) -> Value {
     let bytes = value.get("bytes").cloned().unwrap_or_default();
     match object {

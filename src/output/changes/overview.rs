@@ -28,40 +28,40 @@ pub struct Overview<'a> {
     pub stacks: &'a [StackChange],
 }
 
-/// One stack, and what becomes of it.
+/// The result of comparing one stack.
 pub struct StackChange {
     about: About,
     state: State,
     sign: Sign,
-    /// What a reader wants to know first, after its name.
+    /// The one-line summary that follows its name.
     verdict: String,
-    /// What the format shows of the stack alone.
-    whole: Vec<u8>,
-    /// The same for people, without the verdict.
+    /// The complete report for this stack alone, in the requested format.
+    report: Vec<u8>,
+    /// The text report without its verdict. Empty for other formats.
     body: Vec<u8>,
-    /// The services that run on, of a stack that is gone.
+    /// The services that still run, if the stack was removed from the repository.
     left: Vec<String>,
     not_checked: NotChecked,
 }
 
-/// What becomes of a stack.
+/// The effect of the change on a stack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 enum State {
-    /// Docker does not take it.
+    /// Docker refuses the stack file.
     Refused,
-    /// The deploy fails, or something does not run after it.
+    /// The deploy fails, or some tasks cannot run after it.
     Fails,
     Changed,
     New,
-    /// No file deploys it any more, and it runs on.
+    /// No file deploys it any more, but it still runs.
     Gone,
     Unchanged,
 }
 
 impl State {
-    /// The word next to the sign.
+    /// Returns the label for text output.
     fn word(self) -> &'static str {
         match self {
             Self::Refused => "refused",
@@ -75,7 +75,7 @@ impl State {
 }
 
 impl StackChange {
-    /// A stack that was compared, as the format shows it.
+    /// Renders the comparison of one stack in the given format.
     pub fn compared(
         about: About,
         is_new: bool,
@@ -92,7 +92,7 @@ impl StackChange {
         )
     }
 
-    /// The same with the findings that the change introduces.
+    /// Like [`Self::compared`], but includes the findings that the change introduces.
     pub(crate) fn reviewed(
         about: About,
         is_new: bool,
@@ -117,22 +117,22 @@ impl StackChange {
             _ => Sign::Update,
         };
         it.show(format, view, &mut out)?;
-        let whole = out.as_slice().to_vec();
+        let report = out.as_slice().to_vec();
         out.clear();
         if format == PlanFormat::Human {
             human::body(&answer, view, &mut out)?;
         }
         let (verdict, body, not_checked) = (answer.verdict, out.into_inner(), answer.not_checked);
-        Ok(Self { about, state, sign, verdict, whole, body, left: Vec::new(), not_checked })
+        Ok(Self { about, state, sign, verdict, report, body, left: Vec::new(), not_checked })
     }
 
-    /// A stack that Docker refuses before anything is done.
+    /// Creates the entry for a stack that Docker refuses before it changes anything.
     pub fn refused(about: About) -> Self {
         let verdict = "Docker refuses the file and changes nothing".to_owned();
         Self::without_details(about, State::Refused, verdict, Vec::new())
     }
 
-    /// A stack that no file deploys any more, with the names of its services.
+    /// Creates the entry for a stack that no file deploys any more. `left` names its services.
     pub fn gone(about: About, left: Vec<String>) -> Self {
         let verdict = format!("no file deploys it; it runs until `docker stack rm {}`", about.name);
         Self::without_details(about, State::Gone, verdict, left)
@@ -140,8 +140,8 @@ impl StackChange {
 
     fn without_details(about: About, state: State, verdict: String, left: Vec<String>) -> Self {
         let sign = if state == State::Gone { Sign::Risk } else { Sign::Fails };
-        let (whole, body) = (Vec::new(), Vec::new());
-        Self { about, state, sign, verdict, whole, body, left, not_checked: NotChecked::default() }
+        let (report, body) = (Vec::new(), Vec::new());
+        Self { about, state, sign, verdict, report, body, left, not_checked: NotChecked::default() }
     }
 
     pub fn is_gone(&self) -> bool {
@@ -153,7 +153,7 @@ impl StackChange {
         self.state == State::Unchanged && self.sign != Sign::Risk
     }
 
-    /// Its name and its files.
+    /// Returns a heading with the name and the files of the stack.
     fn title(&self) -> String {
         format!("{} ({})", self.about.name, self.about.files.join(", "))
     }
@@ -203,11 +203,12 @@ struct OrphanedService<'a> {
     outcome: &'static str,
 }
 
-/// The details of more stacks than these are shown only on request.
-const MOST: usize = 3;
+/// If more stacks than this change, their details are shown only on request.
+const MAX_DETAILED: usize = 3;
 
 impl Overview<'_> {
-    /// Writes a line for each stack that changes, and the details of a few. A page is for one stack alone.
+    /// Writes a line for each stack that changes, and the details of a few. HTML supports only one
+    /// stack, so Markdown is written instead.
     pub fn write(
         &self,
         format: PlanFormat,
@@ -221,7 +222,8 @@ impl Overview<'_> {
         }
     }
 
-    /// Writes the JSON with the stacks that run and that no file has, each with its services.
+    /// Writes the JSON output. `undeclared` lists the running stacks that have no file, each with
+    /// its services.
     pub fn json_of_swarm(
         &self,
         undeclared: &[(String, Vec<String>)],
@@ -233,7 +235,7 @@ impl Overview<'_> {
             left: (stack.left.iter())
                 .map(|name| OrphanedService { object: "service", name, outcome: "left" })
                 .collect(),
-            diff: serde_json::from_slice(&stack.whole).unwrap_or_default(),
+            diff: serde_json::from_slice(&stack.report).unwrap_or_default(),
         });
         let version = env!("CARGO_PKG_VERSION");
         let stacks = entries.collect();
@@ -254,7 +256,7 @@ impl Overview<'_> {
         changed
     }
 
-    /// What a reader wants to know first.
+    /// Returns the first line of the report, and its sign.
     fn verdict(&self) -> (Sign, String) {
         let all = count(self.stacks.len(), "stack");
         let changed = self.changed();
@@ -276,9 +278,9 @@ impl Overview<'_> {
 
     fn markdown(&self, out: &mut dyn WriteColor) -> io::Result<()> {
         if let [only] = self.stacks
-            && !only.whole.is_empty()
+            && !only.report.is_empty()
         {
-            return out.write_all(&only.whole);
+            return out.write_all(&only.report);
         }
         let mut comment = Comment::default();
         let (sign, verdict) = self.verdict();
@@ -294,8 +296,8 @@ impl Overview<'_> {
         };
         let rows: Vec<String> = changed.iter().map(row).collect();
         comment.add_all(&rows, |count| format!("| | | and {count} more |\n"));
-        for it in changed.iter().filter(|it| !it.whole.is_empty()) {
-            fold(&mut comment, &it.title(), &String::from_utf8_lossy(&it.whole));
+        for it in changed.iter().filter(|it| !it.report.is_empty()) {
+            fold(&mut comment, &it.title(), &String::from_utf8_lossy(&it.report));
         }
         comment.close(&not_checked::markdown(&self.not_checked()));
         write!(out, "{}", comment.into_text())
@@ -303,9 +305,9 @@ impl Overview<'_> {
 
     fn human(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         if let [only] = self.stacks
-            && !only.whole.is_empty()
+            && !only.report.is_empty()
         {
-            return out.write_all(&only.whole);
+            return out.write_all(&only.report);
         }
         let (sign, verdict) = self.verdict();
         sign.write(out)?;
@@ -329,7 +331,7 @@ impl Overview<'_> {
         }
         let detailed: Vec<_> = changed.iter().filter(|it| !it.body.is_empty()).collect();
         let is_all = view.unchanged && view.placement;
-        if detailed.len() > MOST && !is_all {
+        if detailed.len() > MAX_DETAILED && !is_all {
             writeln!(out, "\nDetails of one stack: -s NAME. Of all stacks: --show all")?;
         } else {
             for it in detailed {

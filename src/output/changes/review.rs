@@ -1,4 +1,4 @@
-//! What the rules and the unknown inputs add to a comparison.
+//! The findings and unknown inputs that are reported together with a comparison.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
@@ -12,7 +12,7 @@ use crate::output::counted;
 use crate::output::text::few;
 use crate::plan::Plan;
 
-/// The judgment of a change.
+/// The result of checking a change with the rules.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Review {
     /// The errors and warnings that the change introduces, errors first.
@@ -87,12 +87,12 @@ impl Reviewed<'_> {
 }
 
 impl Review {
-    /// The findings that nothing else in the report says.
+    /// Returns the findings that no other part of the report covers.
     pub(crate) fn shown(&self) -> impl Iterator<Item = &Introduced> {
         self.findings.iter().filter(|it| !it.is_repeated)
     }
 
-    /// The end of the verdict, such as `; the change adds 1 error`.
+    /// Returns the end of the verdict, such as `; the change adds 1 error`.
     pub(super) fn clause(&self) -> String {
         match counted(self.shown().map(|it| it.severity)) {
             none if none.is_empty() => none,
@@ -100,7 +100,7 @@ impl Review {
         }
     }
 
-    /// `depends on TAG`, if variables decide whether a service changes.
+    /// Returns a note such as `depends on TAG`, if variables decide whether a service changes.
     pub(super) fn dependency(&self, service: &str) -> Option<String> {
         let names: Vec<_> = self.unknown.get(service)?.iter().collect();
         Some(format!("depends on {}", few(&names)))

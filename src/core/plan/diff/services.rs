@@ -1,4 +1,4 @@
-//! What an update changes of one service, field by field.
+//! Compares the running and the new spec of a service, field by field.
 
 use rustc_hash::FxHashMap;
 
@@ -17,12 +17,12 @@ use crate::swarm::spec::{Mode, ServiceSpec};
 
 use crate::cluster::{Cluster, Node};
 
-/// A service before and after.
+/// The running and the new version of a service.
 #[derive(Clone, Copy)]
 pub(super) struct Pair<'a> {
     pub(super) old: &'a RunningService,
     pub(super) new: &'a ServiceSpec,
-    /// As the stack file has it.
+    /// The service's definition in the stack file.
     pub(super) written: Option<&'a Named<Service>>,
     pub(super) cluster: Option<&'a Cluster>,
     /// The cluster's nodes by id.
@@ -31,23 +31,23 @@ pub(super) struct Pair<'a> {
 }
 
 impl Pair<'_> {
-    /// Where its tasks may be.
+    /// Returns the placement constraints of the new version.
     pub(super) fn constraints(&self) -> Vec<String> {
         constraints(self.new)
     }
 
-    /// Whether the mode is another one, which the manager refuses.
+    /// Returns whether the mode changes, which the manager refuses.
     pub(super) fn changes_mode(&self) -> bool {
         std::mem::discriminant(&self.old.spec.mode) != std::mem::discriminant(&self.new.mode)
     }
 
-    /// Whether the published ports are other ones.
+    /// Returns whether the endpoint spec, which has the published ports, changes.
     pub(super) fn changes_ports(&self) -> bool {
         let before = normal::service(&self.old.spec, self.new).endpoint_spec;
         before != normal::service(self.new, self.new).endpoint_spec
     }
 
-    /// What changes.
+    /// Returns the changed fields, each with its effect on the tasks.
     pub(super) fn fields(&self) -> Vec<Field> {
         let before = normal::service(&self.old.spec, self.new);
         let after = normal::service(self.new, self.new);
@@ -91,7 +91,7 @@ impl Pair<'_> {
             Effect::Ignored => (Outcome::Ignored, None),
             Effect::InPlace => (Outcome::InPlace, None),
             Effect::Scale => (Outcome::Scale, self.scaling()),
-            // A job's number of tasks is outside of what its tasks are made from.
+            // A job starts a new run with each update, so its tasks are never kept.
             Effect::Restart if self.new.mode.is_job() => (Outcome::Restart, None),
             Effect::Restart if whole == rollout::Effect::KeepWhereAllowed => {
                 (Outcome::InPlace, Some(FieldNote::BesidePlacement))
@@ -113,7 +113,8 @@ impl Pair<'_> {
         is_by_hand.then_some(FieldNote::ScaledByHand)
     }
 
-    /// Only constraints move tasks, and only those whose node they leave out.
+    /// Returns the effect of a change to the placement. Only constraints move tasks, and only off
+    /// nodes that no longer match.
     fn placement(&self, field: &str) -> (Outcome, Option<FieldNote>) {
         if !field.contains("Constraints") {
             return (Outcome::InPlace, Some(FieldNote::NewTasksOnly));
@@ -157,7 +158,7 @@ fn replicas(mode: &Mode) -> Option<u64> {
     }
 }
 
-/// `replicated`, `global`, `replicated-job`, `global-job`.
+/// Returns the name of a mode in a stack file.
 fn word(mode: &Mode) -> &'static str {
     match mode {
         Mode::Replicated(_) => "replicated",
@@ -171,7 +172,7 @@ pub(super) fn json(value: &impl serde::Serialize) -> Value {
     serde_json::to_value(value).unwrap_or_default()
 }
 
-/// The field by the keys of a stack file: `environment LOG_LEVEL`, `volumes /data read_only`.
+/// Names a field by its keys in a stack file: `environment LOG_LEVEL`, `volumes /data read_only`.
 pub(super) fn name(row: &Row, it: &Difference) -> String {
     let mut words = vec![row.name.to_owned()];
     let mut keys = it.keys.iter();
@@ -181,7 +182,8 @@ pub(super) fn name(row: &Row, it: &Difference) -> String {
     let mut above = "";
     while let Some(rest) = it.field.get(at..).filter(|it| !it.is_empty()) {
         if rest.starts_with("[]") {
-            // What is its own key is told as a value.
+            // An item of a plain list is its own key. It is shown as the value, so the name omits
+            // it.
             let is_word = matches!(effect::keyed(&it.field[..at]), Some(Keyed::Words));
             words.extend(keys.next().filter(|_| !is_word).cloned());
             at += 2;
@@ -203,7 +205,8 @@ pub(super) fn name(row: &Row, it: &Difference) -> String {
     words.join(if dotted { "." } else { " " })
 }
 
-/// A name of the Engine API as a stack file has it; empty where it has no such level.
+/// Converts a field name of the Engine API to its key in a stack file. Returns an empty string for
+/// a nesting level that stack files do not have.
 fn snake(name: &str) -> String {
     let known = [
         ("VolumeOptions", ""),
