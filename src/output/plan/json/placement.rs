@@ -222,7 +222,8 @@ pub(super) fn services<'p>(plan: &'p Plan) -> Vec<Service<'p>> {
             error: it.error.as_deref(),
         }),
         why: planned.why.as_ref().map(|why| self::why(plan, planned, why)),
-        rejected: planned.rejected.as_ref().map(ToString::to_string),
+        rejected: (planned.rejected.as_ref().map(ToString::to_string))
+            .or_else(|| planned.lacks_image().then(|| "No such image".to_owned())),
     };
     plan.services.iter().map(service).collect()
 }
