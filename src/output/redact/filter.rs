@@ -1,8 +1,8 @@
 //! Finds confidential text in finished output and replaces it with stars.
 //!
 //! Only letters, digits and single punctuation marks between them are replaced, so JSON, XML and HTML stay
-//! valid and tables stay aligned. Text that is public anyway is kept: with the password `postgres`, stars in
-//! place of the image name would make the report useless and reveal the password.
+//! valid and tables stay aligned. Text that is public anyway is kept: with the password `postgres`, masking
+//! the image name would make the report useless and reveal the password.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -89,7 +89,7 @@ impl Filter {
         }
     }
 
-    /// Hides each word of a text.
+    /// Hides each word of `text`.
     pub(super) fn add_words(&mut self, text: &str) {
         each_word(text, |word| {
             let is_number = word.bytes().all(|it| it.is_ascii_digit());
@@ -101,12 +101,12 @@ impl Filter {
         });
     }
 
-    /// Exempts the words of a text that the readers of the output can see anyway.
+    /// Exempts the words of `text`, which the readers of the output can see anyway.
     pub(super) fn add_public(&mut self, text: &str) {
         self.public.pending.push(text.to_owned());
     }
 
-    /// Returns the text with stars in place of everything confidential.
+    /// Returns the text with everything confidential replaced by stars.
     pub(super) fn apply<'t>(&mut self, text: &'t str) -> Cow<'t, str> {
         if self.words.is_empty() && self.values.is_empty() {
             return Cow::Borrowed(text);
@@ -143,7 +143,7 @@ pub(super) fn is_unique(value: &str) -> bool {
 #[derive(Debug, Default)]
 struct Public {
     pending: Vec<String>,
-    /// The indexed texts as joined words.
+    /// The indexed strings as joined words.
     joined: String,
     words: FxHashSet<u64>,
     /// Cached results of `has_phrase`.
