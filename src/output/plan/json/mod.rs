@@ -168,7 +168,7 @@ pub(super) fn write(
     extras: Option<PlanExtras>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let verdict = words::verdict(plan);
+    let verdict = words::verdict_with(plan, extras.map(|it| it.blockers).unwrap_or_default());
     let document = Document {
         plan: plan_fields(plan, &verdict),
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
@@ -216,7 +216,7 @@ fn plan_fields<'a>(plan: &'a Plan, verdict: &'a words::Verdict) -> PlanFields<'a
                     text,
                 })
                 .collect(),
-            succeeds: plan.succeeds(),
+            succeeds: plan.succeeds() && !verdict.causes.iter().any(|(cause, _)| cause.is_fatal()),
             tasks: words::tasks(plan),
             pending: plan.waiting(),
             abridged: plan.is_abridged,
