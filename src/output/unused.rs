@@ -7,11 +7,12 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::output::escape::write_json;
-use crate::output::plan::{Page, count};
+use crate::output::plan::Page;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::signs::Sign;
 use crate::output::text::{either, few, listed};
+use crate::plural::count;
 use crate::stack::Object;
 use crate::unused::Unused;
 use crate::value::shell;

@@ -10,11 +10,12 @@ use termcolor::WriteColor;
 
 use crate::cluster::hide;
 use crate::output::escaped;
-use crate::output::plan::{Page, count, time};
+use crate::output::plan::{Page, time};
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::signs::Sign;
 use crate::output::text::few;
+use crate::plural::count;
 use crate::value::shell;
 use crate::watch::{Cause, Details, Progress, Stall, State};
 

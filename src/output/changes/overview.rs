@@ -16,12 +16,12 @@ use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Review, Reviewed, View};
 use crate::output::escape::write_json;
 use crate::output::markdown::{Comment, code, plain};
-use crate::output::plan::count;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::signs::Sign;
 use crate::output::text::padded;
 use crate::output::{About, PlanFormat, escaped, not_checked};
+use crate::plural::count;
 
 /// The stacks of one comparison.
 pub struct Overview<'a> {
