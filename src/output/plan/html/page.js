@@ -252,7 +252,7 @@
   }
   // The effect of each failure.
   const role = new Map(plan.nodes.map((it) => [it.name, it.role]));
-  const relevant = failures.filter((it) => {
+  const relevant = plan.failures.filter((it) => {
     if (it.kind === "node") return it.moves.length > 0 || !it.quorum || role.get(it.nodes[0]) === "manager";
     return it.kind !== "managers" || !it.quorum || !it.survived;
   });
@@ -280,8 +280,8 @@
     const matrix = hit.length ? [make("p", { class: "soft" }, "Tasks that run after the recovery:"),
       table(["if this fails", ...hit.map((it) => it.key || it.name), "managers"], shown.map((them) => [first(them), ...hit.map((it) => cell(them[0], it)),
         make("td", { class: them[0].quorum ? "soft" : "bad" }, `${them[0].managers} of ${all}${them[0].quorum ? "" : " ✗"}`)]))] : null;
-    section("losses", "Failures", make("div", { class: "card" }, matrix, table(["if this fails", "", "result"],
-      [...rows.values()].slice(0, 60).map((them) => [make("th", { scope: "row", class: "many" }, ...names(them).flat(3).filter((it) => it !== null)), sign(them[0].survived), them[0].text])),
+    section("losses", "Failures", make("div", { class: "card" }, matrix, table(["if this fails", "result"],
+      [...rows.values()].slice(0, 60).map((them) => [make("th", { scope: "row", class: "many" }, ...names(them).flat(3).filter((it) => it !== null)), [sign(them[0].survived), " ", them[0].text]])),
     more > 0 ? make("p", { class: "soft" }, `and ${more} more`) : null));
   }
 
