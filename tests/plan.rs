@@ -160,7 +160,7 @@ fn plans_follow_their_published_schema() {
     assert!(!validator.is_valid(&wrong));
 }
 
-/// Commands are to be copied, and are never broken.
+/// Commands are exempt: they are never wrapped, so that they can be copied.
 #[test]
 fn a_plan_fits_the_terminal() {
     for fixture in fixtures() {

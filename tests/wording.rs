@@ -381,7 +381,7 @@ fn prose(text: &str) -> String {
     text.replace("``", "").split('`').step_by(2).collect::<Vec<_>>().join("x")
 }
 
-/// The forbidden words of a text.
+/// Returns the forbidden words in `text`.
 fn forbidden(text: &str) -> Vec<&'static str> {
     let is_end = |c: char| !c.is_alphanumeric() && c != '-';
     let prose = prose(text).to_lowercase();

@@ -117,12 +117,12 @@ pub(crate) fn add_outside_file(path: &Path, text: String) {
     });
 }
 
-/// Returns the values of the `NAME=value` lines in a text.
+/// Returns the values of the `NAME=value` lines in `text`.
 pub(super) fn assigned_values(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter_map(|it| Some(it.split_once('=')?.1)).filter(|it| !it.is_empty())
 }
 
-/// Returns whether a text is the content of a file outside the repository, which must not be quoted.
+/// Returns whether `text` is the content of a file outside the repository, which must not be quoted.
 pub(super) fn is_outside(text: &str) -> bool {
     with_state(|it| it.outside.contains_key(text)) == Some(true) && !shows_secrets()
 }
@@ -143,7 +143,7 @@ pub(super) fn allow_command(line: &str) {
     with_state(|it| it.commands.insert(line.to_owned()));
 }
 
-/// Returns a text without secrets and without the content of files outside the repository.
+/// Returns `text` without secrets and without the content of files outside the repository.
 pub(crate) fn without_secrets(text: &str) -> Cow<'_, str> {
     match with_state(|it| it.filter.apply(text)) {
         Some(Cow::Owned(hidden)) if !shows_secrets() => {

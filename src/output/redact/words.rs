@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-/// A text reduced to its words: runs of letters and digits, outside of escape sequences.
+/// A string reduced to its words: runs of letters and digits, outside of escape sequences.
 #[derive(Debug, Default)]
 pub(super) struct Words {
     /// The lowercase words, each followed by one space.
@@ -49,7 +49,7 @@ pub(super) fn push_lowercase(out: &mut String, word: &str) {
     }
 }
 
-/// Returns the byte ranges of the words in a text.
+/// Returns the byte ranges of the words in `text`.
 pub(super) fn ranges(text: &str) -> impl Iterator<Item = Range<usize>> {
     let mut at = 0;
     std::iter::from_fn(move || {
@@ -66,7 +66,7 @@ pub(super) fn ranges(text: &str) -> impl Iterator<Item = Range<usize>> {
     })
 }
 
-/// Returns the length in bytes of the escape sequence at the start of a text, if there is one.
+/// Returns the length in bytes of the escape sequence at the start of `text`, if there is one.
 fn escape_length(text: &[u8]) -> Option<usize> {
     let hex = |from: usize, count: usize| {
         text.get(from..from + count)?.iter().all(u8::is_ascii_hexdigit).then_some(from + count)
