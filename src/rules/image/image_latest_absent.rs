@@ -45,10 +45,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Official images without `latest`, and where their versions are published today.
+/// The official images that have no `latest` tag, each with the repository that has its current
+/// versions.
 ///
 /// Checked on 2026-08-22 against <https://github.com/docker-library/official-images>.
-const WITHOUT: &[(&str, &str)] = &[
+const WITHOUT_LATEST: &[(&str, &str)] = &[
     ("consul", "hashicorp/consul"),
     ("elasticsearch", "elasticsearch"),
     ("kibana", "kibana"),
@@ -59,12 +60,14 @@ const WITHOUT: &[(&str, &str)] = &[
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     let name = image.path.strip_prefix("library/").filter(|_| image.domain == "docker.io");
-    let Some((name, now)) = WITHOUT.iter().find(|it| Some(it.0) == name) else { return };
+    let Some((name, successor)) = WITHOUT_LATEST.iter().find(|it| Some(it.0) == name) else {
+        return;
+    };
     let tag = image.tag.as_ref();
     if image.digest.is_some() || tag.is_some_and(|it| it.text != "latest") {
         return;
     }
-    // The answer of the registry is newer than the table, and `image-not-found` reports it.
+    // Prefer the registry's answer to the table. `image-not-found` reports a missing tag.
     if stack.images.facts(service).is_some_and(|it| it.exists() || it.access == Access::Missing) {
         return;
     }
@@ -77,5 +80,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 code(&format!("{name}:latest"))
             ),
         )
-        .help(format!("use a version of {}", code(now)));
+        .help(format!("use a version of {}", code(successor)));
 }

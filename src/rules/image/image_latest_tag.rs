@@ -100,8 +100,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether a value ends with the default of a variable, as with `${TAG:-latest}`: a deploy that names
-/// a version does not use it.
+/// Returns whether the interpolated `value` ends with the default of the variable at the end of
+/// `written`, as in `${TAG:-latest}`. The real deploy can set that variable to a version.
 fn ends_with_default(written: &str, value: &str) -> bool {
     let written = written.trim_matches(['"', '\'']);
     let expression = written.strip_suffix('}').and_then(|it| it.rsplit_once("${"));

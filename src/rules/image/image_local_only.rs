@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
-    // The one node that runs it may have built it.
+    // A service that is pinned to one node can use an image that was built on that node.
     if image.domain != "docker.io" || written.value.contains('/') || has_one_node(service) {
         return;
     }
@@ -58,14 +58,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let name = repository(&written.value);
-    let what = if service.build.is_some() {
+    let problem = if service.build.is_some() {
         "is built on this machine"
-    } else if !is_official(name) && is_whole(found.text(written.span())) {
+    } else if !is_official(name) && has_literal_name(found.text(written.span())) {
         "is not on Docker Hub"
     } else {
         return;
     };
-    found.report(written, format!("{} {what}, so other nodes cannot pull it", code(name))).help(
+    found.report(written, format!("{} {problem}, so other nodes cannot pull it", code(name))).help(
         format!(
             "push the image to a registry and use its full name: {}",
             code(&format!("REGISTRY/{name}"))
@@ -73,7 +73,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     );
 }
 
-/// Whether variables have no part in a name, but for its tag: they may bring a registry.
-fn is_whole(written: &str) -> bool {
+/// Returns whether an image name has no variable before its tag. Such a variable could add a
+/// registry to the name.
+fn has_literal_name(written: &str) -> bool {
     written.split_once('$').is_none_or(|(before, _)| before.contains(':'))
 }

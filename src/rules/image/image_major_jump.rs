@@ -64,8 +64,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Images, and from how many major versions back they read the data.
-const READS: &[(&str, &str, u32)] = &[
+/// The repository of each database image, the name of the product, and the maximum number of major
+/// versions that an upgrade can advance without migrating the data.
+const DATABASES: &[(&str, &str, u32)] = &[
     ("postgres", "PostgreSQL", 0),
     ("postgis/postgis", "PostgreSQL", 0),
     ("pgvector/pgvector", "PostgreSQL", 0),
@@ -84,25 +85,29 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let mount = |path: &str| change.fields.iter().any(|it| it.path.contains(path));
         let Some(known) = services::known(service) else { continue };
-        // Another volume holds no old data.
+        // If the mounts change, the new version might start with an empty volume.
         if data_mount(service, &known).is_none() || mount("Mounts") {
             continue;
         }
         let old = field.old.as_ref().and_then(|it| it.as_str()).unwrap_or_default();
         let name = image::repository(text(service.image.as_ref()));
-        let Some((_, speaks, back)) = READS.iter().find(|it| it.0 == name) else { continue };
+        let Some((_, product, max_jump)) = DATABASES.iter().find(|it| it.0 == name) else {
+            continue;
+        };
         let was = image::known(old).filter(|it| std::ptr::eq(it.product, known.product));
         let (Some(was), Some(is)) = (was.and_then(|it| it.major()), known.major()) else {
             continue;
         };
-        if was <= is && is - was <= *back {
+        if was <= is && is - was <= *max_jump {
             continue;
         }
         let Some(span) = field.span.or(change.span) else { continue };
-        let finding = found
-            .report(span, format!("{speaks} {is} does not start with the data of {speaks} {was}"));
+        let finding = found.report(
+            span,
+            format!("{product} {is} does not start with the data of {product} {was}"),
+        );
         finding.service.clone_from(&change.key);
-        finding.help(if was < is && *back > 0 {
+        finding.help(if was < is && *max_jump > 0 {
             "update one major version at a time"
         } else {
             "dump the data with the old version, and load it into a new volume"

@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Old names on Docker Hub, and where new versions are published. Checked on 2026-12-21 against the
+/// Abandoned repositories on Docker Hub, each with its successor. Checked on 2026-12-21 against the
 /// pages of the images.
 const RENAMED: &[(&str, &str)] = &[
     ("containous/whoami", "traefik/whoami"),
@@ -61,14 +61,15 @@ const RENAMED: &[(&str, &str)] = &[
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     let renamed = RENAMED.iter().find(|it| it.0 == image.path && image.domain == "docker.io");
-    if let Some((_, now)) = renamed {
-        // Whether there are the old versions under the new name, nobody knows.
+    if let Some((_, successor)) = renamed {
+        // The new repository might not have the old versions, so offer a fix only for `latest`.
         let is_newest = image.tag.as_ref().is_none_or(|it| it.text == "latest");
-        let patch = is_newest.then(|| Patch::part(written.place, &(0..image.path_range.end), now));
+        let patch =
+            is_newest.then(|| Patch::part(written.place, &(0..image.path_range.end), successor));
         found
             .report(written, format!("{} gets no more updates", code(repository(&written.value))))
-            .help(format!("use {}", code(now)))
-            .fix(Patch::risky(patch.flatten(), format!("use {}", code(now))));
+            .help(format!("use {}", code(successor)))
+            .fix(Patch::risky(patch.flatten(), format!("use {}", code(successor))));
     }
     let name = image.path.strip_prefix("bitnami/").filter(|_| image.domain == "docker.io");
     let (Some(name), Some(tag)) = (name, &image.tag) else { return };

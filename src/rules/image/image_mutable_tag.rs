@@ -35,8 +35,9 @@ use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
-/// Systems that images are built on: `alpine3.20` is the version of the system, not of the program.
-const SYSTEMS: &[&str] = &["alpine", "debian", "ubi", "ubuntu"];
+/// Base distributions. In a tag, `alpine3.20` is the version of the distribution, not of the
+/// program.
+const DISTRIBUTIONS: &[&str] = &["alpine", "debian", "ubi", "ubuntu"];
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-mutable-tag",
@@ -51,14 +52,14 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     let Some(tag) = image.tag.as_ref().filter(|_| image.digest.is_none()) else { return };
-    // `image-latest-tag` speaks of this one.
+    // `image-latest-tag` already reports this tag.
     if tag.text == "latest" {
         return;
     }
     let has_digit = |it: &str| it.bytes().any(|it| it.is_ascii_digit());
-    let is_of_system = |it: &str| SYSTEMS.iter().any(|system| it.starts_with(system));
-    // A channel such as `stable`, a variant such as `slim`, a branch such as `main`.
-    let has_version = tag.text.split('-').any(|it| has_digit(it) && !is_of_system(it));
+    let is_distribution = |it: &str| DISTRIBUTIONS.iter().any(|name| it.starts_with(name));
+    // Tags without a version include channels (`stable`), variants (`slim`) and branches (`main`).
+    let has_version = tag.text.split('-').any(|it| has_digit(it) && !is_distribution(it));
     let is_major = tag.text.bytes().all(|it| it.is_ascii_digit()) && tag.text.len() <= 2;
     if !has_version || is_major {
         found

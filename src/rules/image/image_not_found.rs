@@ -76,7 +76,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Returns whether the deploy can give a variable in the name another value than it has here.
+/// Returns whether the image name contains a variable that can have a different value in the real
+/// deploy.
 fn depends_on_guess(image: &Text, stack: &Stack) -> bool {
     let mut variables = stack.variables.iter().filter(|it| it.place.span == image.place.span);
     variables.any(|it| stack.assumed.contains(&it.name) || (!it.is_set && stack.unknown.variables))

@@ -64,14 +64,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// The suitable nodes of a service that cannot run its image.
+/// The nodes that satisfy the constraints of a service, but cannot run its image.
 struct Mismatch<'a> {
     facts: &'a ImageFacts,
-    /// The platforms of those nodes.
+    /// The platforms of the nodes that cannot run the image.
     platforms: BTreeSet<String>,
-    /// Whether no suitable node can run the image.
+    /// Whether none of the eligible nodes can run the image.
     is_total: bool,
-    /// Whether the scheduler knows the platforms, and avoids those nodes.
+    /// Whether the scheduler knows the platforms of the image, and so places no task on these
+    /// nodes.
     is_avoided: bool,
 }
 
@@ -109,7 +110,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     }
 }
 
-/// Returns whether the platforms of the image keep the tasks from every suitable node.
+/// Returns whether the scheduler rejects every eligible node because of the image's platforms.
 pub(in crate::rules) fn excludes_all_nodes(
     service: &Named<Service>,
     deployment: &Deployment,
@@ -141,7 +142,8 @@ fn mismatch<'a>(service: &Named<Service>, deployment: &Deployment<'a>) -> Option
     })
 }
 
-/// Returns the platform of a node in the spelling of images.
+/// Returns the platform of a node with the architecture names that images use, such as `amd64` for
+/// `x86_64`.
 fn platform_of(node: &Node) -> Option<ImagePlatform> {
     let platform = node.platform.as_ref()?;
     let architecture = match platform.arch.as_str() {
@@ -153,7 +155,7 @@ fn platform_of(node: &Node) -> Option<ImagePlatform> {
     Some(ImagePlatform { os: platform.os.clone(), architecture: architecture.to_owned() })
 }
 
-/// Returns whether a node can run a 32-bit image of its own family.
+/// Returns whether the image is a 32-bit build that the node's CPU can run.
 fn is_compatible(image: &ImagePlatform, node: &ImagePlatform) -> bool {
     let pair = (image.architecture.as_str(), node.architecture.as_str());
     image.os == node.os && matches!(pair, ("386", "amd64" | "i386" | "i686") | ("arm", "arm64"))

@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(config) = stack.images.config(service) else { return };
     let exposed: Vec<String> = config.tcp_ports().map(|it| it.to_string()).collect();
-    // Traefik's own labels need a port that is never used.
+    // The labels of the Traefik service itself often have a dummy port that is never used.
     if exposed.is_empty() || traefik::is_traefik(service) {
         return;
     }
@@ -88,7 +88,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Returns whether a setting of the service contains the port, and so can make the program use it.
+/// Returns whether the port appears in the service's settings. If so, the program might be
+/// configured to listen on it.
 fn mentions(service: &Service, port: &str) -> bool {
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
     let words = service.command.iter().chain(&service.entrypoint).flatten();

@@ -1,4 +1,4 @@
-//! Which image runs.
+//! Rules about image names, tags, platforms and registries.
 
 pub(super) mod image_data_path_moved;
 pub(super) mod image_end_of_life;

@@ -36,7 +36,7 @@ use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
-/// Registries whose images most people pull without a login.
+/// Registries whose images are usually public.
 pub(super) const PUBLIC: &[&str] = &[
     "docker.elastic.co",
     "docker.io",
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     let is_public = image.is_identifier() || PUBLIC.contains(&image.domain.as_str());
-    // With an answer from the registry, `registry-login-not-forwarded` decides.
+    // If the registry answered, `registry-login-not-forwarded` reports the images that are private.
     let is_decided = stack.images.deploy.with_registry_auth == Some(true)
         || stack.images.facts(service).is_some_and(|it| it.access != Access::Unknown);
     if !is_public && !is_decided && !found.allows(&image.domain) {

@@ -64,12 +64,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         Some(Access::Private) => {
             (format!("{} is private, so nodes can pull it only with a login", name()), lacks_flag)
         }
-        // A name without a slash is not a private image, and `image-local-only` reports it.
+        // A name without a slash cannot be a private image. `image-local-only` reports such names.
         Some(Access::Denied) if written.value.contains('/') && !stack.images.is_built(service) => (
             format!("{} is private or does not exist, so nodes cannot pull it", name()),
             lacks_flag,
         ),
-        // The one node of a service can be the machine that logs in and pulls.
+        // If the service is pinned to one node, the script might log in and pull on that node.
         None | Some(Access::Unknown)
             if lacks_flag
                 && deploy.logins.iter().any(|login| is_for(login, image))
@@ -93,7 +93,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Returns whether a login can be needed for an image. On Docker Hub, it must be the image's owner.
+/// Returns whether the login might be needed to pull the image. On Docker Hub, the user must also
+/// be the owner of the image.
 fn is_for(login: &ScriptLogin, image: &Image) -> bool {
     let owner = image.path.split('/').next();
     login.registry == image.domain
