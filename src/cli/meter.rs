@@ -1,4 +1,4 @@
-//! A bar on standard error for work of more than a second, where somebody sits before it.
+//! A progress bar, shown after one second if standard error is a terminal.
 
 use std::io::{self, IsTerminal};
 use std::sync::OnceLock;
@@ -7,10 +7,10 @@ use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressStyle};
 
-/// How long nobody wonders.
-const PATIENCE: Duration = Duration::from_secs(1);
+/// The time before the bar appears, so that a short run shows none.
+const DELAY: Duration = Duration::from_secs(1);
 
-/// How much of the work is done.
+/// Counts the checked stacks, and draws the progress bar. Threads can share it.
 pub(super) struct Meter {
     started: Instant,
     total: u64,
@@ -30,16 +30,16 @@ impl Meter {
         }
     }
 
-    /// So many more are done.
+    /// Adds `count` to the number of checked stacks, and updates the bar.
     pub(super) fn step(&self, count: usize) {
         let count = count as u64;
         let done = self.done.fetch_add(count, Ordering::Relaxed) + count;
-        if self.is_shown && self.started.elapsed() > PATIENCE {
+        if self.is_shown && self.started.elapsed() > DELAY {
             self.bar.get_or_init(|| bar(self.total)).set_position(done);
         }
     }
 
-    /// Takes the bar away.
+    /// Erases the bar, if it was drawn.
     pub(super) fn finish(&self) {
         if let Some(bar) = self.bar.get() {
             bar.finish_and_clear();

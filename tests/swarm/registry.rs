@@ -1,4 +1,4 @@
-//! The two registries of the lab, for tests that pull, move and delete tags.
+//! The lab's public and private registry, for tests that pull, move and delete tags.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -24,12 +24,12 @@ pub struct Registry<'a> {
 }
 
 impl<'a> Registry<'a> {
-    /// The registry that needs no login.
+    /// Returns the registry that needs no login.
     pub fn public(swarm: &'a Swarm) -> Self {
         Self::new(swarm, "registry")
     }
 
-    /// The registry that needs [`LOGIN`].
+    /// Returns the registry that needs [`LOGIN`].
     pub fn private(swarm: &'a Swarm) -> Self {
         Self::new(swarm, "private-registry")
     }
@@ -42,8 +42,9 @@ impl<'a> Registry<'a> {
         Self { swarm, address, docker_config }
     }
 
-    /// Pushes an image of the manager, such as `lab/busybox:1`, as `repository:tag`. Returns its
-    /// digest. The manager does not keep the new tag, so every node has to pull it.
+    /// Pushes one of the manager's local images, such as `lab/busybox:1`, under `name`
+    /// (`repository:tag`), and returns its digest. The manager does not keep the new tag, so every
+    /// node has to pull it.
     pub fn push(&self, image: &str, name: &str) -> String {
         let target = format!("{}/{name}", self.address);
         let config = self.docker_config.path().to_str().unwrap();
