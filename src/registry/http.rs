@@ -7,10 +7,11 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
 use ureq::http::{self, Uri};
+use ureq::tls::TlsConfig;
 use ureq::{Agent, Proxy};
 
 use crate::registry::insecure::InsecureRegistries;
-use crate::registry::{Failure, tls};
+use crate::registry::{Failure, proxy, tls};
 
 /// The time limit for one request, including the connection and the body.
 const REQUEST_TIME: Duration = Duration::from_secs(8);
@@ -56,7 +57,9 @@ pub(super) struct Transport {
 /// The state of one host and port.
 struct Host {
     /// One agent for each set of trusted certificates, in the order in which they are tried.
-    agents: Vec<Agent>,
+    https_agents: Result<Vec<Agent>, Failure>,
+    /// Plain HTTP can have a different proxy.
+    http_agents: Result<Vec<Agent>, Failure>,
     /// The scheme that works for a registry that can use plain HTTP.
     scheme: OnceLock<&'static str>,
     /// A failure that ends all requests to the host, so that its time limit is spent only once.
@@ -98,7 +101,7 @@ impl Transport {
         // This is the first request for an image, so it has no credentials.
         let (scheme, response) = match self.send(url(first)?, request) {
             Ok(Response { status: 400, .. })
-            | Err(Failure::Invalid | Failure::Unreachable | Failure::Tls) => {
+            | Err(Failure::Invalid | Failure::Unreachable | Failure::Tls | Failure::Proxy) => {
                 (second, self.send(url(second)?, request)?)
             }
             response => (first, response?),
@@ -132,23 +135,14 @@ impl Transport {
         let authority = url.authority().map_or("", http::uri::Authority::as_str);
         let mut hosts = self.hosts.lock().unwrap_or_else(PoisonError::into_inner);
         let host = hosts.entry(authority.to_owned()).or_insert_with(|| {
-            let proxy = Proxy::try_from_env().filter(|_| !is_loopback(url));
-            let agent = |tls| {
-                Agent::config_builder()
-                    .user_agent(concat!("swarm-plan/", env!("CARGO_PKG_VERSION")))
-                    .http_status_as_error(false)
-                    .max_redirects(0)
-                    .timeout_global(Some(REQUEST_TIME))
-                    .max_idle_connections(MAX_IDLE)
-                    .max_idle_connections_per_host(MAX_IDLE)
-                    .proxy(proxy.clone())
-                    .tls_config(tls)
-                    .build()
-                    .new_agent()
+            let configs = tls::configs(&self.docker_directory, authority);
+            let agents = |scheme| -> Result<Vec<Agent>, Failure> {
+                let proxy = if is_loopback(url) { None } else { proxy::select(scheme, authority)? };
+                Ok(configs.iter().map(|it| agent(it.clone(), proxy.clone())).collect())
             };
-            let agents = tls::configs(&self.docker_directory, authority).into_iter().map(agent);
             Arc::new(Host {
-                agents: agents.collect(),
+                https_agents: agents("https"),
+                http_agents: agents("http"),
                 scheme: OnceLock::new(),
                 outage: OnceLock::new(),
             })
@@ -162,7 +156,10 @@ impl Host {
         if let Some(failure) = self.outage.get() {
             return Err(failure.clone());
         }
-        let mut results = self.agents.iter().map(|agent| exchange(agent, url, request));
+        let is_plain = url.scheme_str() == Some("http");
+        let agents = if is_plain { &self.http_agents } else { &self.https_agents };
+        let agents = agents.as_ref().map_err(Failure::clone)?;
+        let mut results = agents.iter().map(|agent| exchange(agent, url, request));
         let result = results.find(|it| !matches!(it, Err(Failure::Certificate)));
         let result = result.unwrap_or(Err(Failure::Certificate));
         if let Err(failure @ (Failure::Timeout | Failure::Limited)) = &result {
@@ -170,6 +167,20 @@ impl Host {
         }
         result
     }
+}
+
+fn agent(tls: TlsConfig, proxy: Option<Proxy>) -> Agent {
+    Agent::config_builder()
+        .user_agent(concat!("swarm-plan/", env!("CARGO_PKG_VERSION")))
+        .http_status_as_error(false)
+        .max_redirects(0)
+        .timeout_global(Some(REQUEST_TIME))
+        .max_idle_connections(MAX_IDLE)
+        .max_idle_connections_per_host(MAX_IDLE)
+        .proxy(proxy)
+        .tls_config(tls)
+        .build()
+        .new_agent()
 }
 
 fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Failure> {
@@ -214,9 +225,8 @@ fn failure(error: &ureq::Error) -> Failure {
         Error::Io(error) => {
             error.get_ref().and_then(|it| it.downcast_ref()).map_or(Failure::Unreachable, tls)
         }
-        Error::HostNotFound | Error::ConnectionFailed | Error::ConnectProxyFailed(_) => {
-            Failure::Unreachable
-        }
+        Error::HostNotFound | Error::ConnectionFailed => Failure::Unreachable,
+        Error::ConnectProxyFailed(_) => Failure::Proxy,
         _ => Failure::Invalid,
     }
 }

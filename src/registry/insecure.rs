@@ -30,7 +30,8 @@ impl InsecureRegistries {
     }
 }
 
-fn in_range(range: &str, authority: &str) -> Option<bool> {
+/// Returns whether the host is in a range such as `10.0.0.0/8`, or `None` unless both are IPv4.
+pub(super) fn in_range(range: &str, authority: &str) -> Option<bool> {
     let (network, length) = range.split_once('/')?;
     let address: Ipv4Addr = authority.split(':').next()?.parse().ok()?;
     let difference = address.to_bits() ^ network.parse::<Ipv4Addr>().ok()?.to_bits();

@@ -6,6 +6,7 @@ mod http;
 mod insecure;
 mod login;
 mod manifest;
+mod proxy;
 mod repository;
 mod tls;
 
@@ -46,6 +47,10 @@ enum Failure {
     Timeout,
     #[error("cannot connect to the registry")]
     Unreachable,
+    #[error("the proxy does not connect to the registry")]
+    Proxy,
+    #[error("the configured proxy is not an HTTP proxy")]
+    UnsupportedProxy,
     #[error("the certificate of the registry is not trusted")]
     Certificate,
     #[error("the TLS connection to the registry failed")]
