@@ -28,7 +28,7 @@ pub(super) struct Repository<'a> {
     challenge: Option<Challenge>,
     /// The value of the header `Authorization`.
     authorization: Option<String>,
-    /// Whether the user's login was tried, or there is none.
+    /// Whether [`Self::log_in`] was called.
     has_tried_login: bool,
     /// Whether the image could be found only with the login.
     pub(super) is_private: bool,
@@ -78,7 +78,8 @@ impl<'a> Repository<'a> {
         }
     }
 
-    /// Switches to the user's login. Returns `false` if there is none, or no challenge for it.
+    /// Switches to the user's login. Returns `false` if the user has no login, or the registry did not
+    /// ask for one.
     fn log_in(&mut self) -> Result<bool, Failure> {
         self.has_tried_login = true;
         let Some(challenge) = &self.challenge else { return Ok(false) };
@@ -95,7 +96,7 @@ impl<'a> Repository<'a> {
             (200, Some(digest)) => return Ok(digest),
             // Old registries omit the digest, and only a body has the code of an error.
             (200 | 404 | 405, _) => {}
-            (status, _) => return Err(failure(status)),
+            (status, _) => return Err(self.failure(status)),
         }
         let response = self.send(path, false)?;
         match response.status {
@@ -106,7 +107,7 @@ impl<'a> Repository<'a> {
             }
             200 => Err(Failure::Invalid),
             404 if states_missing(&response.body) => Err(Failure::Missing),
-            status => Err(failure(status)),
+            status => Err(self.failure(status)),
         }
     }
 
@@ -126,7 +127,7 @@ impl<'a> Repository<'a> {
         };
         let response = self.send(&path, false)?;
         if response.status != 200 {
-            return Err(failure(response.status));
+            return Err(self.failure(response.status));
         }
         if hashed(&response.body) != digest {
             return Err(Failure::Invalid);
@@ -147,12 +148,13 @@ impl<'a> Repository<'a> {
         }
         Ok(response)
     }
-}
 
-fn failure(status: u16) -> Failure {
-    match status {
-        401 | 403 => Failure::LoginRequired,
-        other => Failure::Status(other),
+    /// A refusal without a challenge can come from a firewall, and says nothing about the image.
+    fn failure(&self, status: u16) -> Failure {
+        match status {
+            401 | 403 if self.challenge.is_some() => Failure::LoginRequired,
+            other => Failure::Status(other),
+        }
     }
 }
 
