@@ -9,7 +9,6 @@ use crate::image::facts::{Access, ImageFacts};
 use crate::images::batch::Results;
 use crate::images::{CLIENT, Request, is_resolved, name};
 use crate::registry::real_platforms;
-use crate::swarm::convert::IMAGE_LABEL;
 use crate::value::image::{self, Image};
 
 /// The manager's answers to requests without and with the user's login.
@@ -31,27 +30,15 @@ pub(super) fn ask(
     let sends_login = request.flags.with_registry_auth == Some(true);
     let results = if sends_login { &WITH_LOGIN } else { &WITHOUT_LOGIN };
     let workers = Resolver::max_connections(target);
-    let mut answers =
-        results.get(names, workers, request.quiet, |resolver: &mut Option<Resolver>, name| {
-            if resolver.is_none() {
-                *resolver = Resolver::open(target).ok();
-            }
-            match (resolver, image::read(name)) {
-                (Some(resolver), Ok(image)) => resolve(resolver, &image, sends_login),
-                _ => ImageFacts::unknown("cannot connect to the manager"),
-            }
-        });
-    // A service that runs such an image without a digest has it from another source.
-    for service in running.services.values() {
-        let written = service.spec.labels.get(IMAGE_LABEL);
-        let Some(facts) = written.and_then(|it| answers.get_mut(it)) else { continue };
-        let is_up = service.tasks.as_ref().is_some_and(|it| it.up().0 > 0);
-        let is_pinned = service.spec.task_template.container_spec.image.contains('@');
-        if facts.access == Access::Missing && is_up && !is_pinned {
-            *facts = ImageFacts::unknown("the registry does not have the image, but a node has it");
+    results.get(names, workers, request.quiet, |resolver: &mut Option<Resolver>, name| {
+        if resolver.is_none() {
+            *resolver = Resolver::open(target).ok();
         }
-    }
-    answers
+        match (resolver, image::read(name)) {
+            (Some(resolver), Ok(image)) => resolve(resolver, &image, sends_login),
+            _ => ImageFacts::unknown("cannot connect to the manager"),
+        }
+    })
 }
 
 fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFacts {
@@ -76,7 +63,10 @@ fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFa
             ImageFacts::unknown("the manager has the image, but cannot find it in the registry")
         }
         Ok(Resolution::Missing) => only(Access::Missing),
-        Ok(Resolution::Denied) => only(Access::Denied),
+        Ok(Resolution::Denied) => ImageFacts {
+            access: Access::Denied,
+            ..ImageFacts::unknown("the registry requires a login; add `--with-registry-auth`")
+        },
         Ok(Resolution::Slow) => {
             slow().insert(image.domain.clone());
             ImageFacts::unknown(TOO_SLOW)

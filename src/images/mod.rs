@@ -60,8 +60,23 @@ pub(crate) fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
             };
             images.insert(name, facts);
         }
+        exempt_local_images(&mut images, running);
     }
     images
+}
+
+/// Marks an image as unknown if its registry lacks it, but a service runs it without a digest. Such
+/// an image was built or loaded on the node, and new tasks can still use it there.
+fn exempt_local_images(images: &mut BTreeMap<String, ImageFacts>, running: &Running) {
+    for service in running.services.values() {
+        let written = service.spec.labels.get(IMAGE_LABEL);
+        let Some(facts) = written.and_then(|it| images.get_mut(it)) else { continue };
+        let is_up = service.tasks.as_ref().is_some_and(|it| it.up().0 > 0);
+        let is_pinned = service.spec.task_template.container_spec.image.contains('@');
+        if facts.access == Access::Missing && is_up && !is_pinned {
+            *facts = ImageFacts::unknown("the registry does not have the image, but a node might");
+        }
+    }
 }
 
 /// Reads images from their registries, in parallel. Later requests for them are answered from memory.

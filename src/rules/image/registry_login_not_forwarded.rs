@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
         // A name without a slash cannot be a private image. `image-local-only` reports such names.
         Some(Access::Denied) if written.value.contains('/') && !stack.images.is_built(service) => (
-            format!("{} is private or does not exist, so nodes cannot pull it", name()),
+            format!("{} is private or does not exist, so nodes need a login to pull it", name()),
             lacks_flag,
         ),
         // If the service is pinned to one node, the script might log in and pull on that node.
