@@ -41,8 +41,8 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::reference;
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
+use crate::swarm::images::is_certainly_missing;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-not-found",
@@ -71,14 +71,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     finding
         .note("The deploy succeeds, but the nodes cannot pull the image, so no new task starts.");
     finding.help("correct the name or the tag, or push the image before the deploy");
-    if depends_on_guess(written, stack) {
+    // A variable in the name can have a different value in the real deploy.
+    if !is_certainly_missing(stack, service) {
         finding.at_most(Severity::Warning);
     }
-}
-
-/// Returns whether the image name contains a variable that can have a different value in the real
-/// deploy.
-fn depends_on_guess(image: &Text, stack: &Stack) -> bool {
-    let mut variables = stack.variables.iter().filter(|it| it.place.span == image.place.span);
-    variables.any(|it| stack.assumed.contains(&it.name) || (!it.is_set && stack.unknown.variables))
 }
