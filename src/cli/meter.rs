@@ -25,7 +25,7 @@ impl Meter {
             started: Instant::now(),
             total: total as u64,
             done: AtomicU64::new(0),
-            is_shown: !quiet && io::stderr().is_terminal(),
+            is_shown: total > 1 && !quiet && io::stderr().is_terminal(),
             bar: OnceLock::new(),
         }
     }
