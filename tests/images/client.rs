@@ -1,6 +1,7 @@
 //! `--images`: the registry client, its logins and its failures.
 
 use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
 
@@ -8,6 +9,7 @@ use rustls::ServerConfig;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use serde_json::json;
+use tempfile::TempDir;
 
 use crate::images::Project;
 use crate::images::registry::Images;
@@ -18,10 +20,10 @@ const PASSWORD: &str = "Hn3kQ9vz";
 const AUTH: &str = "Y2k6SG4za1E5dno=";
 
 /// A finding that shows that the config of the image was read.
-const READ: &str = "empty `/srv/data`";
-const CHECK: &str = "check --images --verbose";
+pub const READ: &str = "empty `/srv/data`";
+pub const CHECK: &str = "check --images --verbose";
 
-fn public(tls: Option<Arc<ServerConfig>>) -> Server {
+pub fn public(tls: Option<Arc<ServerConfig>>) -> Server {
     let images = Images::default();
     Server::start(tls, move |request| images.answer(request))
 }
@@ -188,29 +190,79 @@ fn the_password_does_not_follow_a_redirect() {
     assert_eq!(sent, [""]);
 }
 
-#[test]
-fn a_failing_registry_leaves_the_image_unchecked() {
-    type Answer = fn(&Request) -> Response;
-    let answers: [(Answer, &str); 5] = [
-        (|_| Response::new(429, "").with("Retry-After", "3600"), "limits the number"),
-        (|_| Response::new(503, ""), "status 503"),
-        (|_| Response::new(404, "<h1>Not found</h1>"), "status 404"),
-        (|_| Response::new(200, "<h1>Welcome</h1>"), "is not valid"),
-        (
-            |_| loop {
-                std::thread::park();
-            },
-            "did not answer in time",
-        ),
-    ];
-    for (answer, reason) in answers {
-        let registry = Server::start(None, answer);
-        project(&registry, "web:1").run("check --images").exits(0).says("Not checked").says(reason);
-    }
+/// Asserts that no command fails or reports anything about the image, and that each gives `reason`.
+/// The commands run in parallel, because each can wait for the time limit.
+fn assert_unchecked(answer: fn(&Request) -> Response, reason: &str) {
+    let registry = Server::start(None, answer);
+    let project = project(&registry, "web:2");
+    project
+        .write("old.yml", &format!("services: {{web: {{image: '{}/web:1'}}}}", registry.address));
+    project.write("nodes.yml", "nodes:\n  m1: {role: manager}\n");
+    std::thread::scope(|scope| {
+        for command in ["check stack.yml", "plan -c stack.yml", "diff old.yml stack.yml"] {
+            let project = &project;
+            scope.spawn(move || {
+                let run = project.run(&format!("{command} -s shop -n nodes.yml --images"));
+                let run = run.exits(0).says("Not checked").says(reason);
+                run.lacks("image-not-found").lacks("error").lacks("✗");
+            });
+        }
+    });
 }
 
 #[test]
-fn a_private_ca_is_trusted_only_if_it_is_configured() {
+fn a_failing_registry_leaves_the_image_unchecked() {
+    assert_unchecked(|_| Response::new(429, "").with("Retry-After", "3600"), "limits the number");
+    assert_unchecked(|_| Response::new(503, ""), "status 503");
+    assert_unchecked(|_| Response::new(404, "<h1>Not found</h1>"), "status 404");
+    assert_unchecked(|_| Response::new(200, "<h1>Welcome</h1>"), "is not valid");
+}
+
+#[test]
+fn a_registry_that_never_answers_leaves_the_image_unchecked() {
+    let never = |_: &Request| loop {
+        std::thread::park();
+    };
+    assert_unchecked(never, "did not answer in time");
+}
+
+#[test]
+fn a_refusal_does_not_mean_that_the_image_is_missing() {
+    assert_unchecked(
+        |_| Response::new(401, "").with("WWW-Authenticate", "Basic realm=\"test\""),
+        "requires a login",
+    );
+    // Without a challenge, the answer can come from a firewall.
+    assert_unchecked(|_| Response::new(401, ""), "status 401");
+    assert_unchecked(|_| Response::new(403, "<h1>Blocked</h1>"), "status 403");
+}
+
+#[test]
+fn an_update_waits_for_the_health_check_of_the_image() {
+    let registry = public(None);
+    for (image, healthcheck, downtime) in [
+        ("web:1", "{}", "down for 5s"),
+        ("health:1", "{}", "down for 30s"),
+        ("health:1", "{interval: 10s}", "down for 10s"),
+        ("health:1", "{disable: true}", "down for 5s"),
+    ] {
+        let stack = |value: &str| {
+            let image = format!("image: '{}/{image}'", registry.address);
+            let rest = format!("healthcheck: {healthcheck}, environment: [A={value}]");
+            format!("services: {{web: {{{image}, {rest}}}}}")
+        };
+        let project = Project::new(&stack("new"));
+        project.write("old.yml", &stack("old"));
+        project.write("nodes.yml", "nodes:\n  m1: {role: manager}\n");
+        for command in ["diff old.yml stack.yml", "plan -c stack.yml"] {
+            let options = "-s shop -n nodes.yml --images --assume pull=0s";
+            project.run(&format!("{command} {options}")).exits(0).says(downtime);
+        }
+    }
+}
+
+/// Creates `ca.crt`, `server.crt` that it signs, an unrelated `other.crt`, and their keys.
+pub fn certificates() -> TempDir {
     let keys = tempfile::tempdir().unwrap();
     let openssl = |arguments: &str| {
         let common = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2";
@@ -223,16 +275,26 @@ fn a_private_ca_is_trusted_only_if_it_is_configured() {
     openssl("-subj /CN=other -keyout other.key -out other.crt");
     openssl(
         "-subj /CN=registry -keyout server.key -out server.crt -CA ca.crt -CAkey ca.key \
-         -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE",
+         -addext subjectAltName=IP:127.0.0.1,IP:0.0.0.0 -addext basicConstraints=CA:FALSE",
     );
-    let path = |name: &str| keys.path().join(name);
+    keys
+}
+
+pub fn server_config(keys: &Path) -> Arc<ServerConfig> {
+    let path = |name: &str| keys.join(name);
     let chain = vec![CertificateDer::from_pem_file(path("server.crt")).unwrap()];
     let key = PrivateKeyDer::from_pem_file(path("server.key")).unwrap();
     let builder =
         ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()));
     let builder = builder.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
-    let registry = public(Some(Arc::new(builder.with_single_cert(chain, key).unwrap())));
+    Arc::new(builder.with_single_cert(chain, key).unwrap())
+}
 
+#[test]
+fn a_private_ca_is_trusted_only_if_it_is_configured() {
+    let keys = certificates();
+    let path = |name: &str| keys.path().join(name);
+    let registry = public(Some(server_config(keys.path())));
     let mut project = project(&registry, "web:1");
     project.set("SSL_CERT_FILE", path("ca.crt").to_str().unwrap());
     project.run(CHECK).exits(0).says(READ);

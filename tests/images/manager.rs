@@ -1,4 +1,4 @@
-//! `diff --live` asks the manager for the images that the deploy asks for.
+//! `diff --live` and `plan --live` ask the manager for the images that the deploy asks for.
 
 use serde_json::{Value, json};
 use swarm_plan::value::sha256::hashed;
@@ -9,6 +9,7 @@ use crate::images::server::{Request, Response, Server};
 
 const IMAGE: &str = "127.0.0.1:1/web:1";
 const DIFF: &str = "diff --live -c stack.yml shop --exit-code";
+const PLAN: &str = "plan --live -c stack.yml shop";
 
 /// Starts a manager whose service `shop_web` runs the image with the digest of `content`.
 fn deployed(content: Option<&str>, distribution: fn(&Request) -> Response) -> (Server, Project) {
@@ -67,6 +68,7 @@ fn unselected_images_are_not_looked_up() {
     let (server, project) = deployed(Some("old"), current);
     for option in ["--resolve-image changed", "--resolve-image never", "--images=false"] {
         project.run(&format!("{DIFF} {option}")).exits(0);
+        project.run(&format!("{PLAN} {option}")).exits(0).lacks("THIS UPDATE");
     }
     assert!(server.requests().iter().all(|it| !it.path.contains("distribution")));
 }
@@ -105,11 +107,42 @@ fn a_failed_lookup_makes_no_claim() {
         |_| error(500, "dial tcp: connect: connection refused"),
     ];
     for answer in answers {
-        deployed(Some("old"), answer)
-            .1
-            .run(DIFF)
-            .exits(0)
-            .says("Not checked")
-            .says("/distribution");
+        let (_, project) = deployed(Some("old"), answer);
+        for command in [DIFF, PLAN] {
+            project.run(command).exits(0).says("Not checked").says("/distribution");
+        }
     }
+}
+
+#[test]
+fn plan_updates_a_service_whose_tag_was_moved() {
+    deployed(Some("current"), current).1.run(PLAN).exits(0).lacks("THIS UPDATE");
+    deployed(Some("old"), current).1.run(PLAN).exits(0).says("THIS UPDATE");
+}
+
+#[test]
+fn plan_finds_no_node_for_a_foreign_platform() {
+    let (_, project) = deployed(Some("old"), |_| {
+        let platforms = json!([{ "os": "linux", "architecture": "s390x" }]);
+        let descriptor = json!({ "digest": hashed(b"current") });
+        Response::json(200, &json!({ "Descriptor": descriptor, "Platforms": platforms }))
+    });
+    project.run(PLAN).exits(1).says("not a platform of the image");
+}
+
+#[test]
+fn plan_names_an_image_that_needs_a_login() {
+    let (_, project) = deployed(Some("old"), |_| error(500, "no basic auth credentials"));
+    project.run(PLAN).exits(0).says("Not checked").says("add `--with-registry-auth`");
+}
+
+#[test]
+fn no_task_starts_with_a_missing_tag() {
+    let (_, project) = deployed(Some("old"), |_| error(404, "manifest unknown: manifest unknown"));
+    project
+        .run(PLAN)
+        .exits(1)
+        .says("no task of shop_web can start")
+        .says("does not have its image");
+    project.run(DIFF).exits(1).says("no task of shop_web can start").lacks("down for");
 }

@@ -3,6 +3,7 @@
 mod client;
 mod manager;
 mod portainer;
+mod proxy;
 mod registry;
 mod server;
 

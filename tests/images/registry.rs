@@ -13,7 +13,8 @@ use super::server::{Request, Response};
 pub struct Images(Mutex<BTreeMap<String, String>>);
 
 impl Images {
-    /// Answers a request below `/v2/`. A repository whose name contains `arm` is only for arm64.
+    /// Answers a request below `/v2/`. A repository whose name contains `arm` is only for arm64,
+    /// and one whose name contains `health` has a health check.
     pub fn answer(&self, request: &Request) -> Response {
         let parts: Vec<&str> = request.path.split('/').collect();
         let content = match parts[..] {
@@ -29,7 +30,10 @@ impl Images {
     }
 
     fn index(&self, name: &str) -> String {
-        let config = json!({ "Volumes": { "/srv/data": {} }, "Labels": { "name": name } });
+        let mut config = json!({ "Volumes": { "/srv/data": {} }, "Labels": { "name": name } });
+        if name.contains("health") {
+            config["Healthcheck"] = json!({ "Test": ["CMD", "/bin/true"] });
+        }
         let config = self.store(&json!({ "config": config }));
         let layers = [json!({ "digest": hashed(b"layer") })];
         let manifest = self.store(&json!({ "config": { "digest": config }, "layers": layers }));
