@@ -9,6 +9,7 @@ mod docker;
 mod edits;
 mod halts;
 mod hopeless;
+mod images;
 mod inventory;
 mod live;
 mod loss;
