@@ -61,11 +61,15 @@ fn compares_the_whole_swarm_with_the_repository() {
     assert!(printed.contains("\nblog      is not deployed (blog.yml)\n"), "{printed}");
     assert!(printed.contains("\nold       runs, but no file has it (old_db)\n"), "{printed}");
     let mut swarm = swarm();
-    swarm["/services"] = json!([service("x1", &web), service("x2", &other)]);
+    let mut standalone = web.clone();
+    (standalone["Name"], standalone["Labels"]) = (json!("debug"), json!({}));
+    swarm["/services"] =
+        json!([service("x1", &web), service("x2", &other), service("x3", &standalone)]);
     let server = Server::start(engine(swarm));
     let done = run(folder, &["diff", "--live", "--format", "json", "-H", &server.socket()]);
     let found: Value = serde_json::from_slice(&done.stdout).unwrap();
     assert_eq!(found["undeclared"], json!([{ "name": "old", "services": ["old_db"] }]));
+    assert_eq!(found["standalone_services"], json!(["debug"]));
     let schema = read(&root().join("schemas/diffs.schema.json"));
     let schema = jsonschema::validator_for(&serde_json::from_str(&schema).unwrap()).unwrap();
     assert!(schema.is_valid(&found), "{found:#}");

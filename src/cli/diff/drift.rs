@@ -43,14 +43,28 @@ pub(super) fn drift(pairs: &[Pair]) -> Result<Option<Drift>, Error> {
     Ok(Some(Drift { stacks: found, with_networks: !running.unseen.networks }))
 }
 
-/// Returns the running stacks that have no files, with their services.
-pub(super) fn undeclared(pairs: &[Pair]) -> Vec<(String, Vec<String>)> {
-    let Some(running) = running(pairs) else { return Vec::new() };
+/// The parts of a swarm that no stack file declares.
+#[derive(Default)]
+pub(super) struct Undeclared {
+    /// The name and the services of each stack without a file.
+    pub stacks: Vec<(String, Vec<String>)>,
+    /// The services that belong to no stack.
+    pub services: Vec<String>,
+}
+
+/// Finds the stacks and services that run without a file.
+pub(super) fn undeclared(pairs: &[Pair]) -> Undeclared {
+    let Some(running) = running(pairs) else { return Undeclared::default() };
     let mut stacks = stacks(&running);
     for deploy in pairs.iter().filter_map(|it| it.new.as_ref()) {
         stacks.remove(deploy.about().name.as_str());
     }
-    stacks.into_iter().map(|(name, services)| (name.to_owned(), services)).collect()
+    let standalone = running.services.values().map(|it| &it.spec);
+    let standalone = standalone.filter(|it| !it.labels.contains_key(NAMESPACE_LABEL));
+    Undeclared {
+        stacks: stacks.into_iter().map(|(name, services)| (name.to_owned(), services)).collect(),
+        services: standalone.map(|it| it.name.clone()).collect(),
+    }
 }
 
 /// Returns the running swarm, or `None` if its services cannot be read.

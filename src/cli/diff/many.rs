@@ -36,7 +36,7 @@ pub(super) fn run(
         return show_drift(&drift, &troubles, args, global, terminal);
     }
     let is_swarm = args.is_whole() && format == PlanFormat::Json;
-    let undeclared = if is_swarm { undeclared(&pairs) } else { Vec::new() };
+    let undeclared = is_swarm.then(|| undeclared(&pairs));
     let colors = terminal.out().supports_color();
     let view = args.view(global, terminal.columns());
     let (mut stacks, mut clean) = (Vec::new(), true);
@@ -63,9 +63,9 @@ pub(super) fn run(
         let is_human = format == PlanFormat::Human;
         let out = if is_human { terminal.text() } else { terminal.out() };
         let overview = Overview { stacks: &stacks };
-        match undeclared.as_slice() {
-            [] => overview.write(format, view, out)?,
-            undeclared => overview.json_of_swarm(undeclared, out)?,
+        match undeclared {
+            None => overview.write(format, view, out)?,
+            Some(it) => overview.json_with_standalone(&it.stacks, &it.services, out)?,
         }
     }
     Ok(if clean { Outcome::Clean } else { Outcome::Findings })

@@ -32,8 +32,7 @@ pub(super) fn run(
     let format = PlanFormat::from(args.format);
     let view = args.view(global, terminal.columns());
     let is_swarm = args.is_whole() && format == PlanFormat::Json;
-    let undeclared =
-        if is_swarm { drift::undeclared(std::slice::from_ref(&pair)) } else { Vec::new() };
+    let undeclared = is_swarm.then(|| drift::undeclared(std::slice::from_ref(&pair)));
     let mut show = |comparison: &Reviewed| {
         if let Some(path) = &args.check {
             let differences = saved::differences(path, comparison)?;
@@ -51,9 +50,9 @@ pub(super) fn run(
         if !(global.quiet && succeeds && format == PlanFormat::Human) {
             let is_human = format == PlanFormat::Human;
             let out = if is_human { terminal.text() } else { terminal.out() };
-            match undeclared.as_slice() {
-                [] => comparison.show(format, view, out)?,
-                undeclared => comparison.json_of_swarm(undeclared, out)?,
+            match &undeclared {
+                None => comparison.show(format, view, out)?,
+                Some(it) => comparison.json_of_swarm(&it.stacks, &it.services, out)?,
             }
         }
         Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })

@@ -61,6 +61,10 @@ pub(super) struct Document<'a> {
     /// whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub(super) undeclared: Vec<Undeclared<'a>>,
+    /// Services that belong to no stack, such as those from `docker service create`. Only if
+    /// `diff --live` compares the whole swarm.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    pub(super) standalone_services: Vec<&'a str>,
 }
 
 /// A running stack that has no stack file.
@@ -269,6 +273,7 @@ impl<'a> Document<'a> {
             versions: diff.running.versions(),
             plan: it.plan.map(PlanJson),
             undeclared: Vec::new(),
+            standalone_services: Vec::new(),
         }
     }
 

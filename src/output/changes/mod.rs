@@ -61,7 +61,11 @@ impl Comparison<'_> {
         undeclared: &[(String, Vec<String>)],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        Reviewed { comparison: *self, review: &Review::default() }.json_of_swarm(undeclared, out)
+        Reviewed { comparison: *self, review: &Review::default() }.json_of_swarm(
+            undeclared,
+            &[],
+            out,
+        )
     }
 }
 
@@ -85,15 +89,17 @@ impl Reviewed<'_> {
     }
 
     /// Writes the diff as JSON. `undeclared` lists the running stacks without a file, each with its
-    /// services.
+    /// services, and `standalone` the services that belong to no stack.
     pub(crate) fn json_of_swarm(
         &self,
         undeclared: &[(String, Vec<String>)],
+        standalone: &[String],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let veil = SecretFilter::of(self.hidden);
         let mut document = Document::of(self, &veil);
         document.undeclared = Undeclared::all(undeclared);
+        document.standalone_services = standalone.iter().map(String::as_str).collect();
         document.write(out)
     }
 }

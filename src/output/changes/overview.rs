@@ -176,6 +176,10 @@ struct Document<'a> {
     /// whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     undeclared: Vec<Undeclared<'a>>,
+    /// Services that belong to no stack, such as those from `docker service create`. Only if
+    /// `diff --live` compares the whole swarm.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    standalone_services: Vec<&'a str>,
 }
 
 #[derive(Serialize)]
@@ -229,6 +233,16 @@ impl Overview<'_> {
         undeclared: &[(String, Vec<String>)],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
+        self.json_with_standalone(undeclared, &[], out)
+    }
+
+    /// Like [`Self::json_of_swarm`], and also lists the services that belong to no stack.
+    pub(crate) fn json_with_standalone(
+        &self,
+        undeclared: &[(String, Vec<String>)],
+        standalone: &[String],
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
         let entries = self.stacks.iter().map(|stack| Entry {
             about: &stack.about,
             state: stack.state,
@@ -241,7 +255,18 @@ impl Overview<'_> {
         let stacks = entries.collect();
         let undeclared = Undeclared::all(undeclared);
         let not_checked = self.not_checked();
-        write_json(out, &Document { schema: SCHEMA, version, stacks, not_checked, undeclared })?;
+        let standalone_services = standalone.iter().map(String::as_str).collect();
+        write_json(
+            out,
+            &Document {
+                schema: SCHEMA,
+                version,
+                stacks,
+                not_checked,
+                undeclared,
+                standalone_services,
+            },
+        )?;
         writeln!(out)
     }
 
