@@ -67,3 +67,10 @@ fn unused_says_that_services_can_be_hidden() {
     project.set("DOCKER_CUSTOM_HEADERS", &format!("X-API-Key={KEY}"));
     project.run("unused").says("Portainer can hide services");
 }
+
+#[test]
+fn watch_says_that_a_missing_stack_can_be_hidden() {
+    let (_server, mut project) = portainer("");
+    project.set("DOCKER_CUSTOM_HEADERS", &format!("X-API-Key={KEY}"));
+    project.run("watch blog").says("Portainer can hide services");
+}

@@ -23,6 +23,7 @@ use crate::cli::watch::command::DeployCommand;
 use crate::cli::watch::files::DeclaredState;
 use crate::cli::watch::follow::{Manager, follow};
 use crate::cli::watch::show::ProgressPrinter;
+use crate::engine::may_hide_objects;
 use crate::output::WatchEnd;
 use crate::value::duration;
 use crate::watch::Service;
@@ -97,7 +98,11 @@ pub(super) fn run(
     services.retain(is_followed);
     if services.is_empty() {
         if let Some(name) = &name {
-            return Err(Error::usage(format!("{target} has no stack `{name}`")));
+            return Err(Error::usage(if may_hide_objects(&target.to_string()) {
+                format!("{target} shows no stack `{name}`; Portainer can hide services from you")
+            } else {
+                format!("{target} has no stack `{name}`")
+            }));
         }
         terminal::tell("the command changed no service");
         return Ok(Outcome::Clean);
