@@ -73,12 +73,13 @@
 //! let (cluster, mistakes) = cluster::inventory::read(sources.add("nodes.yml", nodes), nodes);
 //! assert!(mistakes.is_empty());
 //!
+//! let (policy, what_if) = Default::default();
 //! let plan = plan::plan(&plan::Request {
 //!     stack: "shop",
 //!     specs: &analysis.specs,
 //!     cluster: &cluster,
-//!     policy: &Default::default(),
-//!     what_if: &Default::default(),
+//!     policy: &policy,
+//!     what_if: &what_if,
 //!     assumptions: Default::default(),
 //! });
 //! // Two nodes have no room for the third replica.

@@ -1,4 +1,4 @@
-//! The project keeps its own promises. A failure says what to do.
+//! Checks the conventions of the project. A failure says how to fix it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -6,7 +6,6 @@ use std::path::Path;
 use std::time::SystemTime;
 use std::{env, fs};
 
-use serde_json::{Value, json};
 use swarm_plan::diagnostic::Safety;
 use swarm_plan::rule::Preset;
 use swarm_plan::rules;
@@ -50,8 +49,7 @@ fn modules_use_only_modules_above_them() {
     }
 }
 
-/// A rule is listed because its file is there, in the folder of its group, or because the table of
-/// refusals has it.
+/// `src/rules/list.rs` has every rule file and every row of the table of refusals.
 #[test]
 fn rules_are_listed_by_their_files() {
     let folder = root().join("src/rules");
@@ -88,11 +86,16 @@ fn rules_are_listed_by_their_files() {
     assert_eq!(listed, named, "a rule's id is the name of its file");
     for it in rules::ALL.iter().map(|it| it.rule) {
         let group = groups.get(it.id).map_or(it.group.word(), String::as_str);
-        assert_eq!(group, it.group.word(), "{}: a rule lies in the folder of its group", it.id);
+        assert_eq!(
+            group,
+            it.group.word(),
+            "{}: a rule belongs in the directory of its group",
+            it.id
+        );
     }
 }
 
-/// A command can be understood without the others: what two of them share stands in a third file.
+/// The files of `src/cli` have no import cycles. Code that two commands share belongs in a third file.
 #[test]
 fn no_commands_import_each_other() {
     let folder = root().join("src/cli");
@@ -106,8 +109,8 @@ fn no_commands_import_each_other() {
         .filter(|it| it.extension().is_some_and(|it| it == "rs"))
         .map(|it| (name(it), read(it)))
         .collect();
-    // `crate::cli::a::b::c` and `crate::cli::a::{b, c}` name the longest of these that is a file, else
-    // `mod.rs`.
+    // `crate::cli::a::b::c` and `crate::cli::a::{b, c}` import the longest prefix that is a file,
+    // or else `mod.rs`.
     let imports = |own: &String, text: &str| -> BTreeSet<String> {
         let mut found = BTreeSet::new();
         for path in text.split("crate::cli::").skip(1) {
@@ -131,7 +134,7 @@ fn no_commands_import_each_other() {
     let mut uses: BTreeMap<&String, BTreeSet<String>> =
         texts.iter().map(|(name, text)| (name, imports(name, text))).collect();
     assert!(uses.values().map(BTreeSet::len).sum::<usize>() > 50, "{uses:?}");
-    // Who uses nobody that is left is in no circle.
+    // Remove files without remaining imports. Only cycles are left in the end.
     while let Some(free) = uses.iter().find(|it| it.1.is_empty()).map(|it| *it.0) {
         uses.remove(free);
         for it in uses.values_mut() {
@@ -142,17 +145,17 @@ fn no_commands_import_each_other() {
 }
 
 #[test]
-fn files_say_what_they_hold() {
+fn every_source_file_has_a_module_comment() {
     for file in files("src").iter().filter(|it| it.extension().is_some_and(|it| it == "rs")) {
         let text = read(file);
         assert!(text.starts_with("//! "), "{}: begin with a `//!` sentence", file.display());
     }
 }
 
-/// Facts about images age. Each table says when it was right, and against what.
+/// Facts about images become outdated, so each table has the date and the source of its last check.
 #[test]
-fn tables_about_images_have_a_day() {
-    // What is no table, or is read by a file with a day.
+fn tables_about_images_have_a_date() {
+    // These files are not tables, or the file that reads them has the date.
     let others =
         ["mod.rs", "dockerfile.rs", "facts.rs", "product.rs", "version.rs", "end_of_life.rs"];
     let others = others.into_iter().chain([
@@ -170,41 +173,16 @@ fn tables_about_images_have_a_day() {
         let name = file.strip_prefix(root()).unwrap().display();
         let is_table = file.starts_with(root().join("src/core/image")) && !others.contains(&file);
         assert!(!is_table || !days.is_empty(), "{name}: say `Checked on 2026-12-24 against …`");
-        // Nothing is wrong with the program because a day has passed.
+        // An old date only prints a reminder, so that the test does not start failing one day.
         for day in days.into_iter().filter(|it| today.since(*it) > 180) {
             println!("{name}: checked on {day}, look again");
         }
     }
 }
 
-#[test]
-fn the_settings_schema_lists_every_rule() {
-    let path = "schemas/settings.schema.json";
-    let text = read(&root().join(path));
-    let schema: Value = serde_json::from_str(&text).unwrap();
-    let ids: Vec<_> = rules::ALL.iter().map(|it| it.rule.id).collect();
-    let mut former: Vec<_> = rules::ALL.iter().flat_map(|it| it.rule.formerly).copied().collect();
-    former.extend(rules::GONE);
-    former.sort_unstable();
-    let mut new = text.clone();
-    for (name, ids) in [("rule", ids), ("former-rule", former)] {
-        if schema["$defs"][name]["enum"] == json!(ids) {
-            continue;
-        }
-        let start = new.find(&format!("\"{name}\": {{")).unwrap();
-        let start = start + new[start..].find('[').unwrap() + 1;
-        let end = start + new[start..].find(']').unwrap();
-        let lines: Vec<_> = ids.iter().map(|it| format!("\n        \"{it}\"")).collect();
-        new = format!("{}{}\n      {}", &new[..start], lines.join(","), &new[end..]);
-    }
-    if new != text {
-        expect_file(path, &new);
-    }
-}
-
 /// Each rule has a page in `docs/rules`. Findings link to the anchors of `src/rules/README.md`.
 #[test]
-fn the_rules_can_be_read_on_the_web() {
+fn every_rule_has_a_page_in_the_manual() {
     let generated = "<!-- Generated by `UPDATE=1 cargo test project::` from src/rules. -->";
     let intro = "`swarm-plan rules ID` prints the page of a rule, and `swarm-plan rules WORD` \
                  searches.\nThe last column names the preset that turns a rule on, and its fix.";

@@ -11,7 +11,6 @@ mod page;
 mod view;
 mod words;
 
-pub(in crate::output) use crate::plural::count;
 pub(in crate::output) use amount::{cpus, memory_written, time};
 pub(in crate::output) use html::{STYLE, escaped as escaped_html};
 pub(in crate::output) use human::{placement, problems};
@@ -23,7 +22,6 @@ pub(in crate::output) use words::{left_out, nowhere, resumes};
 
 use std::io;
 
-use serde::Serialize;
 use termcolor::{Color, WriteColor};
 
 use crate::not_checked::NotChecked;
@@ -97,13 +95,11 @@ impl PlanFormat {
 }
 
 /// Information that the `plan` command adds to a [`Plan`].
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct PlanExtras<'a> {
     /// The names of the stacks in the order of their deploys; empty for one stack.
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub stacks: &'a [&'a str],
     pub not_checked: &'a NotChecked,
     /// Problems that fail the plan although the planner does not see them, one clause each.
-    #[serde(skip)]
     pub blockers: &'a [String],
 }
