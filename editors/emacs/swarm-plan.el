@@ -7,8 +7,8 @@
 
 ;;; Commentary:
 
-;; Stack files, inventories and swarm-plan.toml get modes of their own, so that another language
-;; server may look after other YAML and TOML files.  Eglot starts swarm-plan in them:
+;; Stack files, inventories and swarm-plan.toml get their own major modes, so that another language
+;; server can handle other YAML and TOML files.  To make Eglot start swarm-plan in these modes:
 ;;
 ;;   (require 'swarm-plan)
 ;;   (add-hook 'swarm-plan-mode-hook #'eglot-ensure)
@@ -24,11 +24,11 @@
   :group 'tools)
 
 (defcustom swarm-plan-program "swarm-plan"
-  "The program: a name to look for on `exec-path', or a path."
+  "The swarm-plan executable: a name to look up in `exec-path', or a path."
   :type 'string)
 
 (defcustom swarm-plan-arguments '("lsp")
-  "What the program is started with."
+  "Command-line arguments that start the language server."
   :type '(repeat string))
 
 ;;;###autoload
@@ -42,7 +42,7 @@
 (put 'swarm-plan-mode 'eglot-language-id "yaml")
 (put 'swarm-plan-settings-mode 'eglot-language-id "toml")
 
-;; The names that `swarm-plan check' looks for, and what Compose files are called.
+;; The file names that `swarm-plan check' looks for, and the usual names of Compose files.
 ;;;###autoload
 (dolist (name '("/\\(?:[^/]*[-.]\\)?stack\\.ya?ml\\'" "/docker-stack[^/]*\\.ya?ml\\'"
                 "/\\(?:docker-\\)?compose[^/]*\\.ya?ml\\'" "/nodes\\.ya?ml\\'"))
@@ -51,7 +51,7 @@
 (add-to-list 'auto-mode-alist '("/swarm-plan\\.toml\\'" . swarm-plan-settings-mode))
 
 (defun swarm-plan-contact (&optional _interactive)
-  "How eglot starts the server."
+  "Return the command that Eglot runs to start the server."
   (cons swarm-plan-program swarm-plan-arguments))
 
 (defvar eglot-server-programs)

@@ -1,4 +1,4 @@
-// Bundles the extension, and puts the licences of what is in the bundle beside it.
+// Bundles the extension, and collects the licenses of the project and of the bundled packages.
 
 import { build } from "esbuild";
 import { copyFileSync, readFileSync, readdirSync, writeFileSync } from "node:fs";

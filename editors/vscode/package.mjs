@@ -1,11 +1,11 @@
-// Makes swarm-plan.vsix, and a package with its program for each npm package of a release that is named.
+// Builds swarm-plan.vsix. For each npm platform package in the arguments, also builds a .vsix that includes its binary.
 //
 //     node package.mjs dist/npm-swarm-plan-linux-x64-0.1.0.tgz …
 
 import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync } from "node:fs";
 
-/** Platforms that run the program of another one. */
+/** Maps a platform to the other VS Code targets that can run the same binary. */
 const SAME = { "linux-x64": ["alpine-x64"], "linux-arm64": ["alpine-arm64"], "win32-x64": ["win32-arm64"] };
 
 function vsce(...more) {

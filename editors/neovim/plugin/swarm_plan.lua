@@ -1,5 +1,5 @@
--- Starts the language server of swarm-plan for stack files, inventories and swarm-plan.toml, and shows
--- all that this version of Neovim can show. Works with Neovim 0.7 and later.
+-- Starts the swarm-plan language server for stack files, inventories and swarm-plan.toml, and enables
+-- the features that the running version of Neovim supports. Works with Neovim 0.7 and later.
 if vim.g.loaded_swarm_plan then return end
 vim.g.loaded_swarm_plan = true
 
@@ -8,14 +8,14 @@ local config = dofile(vim.api.nvim_get_runtime_file('lsp/swarm_plan.lua', false)
 config = vim.tbl_deep_extend('force', config, vim.g.swarm_plan or {})
 if vim.lsp.config then vim.lsp.config('swarm_plan', vim.g.swarm_plan or {}) end
 
--- The settings have a type of their own, so that no other TOML file is sent to the server.
+-- swarm-plan.toml gets its own filetype, so that no other TOML file is sent to the server.
 vim.api.nvim_create_autocmd({ 'BufRead', 'BufNewFile' }, {
   group = group,
   pattern = 'swarm-plan.toml',
   callback = function() vim.bo.filetype = 'toml.swarm-plan' end,
 })
 
---- The program; none where it cannot run, which the user is told.
+--- Returns the name of the executable. If it is not found, warns through `notify` and returns nil.
 local function program(notify)
   local cmd = (vim.lsp.config and vim.lsp.config.swarm_plan or config).cmd
   local name = type(cmd) == 'table' and cmd[1] or 'swarm-plan'
@@ -24,7 +24,7 @@ local function program(notify)
   notify(text:format(name), vim.log.levels.WARN)
 end
 
---- Shows lenses and keeps them up to date, which Neovim 0.12 and later do by themselves.
+--- Shows code lenses and keeps them up to date. Neovim 0.12 and later refresh them automatically.
 local function show_lenses(buffer)
   if vim.lsp.codelens.enable then
     vim.lsp.codelens.enable(true, { bufnr = buffer })
@@ -41,11 +41,11 @@ local function show_lenses(buffer)
 end
 
 local function on_attach(client, buffer)
-  -- Neovim 0.7 leaves this to its user.
+  -- Neovim 0.7 does not set `omnifunc` automatically.
   if vim.bo[buffer].omnifunc == '' then vim.bo[buffer].omnifunc = 'v:lua.vim.lsp.omnifunc' end
   if vim.lsp.completion then
     vim.lsp.completion.enable(true, client.id, buffer)
-    -- Neovim fills in the rest of a completion only after it was chosen from a menu.
+    -- Neovim only expands a completion fully if it is selected from a menu, so always show one.
     if not vim.api.nvim_get_option_info2('completeopt', {}).was_set then
       vim.bo[buffer].completeopt = 'menuone,noselect,popup'
     end
@@ -54,7 +54,7 @@ local function on_attach(client, buffer)
   show_lenses(buffer)
 end
 
---- The nearest of the named files and folders, upward from a folder.
+--- Searches `folder` and its ancestors for each name in turn, and returns the first path found, or nil.
 local function upward(names, folder)
   for _, name in ipairs(names) do
     local file = vim.fn.findfile(name, folder .. ';')
@@ -63,7 +63,7 @@ local function upward(names, folder)
   end
 end
 
---- Saves a stack file, and shows its plan in a window of its own.
+--- Saves all buffers, and shows the plan of a stack file in a new terminal window.
 local function show_plan(file)
   local name = program(vim.notify)
   if not name then return end
@@ -85,7 +85,7 @@ vim.api.nvim_create_user_command('SwarmPlan', function() show_plan(vim.api.nvim_
 })
 vim.lsp.commands['swarm-plan.plan'] = function(command) show_plan(vim.uri_to_fname(command.arguments[1])) end
 
--- Neovim 0.11 and later start the server by themselves.
+-- Neovim 0.11 and later start the server automatically once it is enabled.
 if vim.lsp.enable then
   vim.api.nvim_create_autocmd('FileType', {
     group = group,

@@ -1,4 +1,4 @@
-// The extension: starts the language server, and shows plans and diffs.
+// The entry point of the extension: starts the language server, and registers the commands.
 
 import * as path from "node:path";
 import { Uri, commands, window, workspace } from "vscode";
@@ -41,7 +41,7 @@ export async function deactivate(): Promise<void> {
   await server?.stop();
 }
 
-/** Commands get a URI from a menu, and its text from the language server. */
+/** Converts a command's argument to a URI. Menus pass a `Uri`, and the language server passes a string. */
 function uri(it: unknown): Uri | undefined {
   return it instanceof Uri ? it : typeof it === "string" ? Uri.parse(it) : undefined;
 }
@@ -55,7 +55,7 @@ async function plan(server: Server, panels: Panels, uri: Uri | undefined): Promi
   await panels.show({ title: `Plan of ${name(it)}`, program, args, folder: it.folder });
 }
 
-/** A plan needs to know the nodes. */
+/** Offers to choose or create a missing inventory. Returns the updated request if the user chooses a file. */
 async function ask(program: string, it: Subject): Promise<Subject["request"] | undefined> {
   const [choose, write] = ["Choose a file…", "Create nodes.yml"];
   const text = "A plan needs the nodes of the swarm, but there is no nodes.yml.";
@@ -112,7 +112,7 @@ function name(it: Subject): string {
   return it.stack.name ?? path.basename(it.stack.files[0] ?? "");
 }
 
-/** What the status bar leads to. */
+/** Shows the menu that opens when the status bar item is clicked. */
 async function menu(): Promise<void> {
   const items = [
     { label: "$(type-hierarchy-sub) Show plan", command: "swarm-plan.plan" },

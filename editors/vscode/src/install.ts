@@ -1,16 +1,19 @@
-// Installs the program for an extension package that has none, with the package manager that is there.
+// Commands that install swarm-plan with npm or pip, for extension packages that do not include the binary.
 
 import * as path from "node:path";
 
-/** How a package manager puts the program into the directory in which it runs. */
+/** A package manager command that installs swarm-plan into its working directory. */
 export interface Way {
   readonly tool: string;
   readonly args: readonly string[];
-  /** The program, relative to the directory; on Windows without `.exe`. */
+  /** The path of the installed binary, relative to that directory and without `.exe`. */
   readonly file: string;
 }
 
-/** The ways to install a version of the program, the best first. No argument has a space, for Windows' shell. */
+/**
+ * Returns the commands that install a version of swarm-plan, in order of preference. Arguments must not
+ * contain spaces, because on Windows they are passed to a shell unquoted.
+ */
 export function ways(version: string, platform: string, processor: string): readonly Way[] {
   const windows = platform === "win32";
   const own = `@swarm-plan/${platform}-${processor}`;

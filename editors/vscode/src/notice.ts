@@ -1,8 +1,8 @@
-// A message that the extension takes back when it is no longer true. Those of `showErrorMessage` stay.
+// A notification that the extension can close when it no longer applies, which `showErrorMessage` does not allow.
 
 import { ProgressLocation, commands, window } from "vscode";
 
-/** What the user can do about it. */
+/** An action that a notification offers to fix the problem. */
 export interface Remedy {
   readonly title: string;
   readonly command: string;
@@ -12,17 +12,17 @@ export interface Remedy {
 export class Notice {
   private close: () => void = () => {};
 
-  /** Shows a text with a button and a link, in place of the one before. */
+  /** Shows a message with a button and a link, replacing the previous one. */
   show(text: string, button: Remedy, link: Remedy): void {
     this.hide();
     const options = {
       location: ProgressLocation.Notification,
       title: `${text} [${link.title}](command:${link.command})`,
-      // VS Code takes the label of the button here, although its types know only `true`, for "Cancel".
+      // VS Code accepts a button label here, although the type only allows a boolean, for a "Cancel" button.
       cancellable: button.title as unknown as boolean,
     };
     void window.withProgress(options, (progress, clicked) => {
-      // With some progress there is no bar that runs on and on.
+      // Reporting progress stops the endless animation of the progress bar.
       progress.report({ increment: 0 });
       clicked.onCancellationRequested(() => {
         this.hide();

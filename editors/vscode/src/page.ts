@@ -1,8 +1,8 @@
-// Makes a page of the program fit to be shown in a panel.
+// Prepares an HTML report from swarm-plan for display in a webview.
 
 /**
- * The page with a policy that runs its own script and nothing else: no other script, no request,
- * no form, no frame. Colours follow the editor, not the desktop.
+ * Returns the page with a Content Security Policy that allows its own script but no other scripts,
+ * requests, forms or frames. Colors follow the editor's theme instead of the system's.
  */
 export function page(html: string, nonce: string, dark: boolean): string {
   const policy = [
@@ -21,7 +21,7 @@ export function page(html: string, nonce: string, dark: boolean): string {
   const first = head.indexOf("<style>");
   const end = head.indexOf("</style>");
   const styled = first < 0 || end < first ? head : head.slice(0, first) + style(head.slice(first, end), nonce, dark) + head.slice(end);
-  // The program's own script is the last: one that got in by a name in the stack has no nonce.
+  // Only the last script is swarm-plan's own. A script injected through a name in the stack gets no nonce.
   const last = styled.lastIndexOf("<script>");
   return last < 0 ? styled : `${styled.slice(0, last)}<script nonce="${nonce}">${styled.slice(last + "<script>".length)}`;
 }
@@ -34,7 +34,7 @@ function style(text: string, nonce: string, dark: boolean): string {
     .replaceAll(/color-scheme:\s*light dark/g, `color-scheme: ${dark ? "dark" : "light"}`);
 }
 
-/** A number used once, that no page can guess. */
+/** Encodes random bytes as a nonce for the Content Security Policy. */
 export function nonce(random: Uint8Array): string {
   return Buffer.from(random).toString("hex");
 }

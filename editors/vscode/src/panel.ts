@@ -1,4 +1,4 @@
-// Pages of the program beside the text. They are made again when a file is saved.
+// Webview panels that show HTML reports next to the editor. A report is regenerated when a file is saved.
 
 import { randomBytes } from "node:crypto";
 import * as path from "node:path";
@@ -7,7 +7,7 @@ import type { Disposable, WebviewPanel } from "vscode";
 import { nonce, page } from "./page";
 import * as run from "./run";
 
-/** A page and how to make it. */
+/** The title of a report and the command that generates it. */
 export interface Order {
   readonly title: string;
   readonly program: string;
@@ -18,7 +18,7 @@ export interface Order {
 export class Panels implements Disposable {
   private readonly shown = new Map<string, Panel>();
 
-  /** Shows a page, in the panel that shows it already if there is one. */
+  /** Shows a report, reusing its panel if one is already open. */
   async show(order: Order): Promise<void> {
     const key = JSON.stringify(order.args);
     const known = this.shown.get(key);
@@ -37,7 +37,7 @@ export class Panels implements Disposable {
 class Panel {
   private readonly view: WebviewPanel;
   private readonly watching: Disposable[];
-  /** Counts what was ordered: only the last is shown. */
+  /** The number of the latest refresh. Results of earlier refreshes are discarded. */
   private round = 0;
 
   constructor(private readonly order: Order, private html: string, gone: () => void) {
@@ -61,7 +61,7 @@ class Panel {
     this.draw();
   }
 
-  /** Makes the page again; only what the user asked for is complained about. */
+  /** Regenerates the report. If the user `asked` for it, also reveals the panel and shows any error. */
   async again(asked: boolean): Promise<void> {
     const round = ++this.round;
     if (asked) this.view.reveal(undefined, true);
@@ -93,7 +93,7 @@ function make(order: Order): Promise<run.Result> {
   return run.pageOf(order.program, order.args, order.folder);
 }
 
-/** Says why there is no page. Where the program refers to `check`, a button leads to the same findings. */
+/** Shows why a report failed. If the error suggests `swarm-plan check`, adds a button for the Problems view. */
 async function complain(refusal: string): Promise<void> {
   const [text = "", check] = refusal.replace(/^swarm-plan: /, "").split(/\n(?=run `swarm-plan check )/);
   const answer = await window.showErrorMessage(text, ...(check ? ["Show problems"] : []));

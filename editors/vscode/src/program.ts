@@ -1,24 +1,24 @@
-// Finds the program, and says where it was looked for.
+// Finds the swarm-plan executable, or reports where it was searched for.
 
 import * as path from "node:path";
 
-/** What the search needs to know of the machine. */
+/** The system information that the search depends on. Tests replace it. */
 export interface Machine {
   readonly windows: boolean;
   readonly home: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** The programs that came with the extension, or that it installed. */
+  /** The paths at which the extension may have bundled or installed a binary. */
   readonly own: readonly string[];
-  /** Whether a file is there that can be run. */
+  /** Returns whether the path is an executable file. */
   runs(file: string): boolean;
 }
 
-/** The program's path, or the places where it is not. */
+/** The path of the executable, or the locations that were searched if it was not found. */
 export type Search = { readonly file: string } | { readonly missing: readonly string[] };
 
 /**
- * Looks for the program. What the user named is taken or refused: nothing else is started in its
- * place. Otherwise the extension's own program wins, for they were tested together.
+ * Finds the executable. `wish` is the `swarm-plan.path` setting. If it is set, there is no fallback.
+ * Otherwise the extension's own binary is preferred, because the two were tested together.
  */
 export function find(wish: string, machine: Machine): Search {
   const tools = machine.windows ? path.win32 : path.posix;
@@ -38,10 +38,10 @@ export function find(wish: string, machine: Machine): Search {
   return { missing: isPath ? [name] : folders };
 }
 
-/** The folders of `PATH`, and those that a desktop's `PATH` tends to lack. */
+/** Returns the directories in `PATH`. `everywhere` adds install directories that a desktop's `PATH` often lacks. */
 function searched(machine: Machine, everywhere: boolean, tools: path.PlatformPath): string[] {
   const text = machine.environment["PATH"] ?? machine.environment["Path"] ?? "";
-  // A relative folder would be the workspace's: whoever wrote the workspace would choose the program.
+  // Skip relative directories: they resolve into the workspace, whose author could then choose what runs.
   const folders = text.split(tools.delimiter).filter((it) => tools.isAbsolute(it));
   if (everywhere) {
     folders.push(tools.join(machine.home, ".cargo", "bin"));
@@ -56,7 +56,7 @@ function spelled(file: string, machine: Machine, tools: path.PlatformPath): stri
   return machine.windows && tools.extname(file) === "" ? [`${file}.exe`] : [file];
 }
 
-/** What the user is told where there is no program. */
+/** Returns the error message for an executable that was not found. */
 export function missing(wish: string, places: readonly string[]): string {
   if (wish.trim() !== "") {
     return places.length === 1 && places[0] !== undefined && /[/\\]/.test(wish)

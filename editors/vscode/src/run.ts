@@ -1,4 +1,4 @@
-// Runs the program and takes what it writes.
+// Runs swarm-plan and package managers, and captures their output.
 
 import { execFile } from "node:child_process";
 import { accessSync, constants, mkdirSync, readFileSync, statSync } from "node:fs";
@@ -6,13 +6,13 @@ import { homedir } from "node:os";
 import type { Way } from "./install";
 import type { Machine } from "./program";
 
-/** How long a plan may take, in milliseconds. */
+/** The timeout for a command, in milliseconds. */
 const PATIENCE = 120_000;
 
-/** What a run came to: a page, or why there is none. */
+/** The result of a command: an HTML report or an error message. */
 export type Result = { readonly page: string } | { readonly refusal: string };
 
-/** This machine, without what the extension brings. */
+/** The real system, without the paths of the extension's own binaries. */
 export const machine: Omit<Machine, "own"> = {
   windows: process.platform === "win32",
   home: homedir(),
@@ -27,7 +27,7 @@ export const machine: Omit<Machine, "own"> = {
   },
 };
 
-/** A file's text; none where it is no file that can be read. */
+/** Returns the content of a file, or `undefined` if it cannot be read. */
 export function read(file: string): string | undefined {
   try {
     return readFileSync(file, "utf8");
@@ -36,14 +36,14 @@ export function read(file: string): string | undefined {
   }
 }
 
-/** The version of the program, or why it is not swarm-plan. */
+/** Returns the version of the executable, or an error message if it is not swarm-plan. */
 export async function version(program: string): Promise<{ version: string } | { refusal: string }> {
   const { out, error } = await execute(program, ["--version"], homedir());
   const found = /^swarm-plan (\S+)/.exec(out)?.[1];
   return found ? { version: found } : { refusal: error.trim() || `${program} is not swarm-plan` };
 }
 
-/** Runs a command that writes a page. Findings make it exit with 1, and there is a page all the same. */
+/** Runs a command that prints an HTML report. Exit code 1 only means that there are findings, so it is accepted. */
 export async function pageOf(program: string, args: readonly string[], folder: string): Promise<Result> {
   const { code, out, error } = await execute(program, args, folder);
   const ended = code === 0 || code === 1;
@@ -51,18 +51,18 @@ export async function pageOf(program: string, args: readonly string[], folder: s
   return { refusal: error.trim() || `swarm-plan ended with ${code ?? "a signal"} and printed nothing` };
 }
 
-/** Runs a command for what it does; some text says why it did not. */
+/** Runs a command for its side effects. Returns an error message, or `undefined` on success. */
 export async function refusalOf(program: string, args: readonly string[], folder: string): Promise<string | undefined> {
   const { code, error } = await execute(program, args, folder);
   return code === 0 ? undefined : error.trim() || `swarm-plan ended with ${code ?? "a signal"}`;
 }
 
-/** Installs the program in a directory by the first way that works. Some text says why none does. */
+/** Tries each install command in `folder`. Returns `undefined` once one succeeds, or their errors if all fail. */
 export async function install(ways: readonly Way[], folder: string): Promise<string | undefined> {
   mkdirSync(folder, { recursive: true });
   const refusals: string[] = [];
   for (const { tool, args } of ways) {
-    // On Windows npm is a script, which only a shell runs.
+    // On Windows, npm is a batch script, so it needs a shell.
     const { code, error } = await execute(tool, args, folder, machine.windows);
     if (code === 0) return undefined;
     refusals.push(`${tool} ${args.join(" ")}\n${error.trim()}`);

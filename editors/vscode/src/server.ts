@@ -1,4 +1,4 @@
-// The language server's life: found, started, watched, started again.
+// Manages the language server: finds the executable, starts and restarts it, and shows its status.
 
 import * as path from "node:path";
 import { ConfigurationTarget, ProgressLocation, StatusBarAlignment, ThemeColor, window, workspace } from "vscode";
@@ -16,7 +16,7 @@ import { configured } from "./workspace";
 /** Whether the program can be downloaded from npm and PyPI. `build.mjs` sets it. */
 declare const PUBLISHED: boolean;
 
-/** How often a missing program is looked for, in milliseconds. */
+/** The interval between searches for a missing executable, in milliseconds. */
 const PAUSE = 2_000;
 
 const CHOOSE: Remedy = { title: "Choose a program…", command: "swarm-plan.choose" };
@@ -29,13 +29,13 @@ export class Server implements Disposable {
   private readonly status: StatusBarItem = window.createStatusBarItem("swarm-plan", StatusBarAlignment.Right, 100);
   private readonly notice = new Notice();
   private readonly version: string;
-  /** The directory in which the extension installs its program. */
+  /** The directory into which the extension installs swarm-plan. */
   private readonly storage: string;
   private readonly ways: readonly Way[];
   private readonly machine: program.Machine;
   private client: LanguageClient | undefined;
   private waiting: NodeJS.Timeout | undefined;
-  /** One start or stop after the other. */
+  /** The last queued restart. Restarts are chained so that they never overlap. */
   private turn: Promise<void> = Promise.resolve();
 
   constructor(context: ExtensionContext) {
@@ -50,7 +50,7 @@ export class Server implements Disposable {
     this.status.show();
   }
 
-  /** The program, or nothing after the user was told what to do. */
+  /** Returns the path of the executable. If it is missing, notifies the user and polls until it appears. */
   async program(): Promise<string | undefined> {
     const { wish, search } = this.search();
     if ("file" in search) return search.file;
@@ -64,7 +64,7 @@ export class Server implements Disposable {
     return undefined;
   }
 
-  /** Starts the server, or starts it again. */
+  /** Starts the server, stopping it first if it is running. */
   restart(): Promise<void> {
     this.turn = this.turn.then(() => this.start()).catch((it: unknown) => this.fail(String(it), OUTPUT));
     return this.turn;
@@ -109,7 +109,7 @@ export class Server implements Disposable {
         initializationOptions: { ...workspace.getConfiguration("swarm-plan"), commands: ["swarm-plan.plan", "swarm-plan.diff"] },
         synchronize: { configurationSection: "swarm-plan" },
         outputChannel: this.output,
-        // What fails is told in the status bar: a panel that jumps up while one types helps nobody.
+        // Failures appear in the status bar. Opening the output panel would interrupt typing.
         revealOutputChannelOn: RevealOutputChannelOn.Never,
       },
     );
@@ -139,7 +139,7 @@ export class Server implements Disposable {
     this.notice.show(text, remedy, CHOOSE);
   }
 
-  /** Installs the program for this extension alone, and starts it. */
+  /** Installs swarm-plan into the extension's storage directory, and starts the server. */
   async install(): Promise<void> {
     this.notice.hide();
     const options = { location: ProgressLocation.Notification, title: `Installing swarm-plan ${this.version}…` };
@@ -149,7 +149,7 @@ export class Server implements Disposable {
     this.fail("The program swarm-plan could not be installed.", OUTPUT);
   }
 
-  /** Has the user point at the program. The change of the setting starts the server. */
+  /** Lets the user choose the executable. Updating the setting restarts the server. */
   async choose(): Promise<void> {
     const title = "The program swarm-plan";
     const [file] = (await window.showOpenDialog({ title, openLabel: "Use this program" })) ?? [];

@@ -1,48 +1,48 @@
-// Which files make up the stack that a file belongs to, as `swarm-plan.toml` says, and what the
-// program is asked about it.
+// Reads `swarm-plan.toml` to find the stacks that a file belongs to, and builds the command-line
+// arguments for them.
 
 import * as path from "node:path";
 import { parse } from "smol-toml";
 
-/** A stack of the program's options. */
+/** A stack, as specified on the command line. */
 export interface Stack {
-  /** The stack's name; none: the program's own default. */
+  /** The stack's name. If absent, swarm-plan uses its default. */
   readonly name?: string;
   readonly files: readonly string[];
   readonly envFiles: readonly string[];
 }
 
-/** What the program is asked about, apart from the stack. */
+/** The options of a command, other than the stack. */
 export interface Request {
-  /** The inventory; none where the settings name it. */
+  /** The path of the inventory. If absent, swarm-plan takes it from the settings file. */
   readonly nodes?: string;
-  /** The settings, in place of the nearest. */
+  /** The settings file to use instead of the nearest one. */
   readonly settings?: string;
-  /** Where the program runs; pages name the files below it from there. */
+  /** The working directory. Stack files under it are passed, and so shown in reports, as relative paths. */
   readonly folder?: string;
 }
 
-/** What a diff compares the stack with. */
+/** The baseline that a diff compares the stack with. */
 export type Other =
   | { readonly kind: "revision"; readonly revision: string }
   | { readonly kind: "snapshot"; readonly file: string }
   | { readonly kind: "swarm" };
 
-/** Reads a file's text; none where there is no file. */
+/** Returns the content of a file, or `undefined` if it does not exist. */
 export type Reader = (file: string) => string | undefined;
 
-/** A settings file as far as it concerns us. */
+/** The parts of a settings file that the extension uses. */
 export interface Settings {
   readonly file: string;
   readonly stacks: readonly Stack[];
-  /** The inventory, absolute. */
+  /** The absolute path of the inventory. */
   readonly nodes?: string;
 }
 
 export const SETTINGS = "swarm-plan.toml";
 const INVENTORIES = ["nodes.yml", "nodes.yaml"];
 
-/** The settings that apply in a folder: the nearest, upward to the repository's root. */
+/** Reads the `chosen` settings file, or else the nearest one between `folder` and the repository root. */
 export function settings(folder: string, read: Reader, chosen?: string): Settings | undefined {
   const files = chosen ? [chosen] : upward(folder, read).map((it) => path.join(it, SETTINGS));
   for (const file of files) {
@@ -52,24 +52,24 @@ export function settings(folder: string, read: Reader, chosen?: string): Setting
   return undefined;
 }
 
-/** The stacks that a file belongs to: those of the settings, or itself. */
+/** Returns the configured stacks that include the file. If there are none, the file is a stack of its own. */
 export function stacks(file: string, settings: Settings | undefined): readonly Stack[] {
   const found = settings?.stacks.filter((it) => it.files.includes(file)) ?? [];
   return found.length > 0 ? found : [{ files: [file], envFiles: [] }];
 }
 
-/** The nearest `nodes.yml`. */
+/** Returns the path of the nearest `nodes.yml` or `nodes.yaml`. */
 export function inventory(folder: string, read: Reader): string | undefined {
   const files = upward(folder, read).flatMap((it) => INVENTORIES.map((name) => path.join(it, name)));
   return files.find((it) => read(it) !== undefined);
 }
 
-/** The arguments that make the page of a plan. */
+/** Returns the arguments that print a plan as HTML. */
 export function planArguments(stack: Stack, request: Request): string[] {
   return ["plan", ...options(stack, request), "--format", "html"];
 }
 
-/** The arguments that make the page of a diff. */
+/** Returns the arguments that print a diff as HTML. */
 export function diffArguments(stack: Stack, request: Request, other: Other): string[] {
   const by =
     other.kind === "revision" ? ["--git", other.revision]
@@ -78,7 +78,7 @@ export function diffArguments(stack: Stack, request: Request, other: Other): str
   return ["diff", ...options(stack, request), ...by, "--format", "html"];
 }
 
-/** The arguments that start the language server. */
+/** Returns the arguments that start the language server. */
 export function serverArguments(settings: string | undefined): string[] {
   return settings ? ["lsp", "--settings", settings] : ["lsp"];
 }
@@ -98,7 +98,7 @@ function named(file: string, folder: string | undefined): string {
   return isBelow ? path.relative(folder, file) : file;
 }
 
-/** A folder and those above it, as far as the repository goes. */
+/** Returns a directory and its ancestors, up to the repository root. */
 function upward(folder: string, read: Reader): string[] {
   const folders = [folder];
   for (;;) {
@@ -110,7 +110,7 @@ function upward(folder: string, read: Reader): string[] {
   }
 }
 
-/** What is odd counts as absent: the language server says what is wrong. */
+/** Parses a settings file. Invalid values are ignored, because the language server reports them. */
 function parsed(file: string, text: string): Settings {
   const folder = path.dirname(file);
   const texts = (it: unknown) => (Array.isArray(it) ? it.filter((it) => typeof it === "string") : []);

@@ -1,4 +1,4 @@
-// What the user means by a stack: the file in front, the settings' stacks, the inventory.
+// Determines the stack and the inventory that a command applies to, from the active file and the settings.
 
 import { homedir } from "node:os";
 import * as path from "node:path";
@@ -6,7 +6,7 @@ import { Uri, window, workspace } from "vscode";
 import * as run from "./run";
 import * as stack from "./stack";
 
-/** A path of the configuration, absolute: a relative one begins at the workspace's folder. */
+/** Returns a VS Code path setting as an absolute path. Relative paths start at the workspace folder. */
 export function configured(key: "nodes" | "settings", uri: Uri | undefined): string | undefined {
   const text = workspace.getConfiguration("swarm-plan", uri).get(key, "").trim();
   if (text === "") return undefined;
@@ -14,14 +14,14 @@ export function configured(key: "nodes" | "settings", uri: Uri | undefined): str
   return path.resolve(folder?.uri.fsPath ?? homedir(), text.replace(/^~(?=[/\\]|$)/, homedir()));
 }
 
-/** A stack to ask the program about. */
+/** A stack with the working directory and the options to run a command on it. */
 export interface Subject {
   readonly folder: string;
   readonly stack: stack.Stack;
   readonly request: stack.Request;
 }
 
-/** The stack of a file: the one in front where none is named. Where several are meant, the user chooses. */
+/** Returns the stack of a file, by default the active one. If there are several, asks the user to choose. */
 export async function subject(uri: Uri | undefined): Promise<Subject | undefined> {
   const it = uri ?? window.activeTextEditor?.document.uri;
   if (it?.scheme !== "file") {
@@ -44,7 +44,7 @@ export async function subject(uri: Uri | undefined): Promise<Subject | undefined
   return { folder, stack: one, request: { nodes, settings: chosen, folder } };
 }
 
-/** Whether an inventory is known, be it by the settings. */
+/** Returns whether the request or the settings file specifies an inventory. */
 export function hasInventory(it: Subject): boolean {
   return it.request.nodes !== undefined || stack.settings(it.folder, run.read, it.request.settings)?.nodes !== undefined;
 }
@@ -58,7 +58,7 @@ async function pick(stacks: readonly stack.Stack[]): Promise<stack.Stack | undef
   return (await window.showQuickPick(items, { placeHolder: "Which stack?" }))?.stack;
 }
 
-/** The program reads the disk, so what is open must be there. */
+/** Saves the stack's modified files, because swarm-plan reads them from disk. Returns `false` if that fails. */
 async function saved(it: stack.Stack): Promise<boolean> {
   for (const document of workspace.textDocuments) {
     const concerns = it.files.includes(document.uri.fsPath) || it.envFiles.includes(document.uri.fsPath);

@@ -1,4 +1,4 @@
-// What package.json promises is what the code does, and what is built is pinned.
+// Checks that package.json matches the code, and that dependencies are pinned.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -12,21 +12,21 @@ const manifest = JSON.parse(read("package.json")) as {
   capabilities: { untrustedWorkspaces: { restrictedConfigurations: string[] } };
 };
 
-test("every command of the palette is registered", () => {
+test("every command in the palette is registered", () => {
   const code = read("src/extension.ts");
   const registered = [...code.matchAll(/^ {2}add\("(\w+)"/gm)].map((it) => `swarm-plan.${it[1]}`);
-  // The status bar and a message lead to these two.
+  // These two are only run from the status bar and from a notification.
   const hidden = ["swarm-plan.menu", "swarm-plan.install"];
   assert.deepEqual(registered.filter((it) => !hidden.includes(it)).sort(), manifest.contributes.commands.map((it) => it.command).sort());
 });
 
-test("a workspace that nobody trusts chooses no program, no files and no swarm", () => {
+test("an untrusted workspace cannot set the executable, file paths or live access", () => {
   const texts = ["swarm-plan.path", "swarm-plan.settings", "swarm-plan.nodes", "swarm-plan.live"];
   assert.deepEqual(manifest.capabilities.untrustedWorkspaces.restrictedConfigurations, texts);
   for (const it of texts) assert.ok(it in manifest.contributes.configuration.properties, it);
 });
 
-test("dependencies are pinned, and the lock file names no host", () => {
+test("dependencies are pinned, and the lock file contains no registry URLs", () => {
   for (const [name, version] of Object.entries(manifest.devDependencies)) assert.match(version, /^\d+\.\d+\.\d+$/, name);
   const lock = read("package-lock.json");
   assert.doesNotMatch(lock, /"resolved"/);
@@ -36,6 +36,6 @@ test("dependencies are pinned, and the lock file names no host", () => {
   assert.equal(packages[""]?.version, manifest.version);
 });
 
-test("the extension has the program's version", () => {
+test("the extension has the same version as the crate", () => {
   assert.equal(/^version = "(.*)"/m.exec(read("../../Cargo.toml"))?.[1], manifest.version);
 });

@@ -9,7 +9,7 @@ const html = (text: string) => `<!doctype html>
 <body><main>${text}</main><script type="application/json" id="data">{"a": "\\u003cscript>"}</script>
 <script>run()</script></body></html>`;
 
-test("one policy, which only the page's own script and style pass", () => {
+test("a single policy allows only the page's own script and style", () => {
   const made = page(html("x"), "abc", true);
   const policies = [...made.matchAll(/Content-Security-Policy" content="([^"]*)"/g)].map((it) => it[1]);
   assert.equal(policies.length, 1);
@@ -20,25 +20,25 @@ test("one policy, which only the page's own script and style pass", () => {
   assert.equal(made.split('nonce="abc"').length - 1, 2);
 });
 
-test("a script that got into the page is not run", () => {
+test("an injected script gets no nonce", () => {
   const made = page(html("<script>evil()</script><style>x</style><script>worse()</script>"), "abc", true);
   assert.ok(made.includes("<script>evil()</script><style>x</style><script>worse()</script>"));
   assert.equal(made.split('nonce="abc"').length - 1, 2);
 });
 
-test("colours follow the editor", () => {
+test("colors follow the editor's theme", () => {
   assert.match(page(html("x"), "a", true), /color-scheme: dark; } @media all \{/);
   assert.match(page(html("x"), "a", false), /color-scheme: light; } @media not all \{/);
   assert.ok(page(html("(prefers-color-scheme: dark)"), "a", true).includes("<main>(prefers-color-scheme: dark)</main>"));
 });
 
-test("a page without a policy gets one, and what is no page is not shown", () => {
+test("adds a missing policy, and rejects output that is not HTML", () => {
   const bare = "<!doctype html><html><head><title>t</title></head><body>$& $1</body></html>";
   assert.ok(page(bare, "abc", true).startsWith('<!doctype html><html><head><meta http-equiv="Content-Security-Policy"'));
   assert.ok(page(bare, "abc", true).includes("<body>$& $1</body>"));
   assert.throws(() => page("error: no such file", "abc", true));
 });
 
-test("a nonce is never the same", () => {
+test("a nonce is the hex encoding of its bytes", () => {
   assert.equal(nonce(Uint8Array.of(0, 255)), "00ff");
 });

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { find, missing } from "../src/program";
 import type { Machine } from "../src/program";
 
-/** The program of the extension's package. */
+/** The path of the binary that is bundled with the extension. */
 const OWN = "/ext/bin/swarm-plan";
 
 function machine(files: readonly string[], path: string, windows = false): Machine {
@@ -12,25 +12,25 @@ function machine(files: readonly string[], path: string, windows = false): Machi
 }
 
 const cases: readonly [what: string, wish: string, machine: Machine, file: string | undefined][] = [
-  ["the first folder of PATH wins", "", machine(["/a/swarm-plan", "/b/swarm-plan"], "/x:/a:/b"), "/a/swarm-plan"],
-  ["PATH wins over other places", "", machine(["/a/swarm-plan", "/home/ada/.cargo/bin/swarm-plan"], "/a"), "/a/swarm-plan"],
+  ["the first directory in PATH wins", "", machine(["/a/swarm-plan", "/b/swarm-plan"], "/x:/a:/b"), "/a/swarm-plan"],
+  ["PATH wins over the default install directories", "", machine(["/a/swarm-plan", "/home/ada/.cargo/bin/swarm-plan"], "/a"), "/a/swarm-plan"],
   ["the extension's own program wins over PATH", "", machine([OWN, "/a/swarm-plan"], "/a"), OWN],
   ["the setting wins over the extension's own program", "swarm-plan", machine([OWN, "/a/swarm-plan"], "/a"), "/a/swarm-plan"],
-  ["what the setting names is not replaced by the extension's own", "/opt/it/sp", machine([OWN], "/a"), undefined],
-  ["cargo's folder is known where PATH lacks it", "", machine(["/home/ada/.cargo/bin/swarm-plan"], ""), "/home/ada/.cargo/bin/swarm-plan"],
-  ["so is Homebrew's", "", machine(["/opt/homebrew/bin/swarm-plan"], "/usr/bin"), "/opt/homebrew/bin/swarm-plan"],
-  ["a path is taken as it is", "/opt/it/sp", machine(["/opt/it/sp", "/a/swarm-plan"], "/a"), "/opt/it/sp"],
-  ["~ is the user's folder", "~/bin/sp", machine(["/home/ada/bin/sp"], ""), "/home/ada/bin/sp"],
-  ["~ada is a name, not the user's folder", "~ada/sp", machine(["/home/adaada/sp"], ""), undefined],
-  ["a path that is nowhere is not replaced", "/opt/it/sp", machine(["/a/swarm-plan"], "/a"), undefined],
-  ["a name is looked for on PATH", "sp-next", machine(["/a/sp-next"], "/a"), "/a/sp-next"],
-  ["a name that is nowhere is not replaced", "sp-next", machine(["/a/swarm-plan", "/home/ada/.cargo/bin/swarm-plan"], "/a"), undefined],
-  ["the workspace's folder is not searched", "", machine(["swarm-plan", "./swarm-plan", "bin/swarm-plan"], ":.:bin"), undefined],
-  ["spaces around a path do not count", "  /opt/it/sp ", machine(["/opt/it/sp"], ""), "/opt/it/sp"],
-  ["Windows has .exe, ; and Path", "", machine(["C:\\b\\swarm-plan.exe"], "C:\\a;C:\\b", true), "C:\\b\\swarm-plan.exe"],
+  ["a missing configured path does not fall back to the extension's own program", "/opt/it/sp", machine([OWN], "/a"), undefined],
+  ["cargo's directory is searched even if it is not in PATH", "", machine(["/home/ada/.cargo/bin/swarm-plan"], ""), "/home/ada/.cargo/bin/swarm-plan"],
+  ["Homebrew's directory is searched even if it is not in PATH", "", machine(["/opt/homebrew/bin/swarm-plan"], "/usr/bin"), "/opt/homebrew/bin/swarm-plan"],
+  ["a configured path is used unchanged", "/opt/it/sp", machine(["/opt/it/sp", "/a/swarm-plan"], "/a"), "/opt/it/sp"],
+  ["~ expands to the home directory", "~/bin/sp", machine(["/home/ada/bin/sp"], ""), "/home/ada/bin/sp"],
+  ["~ada does not expand to the home directory", "~ada/sp", machine(["/home/adaada/sp"], ""), undefined],
+  ["a missing configured path does not fall back to PATH", "/opt/it/sp", machine(["/a/swarm-plan"], "/a"), undefined],
+  ["a configured name is looked up in PATH", "sp-next", machine(["/a/sp-next"], "/a"), "/a/sp-next"],
+  ["a missing configured name does not fall back to swarm-plan", "sp-next", machine(["/a/swarm-plan", "/home/ada/.cargo/bin/swarm-plan"], "/a"), undefined],
+  ["relative directories in PATH are not searched", "", machine(["swarm-plan", "./swarm-plan", "bin/swarm-plan"], ":.:bin"), undefined],
+  ["spaces around a path are ignored", "  /opt/it/sp ", machine(["/opt/it/sp"], ""), "/opt/it/sp"],
+  ["Windows: .exe is added, and PATH is split at semicolons", "", machine(["C:\\b\\swarm-plan.exe"], "C:\\a;C:\\b", true), "C:\\b\\swarm-plan.exe"],
   ["Windows: the extension's own program", "", machine(["C:\\ext\\bin\\swarm-plan.exe"], "C:\\a", true), "C:\\ext\\bin\\swarm-plan.exe"],
   ["Windows: a path without .exe", "C:\\b\\sp", machine(["C:\\b\\sp.exe"], "", true), "C:\\b\\sp.exe"],
-  ["Windows: cargo's folder", "", machine(["C:\\Users\\ada\\.cargo\\bin\\swarm-plan.exe"], "", true), "C:\\Users\\ada\\.cargo\\bin\\swarm-plan.exe"],
+  ["Windows: cargo's directory", "", machine(["C:\\Users\\ada\\.cargo\\bin\\swarm-plan.exe"], "", true), "C:\\Users\\ada\\.cargo\\bin\\swarm-plan.exe"],
 ];
 
 for (const [what, wish, it, file] of cases) {
@@ -40,7 +40,7 @@ for (const [what, wish, it, file] of cases) {
   });
 }
 
-test("what is missing is said with its remedy", () => {
+test("the error message explains why the executable was not found", () => {
   const places = (wish: string) => {
     const search = find(wish, machine([], "/a:/b"));
     assert.ok("missing" in search);

@@ -16,7 +16,7 @@ name = "stage"
 files = ["stack.yml"]
 `;
 
-test("the settings say which files are one stack", () => {
+test("the settings group files into stacks", () => {
   const found = settings("/repo/prod", disk({ "/repo/swarm-plan.toml": shop }));
   assert.equal(found?.file, "/repo/swarm-plan.toml");
   assert.equal(found.nodes, "/repo/swarm/nodes.yml");
@@ -35,7 +35,7 @@ test("the search for settings ends at the repository's root", () => {
   assert.equal(settings("/repo/a", disk({ ...outside, "/conf/x.toml": "" }), "/conf/x.toml")?.file, "/conf/x.toml");
 });
 
-test("settings with mistakes are no settings", () => {
+test("invalid settings are ignored", () => {
   for (const text of ["stacks = [", "stacks = 1", "stacks = [1]", "[[stacks]]\nfiles = [1]\nname = 2", "nodes = 3"]) {
     const found = settings("/repo", disk({ "/repo/swarm-plan.toml": text }));
     assert.deepEqual(stacks("/repo/stack.yml", found), [{ files: ["/repo/stack.yml"], envFiles: [] }], text);
@@ -43,14 +43,14 @@ test("settings with mistakes are no settings", () => {
   }
 });
 
-test("the nearest inventory is taken", () => {
+test("the nearest inventory is used", () => {
   const files = { "/repo/.git/HEAD": "", "/repo/nodes.yml": "", "/repo/a/nodes.yaml": "", "/nodes.yml": "" };
   assert.equal(inventory("/repo/a/b", disk(files)), "/repo/a/nodes.yaml");
   assert.equal(inventory("/repo/b", disk(files)), "/repo/nodes.yml");
   assert.equal(inventory("/repo/b", disk({ "/repo/.git/HEAD": "", "/nodes.yml": "" })), undefined);
 });
 
-test("the program is asked as on the command line", () => {
+test("builds the arguments for plan, diff and lsp", () => {
   const stack = { name: "shop", files: ["/r/a.yml", "/r/b c.yml"], envFiles: ["/r/.env"] };
   const all = ["-c", "/r/a.yml", "-c", "/r/b c.yml", "-s", "shop", "--env-file", "/r/.env"];
   assert.deepEqual(planArguments(stack, { nodes: "/r/n.yml" }), ["plan", ...all, "-n", "/r/n.yml", "--format", "html"]);
