@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Fills tests/.fuzz/corpus from the fixtures, and writes the words they use to tests/.fuzz/words.dict."""
+"""Seeds tests/.fuzz/corpus from the fixtures, and writes their most common words to tests/.fuzz/words.dict."""
 
 import collections
 import hashlib

@@ -1,9 +1,9 @@
-// Plans in a real browser: nodes are clicked, updates are moved through, drawings are drawn.
+// Tests the HTML reports in Chromium: layout, clicks on nodes and the update timeline. Also renders the Mermaid diagrams.
 //
 //     node tests/browser/run.mjs PROGRAM TOOLS
 //
-// PROGRAM is swarm-plan, TOOLS a folder in which the packages of package.json are installed.
-// If SCREENSHOTS names a directory, the narrow pages are saved there as pictures.
+// PROGRAM is swarm-plan. TOOLS is a directory in which the packages of package.json are installed.
+// If SCREENSHOTS names a directory, screenshots of the narrow pages are saved there.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -20,10 +20,10 @@ const stories = join(dirname(fileURLToPath(import.meta.url)), "../../fixtures/pl
 const names = readdirSync(stories, { withFileTypes: true }).filter((it) => it.isDirectory()).map((it) => it.name);
 const work = mkdtempSync(join(tmpdir(), "swarm-plan-pages-"));
 
-/** A plan of a folder with `stack.yml`, `nodes.yml` and perhaps `args`. */
+/** Returns the plan of a directory with `stack.yml`, `nodes.yml` and optionally `args`. */
 function plan(folder, format) {
   let args = "";
-  try { args = readFileSync(join(folder, "args"), "utf8"); } catch { /* Most have none. */ }
+  try { args = readFileSync(join(folder, "args"), "utf8"); } catch { /* The file is optional. */ }
   const name = folder.endsWith("running") ? "running" : "shop";
   const options = ["plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", name, "--format", format, ...args.split(/\s+/).filter(Boolean)];
   const done = spawnSync(program, options, { cwd: folder, encoding: "utf8", maxBuffer: 1 << 28 });
@@ -43,7 +43,7 @@ function diff(folder) {
 const switches = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
 const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", args: switches });
 
-/** Opens a page, and holds it to asking for nothing and complaining of nothing. */
+/** Opens a page. The returned `done` closes it, and fails on any request, error, dialog or console message. */
 async function open(name, text, options = {}, hash = "") {
   const file = join(work, `${name}.html`);
   writeFileSync(file, text);
@@ -121,7 +121,7 @@ const tests = {
     }
   },
 
-  async "a node that is clicked is taken away, and comes back"() {
+  async "clicking a node simulates its loss, and Escape restores it"() {
     const { page, done } = await open("click", plan(join(stories, "node-lost"), "html"));
     const node = (name) => page.locator(`[data-node="${name}"]`);
     const chips = (name) => node(name).locator(".task").allInnerTexts();
@@ -144,7 +144,7 @@ const tests = {
     await done();
   },
 
-  async "the keyboard is enough"() {
+  async "the page can be used with only the keyboard"() {
     const { page, done } = await open("keyboard", plan(join(stories, "node-lost"), "html"));
     for (let presses = 0; presses < 30 && !(await page.evaluate(() => document.activeElement.matches(".node"))); presses++) await page.keyboard.press("Tab");
     const focused = () => page.evaluate(() => document.activeElement.dataset.node);
@@ -162,21 +162,21 @@ const tests = {
     await done();
   },
 
-  async "an update is moved through"() {
+  async "the timeline of an update can be navigated"() {
     const folder = join(stories, "fits");
     const update = JSON.parse(plan(folder, "json")).update.find((it) => it.service === "shop_api");
     const { page, done } = await open("scrub", plan(folder, "html"));
     const card = page.locator('[data-update="shop_api"]');
     const said = () => card.locator("output").innerText();
     assert.match(await said(), /^after 0s: 4 of 4 running/);
-    // By the slider: halfway between two events the number is the one of the earlier.
+    // With the slider between two events, the page shows the task count of the earlier one.
     const steps = update.steps.filter((it, at, all) => at + 1 < all.length && all[at + 1].at_ms - it.at_ms > 2000);
     assert.ok(steps.length >= 4);
     for (const step of steps) {
       await card.locator("input").evaluate((it, at) => { it.step = 1; it.value = at; it.dispatchEvent(new Event("input")); }, step.at_ms + 500);
       assert.match(await said(), new RegExp(`: ${step.running} of 4 running · ${step.task.replace(".", "\\.")}`));
     }
-    // From event to event, and by dragging the drawing.
+    // Step through the events with the buttons, then drag across the chart.
     await card.locator("input").evaluate((it) => { it.value = 0; it.dispatchEvent(new Event("input")); });
     await card.getByText("event ▸").click();
     assert.match(await said(), /3 of 4 running · shop_api\.1: the old task has stopped/);
@@ -197,7 +197,7 @@ const tests = {
     await there.done();
   },
 
-  async "a pending task gets every filter on every node"() {
+  async "a pending task shows the result of every filter on every node"() {
     const { page, done } = await open("pending", plan(join(stories, "pending-by-constraint"), "html"));
     const rows = await page.locator("[data-pending=shop_db] tr").evaluateAll((them) => them.map((row) => [...row.cells].map((it) => it.innerText.trim() + (it.className === "first" ? " (Swarm's)" : ""))));
     assert.deepEqual(rows[0], ["nodes", "ready", "resources", "constraints"]);
@@ -206,7 +206,7 @@ const tests = {
     await done();
   },
 
-  async "names are names, whatever they hold"() {
+  async "markup in node and zone names is shown as text"() {
     const names = ["</script><b>bold</b>", `it's "quoted" <!--`, "<img src=x onerror=alert(1)>", "{{text}} ${x}"];
     const nodes = names.map((it, at) => `  ${JSON.stringify(it)}: {zone: ${JSON.stringify(`"><i>${at}</i>`)}, role: ${at ? "worker" : "manager"}}`);
     writeFileSync(join(work, "nodes.yml"), `nodes:\n${nodes.join("\n")}\n`);
@@ -222,7 +222,7 @@ const tests = {
     await drawn(plan(work, "markdown"), "hostile");
   },
 
-  async "Mermaid draws every picture for pull requests"() {
+  async "Mermaid renders every diagram in the Markdown reports"() {
     let count = 0;
     for (const story of names) count += await drawn(plan(join(stories, story), "markdown"), story);
     assert.ok(count > 15, `${count} pictures`);
@@ -230,10 +230,10 @@ const tests = {
 };
 
 let canvas = null;
-/** Draws the pictures of a Markdown text; how many there are. */
+/** Renders and checks the Mermaid diagrams in a Markdown report, and returns their number. */
 async function drawn(markdown, story) {
   if (!canvas) {
-    // A zone that is half an hour off: times are of the update, not of the day.
+    // A time zone with a half-hour offset checks that charts show elapsed time, not local time.
     canvas = await browser.newPage({ timezoneId: "Asia/Kolkata" });
     await canvas.addScriptTag({ path: join(dirname(load.resolve("mermaid/package.json")), "dist/mermaid.min.js") });
     await canvas.evaluate(() => window.mermaid.initialize({ startOnLoad: false, securityLevel: "strict" }));

@@ -1,4 +1,4 @@
-;;; emacs.el --- A user's way through Emacs: findings, completion, a rename, a fix, a layout  -*- lexical-binding: t -*-
+;;; emacs.el --- End-to-end test of findings, completion, rename, fixes and formatting  -*- lexical-binding: t -*-
 
 ;;; Code:
 
@@ -11,29 +11,29 @@
 (require 'swarm-plan)
 
 (defun expect (what ok &optional seen)
-  "Complain that not WHAT, unless OK; SEEN is what there is."
+  "Exit with an error unless OK.  Print the expectation WHAT, and SEEN or the buffer."
   (unless ok
     (message "Emacs: %s; there is:\n%s" what (or seen (buffer-string)))
     (kill-emacs 1)))
 
 (defun await (what condition &optional seen)
-  "Wait until CONDITION holds, else complain that not WHAT; SEEN says what there is."
+  "Wait until CONDITION holds.  On timeout, fail with WHAT and the result of calling SEEN."
   (let ((until (+ (float-time) (string-to-number (getenv "PATIENCE")))))
     (while (and (not (funcall condition)) (< (float-time) until))
       (accept-process-output nil 0.02))
     (expect what (funcall condition) (and seen (funcall seen)))))
 
 (defun findings ()
-  "The places and texts of what flymake shows."
+  "Return the line number and message of each Flymake diagnostic."
   (mapcar (lambda (it) (format "%d %s" (line-number-at-pos (flymake-diagnostic-beg it)) (flymake-diagnostic-text it)))
           (flymake-diagnostics)))
 
 (defun found ()
-  "Whether the first finding is shown."
+  "Return non-nil if the `depends_on' finding is shown on line 5."
   (cl-some (lambda (it) (string-match-p "\\`5 .*depends_on" it)) (findings)))
 
 (defun listed ()
-  "What flymake shows, as a text."
+  "Return the Flymake diagnostics as a string, one per line."
   (string-join (findings) "\n"))
 
 (defun go (line column)
@@ -43,7 +43,7 @@
   (move-to-column column))
 
 (defun hold (regexp)
-  "How often REGEXP stands in the text."
+  "Return the number of matches for REGEXP in the buffer."
   (count-matches regexp (point-min) (point-max)))
 
 (find-file (getenv "STACK"))
@@ -54,7 +54,7 @@
 (flymake-mode 1)
 (await "depends_on is found in line 5" #'found #'listed)
 
-;; Completion, as completion-at-point would list it.
+;; Get the candidates that `completion-at-point' would list.
 (go 8 17)
 (insert "\n      upd")
 (eglot--signal-textDocument/didChange)
@@ -67,13 +67,13 @@
 (insert-file-contents (getenv "STACK"))
 (eglot--signal-textDocument/didChange)
 
-;; A rename of a network, where it is declared.
+;; Rename a network at its declaration.
 (go 13 3)
 (eglot-rename "inner")
 (await "the network is renamed in three places"
        (lambda () (and (= 3 (hold "inner")) (= 0 (hold "backend")))))
 
-;; A fix, chosen from what is offered.
+;; Choose a fix from the offered code actions.
 (when (eglot--server-capable :codeActionProvider)
   (go 5 8)
   (cl-letf (((symbol-function 'completing-read)
@@ -87,7 +87,7 @@
   (await "depends_on is a list" (lambda () (= 1 (hold "depends_on:\\(?: \\[ ?db ?\\]\\|\n *- db\\)"))))
   (await "the finding is gone" (lambda () (not (found))) #'listed))
 
-;; Another layout, as a user asks for it.
+;; Format a badly spaced line.
 (go 3 0)
 (delete-region (point) (line-end-position))
 (insert "    image:    nginx:1.27   ")

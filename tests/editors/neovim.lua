@@ -1,5 +1,5 @@
--- A user's way through Neovim, from 0.7 to today's: findings, completion, a rename, a fix, a layout, the lens
--- and the plan. What is typed goes through the main loop, as a user's keys do. Ends with 1 where a step fails.
+-- End-to-end test for Neovim 0.7 and later: findings, completion, rename, fixes, formatting, code lenses and
+-- the plan. Keys go through the main loop, like real input. Exits with code 1 if a step fails.
 local patience = tonumber(vim.env.PATIENCE) * 1000
 local buffer = vim.api.nvim_get_current_buf()
 
@@ -12,7 +12,7 @@ local function expect(what, ok, seen)
   vim.cmd('cquit 1')
 end
 
---- Lets Neovim go on until something is true.
+--- Yields to Neovim's main loop until `condition` holds. Fails on timeout.
 local function await(what, condition, seen)
   local last = vim.loop.now() + patience
   while not condition() and vim.loop.now() < last do coroutine.yield() end
@@ -31,7 +31,7 @@ end
 local function found(code) return vim.tbl_contains(findings(), code) end
 local function listed() return table.concat(findings(), '\n') end
 
---- What the user sees.
+--- Returns the text on the screen.
 local function screen()
   vim.cmd('redraw')
   local rows = {}
@@ -51,7 +51,7 @@ end
 
 local function go(line, column) vim.api.nvim_win_set_cursor(0, { line, column }) end
 
---- Types a word on a new line below another, completes it as the manual says, and gives the lines it became.
+--- Types `word` on a new line below `line`, completes it with CTRL-X CTRL-O, and returns the inserted lines.
 local function complete(line, word, whole)
   local before = #lines()
   go(line, 0)
@@ -75,7 +75,7 @@ local function steps()
   vim.cmd('edit!')
   await('the findings are back', function() return found('5:7 depends-on-long-form') end, listed)
 
-  -- A rename of a network, where it is declared.
+  -- Rename a network at its declaration.
   go(13, 2)
   vim.lsp.buf.rename('inner')
   await('the network is renamed in three places', function()
@@ -83,7 +83,7 @@ local function steps()
     return count == 3 and not text():find('backend')
   end)
 
-  -- A fix, chosen from what is offered.
+  -- Choose a fix from the offered code actions.
   vim.ui.select = function(items, options, choose)
     for index, it in ipairs(items) do
       if options.format_item(it):find('list') then return choose(it, index) end
@@ -95,7 +95,7 @@ local function steps()
   await('depends_on is a list', function() return text():find('depends_on:%s*%[%s*db%s*%]') or text():find('depends_on:%s+%- db') end)
   await('the finding is gone', function() return not found('5:7 depends-on-long-form') end, listed)
 
-  -- Another layout, as a user asks for it.
+  -- Format a badly spaced line.
   vim.api.nvim_buf_set_lines(buffer, 2, 3, false, { '    image:    nginx:1.27   ' })
   if vim.lsp.buf.format then
     vim.lsp.buf.format({ timeout_ms = patience })
@@ -104,7 +104,7 @@ local function steps()
   end
   expect('the third line is laid out', lines()[3] == '    image: nginx:1.27')
 
-  -- What a deploy does to the service, and the plan behind it.
+  -- The code lens shows the effect of a deploy on the service, and running it opens the plan.
   await('the lens is shown', shows('restarts 2 tasks[^:]*%d+s[^:]*: '), screen)
   if vim.lsp.inlay_hint then await('the nodes are shown', shows('web: → m1, w1'), screen) end
   go(2, 2)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Real editors with their packages of editors/: findings, completion, a rename, a fix, a layout, lenses.
-# Usage: run.sh PROGRAM [NVIM…]. Needs each Neovim that is named, and emacs with eglot and yaml-mode.
+# Tests the plugins in editors/ with real editors: findings, completion, rename, fixes, formatting and code lenses.
+# Usage: run.sh PROGRAM [NVIM…]. Needs the given Neovim executables, and Emacs with eglot and yaml-mode.
 set -euo pipefail
 program=$(realpath "$1")
 shift
@@ -13,7 +13,7 @@ mkdir "$work/bin" "$work/home"
 ln -s "$program" "$work/bin/swarm-plan"
 export PATH="$work/bin:$PATH" HOME="$work/home" XDG_CONFIG_HOME="$work/home" XDG_DATA_HOME="$work/home" XDG_STATE_HOME="$work/home" XDG_CACHE_HOME="$work/home"
 
-# A shop of its own for each editor, in a repository that has it without the mistake.
+# Recreates the example repository. The committed stack is valid, and the working copy has an error.
 fresh() {
     rm -rf "$work/shop"
     cp -r "$here/shop" "$work/shop"
@@ -34,13 +34,13 @@ emacs_() {
     PLUGIN="$project/editors/emacs" STACK="$work/shop/stack.yml" timeout 60 emacs --batch -q -l "$here/emacs.el" 2>&1
 }
 
-# Runs an editor: COMMAND…
+# Runs the test of one editor. Arguments: COMMAND…
 way() {
     fresh
     export PATIENCE=20
     "$@" > "$work/out" || { cat "$work/out" >&2; exit 1; }
     tail -n 1 "$work/out"
-    # What is asserted fails where it is not so: where the mistake is not made.
+    # Checks that the test can fail: with a valid stack, it must miss the expected finding.
     fresh
     export PATIENCE=3
     sed -i "$mend" "$work/shop/stack.yml"

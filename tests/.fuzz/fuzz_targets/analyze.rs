@@ -1,5 +1,5 @@
-//! The whole way from texts to findings and all their formats. Lines of `=====` part the stack
-//! file, a second one that is merged into it, and what every file beside them holds.
+//! Fuzzes the whole analysis and every output format. Lines of `=====` split the input into the
+//! stack file, an override file, and the content of every file that they reference.
 
 #![no_main]
 
@@ -19,7 +19,7 @@ use swarm_plan::stack::{config_verdict, show, verdict};
 use swarm_plan::swarm::convert::Existing;
 use termcolor::NoColor;
 
-/// The same bytes in every file.
+/// A file system in which every path has the same content, or no file exists.
 struct Disk(Option<Vec<u8>>);
 
 impl Files for Disk {
@@ -103,8 +103,8 @@ fn output(
     output
 }
 
-/// The hidden texts that cannot come from anywhere else: they stand only where they are hidden,
-/// and no wording of ours looks like them.
+/// Returns the masked values whose presence in the output proves a leak: they occur only in masked
+/// spans of the input, and do not look like part of a message.
 fn secrets<'a>(sources: &'a Sources, hidden: &[Span]) -> impl Iterator<Item = &'a str> {
     let texts = hidden.iter().map(|it| &sources.get(it.source).text[it.range()]);
     texts.filter(move |it| {
@@ -112,7 +112,7 @@ fn secrets<'a>(sources: &'a Sources, hidden: &[Span]) -> impl Iterator<Item = &'
         let all: usize = sources.all().map(|(_, source)| places(&source.text)).sum();
         let own = hidden.iter().map(|it| &sources.get(it.source).text[it.range()]);
         let random = it.contains(|c: char| c.is_ascii_digit()) && !it.contains([' ', '\n']);
-        // The pages of rules show what they are about, and the corpus begins with such examples.
+        // Rule pages contain example secrets, and the corpus is seeded with such examples.
         let is_example = || rules::ALL.iter().any(|rule| rule.documentation().contains(*it));
         it.len() >= 12 && random && all == own.map(places).sum::<usize>() && !is_example()
     })

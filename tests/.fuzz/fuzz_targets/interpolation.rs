@@ -1,4 +1,4 @@
-//! The small grammars: whatever the text, the bytes that an answer names are bytes of the text.
+//! Fuzzes interpolation and the value parsers. Every returned range must be valid in the input.
 
 #![no_main]
 

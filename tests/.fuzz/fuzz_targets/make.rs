@@ -1,4 +1,4 @@
-//! The readers of Makefiles and justfiles.
+//! Fuzzes the parsers for Makefiles and justfiles.
 
 #![no_main]
 

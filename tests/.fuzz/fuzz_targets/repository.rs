@@ -1,4 +1,4 @@
-//! A small repository around one script, for the targets that fuzz the readers of scripts.
+//! A small in-memory repository with one script, for the targets that fuzz the script parsers.
 
 use std::io;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! The reader of shell scripts, and the translations of PowerShell and batch files.
+//! Fuzzes the shell script parser, and the translation of PowerShell and batch files.
 
 #![no_main]
 

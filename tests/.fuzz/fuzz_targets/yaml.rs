@@ -1,5 +1,5 @@
-//! The YAML reader: whatever the text, every place lies in it, and reading it again gives the same.
-//! The inventory goes the same way.
+//! Fuzzes the YAML and inventory parsers. Every span must be valid in the input, and parsing the
+//! YAML twice must give the same result.
 
 #![no_main]
 
@@ -60,7 +60,7 @@ fn of_node(node: &Node, spans: &mut Vec<Span>) {
     spans.push(node.place.span);
     spans.extend(node.place.via);
     if let Value::Text(text) = &node.value {
-        // A part of a value has a place, too.
+        // The spans of substrings must be valid too.
         let middle = text.len() / 2;
         if text.is_char_boundary(middle) {
             spans.push(node.place.part(0, middle));

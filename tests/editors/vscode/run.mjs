@@ -1,10 +1,10 @@
-// A user's way through VS Code: a click installs the program, then findings, completion, a fix, a rename, the
-// lens, the plan, a wrong setting, and the package that has its program.
+// End-to-end test for VS Code: installing swarm-plan with a click, findings, completion, fixes, rename, code
+// lenses, the plan, a wrong path setting, and the extension package that includes the binary.
 //
 //     node run.mjs TOOLS PACKAGES PICTURES
 //
-// TOOLS is a folder in which the packages of package.json are installed. PACKAGES has those of the extension,
-// and the npm package of the program, which is all that npm finds.
+// TOOLS is a directory in which the packages of package.json are installed. PACKAGES contains the .vsix files
+// and swarm-plan's npm packages, which are the only ones that npm can find. Screenshots are saved in PICTURES.
 
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
@@ -31,7 +31,7 @@ git("add", ".");
 git("commit", "--quiet", "--message", "first");
 writeFileSync(stack, original);
 
-/** The user's settings, and those of the machine, which can name a program. */
+/** Writes the user and machine settings. `path` is the value of `swarm-plan.path`. */
 const writeSettings = (path = "", more = {}) => {
   const write = (folder, it) => {
     mkdirSync(join(work, "user", folder), { recursive: true });
@@ -80,7 +80,7 @@ const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", arg
 const page = await (await browser.newContext({ viewport: { width: 1500, height: 950 } })).newPage();
 page.setDefaultTimeout(60_000);
 
-/** Keeps what is seen, after all has moved to its place. */
+/** Takes a screenshot after animations have finished. */
 const picture = async (name) => {
   await page.waitForTimeout(300);
   await page.screenshot({ path: join(pictures, `${name}.png`) });
@@ -114,7 +114,7 @@ const until = async (what, condition) => {
 };
 const save = async () => { await press("Control+s"); await page.waitForTimeout(500); return readFileSync(stack, "utf8"); };
 const problems = () => page.locator(".markers-panel .monaco-list-row");
-/** The frame of a page of the program. */
+/** Waits for a report whose heading matches `title`, and returns its frame and heading. */
 const shown = (title) => until(`a panel shows a page with ${title}`, async () => {
   for (const frame of page.frames()) {
     const text = await frame.evaluate(() => document.querySelector("h1")?.innerText).catch(() => "");
@@ -140,7 +140,7 @@ const tests = {
     await status("check");
     await note("swarm-plan").waitFor({ state: "detached" });
   },
-  async "a stack that Docker refuses has no plan, but problems at their places"() {
+  async "a stack that Docker refuses shows located problems instead of a plan"() {
     await page.locator(".codelens-decoration a", { hasText: "Docker refuses: services.web.depends_on must be a list" }).click();
     const refusal = note("stack.yml:5:7: Docker's error: services.web.depends_on must be a list");
     await refusal.waitFor();
@@ -150,7 +150,7 @@ const tests = {
     await row.waitFor();
     assert.match(await row.innerText(), /Ln 5, Col 7/);
     await picture("problems");
-    // What is said of the nodes stands at the nodes.
+    // Findings about nodes are reported in nodes.yml.
     await problems().filter({ hasText: "nodes.yml" }).waitFor();
   },
   async "keys are completed"() {
@@ -165,14 +165,14 @@ const tests = {
     await command("File: Revert File");
     await page.locator(".editor-instance .view-lines", { hasText: "upd" }).waitFor({ state: "detached" });
   },
-  async "a hover explains"() {
+  async "hovering over a key shows its documentation"() {
     await go(8, 8);
     await press("Control+k", "Control+i");
     await page.locator(".monaco-hover", { hasText: "replicas" }).first().waitFor();
     await picture("hover");
     await press("Escape");
   },
-  async "a network is renamed wherever it is named"() {
+  async "renaming a network updates all references"() {
     await go(13, 4);
     await press("F2");
     await page.locator(".rename-box input").fill("inner");
@@ -182,9 +182,9 @@ const tests = {
       return text.split("inner").length === 4 && !text.includes("backend");
     });
   },
-  async "a fix makes a list, and the finding goes"() {
+  async "a quick fix converts depends_on to a list and clears the finding"() {
     const action = page.locator(".action-widget .monaco-list-row.action").filter({ hasText: /list/ }).first();
-    // VS Code drops its request for fixes if the findings change meanwhile, as they do after the last save.
+    // Retry, because VS Code cancels the request for fixes if the findings change, as they do after the last save.
     await until("the fix is offered", async () => {
       await press("Escape");
       await go(5, 8);
@@ -196,10 +196,10 @@ const tests = {
     await until("depends_on is a list", async () => /depends_on:(?: \[ ?db ?\]|\n +- db)\n/.test(await save()));
     await problems().filter({ hasText: "depends-on-long-form" }).waitFor({ state: "detached" });
   },
-  async "while a line is typed, the rest of the file stands still"() {
+  async "warnings and lenses stay in place while a line is typed"() {
     const lens = page.locator(".codelens-decoration", { hasText: "restarts" });
     await lens.first().waitFor();
-    /** What is seen apart from the line, which is an error: warnings, lenses, and how high the last service is. */
+    /** Returns the state outside the incomplete line: the warning and lens counts, and the last service's position. */
     const rest = async () => ({
       warnings: await page.locator(".squiggly-warning").count(),
       lenses: await lens.count(),
@@ -227,20 +227,20 @@ const tests = {
     writeSettings();
     await lens.first().waitFor();
   },
-  async "a click on what a deploy does to a service opens the plan"() {
+  async "clicking a service's lens opens the plan"() {
     const lens = page.locator(".codelens-decoration a", { hasText: /^restarts 2 tasks[^:]*\d+s[^:]*: / });
     await lens.waitFor();
     await picture("lens");
     await lens.click();
     await shown(/^shop: all 3 tasks can run/);
   },
-  async "the plan can be used, and follows what is saved"() {
+  async "the plan is interactive, and updates on save and on a theme change"() {
     await command("Swarm Plan: Show plan");
     const { frame } = await shown(/^shop: all 3 tasks can run/);
     const paper = () => frame.evaluate(() => getComputedStyle(document.body).backgroundColor);
     assert.equal(await paper(), "rgb(14, 19, 25)", "dark as the editor is");
     await picture("plan");
-    // The policy stops nothing of the page, not even a style in an attribute, and every other script.
+    // The policy allows the page's own content, including style attributes, but blocks other scripts.
     assert.match(await frame.locator(".node .task").first().evaluate((it) => getComputedStyle(it).getPropertyValue("--h")), /\d/);
     assert.equal(await frame.evaluate(() => {
       const script = document.createElement("script");
@@ -282,12 +282,12 @@ const tests = {
     await pick("stack.yml");
     await page.locator(".quick-input-list .monaco-list-row", { hasText: "stack.yml" }).first().click();
     await page.locator(".codelens-decoration a", { hasText: /^restarts 2 tasks.*image/ }).waitFor();
-    // The picture for the manual.
+    // The screenshot for the documentation.
     await page.waitForTimeout(1000);
     const { x, y } = await page.locator(".editor-group-container").first().boundingBox();
     await page.screenshot({ path: join(pictures, "editor.png"), clip: { x, y, width: 760, height: 380 } });
   },
-  async "a setting without a program is said, until the program is there"() {
+  async "a missing configured executable is reported until it appears"() {
     const later = join(work, "later");
     writeSettings(later);
     await note(later).getByRole("button", { name: "Open settings" }).waitFor();
@@ -298,7 +298,7 @@ const tests = {
     await note(later).waitFor({ state: "detached" });
     writeSettings();
   },
-  async "the package for this platform has its program"() {
+  async "the package for this platform includes the binary"() {
     const installed = join(work, "user/User/globalStorage/swarm-plan.swarm-plan");
     assert.ok(existsSync(installed), "the first test installed one");
     rmSync(installed, { recursive: true });
@@ -321,7 +321,7 @@ for (const [name, run] of Object.entries(tests)) {
     failed += 1;
     console.log(`FAIL ${name}\n${error.stack}`);
     await picture(`failed-${failed}`).catch(() => {});
-    // The next begins as if nothing had been done.
+    // Reset the editor and the file for the next test.
     await press("Escape", "Escape").catch(() => {});
     await command("File: Revert File").catch(() => {});
     writeFileSync(stack, original);

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# VS Code itself, driven in a browser, with the extension as a release packages it.
-# Usage: run.sh PROGRAM [PICTURES]. Installs code-server from npm into a folder that is kept; needs Chromium.
+# Tests the packaged extension in VS Code (code-server), controlled through a browser.
+# Usage: run.sh PROGRAM [PICTURES]. Installs code-server from npm into a cache directory. Needs Chromium.
 set -euo pipefail
 program=$(realpath "$1")
 pictures=$(realpath -m "${2:-/tmp/swarm-plan-pictures}")
@@ -17,14 +17,14 @@ if ! cmp --quiet "$here/package.json" "$tools/ready"; then
     cp "$here/package.json" "$tools"
     quiet=(--ignore-scripts --no-audit --no-fund --loglevel=error)
     npm install --prefix "$tools" "${quiet[@]}" --no-package-lock || missing code-server
-    # What code-server's own script would do, without building anything.
+    # Replaces code-server's install script, without compiling native modules.
     npm install --prefix "$tools/node_modules/code-server/lib/vscode" "${quiet[@]}" --omit=dev || missing "parts of VS Code"
     (cd "$tools/node_modules/node" && node installArchSpecificPackage.js > /dev/null)
     cp "$here/package.json" "$tools/ready"
 fi
 command -v chromium > /dev/null || { apt-get update -qq && apt-get install -y -qq chromium > /dev/null; }
 
-# Without its symbols a program for tests is a third as large.
+# Stripping symbols shrinks a debug build to a third of its size.
 strip -o "$packages/swarm-plan" "$program"
 python3 "$project/.ci/package.py" "$packages/swarm-plan" --out "$packages" > /dev/null
 cd "$project/editors/vscode"
