@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the steps of action.yml as GitHub's runner does, and ends as they end.
+"""Runs the steps of action.yml like GitHub's runner, and exits with the code of the first step that fails.
 
 Usage: action.py WORKSPACE TEMPORARY-FOLDER [INPUT=VALUE...]. Needs PyYAML.
 """

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Tries each way to install in a fresh directory, and checks a stack with the installed program.
+# Tests each installation method in a fresh directory, and checks a stack with the installed program.
 #
-# The first part is what a new user does with a clone and the README, without any package of swarm-plan. The
-# second part builds the packages of a release, and lets the commands of docs/install.md find them instead of
-# published ones. Everything compiles without optimizations, to save time.
+# Part 1 follows the README in a clone, like a new user, without any swarm-plan package. Part 2 builds the
+# release packages, and runs the commands in docs/install.md against them instead of published packages.
+# Everything compiles without optimizations, to save time.
 set -euo pipefail
 project=$(cd "$(dirname "$0")/.." && pwd)
 work=$(mktemp -d)
@@ -16,7 +16,7 @@ git config --global user.name test
 git config --global user.email test@example.org
 git config --global safe.directory '*'
 
-# `cargo install` uses the debug profile here, whose dependencies the gate has already compiled.
+# Makes `cargo install` use the debug profile, for which `.ci/run` has already compiled the dependencies.
 mkdir "$work/bin"
 cat > "$work/bin/cargo" << SHELL
 #!/bin/sh
@@ -38,7 +38,7 @@ command -v node > /dev/null && bare="$(dirname "$(command -v node)"):$bare"
 fail() { cat "$work/log"; echo "$1" >&2; exit 1; }
 # Runs a command, and sets `code` to its exit code.
 attempt() { "$@" > "$work/log" 2>&1 && code=0 || code=$?; }
-# Fails unless the program passes a correct stack and finds the mistake in another: NAME COMMAND…
+# Fails unless the program accepts a valid stack and reports the error in an invalid one. Arguments: NAME COMMAND…
 main_job() {
     local name=$1
     shift
@@ -48,27 +48,27 @@ main_job() {
     grep -q 'unknown key `imaeg`' "$work/log" || fail "$name: the mistake is not reported"
     cd "$work"
 }
-# Fails unless the manual is where `man` looks for it: NAME PREFIX
+# Fails unless the man page is installed under PREFIX. Arguments: NAME PREFIX
 manual() { [ -s "$2/share/man/man1/swarm-plan-check.1" ] || fail "$1: no manual"; }
-# Runs an installation, and prints how long it took: NAME COMMAND…
+# Runs an install command, and prints how long it took. Arguments: NAME COMMAND…
 timed() {
     local name=$1 start=$SECONDS
     shift
     "$@" > "$work/log" 2>&1 || fail "$name: cannot be installed"
     printf '%4d s  %s\n' $((SECONDS - start)) "$name"
 }
-# Prints the first code block of a language after a heading: FILE HEADING LANGUAGE
+# Prints the first code block in LANGUAGE after HEADING. Arguments: FILE HEADING LANGUAGE
 block() {
     awk -v heading="$2" -v fence="\`\`\`$3" \
         '$0 == heading { found = 1 } on && /^```/ { exit } on; found && $0 == fence { on = 1 }' "$1" | grep .
 }
-# Commits all files, and fails unless the hook reacts as expected: passes|blocked DESCRIPTION
+# Commits all files, and fails unless the hook gives the expected result. Arguments: passes|blocked DESCRIPTION
 commit() {
     git add --all
     git commit --quiet -m "$2" > "$work/log" 2>&1 && got=passes || got=blocked
     [ "$got" = "$1" ] || fail "the hook: $2: $got"
 }
-# Sets up the hook as the README says, in a new repository, and tries it: NAME REPOSITORY-OF-THE-HOOK
+# Follows the README to set up the hook in a new repository, and tests it. Arguments: NAME HOOK-REPOSITORY
 hook() {
     cd "$(mktemp -d -p "$work")" && git init --quiet
     block "$work/clone/README.md" "## Check every commit" yaml | sed "s|repo: .*|repo: file://$2|" > .pre-commit-config.yaml
@@ -112,7 +112,7 @@ while IFS= read -r line; do
     esac
 done < "$work/commands"
 
-# Part 2: a release. The program comes from the packages for crates.io.
+# Part 2: the release packages. The program is the one that `cargo package` builds from the crates.
 cd "$project"
 timed "cargo package" cargo package --workspace --locked --allow-dirty
 program="$work/swarm-plan"

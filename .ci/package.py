@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Makes the wheel, the npm packages and the archive from one compiled program, which writes its manual.
+"""Builds the wheel, the npm packages and the release archive from a compiled program.
 
 Usage: package.py PROGRAM [--target TRIPLE] [--out FOLDER]
-Without a target, it is the machine's own. Needs cargo and Python 3.9, nothing else.
+The target defaults to the host. PROGRAM is run to generate the man pages. Needs only cargo and Python 3.9.
 """
 import argparse
 import base64
@@ -18,8 +18,8 @@ import zipfile
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 TEXTS = ["README.md", "CHANGELOG.md", "LICENSE-MIT", "LICENSE-APACHE"]
-# Triple: the wheel's platforms, npm's names of system and processor. A program for musl is static and
-# runs on every Linux; one for gnu needs the C library of the machine that built it, so PyPI takes none.
+# Maps a target triple to the wheel's platform tags and npm's `os` and `cpu`. A musl build is static and runs on
+# any Linux. A gnu build depends on the C library of the build machine, so PyPI does not accept it.
 TARGETS = {
     "x86_64-unknown-linux-musl": ("manylinux2014_x86_64.musllinux_1_1_x86_64", "linux", "x64"),
     "aarch64-unknown-linux-musl": ("manylinux2014_aarch64.musllinux_1_1_aarch64", "linux", "arm64"),
@@ -29,7 +29,7 @@ TARGETS = {
     "aarch64-apple-darwin": ("macosx_11_0_arm64", "darwin", "arm64"),
     "x86_64-pc-windows-msvc": ("win_amd64", "win32", "x64"),
 }
-# Of a file in an archive: a fixed time makes equal programs into equal packages.
+# The timestamp of every file in a zip archive. It is fixed so that packages are reproducible.
 TIME = (2020, 1, 1, 0, 0, 0)
 
 
@@ -38,18 +38,18 @@ def output(*command):
 
 
 def zipped(path, files):
-    """Writes a zip archive of (name, bytes, is it a program)."""
+    """Writes a zip archive. Each file is a tuple of (name, content, is executable)."""
     with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, data, program in files:
             info = zipfile.ZipInfo(name, TIME)
             info.compress_type = zipfile.ZIP_DEFLATED
-            info.create_system = 3  # Unix, whose modes are kept
+            info.create_system = 3  # Unix, so that the file modes are kept
             info.external_attr = (0o100755 if program else 0o100644) << 16
             archive.writestr(info, data)
 
 
 def tarred(path, files):
-    """Writes a gzipped tar archive of (name, bytes, is it a program)."""
+    """Writes a gzipped tar archive. Each file is a tuple of (name, content, is executable)."""
     with gzip.GzipFile(path, "wb", 6, mtime=0) as file, tarfile.open(fileobj=file, mode="w") as archive:
         for name, data, program in files:
             info = tarfile.TarInfo(name)
@@ -58,7 +58,7 @@ def tarred(path, files):
 
 
 def manual(program):
-    """The pages of the manual, by the names under which `man` finds them beside the program."""
+    """Generates the man pages, and returns them by their paths relative to the installation prefix."""
     with tempfile.TemporaryDirectory() as folder:
         output(program, "man", "--output", folder)
         return {f"share/man/man1/{it.name}": it.read_bytes() for it in sorted(pathlib.Path(folder).iterdir())}
@@ -92,7 +92,7 @@ def wheel(out, about, program, data, pages, platforms):
 
 
 def npm(out, about, program, data, pages, system, processor):
-    """One package for people, which starts the program in the package of their platform."""
+    """Writes two npm packages: the `swarm-plan` launcher, and the platform package that contains the program."""
     common = {key: about[key] for key in ("version", "description", "license")}
     common["repository"] = {"type": "git", "url": f"git+{about['repository']}.git"}
     texts = [(f"package/{it}", (ROOT / it).read_bytes(), False) for it in TEXTS]
@@ -137,7 +137,7 @@ def main():
     npm(args.out, about, program, data, pages, system, processor)
     texts = {it: (ROOT / it).read_bytes() for it in TEXTS} | pages
     files = [(program, data, True), *((path, text, False) for path, text in texts.items())]
-    # The names are those that `cargo binstall` asks for: see Cargo.toml.
+    # The names must match `package.metadata.binstall` in Cargo.toml.
     if system == "win32":
         zipped(args.out / f"swarm-plan-{target}.zip", files)
     else:

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tries the program with the real pre-commit, with other programs that read its formats, and as an image.
+# Tests the program with the real pre-commit, with other tools that read its output formats, and as a Docker image.
 # Usage: places.sh PROGRAM. A part whose tools are not available is skipped with a message.
 set -euo pipefail
 program=$(realpath "$1")
@@ -46,7 +46,7 @@ YAML
     git add . && git commit --quiet -m text > "$work/out" 2>&1 || { cat "$work/out"; exit 1; }
     echo "pre-commit: a bad commit is blocked, good ones pass"
 
-    # The other hook, with this program instead of one that it would compile.
+    # Tests the command of the `swarm-plan` hook. A local hook runs it with PROGRAM, so nothing is compiled.
     mkdir "$work/other" && cd "$work/other" && git init --quiet
     entry=$(sed -n 's/^  entry: \(.*--changed\)$/\1/p' "$project/.pre-commit-hooks.yaml")
     cat > .pre-commit-config.yaml << YAML
@@ -82,7 +82,7 @@ assert {error.get("source") for error in errors} == {"swarm-plan.unknown-key", "
 '
     echo "JUnit and Checkstyle: read by other programs"
     swarm-plan check --format sarif > report.sarif || [ $? -eq 1 ]
-    # The published schema has a pattern that only Python's grammar lets pass.
+    # The published schema has a pattern that is only valid in Python's regex syntax.
     "$tools/check-jsonschema" --regex-variant python \
         --schemafile "$project/fixtures/output/sarif-2.1.0.schema.json" report.sarif
     "$tools/sarif" summary report.sarif > summary

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Serves the npm packages of a folder on 127.0.0.1, as npm's registry does.
+"""A minimal npm registry that serves the packages in a directory on 127.0.0.1.
 
-Usage: registry.py FOLDER. Prints its address, and serves until it is ended.
+Usage: registry.py FOLDER. Prints its URL, and runs until it is killed.
 """
 import hashlib
 import http.server

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Writes the findings, and what a deploy changes, into one comment on the pull request. Later runs update it.
+"""Posts the findings and the stack diff as one pull request comment. Later runs update the comment.
 
-Usage: comment.py SWARM-PLAN FOLDER [ARGUMENTS OF CHECK...], in a step of GitHub Actions with TOKEN. FOLDER only
-tells the comments of several steps apart. Whatever stands in the way is told in the job's summary: it is not
-the pull request's fault, so it never ends the job.
+Usage: comment.py SWARM-PLAN FOLDER [ARGUMENTS OF CHECK...], in a GitHub Actions step with TOKEN set. FOLDER only
+distinguishes the comments of different steps. If the comment cannot be posted, the job summary explains why.
+That is not the pull request's fault, so it does not fail the job.
 """
 import json
 import os
@@ -15,7 +15,7 @@ import urllib.request
 
 from isolated import environment
 
-MOST = 65_000  # GitHub takes 65,536 characters.
+MOST = 65_000  # GitHub limits a comment to 65,536 characters.
 API = os.environ.get("GITHUB_API_URL", "https://api.github.com")
 REPOSITORY = os.environ.get("GITHUB_REPOSITORY", "")
 # Removed from the environment, so that no other program inherits it.
@@ -23,7 +23,7 @@ TOKEN = os.environ.pop("TOKEN", "")
 
 
 def tell(text):
-    """Adds to the job's summary, and to its log where there is none."""
+    """Appends text to the job summary. Does nothing if there is no summary file."""
     with open(os.environ.get("GITHUB_STEP_SUMMARY") or os.devnull, "a", encoding="utf-8") as summary:
         summary.write(text + "\n")
 
@@ -34,10 +34,10 @@ def git(*args):
 
 
 def base(pull):
-    """The commit to compare with, fetched where the checkout does not have it; none where it cannot be had."""
+    """Returns the commit to compare with, fetching it if necessary, or None if it cannot be fetched."""
     commit = pull["base"]["sha"]
     if git("rev-parse", "HEAD") == os.environ.get("GITHUB_SHA", "") + "\n":
-        # GitHub checks out a merge: its first parent is the branch as it is now.
+        # GitHub checks out a merge commit, whose first parent is the current tip of the base branch.
         parents = [it[7:] for it in (git("cat-file", "-p", "HEAD") or "").splitlines() if it.startswith("parent ")]
         commit = parents[0] if len(parents) == 2 else commit
     if git("cat-file", "-e", commit) is None and git("fetch", "--quiet", "--no-tags", "--depth=1", "origin", commit) is None:
@@ -46,13 +46,13 @@ def base(pull):
 
 
 def report(program, *args):
-    """What swarm-plan writes for a comment; none where it cannot do its work, which it says in the log."""
+    """Returns the Markdown output of a swarm-plan command, or None if it cannot run. Its errors go to the log."""
     done = subprocess.run([program, *args, "--format", "markdown"], stdout=subprocess.PIPE, env=environment())
     return done.stdout.decode() if done.returncode < 2 else None
 
 
 def fitting(parts):
-    """The parts as one text that GitHub takes: without the folded details of the last ones if need be."""
+    """Joins the parts within GitHub's size limit. Drops `<details>` blocks from the end first, then truncates."""
     hint = "\nThe details are in the job's summary.\n"
     for whole in range(len(parts), -1, -1):
         short = [it.split("\n<details>")[0] + hint if "\n<details>" in it else it for it in parts[whole:]]
@@ -63,7 +63,7 @@ def fitting(parts):
 
 
 def call(method, path, body=None):
-    """Asks GitHub's API."""
+    """Sends a request to the repository's GitHub API, and returns the parsed response."""
     headers = {"Accept": "application/vnd.github+json", "Authorization": f"Bearer {TOKEN}"}
     data = None if body is None else json.dumps({"body": body}).encode()
     request = urllib.request.Request(f"{API}/repos/{REPOSITORY}/{path}", data, headers, method=method)
@@ -72,7 +72,7 @@ def call(method, path, body=None):
 
 
 def write(number, mark, text):
-    """Updates the comment that begins with the mark, or makes it."""
+    """Updates the comment that starts with `mark`, or creates it."""
     for page in range(1, 50):
         comments = call("GET", f"issues/{number}/comments?per_page=100&page={page}")
         for it in comments:
@@ -97,7 +97,7 @@ def main():
     if not parts:
         return tell("swarm-plan has nothing to write into its comment; the job's log says why.")
     tell("\n".join(parts))
-    # A name cannot end the comment in which it stands.
+    # The directory name is percent-encoded so that it cannot close the HTML comment.
     mark = f"<!-- swarm-plan {urllib.parse.quote(folder)} -->\n"
     try:
         write(pull["number"], mark, mark + fitting(parts))
