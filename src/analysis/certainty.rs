@@ -162,6 +162,10 @@ impl<'a> Uncertainty<'a> {
         if self.depends_on_unknown(rule, span, service) || self.is_on_marked_line(rule, span) {
             return Verdict::Unfounded;
         }
+        if self.has_suspected_mark(rule, span) {
+            let note = "This looks like a placeholder, which the deploy may replace.";
+            return Verdict::Likely(note.to_owned());
+        }
         if let Some(variable) = self.uses_at(span).find(|_| !self.stack.is_unknown(span)) {
             let from = if variable.is_set { "the value in `.env`" } else { "the default" };
             let name = &variable.name;
@@ -212,6 +216,14 @@ impl<'a> Uncertainty<'a> {
         let source = self.sources.get(span.source);
         let line = &source.text[source.line_range(source.line_of(span.start()))];
         marks.iter().any(|it| line.contains(it))
+    }
+
+    /// Returns whether a finding is about a value that a deploy outside the repository may rewrite.
+    fn has_suspected_mark(&self, rule: &Rule, span: Span) -> bool {
+        let text = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
+        rule.group != Group::Secrets
+            && !text.contains('\n')
+            && self.stack.unknown.suspected_marks.iter().any(|it| text.contains(it))
     }
 
     /// Returns the uncertain variables that overlap a span inside one string.

@@ -95,11 +95,15 @@ pub(super) fn downloads(line: &str, name: &str) -> bool {
 
 /// Returns whether a line copies a file, or its directory, to another place.
 fn copies(line: &str, file: &str, directory: &str) -> bool {
-    let words = || line.split(|it: char| it.is_whitespace() || "\"',=".contains(it));
-    let names = |word: &str| {
-        let word = word.trim_end_matches(['/', '*', '.']).trim_start_matches(['.', '/']);
-        !word.is_empty() && (word == directory || word.ends_with(file))
-    };
-    words().any(|it| matches!(it, "cp" | "scp" | "rsync" | "ln" | "mv" | "src:" | "source:"))
-        && words().any(names)
+    copied_paths(line).any(|it| it == directory || it.ends_with(file))
+}
+
+/// Returns the words of a line that copies files, without a leading `./` or a trailing `/*`.
+pub(super) fn copied_paths(line: &str) -> impl Iterator<Item = &str> {
+    let words = line.split(|it: char| it.is_whitespace() || "\"',=".contains(it));
+    let is_copy = |it| matches!(it, "cp" | "scp" | "rsync" | "ln" | "mv" | "src:" | "source:");
+    let paths = words.clone().any(is_copy).then_some(words).into_iter().flatten();
+    paths
+        .map(|it| it.trim_end_matches(['/', '*', '.']).trim_start_matches(['.', '/']))
+        .filter(|it| !it.is_empty())
 }

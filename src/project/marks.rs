@@ -97,6 +97,35 @@ pub(super) fn marks(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
+/// Returns the strings of a stack file that look like marks, whether or not a script replaces them.
+pub(super) fn suspected_marks(text: &str) -> BTreeSet<&str> {
+    // `{{.Nod.ID}}` is more likely a misspelled placeholder of Swarm.
+    let is_for_swarm =
+        |it: &str| it.strip_prefix("{{").is_some_and(|it| it.trim_start().starts_with('.'));
+    let mut found: BTreeSet<_> = marks(text).filter(|it| !is_for_swarm(it)).collect();
+    for (key, value) in text.lines().filter_map(|it| it.split_once(": ")) {
+        let value = value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\'']);
+        // Tools that merge YAML files write their operators as `(( name ))`.
+        let is_operator = value.starts_with("((") && value.ends_with("))");
+        if is_operator || key.trim_start() == "image" && has_placeholder_name(value) {
+            found.insert(value);
+        }
+    }
+    found
+}
+
+/// Returns whether a part of an image's name is all in upper case, as in `REGISTRY/web:1`.
+fn has_placeholder_name(image: &str) -> bool {
+    let mut parts = image.split('/').filter_map(|it| it.split([':', '@']).next());
+    !image.contains('$') && parts.any(looks_like_mark)
+}
+
+/// Returns the keys that contain a variable, which only a template can replace.
+pub(super) fn variable_keys(text: &str) -> impl Iterator<Item = &str> {
+    let keys = text.lines().filter_map(|it| it.trim().strip_suffix(':'));
+    keys.filter(|it| it.contains("${") && !it.starts_with(['#', '-']))
+}
+
 fn renders(line: &str) -> bool {
     TOOLS.iter().any(|it| has_word(line, it))
 }

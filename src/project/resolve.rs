@@ -13,7 +13,7 @@ use crate::project::placeholder;
 use crate::project::script_facts::{Deploy, ScriptFacts, Wanted};
 use crate::project::shell::{Output, Processing, Source, is_name};
 use crate::project::stack_file::StackFile;
-use crate::project::world::{Among, Match, World};
+use crate::project::world::{Among, Match, World, is_specific};
 use crate::stack::environment::Given;
 use crate::stack::unknown::Partial;
 
@@ -126,6 +126,11 @@ impl Resolver<'_, '_> {
             return vec![Match { path, values: Vec::new() }];
         }
         let mut found = self.find(source, wanted, Among::StackFiles);
+        // A path that is all unknown matches any file, so it is no evidence for one that Swarm
+        // could not run.
+        if placeholder::settled(wanted).is_none() && !is_specific(wanted) {
+            found.retain(|it| !self.world.stack_files.get(&it.path).is_some_and(|it| it.builds));
+        }
         // A variable in the path is unlikely to select a file that is only for development.
         let is_deployable = |it: &Match| !heuristics::is_only_local(self.world, &it.path);
         if found.iter().any(is_deployable) {
@@ -300,7 +305,7 @@ fn is_yaml(path: &str) -> bool {
     matches!(path.rsplit_once('.'), Some((_, "yml" | "yaml")))
 }
 
-fn is_template(path: &str) -> bool {
+pub(super) fn is_template(path: &str) -> bool {
     path.rsplit_once('.').is_some_and(|(_, ending)| TEMPLATES.contains(&ending))
         || path.contains(".tmpl.")
         || path.contains(".tpl.")

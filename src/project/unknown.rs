@@ -1,16 +1,18 @@
 //! Collects the evidence for what is unknown about each discovered stack.
 
 use std::cell::OnceCell;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::project::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::project::facts::Discovered;
-use crate::project::locate::downloads;
-use crate::project::marks::Rewriter;
+use crate::project::kind::Kind;
+use crate::project::locate::{copied_paths, downloads};
+use crate::project::marks::{self, Rewriter};
 use crate::project::path;
+use crate::project::resolve::is_template;
 use crate::project::script::Script;
 use crate::project::world::World;
 use crate::stack::unknown::{Candidates, Elsewhere, Partial};
@@ -48,8 +50,13 @@ pub(super) fn record(
         }
         let mut created = submodules.clone();
         created.extend(created_files(world, scripts, stack));
+        created.extend(files_beside_copy(world, scripts, stack));
         created.extend(runs_elsewhere(scripts, stack).then(|| tree.root.clone()));
         unknown.files = Elsewhere { repository: Some(tree.root.clone()), created };
+        if is_guessed {
+            unknown.suspected_marks = suspected_marks(world, scripts, stack);
+            unknown.partial = unknown.partial.take().or_else(|| other_directory(world, stack));
+        }
         if is_guessed && count > stack.files.len() {
             unknown.candidates = Some(candidates.clone());
         }
@@ -91,6 +98,84 @@ fn runs_elsewhere(scripts: &[&Script], stack: &Deployment) -> bool {
     };
     let script = scripts.iter().find(|it| it.path == *path);
     script.is_some_and(|it| it.text.lines().any(|line| downloads(line, path::name(file))))
+}
+
+/// Returns the strings in the stack's files that a deploy outside the repository may replace.
+fn suspected_marks(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<String> {
+    let mut found = Vec::new();
+    for file in &stack.files {
+        let text = world.tree.text(file).unwrap_or_default();
+        found.extend(marks::suspected_marks(&text).into_iter().map(str::to_owned));
+        let mut keys = marks::variable_keys(&text).peekable();
+        let renders = |line: &str| line.contains(path::name(file)) && line.contains("template");
+        let is_rendered = || scripts.iter().any(|it| it.text.lines().any(renders));
+        if keys.peek().is_some() && (is_template(file) || is_rendered()) {
+            found.extend(keys.map(str::to_owned));
+        }
+    }
+    found
+}
+
+/// Returns evidence that another tool reads the stack: one of its paths leads nowhere from the stack
+/// file, but leads to a file from a directory above it.
+fn other_directory(world: &World, stack: &Deployment) -> Option<Partial> {
+    let tree = world.tree;
+    let may_exist = |file: &str| tree.has(file) || tree.texts.is_ignored(&tree.path(file));
+    let directory = path::folder(stack.files.first()?);
+    named_files(world, stack).find_map(|written| {
+        let own = path::join(directory, written);
+        let is_relative = !written.starts_with('/') && !written.starts_with("~/");
+        if !is_relative || written.contains('$') || may_exist(&own) {
+            return None;
+        }
+        // A tool may have its own sign for the root of the project, such as `@/`.
+        let is_sign = |it: &str| !it.contains(|it: char| it.is_alphanumeric() || it == '.');
+        let relative = written.split_once('/').filter(|it| is_sign(it.0));
+        let relative = relative.map_or(written.as_str(), |it| it.1);
+        let ancestors = path::ancestors(directory);
+        let files = ancestors.iter().map(|it| path::join(it, relative));
+        let file = files.take_while(|it| !it.starts_with("..")).find(|it| may_exist(it))?;
+        Some(Partial::Unread(format!(
+            "no command deploys this file, and `{written}` may refer to `{file}`"
+        )))
+    })
+}
+
+/// Returns the absolute paths of the missing files that may exist where a script copies the stack file.
+/// A file is left out if the script also copies one of its directories, since it should then be here.
+fn files_beside_copy(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<PathBuf> {
+    let mut missing: Vec<_> = missing_files(world, stack).collect();
+    let Some(first) = stack.files.first().filter(|_| !missing.is_empty()) else {
+        return Vec::new();
+    };
+    let is_own = |script: &Script| match &stack.from {
+        Origin::Deployed { path, .. } => *path == script.path,
+        _ => script.kind != Kind::Document,
+    };
+    let copies = |script: &Script, file: &str| {
+        let mut paths = script.text.lines().flat_map(copied_paths);
+        paths.any(|it| Path::new(file).ends_with(it))
+    };
+    let Some(script) = scripts.iter().find(|it| is_own(it) && copies(it, first)) else {
+        return Vec::new();
+    };
+    missing.retain(|file| {
+        let directories = path::ancestors(path::folder(file));
+        !directories.iter().any(|it| world.has_folder(it) && copies(script, it))
+    });
+    missing.iter().map(|it| world.tree.path(it)).collect()
+}
+
+/// Returns the paths of the stack's configs, secrets and env files, as they are written.
+fn named_files<'w>(world: &'w World, stack: &'w Deployment) -> impl Iterator<Item = &'w String> {
+    stack.files.iter().filter_map(|it| world.stack_files.get(it)).flat_map(|it| &it.files)
+}
+
+/// Returns the files that the stack names and the repository lacks, relative to its root.
+fn missing_files<'w>(world: &'w World, stack: &'w Deployment) -> impl Iterator<Item = String> {
+    let directory = stack.files.first().map_or("", |it| path::folder(it));
+    let named = named_files(world, stack).map(move |it| path::join(directory, it));
+    named.filter(|it| !world.tree.has(it) && !world.has_folder(it))
 }
 
 /// Returns the anchors of the YAML files without services, each with its file.
@@ -154,11 +239,7 @@ fn submodules(world: &World) -> Vec<PathBuf> {
 
 /// Returns the absolute paths of the stack's missing files that a script or a document creates.
 fn created_files(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<PathBuf> {
-    let directory = stack.files.first().map_or("", |it| path::folder(it));
-    let stack_files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
-    let named = stack_files.flat_map(|it| &it.files).map(|it| path::join(directory, it));
-    let missing = named.filter(|it| !world.tree.has(it) && !world.has_folder(it));
-    let created = missing.filter_map(|file| {
+    let created = missing_files(world, stack).filter_map(|file| {
         let outermost = path::ancestors(&file).into_iter().rfind(|it| !world.has_folder(it))?;
         [file, outermost].into_iter().find(|it| scripts.iter().any(|script| creates(script, it)))
     });

@@ -271,7 +271,7 @@ pub(super) fn has_glob(text: &str) -> bool {
 
 /// Returns whether a path is specific enough to search for. It must have a letter outside its
 /// extension, or use a variable twice, as in `$stack/$stack.yml`.
-fn is_specific(path: &str) -> bool {
+pub(super) fn is_specific(path: &str) -> bool {
     let mut names = FxHashSet::default();
     placeholder::parts(path).iter().any(|it| match it {
         Part::Known(it) => {

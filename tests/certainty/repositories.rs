@@ -243,3 +243,81 @@ fn an_inventory_is_not_a_stack() {
     let repository = Repository::new(&[DEPLOY, ("stack.yml", &stack("")), ("nodes.yml", nodes)]);
     assert_eq!(repository.stacks(), ["stack.yml"]);
 }
+
+#[test]
+fn a_placeholder_is_an_error_only_if_the_deploy_is_known() {
+    for (text, rule) in [
+        ("services:\n  web:\n    image: WEB_IMAGE\n".to_owned(), "image-reference-invalid"),
+        (stack("    hostname: web.{{ zone }}\n"), "invalid-template"),
+        (stack("    ports: (( inherit ))\n"), "wrong-type"),
+    ] {
+        let repository = Repository::new(&[("stack.yml", &text)]);
+        assert!(repository.errors().is_empty(), "{text}");
+        assert!(repository.rules("check", "warning").contains(&rule.to_owned()), "{text}");
+        assert_eq!(repository.rules("check --strict", "error"), [rule]);
+        repository.write(DEPLOY.0, DEPLOY.1);
+        assert_eq!(repository.errors(), [rule]);
+        assert!(!repository.run("check --diff").contains("web_image"));
+    }
+}
+
+#[test]
+fn a_placeholder_does_not_excuse_other_mistakes() {
+    for (text, rule) in [
+        ("services:\n  web:\n    image: example/Web:1.4\n".to_owned(), "image-reference-invalid"),
+        (stack("    hostname: '{{.Nod.ID}}'\n"), "invalid-template"),
+        (stack("    hostname: web.{{ zone }}\n    networks: [back]\n"), "undefined-network"),
+    ] {
+        assert_eq!(Repository::new(&[("stack.yml", &text)]).errors(), [rule]);
+    }
+}
+
+#[test]
+fn a_template_may_have_variables_in_its_keys() {
+    let text = stack("    deploy: {mode: global}\nconfigs:\n  ${menu}:\n    external: true\n");
+    assert!(Repository::new(&[("stack.tpl.yml", &text)]).errors().is_empty());
+    let repository = Repository::new(&[("docker-compose.yml", &text)]);
+    assert_eq!(repository.errors(), ["invalid-name"]);
+    repository.write("main.tf", "locals {\n  shop = templatefile(\"docker-compose.yml\", {})\n}\n");
+    assert!(repository.errors().is_empty());
+}
+
+#[test]
+fn files_may_exist_where_the_stack_file_is_copied() {
+    let text = stack("    configs: [a]\nconfigs:\n  a: {file: ./conf/rules.yml}\n");
+    let play = "- copy:\n    src: files/stack.yml\n    dest: /srv/shop/main.yml\n\
+                - docker_stack:\n    name: shop\n    compose: [/srv/shop/main.yml]\n";
+    let role = [("roles/shop/files/stack.yml", text.as_str()), ("roles/shop/tasks/main.yml", play)];
+    assert!(Repository::new(&role).errors().is_empty());
+
+    let script = |files: &str| format!("scp -r {files} m1:\nssh m1 {}", DEPLOY.1);
+    let repository = Repository::new(&[("stack.yml", &text), ("conf/other.yml", "a: 1\n")]);
+    repository.write("deploy.sh", &script("stack.yml"));
+    assert!(repository.errors().is_empty());
+    repository.write("deploy.sh", &script("stack.yml conf"));
+    assert_eq!(repository.errors(), ["missing-file"]);
+}
+
+#[test]
+fn paths_may_start_from_another_directory_unless_the_deploy_is_known() {
+    for path in ["./conf/rules.yml", "'@/conf/rules.yml'"] {
+        let text = stack(&format!("    configs: [a]\nconfigs:\n  a: {{file: {path}}}\n"));
+        let repository = Repository::new(&[("shop/stack.yml", &text)]);
+        assert_eq!(repository.errors(), ["missing-file"]);
+        repository.write("conf/rules.yml", "a: 1\n");
+        assert!(repository.errors().is_empty(), "{path}");
+        assert!(repository.rules("check", "warning").contains(&"missing-file".to_owned()));
+        repository.write("deploy.sh", "docker stack deploy -c shop/stack.yml shop\n");
+        assert_eq!(repository.errors(), ["missing-file"]);
+    }
+}
+
+#[test]
+fn an_unknown_path_does_not_select_a_file_that_only_builds() {
+    let repository = Repository::new(&[
+        ("ship.sh", "docker stack deploy -c \"$1\" shop\n"),
+        ("docker-compose.yml", "services:\n  toolbox:\n    build: .\n"),
+        ("shop/stack.yml", &stack("")),
+    ]);
+    assert_eq!(repository.stacks(), ["shop/stack.yml"]);
+}

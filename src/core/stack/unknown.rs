@@ -24,6 +24,8 @@ pub struct Unknown {
     pub partial: Option<Partial>,
     /// Strings in the stack files that a script replaces before the deploy, such as `__TAG__`.
     pub marks: Vec<String>,
+    /// Strings that look like such marks, in a stack that no command of the repository deploys.
+    pub suspected_marks: Vec<String>,
     /// Where the deploy may find files that are missing here.
     pub files: Elsewhere,
     /// Whether another deploy may merge these files with others, which a fix could then break.

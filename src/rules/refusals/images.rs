@@ -40,11 +40,15 @@ pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) ->
     }
 }
 
-/// Returns the reference with its name in lowercase, or `None` if it contains a variable.
+/// Returns the reference with its name in lowercase, or `None` if it contains a variable or a
+/// word such as `APP_IMAGE`, which a script may search for and replace.
 fn lower(image: &str) -> Option<String> {
     let name = image.split('@').next()?;
     let after_host = name.rfind('/').map_or(0, |it| it + 1);
     let tag = name.get(after_host..)?.find(':').map_or(name.len(), |it| after_host + it);
     let (name, rest) = image.split_at_checked(tag)?;
-    (!image.contains('$')).then(|| format!("{}{rest}", name.to_ascii_lowercase()))
+    let is_placeholder =
+        |part: &str| part.contains(char::is_uppercase) && !part.contains(char::is_lowercase);
+    (!image.contains('$') && !name.split(['/', ':']).any(is_placeholder))
+        .then(|| format!("{}{rest}", name.to_ascii_lowercase()))
 }
