@@ -13,7 +13,7 @@ pub(crate) struct DeployFacts {
     pub(crate) method: Method,
 }
 
-/// A stack together with its facts, while the repository is searched.
+/// A discovered stack, with its unknown inputs and the tool that deploys it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Discovered {
     pub(super) stack: Deployment,

@@ -15,7 +15,7 @@ use crate::project::tree::Tree;
 
 pub(super) struct World<'t> {
     pub(super) tree: &'t Tree<'t>,
-    /// Files with services, and files that add to them.
+    /// The stack files and their override files, by path.
     pub(super) stack_files: BTreeMap<String, StackFile>,
     /// The contents of the shell scripts that deploy, by path. Other scripts may call them with
     /// arguments.

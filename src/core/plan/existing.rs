@@ -133,7 +133,7 @@ fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
 /// The tasks that were created from the same outdated spec.
 #[derive(Clone, Debug)]
 pub(super) struct OutdatedTasks {
-    /// Their spec, normalized for comparison with the new one.
+    /// The spec of these tasks, normalized for comparison with the new spec.
     pub(super) spec: ServiceSpec,
     /// The effect of the deploy on these tasks.
     pub(super) effect: Effect,

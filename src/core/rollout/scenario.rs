@@ -152,7 +152,7 @@ pub struct Older<'a> {
     pub spec: &'a ServiceSpec,
 }
 
-/// An action and its time.
+/// One action of a scenario, and the simulated time at which it happens.
 #[derive(Clone, Debug)]
 pub struct Step<'a> {
     pub at: u64,

@@ -161,7 +161,7 @@ struct History {
     cause: Option<Cause>,
 }
 
-/// The number of a task, or the id of its node if the service is global.
+/// The position of a task: its slot number, or the id of its node if the service is global.
 type Slot = (u64, String);
 
 impl Watch {

@@ -20,7 +20,7 @@ pub(in crate::project) struct Processing {
 pub(in crate::project) struct FileEdit {
     /// The name of the file, without its directory.
     pub(in crate::project) file_name: String,
-    /// The program and its arguments, as if it were a filter.
+    /// The command as it would be written in a pipeline, without the file to edit.
     pub(in crate::project) words: Vec<String>,
 }
 

@@ -87,7 +87,7 @@ impl Columns<'_> {
         self.open.last().and_then(|&at| self.blocks.get(at))
     }
 
-    /// Positions a new block, whose first token is given.
+    /// Chooses the new column of the block `number`, which starts at `token`.
     fn start(&mut self, number: usize, token: &Token, last: Option<&Token>) {
         let Some(block) = self.blocks.get(number).cloned() else { return };
         let is_free = self.is_free(&block);
