@@ -114,6 +114,10 @@ done < "$work/commands"
 
 # Part 2: the release packages. The program is the one that `cargo package` builds from the crates.
 cd "$project"
+# Cargo verifies the program against the packaged core, and caches that like a published crate. A copy
+# from an earlier run has the same version, so Cargo would use it instead of the current code.
+rm -rf "${CARGO_HOME:-$HOME/.cargo}"/registry/{cache,src}/-*/swarm-plan-core-* \
+    "$CARGO_TARGET_DIR"/debug/.fingerprint/swarm-plan-core-*
 timed "cargo package" cargo package --workspace --locked --allow-dirty
 program="$work/swarm-plan"
 strip -o "$program" "$CARGO_TARGET_DIR/debug/swarm-plan"
