@@ -139,7 +139,7 @@ impl Deploy {
     pub(crate) fn configure(&mut self, configuration: &Configuration) {
         let Configuration { file, additions } = configuration;
         self.given.names.extend(file.settings.given.iter().map(|it| it.value.clone()));
-        self.levels = file.levels(&self.files).with_additions(Arc::clone(additions));
+        self.levels = file.levels(&self.files);
         self.method.tool = additions.tool_of(self.name.as_deref()).or(self.method.tool);
         self.strict = additions.strict;
         self.images = additions.images;

@@ -9,7 +9,6 @@ pub(crate) mod schema;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::sync::Arc;
 
 use globset::GlobSet;
 
@@ -127,7 +126,6 @@ pub struct Levels {
     policy: Policy,
     docker: Option<Release>,
     object_names: Option<String>,
-    additions: Option<Arc<Additions>>,
 }
 
 impl Settings {
@@ -245,17 +243,6 @@ impl Levels {
     /// Returns these levels with a Docker CLI version that overrides the settings.
     pub fn with_docker(self, docker: Release) -> Self {
         Self { docker: Some(docker), ..self }
-    }
-
-    /// Returns these levels with the keys that [`Settings`] has no fields for.
-    pub(crate) fn with_additions(self, additions: Arc<Additions>) -> Self {
-        Self { additions: Some(additions), ..self }
-    }
-
-    /// Returns the keys that [`Settings`] has no fields for, or `None` without a settings file.
-    #[expect(dead_code, reason = "no rule reads them yet")]
-    pub(crate) fn additions(&self) -> Option<&Additions> {
-        self.additions.as_deref()
     }
 
     /// Returns the pattern with which the deploy tool names configs and secrets, if one is set.
