@@ -5,8 +5,8 @@ use crate::stack::environment::Given;
 /// The result of searching a tree for stacks. All paths are relative to its root and use `/`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Found {
-    /// The stacks, sorted by their files. Each combination of name, files and env files appears
-    /// once.
+    /// The stacks, sorted by their files. Two of them differ in their name, files, env files, variables or
+    /// target.
     pub deployments: Vec<Deployment>,
     /// The files that resemble stack files but belong to no deployment, sorted by path.
     pub left_out: Vec<LeftOut>,

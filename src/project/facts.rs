@@ -1,5 +1,6 @@
 //! Facts about a discovered stack for which the public [`Deployment`] has no fields.
 
+use crate::project::Route;
 use crate::project::deployment::Deployment;
 use crate::stack::unknown::Unknown;
 use crate::tools::Method;
@@ -11,6 +12,8 @@ pub(crate) struct DeployFacts {
     pub(crate) unknown: Unknown,
     /// The tool, its flags and the variables that it sets.
     pub(crate) method: Method,
+    /// The ways in which the stack is deployed. Empty if no deploy was found.
+    pub(crate) routes: Vec<Route>,
 }
 
 /// A discovered stack, with its unknown inputs and the tool that deploys it.

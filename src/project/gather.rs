@@ -15,9 +15,9 @@ use crate::project::world::World;
 const EXAMPLES: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
 const ENCRYPTED: [&str; 6] = ["enc", "gpg", "age", "asc", "sops", "vault"];
 
-/// Returns each combination of name, files and env files once, sorted by files. The flag marks a stack
+/// Returns each stack once, sorted by files. The flag marks a stack
 /// from a document, which counts only if no script deploys the same files.
-pub(super) fn distinct(found: Vec<(Discovered, bool)>) -> Vec<Discovered> {
+pub(super) fn distinct(world: &World, found: Vec<(Discovered, bool)>) -> Vec<Discovered> {
     let from_scripts = found.iter().filter(|(_, is_document)| !is_document);
     let scripted: FxHashSet<String> =
         from_scripts.flat_map(|(found, _)| found.stack.files.clone()).collect();
@@ -26,7 +26,7 @@ pub(super) fn distinct(found: Vec<(Discovered, bool)>) -> Vec<Discovered> {
         if is_document && new.stack.files.iter().all(|it| scripted.contains(it)) {
             continue;
         }
-        match kept.iter_mut().find(|old| is_same(&old.stack, &new.stack)) {
+        match kept.iter_mut().find(|old| is_same(world, old, &new)) {
             Some(old) => merge(old, new),
             None => kept.push(new),
         }
@@ -38,11 +38,22 @@ pub(super) fn distinct(found: Vec<(Discovered, bool)>) -> Vec<Discovered> {
 }
 
 /// Returns whether two commands deploy the same stack, although one may show less of the deploy.
-fn is_same(a: &Deployment, b: &Deployment) -> bool {
+fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
+    let (a, b) = (&one.stack, &other.stack);
     let is_subset = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
+    let target = |it: &Discovered| it.facts.routes.iter().find_map(|it| it.target.clone());
+    let is_used = |name: &String| {
+        let mut files = a.files.iter().map(|it| world.stack_files.get(it));
+        files.any(|it| it.is_none_or(|it| it.is_unread || it.variables.contains(name)))
+    };
+    let differs = |(name, value): (&String, &String)| {
+        other.facts.method.variables.get(name).is_some_and(|it| it != value) && is_used(name)
+    };
     a.files == b.files
         && (a.name == b.name || a.name.is_none() || b.name.is_none())
         && (is_subset(&a.env_files, &b.env_files) || is_subset(&b.env_files, &a.env_files))
+        && target(one).zip(target(other)).is_none_or(|(a, b)| a == b)
+        && !one.facts.method.variables.iter().any(differs)
 }
 
 fn merge(kept: &mut Discovered, Discovered { stack: new, facts }: Discovered) {
@@ -57,6 +68,7 @@ fn merge(kept: &mut Discovered, Discovered { stack: new, facts }: Discovered) {
         old.env_files = new.env_files;
     }
     kept.facts.method.merge(facts.method);
+    kept.facts.routes.extend(facts.routes);
     // If one command deploys just these files, they are a whole stack.
     kept.facts.unknown.partial = facts.unknown.partial.and(kept.facts.unknown.partial.take());
 }

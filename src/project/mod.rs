@@ -30,6 +30,7 @@ mod path;
 mod placeholder;
 mod read;
 mod resolve;
+mod route;
 mod scan;
 mod script;
 mod script_facts;
@@ -48,10 +49,11 @@ pub use made::WithMade;
 pub(crate) use neighbors::related_stacks;
 pub use neighbors::{Home, deployed_by, neighbors};
 pub use open::{Failure, Project, root_of};
+pub(crate) use route::Route;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
 pub use tree::Tree;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 
@@ -74,7 +76,7 @@ pub fn find(tree: &Tree) -> Found {
 fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
     let ClassifiedFiles { stack_files, scripts, possible_callers, without_services, tools } =
         read::read(tree);
-    let mut world = World::new(tree, stack_files, deploying_shell_scripts(&scripts));
+    let mut world = World::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 
@@ -97,10 +99,21 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
     (stacks, left_out)
 }
 
-/// Returns the contents of the shell scripts that mention a deploy, by path.
-fn deploying_shell_scripts(scripts: &[Script]) -> BTreeMap<String, String> {
-    let deploys = |it: &&Script| it.kind == Kind::Shell && script::mentions_deploy(&it.text);
-    scripts.iter().filter(deploys).map(|it| (it.path.clone(), it.text.clone())).collect()
+/// Returns the contents of the shell scripts and Makefiles that deploy or remove a stack, or call one that
+/// does, by path.
+fn callable_scripts(scripts: &[Script], possible_callers: &[Script]) -> BTreeMap<String, String> {
+    let all = scripts.iter().chain(possible_callers);
+    let (mut added, mut rest): (Vec<_>, Vec<_>) = all
+        .filter(|it| matches!(it.kind, Kind::Shell | Kind::Make))
+        .partition(|it| script::mentions_deploy(&it.text) || script::mentions_removal(&it.text));
+    let mut found = BTreeMap::new();
+    for _ in 0..3 {
+        found.extend(added.iter().map(|it| (it.path.clone(), it.text.clone())));
+        let names: BTreeSet<&str> = added.iter().map(|it| script::command_name(&it.path)).collect();
+        (added, rest) =
+            rest.into_iter().partition(|it| names.iter().any(|name| script::calls(&it.text, name)));
+    }
+    found
 }
 
 /// Collects the deploy commands of `scripts`. Also interprets those of `possible_callers` that
@@ -110,12 +123,12 @@ fn interpret_scripts(
     scripts: &[Script],
     possible_callers: &[Script],
 ) -> ScriptFacts {
-    let names: Vec<&str> = world.scripts.keys().map(|it| path::name(it)).collect();
-    let is_caller = |it: &&Script| names.iter().any(|name| it.text.contains(name));
+    let is_caller = |it: &&Script| script::starts(world, &it.text);
     let mut facts = ScriptFacts::default();
     for script in scripts.iter().chain(possible_callers.iter().filter(is_caller)) {
         script::find_deploys(world, script, &mut facts);
     }
+    facts.drop_uncalled();
     facts
 }
 
@@ -132,7 +145,7 @@ fn resolve_deploys(world: &World, facts: &ScriptFacts) -> (Vec<Discovered>, Miss
             missing_bases.extend(files.into_iter().map(|it| (it, missing.clone())));
         }
     }
-    (gather::distinct(stacks), missing_bases)
+    (gather::distinct(world, stacks), missing_bases)
 }
 
 /// Collects the facts about the repository that the heuristics need.
@@ -210,3 +223,6 @@ fn complete_stacks(
         facts.method.tool = facts.method.tool.or_else(from_contents);
     }
 }
+
+#[cfg(test)]
+mod tests;

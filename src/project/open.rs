@@ -112,6 +112,9 @@ impl Project {
                 if facts.method.tool.is_none() || found.stack.name == stack.name {
                     facts.method = found.facts.method.clone();
                 }
+                if found.stack.name.is_none() || found.stack.name == stack.name {
+                    facts.routes.extend(found.facts.routes.iter().cloned());
+                }
             }
         }
         project.add_discovered(found, &named, &listed, tree);
@@ -174,7 +177,11 @@ impl Project {
     /// Returns the facts about one of [`Self::stacks`], or the default for any other stack.
     pub(crate) fn facts(&self, stack: &Deployment) -> DeployFacts {
         let indexes = stack.files.first().and_then(|it| self.by_file.get(it));
-        let index = indexes.into_iter().flatten().find(|it| self.stacks.get(**it) == Some(stack));
+        let mut indexes = indexes.into_iter().flatten();
+        // Stacks that differ only in their targets or variables are equal, so the address comes first.
+        let is_same = |it: &&usize| self.stacks.get(**it).is_some_and(|it| std::ptr::eq(it, stack));
+        let index = indexes.clone().find(is_same);
+        let index = index.or_else(|| indexes.find(|it| self.stacks.get(**it) == Some(stack)));
         index.and_then(|it| self.facts.get(*it)).cloned().unwrap_or_default()
     }
 

@@ -10,6 +10,7 @@ use crate::project::heuristics;
 use crate::project::locate::{self, TEMPLATES};
 use crate::project::path;
 use crate::project::placeholder;
+use crate::project::route::Route;
 use crate::project::script_facts::{Deploy, ScriptFacts, Wanted};
 use crate::project::shell::{Output, Processing, Source, is_name};
 use crate::project::stack_file::StackFile;
@@ -273,6 +274,15 @@ impl Resolver<'_, '_> {
         let deploy = self.deploy;
         let mut facts = DeployFacts::default();
         facts.unknown.partial = self.partial(&reading);
+        let mut trail = deploy.trail.clone();
+        for (name, value) in &reading.values {
+            trail.take(format_args!("${name}"), value);
+        }
+        for it in [&mut trail.host, &mut trail.environment].into_iter().flatten() {
+            *it = placeholder::bind(it, &reading.values);
+        }
+        let (target, run, position) = (trail.target(), deploy.run.clone(), deploy.position);
+        facts.routes.push(Route { target, run, position, branches: trail.branches });
         let name = deploy.name.as_ref().map(|it| placeholder::bind(it, &reading.values));
         let name = name.as_deref().and_then(placeholder::settled).filter(|it| is_stack_name(it));
         let mut env_files = deploy.env_files.clone();

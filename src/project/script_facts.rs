@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use rustc_hash::FxHashMap;
+
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::budget::{Budget, SEARCH};
-use crate::project::shell::{FileEdit, Output, Source, State};
-use crate::tools::{Login, Method};
+use crate::project::shell::{FileEdit, Output, Source, State, Trail};
+use crate::tools::{Login, Method, Removal};
 
 /// The deploys and related commands found so far, in the order in which they were read.
 #[derive(Debug, Default)]
@@ -15,9 +17,16 @@ pub(super) struct ScriptFacts {
     pub(super) deploys: Vec<Deploy>,
     /// The files that scripts generate, with their sources.
     pub(super) made: Vec<Made>,
-    /// The script calls that were already followed, with their arguments, so that each is followed
-    /// once.
-    pub(super) calls: BTreeSet<String>,
+    /// The run that is being read. See [`crate::project::Route::run`].
+    pub(super) run: String,
+    /// The number of deploys before the current run.
+    first_of_run: usize,
+    /// The number of undecided conditions so far in the current run.
+    conditions: usize,
+    /// The scripts and Make targets that the run has called and that have not returned yet.
+    pub(super) calls: Vec<String>,
+    /// Whether the file that is being read is documentation.
+    pub(super) is_example: bool,
     /// The variables that a workflow step sets for later steps.
     pub(super) handed_on: Vec<(String, String)>,
     /// Files that Compose starts.
@@ -56,6 +65,21 @@ pub(super) struct Deploy {
     pub(super) method: Method,
     /// Why only a part of the stack is known, as a clause such as "`a.yml` is a template".
     pub(super) partial: Option<String>,
+    pub(super) run: String,
+    pub(super) position: usize,
+    pub(super) trail: Trail,
+    pub(super) reached: Reached,
+}
+
+/// How a run gets to a deploy command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Reached {
+    /// The run starts in the script or the target that has the command.
+    Directly,
+    /// Another script or target calls it.
+    ByCall,
+    /// Documentation shows how to call it.
+    ByExample,
 }
 
 /// One of the files that are deployed together.
@@ -88,6 +112,11 @@ impl Place {
         Self { path: path.to_owned(), lines: vec![line], ..Self::default() }
     }
 
+    /// Describes a removal by the command at offset `at`.
+    pub(super) fn removal(&self, at: usize, waits: bool) -> Removal {
+        Removal { path: self.path.clone(), line: self.line(at), waits }
+    }
+
     /// Returns the line in the file of the command at offset `at`. For a command with several
     /// lines, this is the first that mentions `stack` or `deploy`.
     fn line(&self, at: usize) -> usize {
@@ -100,7 +129,65 @@ impl Place {
     }
 }
 
+impl Deploy {
+    /// Returns the paths of the deployed files, or of those that they are generated from, as they are written.
+    fn paths(&self) -> impl Iterator<Item = &String> {
+        self.files.iter().flat_map(|it| match it {
+            Wanted::File(Source { path, .. }) | Wanted::Exact(path) => vec![path],
+            Wanted::Printed(output) => output.sources.iter().map(|it| &it.path).collect(),
+        })
+    }
+
+    fn is_known(&self) -> bool {
+        self.paths().chain(&self.name).all(|it| placeholder::is_known(it))
+    }
+}
+
 impl ScriptFacts {
+    pub(super) fn with_budget(budget: Rc<Budget>) -> Self {
+        Self { budget, ..Self::default() }
+    }
+
+    /// Starts a run. The deploys that follow belong to it.
+    pub(super) fn begin_run(&mut self, run: String) {
+        (self.run, self.first_of_run, self.conditions) = (run, self.deploys.len(), 0);
+    }
+
+    /// Returns the number of another undecided condition of the run.
+    pub(super) fn next_condition(&mut self) -> usize {
+        self.conditions += 1;
+        self.conditions
+    }
+
+    /// Drops what a script or target would deploy without its parameters, if a caller supplies them.
+    pub(super) fn drop_uncalled(&mut self) {
+        let (mut called, mut rest): (Vec<_>, Vec<_>) =
+            self.deploys.drain(..).enumerate().partition(|it| it.1.reached == Reached::ByCall);
+        let mut by_place: FxHashMap<(String, usize), Vec<usize>> = FxHashMap::default();
+        for (index, (_, it)) in called.iter().enumerate() {
+            by_place.entry((it.path.clone(), it.line)).or_default().push(index);
+        }
+        rest.retain(|(_, own)| {
+            let indexes = by_place.get(&(own.path.clone(), own.line));
+            let mut is_kept = true;
+            for &index in indexes.into_iter().flatten().filter(|_| own.reached == Reached::Directly)
+            {
+                let call = &mut called[index].1;
+                if call.name == own.name && call.paths().eq(own.paths()) || !own.is_known() {
+                    is_kept = false;
+                    // Every target of a Makefile can also be run by itself.
+                    if call.run.starts_with(&own.path) && own.method.removal.is_none() {
+                        call.method.removal = None;
+                    }
+                }
+            }
+            is_kept
+        });
+        rest.append(&mut called);
+        rest.sort_by_key(|it| it.0);
+        self.deploys.extend(rest.into_iter().map(|it| it.1));
+    }
+
     pub(super) fn made(&mut self, place: &Place, file: Source, mut from: Output) {
         if !self.budget.spend(256 + file.path.len() + from.size()) {
             return;
@@ -139,9 +226,26 @@ impl ScriptFacts {
             method.variables = state.known_values();
         }
         method.logins.clone_from(&self.logins);
+        if !self.is_example {
+            method.removal = method.removal.or_else(|| state.trail.removal(name.as_deref()?));
+        }
+        let line = place.line(at);
         self.deploys.push(Deploy {
+            // The commands of a document can be alternatives.
+            run: if place.is_document {
+                format!("{}:{line}", place.path)
+            } else {
+                self.run.clone()
+            },
+            position: self.deploys.len() - self.first_of_run,
+            trail: Trail::clone(&state.trail),
+            reached: match (self.calls.is_empty(), self.is_example) {
+                (true, _) => Reached::Directly,
+                (false, false) => Reached::ByCall,
+                (false, true) => Reached::ByExample,
+            },
             path: place.path.clone(),
-            line: place.line(at),
+            line,
             is_document: place.is_document,
             name,
             files,

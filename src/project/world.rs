@@ -2,7 +2,7 @@
 //! tree.
 
 use rustc_hash::FxHashSet;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Bound;
 use std::sync::{Mutex, OnceLock, PoisonError};
 
@@ -10,6 +10,7 @@ use regex::Regex;
 
 use crate::project::path;
 use crate::project::placeholder::{self, Part};
+use crate::project::script::command_name;
 use crate::project::stack_file::StackFile;
 use crate::project::tree::Tree;
 
@@ -17,9 +18,10 @@ pub(super) struct World<'t> {
     pub(super) tree: &'t Tree<'t>,
     /// The stack files and their override files, by path.
     pub(super) stack_files: BTreeMap<String, StackFile>,
-    /// The contents of the shell scripts that deploy, by path. Other scripts may call them with
-    /// arguments.
+    /// The contents of the shell scripts and Makefiles whose calls are followed, by path.
     pub(super) scripts: BTreeMap<String, String>,
+    /// The words with which `scripts` are called.
+    pub(super) commands: BTreeSet<String>,
     folders: OnceLock<Vec<String>>,
     /// The paths of the files, indexed by file name.
     by_name: OnceLock<HashMap<&'t str, Vec<&'t String>>>,
@@ -52,7 +54,8 @@ impl<'t> World<'t> {
         scripts: BTreeMap<String, String>,
     ) -> Self {
         let (folders, by_name, cache) = (OnceLock::new(), OnceLock::new(), Mutex::default());
-        Self { tree, stack_files, scripts, folders, by_name, cache }
+        let commands = scripts.keys().map(|it| command_name(it).to_owned()).collect();
+        Self { tree, stack_files, scripts, commands, folders, by_name, cache }
     }
 
     /// Fully reads those of `files` that only have a summary from [`StackFile::glance`].

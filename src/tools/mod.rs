@@ -98,6 +98,17 @@ pub(crate) struct Login {
     pub(crate) user: Option<String>,
 }
 
+/// A removal of the whole stack that precedes its deploy in the same run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Removal {
+    /// The file that has the command or the setting, relative to the root of the repository.
+    pub(crate) path: String,
+    /// The one-based line in that file.
+    pub(crate) line: usize,
+    /// Whether something between the removal and the deploy gives the networks time to disappear.
+    pub(crate) waits: bool,
+}
+
 /// How one stack is deployed. Paths are relative to the root of the repository.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Method {
@@ -120,6 +131,8 @@ pub(crate) struct Method {
     pub(crate) generated_env_file: Option<(String, String)>,
     /// Whether the tool is configured not to put hashes in the names of configs and secrets.
     pub(crate) keeps_names: bool,
+    /// The removal of the stack that precedes every deploy.
+    pub(crate) removal: Option<Removal>,
 }
 
 impl Method {
@@ -140,8 +153,10 @@ impl Method {
 
     /// Combines two ways in which a repository deploys the same stack.
     ///
-    /// The stack is pruned if either prunes it, and a variable has a known value only if both agree on it.
+    /// The stack is pruned if either prunes it, and a variable has a known value only if both agree on it. It is
+    /// removed first only if both remove it.
     pub(crate) fn merge(&mut self, mut other: Self) {
+        let removals = self.removal.take().zip(other.removal.take());
         // A tool that is set up for a stack deploys it routinely. A script next to it is for bootstrapping.
         let rank = |tool| match tool {
             None => 0,
@@ -151,6 +166,7 @@ impl Method {
         if rank(other.tool) > rank(self.tool) {
             std::mem::swap(self, &mut other);
         }
+        self.removal = removals.map(|(own, other)| if own.waits { other } else { own });
         if rank(other.tool) < rank(self.tool) {
             return;
         }

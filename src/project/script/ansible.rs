@@ -19,6 +19,14 @@ pub(super) struct Task {
     pub(super) partial: Option<String>,
 }
 
+/// Returns the name of the stack that a task removes, and whether the task waits until it is gone.
+pub(super) fn removal(arguments: &Node, state: &State, budget: &Budget) -> Option<(String, bool)> {
+    let argument = |key: &str| arguments.get(key).and_then(scalar);
+    let name = argument("name").filter(|_| argument("state").as_deref() == Some("absent"))?;
+    let waits = argument("absent_retries").is_some_and(|it| it != "0");
+    Some((state.resolve(&expressions(&name), budget), waits))
+}
+
 /// Reads the arguments of the module. `route` has the indexes that lead to them from the root of `playbook`.
 pub(super) fn task(
     arguments: &Node,

@@ -29,6 +29,8 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
                 text: code,
                 lines: numbers.collect(),
             };
+            // Nothing shows whether one execution reaches two commands.
+            facts.begin_run(format!("{}:{}", script.path, at + 1));
             Runner::new(world, &place, facts).script(state.clone(), &place.text);
         }
         at += used.max(1);

@@ -43,7 +43,9 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     if !found.iter().any(|(_, deployment)| deployment.files.iter().any(is_for_swarm)) {
         return;
     }
-    for (line, Deployment { name, files, state, prunes }) in found {
+    let target = script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|it| it.0);
+    for (line, Deployment { name, files, mut state, prunes }) in found {
+        state.trail.host = target.map(str::to_owned);
         let file = |path: String| Wanted::File(Source { path, folders: vec![String::new()] });
         let files = files.into_iter().map(file).collect();
         let mut method = Method::with_tool(Tool::DocoCd);

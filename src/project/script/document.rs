@@ -23,6 +23,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         let place =
             Place { path: script.path.clone(), is_document: true, text: text.clone(), lines };
         state.folders.clone_from(&folders);
+        facts.begin_run(format!("{}:{}", script.path, block[0].0));
         let after = Runner::new(world, &place, facts).script(state.clone(), &text);
         if !facts.budget.spend(after.iter().map(State::size).sum::<usize>() / 4) {
             return;

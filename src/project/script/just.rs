@@ -13,6 +13,9 @@ use crate::project::world::World;
 /// The maximum depth of variables that refer to each other.
 const MAX_DEPTH: usize = 12;
 
+/// The maximum number of recipes that are followed in one run.
+const MAX_DEPENDENCIES: usize = 300;
+
 #[derive(Default)]
 struct Justfile<'t> {
     /// The expression of each setting, which is `true` for one without a value.
@@ -23,6 +26,9 @@ struct Justfile<'t> {
 }
 
 struct Recipe<'t> {
+    name: &'t str,
+    /// The recipes that run first, without those that get arguments.
+    dependencies: Vec<&'t str>,
     /// The parameters as written, such as `$TAG="1"`.
     parameters: Vec<&'t str>,
     /// Each line of the body with its number, counted from one.
@@ -37,7 +43,18 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         Scope { justfile: &justfile, directory, parameters: BTreeMap::new(), budget: &budget };
     let base = scope.state(world, &script.path);
     let exports_all = justfile.settings.get("export") == Some(&"true");
-    for recipe in &justfile.recipes {
+    let runs = justfile.recipes.iter().flat_map(|it| {
+        let mut order = Vec::new();
+        justfile.add_in_order(it, &mut Vec::new(), &mut order, &budget);
+        order.into_iter().enumerate().map(move |(index, recipe)| (it.name, index, recipe))
+    });
+    let mut trail = base.trail.clone();
+    for (run, index, recipe) in runs {
+        if index == 0 {
+            facts.begin_run(format!("{} {run}", script.path));
+            trail.clone_from(&base.trail);
+        }
+        facts.calls.extend((recipe.name != run).then(|| recipe.name.to_owned()));
         let mut state = base.clone();
         scope.parameters.clear();
         for parameter in &recipe.parameters {
@@ -56,8 +73,35 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
             let text = text.join("\n").trim_start_matches(['@', '-']).to_owned();
             let lines = lines.iter().map(|(number, _)| *number).collect();
             let place = Place { path: script.path.clone(), is_document: false, text, lines };
-            Runner::new(world, &place, facts).script(state.clone(), &place.text);
+            state.trail = trail;
+            let after = Runner::new(world, &place, facts).script(state.clone(), &place.text);
+            state.resume(&after);
+            trail = state.trail.clone();
         }
+        facts.calls.clear();
+    }
+}
+
+impl<'t> Justfile<'t> {
+    /// Adds a recipe to `order`, after its dependencies. `seen` has the recipes that are not added again.
+    fn add_in_order<'j>(
+        &'j self,
+        recipe: &'j Recipe<'t>,
+        seen: &mut Vec<&'t str>,
+        order: &mut Vec<&'j Recipe<'t>>,
+        budget: &Budget,
+    ) {
+        if seen.contains(&recipe.name) || seen.len() > MAX_DEPENDENCIES {
+            return;
+        }
+        seen.push(recipe.name);
+        for name in recipe.dependencies.iter().take_while(|_| budget.spend(16 * self.recipes.len()))
+        {
+            if let Some(it) = self.recipes.iter().find(|it| it.name == *name) {
+                self.add_in_order(it, seen, order, budget);
+            }
+        }
+        order.push(recipe);
     }
 }
 
@@ -81,8 +125,14 @@ fn parse(text: &str) -> Justfile<'_> {
         words.retain(|it| !it.is_empty());
         is_in_recipe = parts.len() > 1 && value.is_none() && !words.is_empty();
         match (&words[..], value) {
-            ([_, parameters @ ..], _) if is_in_recipe => {
-                justfile.recipes.push(Recipe { parameters: parameters.to_vec(), body: Vec::new() });
+            ([name, parameters @ ..], _) if is_in_recipe => {
+                let before = parts[1].split("&&").next().unwrap_or_default();
+                justfile.recipes.push(Recipe {
+                    name: name.trim_start_matches('@'),
+                    dependencies: split_unquoted(before, " "),
+                    parameters: parameters.to_vec(),
+                    body: Vec::new(),
+                });
             }
             (&["set", name], _) => {
                 justfile.settings.insert(name, value.unwrap_or("true"));

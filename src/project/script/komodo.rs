@@ -9,7 +9,7 @@ use crate::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::project::shell::{Source, State, deploy_flags};
 use crate::project::world::World;
 use crate::source;
-use crate::tools::{Flags, Method, Tool};
+use crate::tools::{Flags, Method, Removal, Tool};
 
 pub(super) const READER: ToolReader = ToolReader {
     recognizes: |path, text| {
@@ -46,6 +46,7 @@ struct Config {
     additional_env_files: List,
     extra_args: List,
     registry_account: String,
+    destroy_before_deploy: Option<Spanned<bool>>,
 }
 
 /// A list, which can also be written as a string with one item on each line.
@@ -93,6 +94,7 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         }
         let directory = path::join("", &config.run_directory);
         let mut state = State::default();
+        state.trail.host = Some(config.swarm);
         for file in config.additional_env_files.items() {
             let file = path::join(&directory, file);
             if world.tree.has(&file) {
@@ -112,7 +114,13 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         let arguments = config.extra_args.items().join(" ");
         let arguments: Vec<String> = arguments.split_whitespace().map(str::to_owned).collect();
         let with_account = (!config.registry_account.is_empty()).then_some(true);
+        let removal = config.destroy_before_deploy.filter(|it| *it.get_ref()).map(|it| {
+            let line = lines.line_of(it.span().start) + 1;
+            // Komodo decides when the deploy starts.
+            Removal { path: script.path.clone(), line, waits: true }
+        });
         let method = Method {
+            removal,
             flags: Flags { with_registry_auth: with_account, ..Flags::default() }
                 .or(deploy_flags(&arguments)),
             generated_env_file: Some((path::join(&directory, env_file), generated)),

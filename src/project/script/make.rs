@@ -1,4 +1,4 @@
-//! Makefiles: each rule's commands, once for each of its targets.
+//! Makefiles: the commands that each target runs, including those of its prerequisites.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -46,56 +46,75 @@ struct Rule {
     commands: Vec<(usize, String)>,
 }
 
+/// The arguments of a `make` command in another script.
+pub(in crate::project) struct Call<'c> {
+    /// The targets and the assignments.
+    pub(in crate::project) words: Vec<&'c String>,
+    /// The number of commands that enclose the call.
+    pub(in crate::project) nesting: usize,
+}
+
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let budget = facts.budget.clone();
-    let make = read(&script.text, &budget);
-    let mut scope = Scope {
-        world,
-        budget: &budget,
-        make: &make,
-        specific: Vec::new(),
-        automatic: BTreeMap::new(),
-        state: start(&script.path),
-        included: Some(BTreeSet::new()),
-        is_exact: true,
-        inputs: Vec::new(),
-    };
-    scope.include();
-    let base = scope.state.clone();
-    // Target-specific variables also apply to the prerequisites of the target.
-    let mut inherited: BTreeMap<&str, Vec<&Variables>> = BTreeMap::new();
-    for rule in &make.rules {
-        for variables in rule.targets.split_whitespace().filter_map(|it| make.specific.get(it)) {
-            for need in rule.needs.split_whitespace().take_while(|_| budget.spend(64)) {
-                inherited.entry(need).or_default().push(variables);
-            }
-        }
+    let (make, arguments) = (read(&script.text, &budget), Variables::default());
+    let mut scope =
+        Scope::new(world, &budget, &make, &script.path, &arguments, start(&script.path));
+    let trail = scope.base.trail.clone();
+    for target in scope.targets.clone() {
+        facts.begin_run(format!("{} {target}", script.path));
+        scope.base.trail.clone_from(&trail);
+        scope.built.clear();
+        scope.build(&target, 0, facts);
     }
-    for rule in make.rules.iter().filter(|it| !it.commands.is_empty()) {
-        let targets = scope.expand(&rule.targets, 0);
-        for target in targets.split_whitespace().take(TARGETS) {
-            let parents = inherited
-                .get(target)
-                .map_or(vec![None], |all| all.iter().copied().map(Some).collect());
-            for parent in parents {
-                if !budget.spend(COMMAND) {
-                    return;
-                }
-                scope.specific = make.specific.get(target).into_iter().chain(parent).collect();
-                scope.run(rule, target, &base, &script.path, facts);
-            }
-        }
+}
+
+/// Follows a `make` command whose environment is `state`, and returns the state after it.
+pub(in crate::project) fn call(
+    world: &World,
+    path: &str,
+    text: &str,
+    state: State,
+    call: &Call,
+    facts: &mut ScriptFacts,
+) -> State {
+    let budget = facts.budget.clone();
+    let (make, mut arguments) = (read(text, &budget), Variables::default());
+    let mut goals: Vec<String> = call.words.iter().map(|it| (*it).clone()).collect();
+    goals.retain(|it| {
+        !it.contains('=') || !arguments.define(&format!("export {it}"), false, None, &budget)
+    });
+    let mut scope = Scope::new(world, &budget, &make, path, &arguments, state);
+    scope.nesting = call.nesting;
+    if goals.is_empty() {
+        let named = make.global.values.get(".DEFAULT_GOAL");
+        goals.extend(named.or_else(|| scope.targets.iter().find(|it| !it.contains('%'))).cloned());
     }
+    for goal in goals {
+        scope.build(&goal, 0, facts);
+    }
+    scope.base
 }
 
 struct Scope<'s, 't> {
     world: &'s World<'t>,
     budget: &'s Rc<Budget>,
     make: &'s Makefile,
-    /// The target-specific variables that apply, in order of precedence.
+    path: &'s str,
+    /// The targets that can be run, in the order of the file.
+    targets: Vec<String>,
+    rules: BTreeMap<String, Vec<&'s Rule>>,
+    /// The targets that the current run has reached.
+    built: BTreeSet<String>,
+    /// The targets that neither deploy nor change the trail, which other runs need not follow again.
+    idle: BTreeSet<String>,
+    /// The variables on the command line.
+    arguments: &'s Variables,
+    /// The target-specific variables that apply, those of the current target last.
     specific: Vec<&'s Variables>,
     /// `$@` and the other automatic variables.
     automatic: BTreeMap<String, String>,
+    /// The state in which each command starts.
+    base: State,
     state: State,
     /// The variables that included env files set, or `None` if one of these files is missing.
     included: Option<BTreeSet<String>>,
@@ -103,9 +122,116 @@ struct Scope<'s, 't> {
     is_exact: bool,
     /// Variables that nothing sets. They come from the command line or the environment.
     inputs: Vec<String>,
+    nesting: usize,
 }
 
-impl<'s> Scope<'s, '_> {
+impl<'s, 't> Scope<'s, 't> {
+    fn new(
+        world: &'s World<'t>,
+        budget: &'s Rc<Budget>,
+        make: &'s Makefile,
+        path: &'s str,
+        arguments: &'s Variables,
+        state: State,
+    ) -> Self {
+        let mut scope = Self {
+            world,
+            budget,
+            make,
+            path,
+            targets: Vec::new(),
+            rules: BTreeMap::new(),
+            built: BTreeSet::new(),
+            idle: BTreeSet::new(),
+            arguments,
+            specific: Vec::new(),
+            automatic: BTreeMap::new(),
+            base: State::default(),
+            state,
+            included: Some(BTreeSet::new()),
+            is_exact: true,
+            inputs: Vec::new(),
+            nesting: 0,
+        };
+        scope.include();
+        scope.base = scope.state.clone();
+        // Special targets such as `.PHONY` are never run.
+        let is_special = |it: &str| it.starts_with('.') && !it.contains(char::is_lowercase);
+        for rule in &make.rules {
+            let targets = scope.expand(&rule.targets, 0);
+            for target in targets.split_whitespace().filter(|it| !is_special(it)).take(TARGETS) {
+                let rules = scope.rules.entry(target.to_owned()).or_default();
+                scope.targets.extend(rules.is_empty().then(|| target.to_owned()));
+                rules.push(rule);
+            }
+        }
+        scope
+    }
+
+    /// Returns the rules for a target, and the text that `%` stands for in them.
+    fn rules_for(&self, target: &str) -> (Vec<&'s Rule>, String) {
+        let mut rules = self.rules.get(target).cloned().unwrap_or_default();
+        let mut stem = placeholder::variable("*", None);
+        let is_file = target.contains(['.', '/']);
+        if rules.iter().all(|it| it.commands.is_empty()) && !is_file {
+            self.budget.spend(16 * self.rules.len());
+            let patterns =
+                self.rules.iter().filter(|it| it.0 != target).filter_map(|(pattern, rules)| {
+                    let (start, end) = pattern.split_once('%')?;
+                    Some((target.strip_prefix(start)?.strip_suffix(end)?, rules))
+                });
+            if let Some((text, more)) = patterns.min_by_key(|it| it.0.len()) {
+                rules.extend(more);
+                text.clone_into(&mut stem);
+            }
+        }
+        (rules, stem)
+    }
+
+    /// Follows the prerequisites of a target, and then its commands.
+    fn build(&mut self, target: &str, depth: usize, facts: &mut ScriptFacts) {
+        let is_idle = self.idle.contains(target) && !self.base.trail.is_removing();
+        if is_idle
+            || depth > DEPTH
+            || !self.budget.spend(COMMAND)
+            || !self.built.insert(target.to_owned())
+        {
+            return;
+        }
+        let before = (facts.deploys.len(), self.base.trail.clone(), self.specific.len());
+        // Target-specific variables also apply to the prerequisites of the target.
+        self.specific.extend(self.make.specific.get(target));
+        let (rules, stem) = self.rules_for(target);
+        let mut needs = Vec::new();
+        for rule in &rules {
+            // A static pattern rule has its prerequisites after a second colon.
+            let own = self.expand(&rule.needs, 0);
+            needs.push(own.rsplit(':').next().unwrap_or_default().replace('%', &stem));
+        }
+        let needs = needs.join(" ");
+        let mut is_idle = true;
+        facts.calls.push(target.to_owned());
+        for need in needs.split_whitespace().filter(|it| *it != "|").take(TARGETS) {
+            self.build(need, depth + 1, facts);
+            is_idle &= self.idle.contains(need);
+        }
+        facts.calls.pop();
+        let first = needs.split_whitespace().next().unwrap_or_default().to_owned();
+        self.automatic =
+            [("@", target.replace('%', &stem)), ("*", stem), ("<", first), ("^", needs)]
+                .map(|(name, it)| (name.to_owned(), it))
+                .into();
+        let made = facts.made.len();
+        for (line, command) in rules.iter().flat_map(|it| &it.commands) {
+            self.run(*line, command, facts);
+        }
+        is_idle &= (facts.deploys.len(), facts.made.len()) == (before.0, made);
+        if is_idle && self.base.trail == before.1 {
+            self.idle.insert(target.to_owned());
+        }
+        self.specific.truncate(before.2);
+    }
+
     /// Reads the env files that the Makefile includes.
     fn include(&mut self) {
         for file in
@@ -138,38 +264,32 @@ impl<'s> Scope<'s, '_> {
 
     /// Returns the sets of variables that apply, in order of precedence.
     fn layers(&self) -> Vec<&'s Variables> {
-        self.specific.iter().copied().chain([&self.make.global]).collect()
+        let specific = self.specific.iter().rev().copied();
+        [self.arguments].into_iter().chain(specific).chain([&self.make.global]).collect()
     }
 
-    /// Follows the commands of a rule for one of its targets.
-    fn run(
-        &mut self,
-        rule: &Rule,
-        target: &str,
-        base: &State,
-        path: &str,
-        facts: &mut ScriptFacts,
-    ) {
-        let stem = placeholder::variable("*", None);
-        let target = target.replace('%', &stem);
-        let needs = self.expand(&rule.needs, 0).replace('%', &stem);
-        let first = needs.split_whitespace().next().unwrap_or_default().to_owned();
-        self.automatic = [("@", target), ("*", stem), ("<", first), ("^", needs)]
-            .map(|(name, it)| (name.to_owned(), it))
-            .into();
-        for (line, command) in &rule.commands {
-            self.state.clone_from(base);
-            let text = self.expand(command.trim_start().trim_start_matches(['@', '-', '+']), 0);
-            // Only Docker and the scripts that run it need the environment.
-            if text.contains("stack") || text.contains("compose") || starts(self.world, &text) {
-                self.export();
-            }
-            let mut state = std::mem::take(&mut self.state);
-            state.given.extend(self.inputs.drain(..));
-            let lines = (*line..*line + text.split('\n').count()).collect();
-            let place = Place { path: path.to_owned(), is_document: false, text, lines };
-            Runner::new(self.world, &place, facts).script(state, &place.text);
+    /// Returns the set of variables that decides the value of `name`, or `None` if the environment does.
+    fn layer_of(&self, name: &str) -> Option<&'s Variables> {
+        let layer = self.layers().into_iter().find(|it| it.values.contains_key(name))?;
+        let is_passed = self.base.given.contains(name) && self.base.variables.contains_key(name);
+        Some(layer).filter(|it| !is_passed || !it.defaulted.contains(name))
+    }
+
+    /// Follows one command of a recipe.
+    fn run(&mut self, line: usize, command: &str, facts: &mut ScriptFacts) {
+        self.state.clone_from(&self.base);
+        let text = self.expand(command.trim_start().trim_start_matches(['@', '-', '+']), 0);
+        // Only Docker and the scripts that run it need the environment.
+        if text.contains("stack") || text.contains("compose") || starts(self.world, &text) {
+            self.export();
         }
+        let mut state = std::mem::take(&mut self.state);
+        state.given.extend(self.inputs.drain(..));
+        let lines = (line..line + text.split('\n').count()).collect();
+        let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
+        let mut runner = Runner::new(self.world, &place, facts);
+        runner.nesting = self.nesting;
+        self.base.resume(&runner.script(state, &place.text));
     }
 
     /// Adds the variables that Make passes to a recipe to the state.
@@ -189,14 +309,13 @@ impl<'s> Scope<'s, '_> {
         self.state.given.extend(defaulted);
         let inputs = self.inputs.len();
         for name in exported {
-            let is_specific = self.specific.iter().any(|it| it.values.contains_key(name));
+            let layer = self.layer_of(name);
+            let is_global = layer.is_some_and(|it| std::ptr::eq(it, &raw const self.make.global));
             let is_included = self.included.as_ref().is_none_or(|it| it.contains(name));
             // The environment overrides a value that is set with `?=`.
-            let is_conditional = layers
-                .iter()
-                .any(|it| it.conditional.contains(name) || it.defaulted.contains(name));
-            let is_set = layers.iter().any(|it| it.values.contains_key(name));
-            if is_conditional || !is_set || is_included && !is_specific {
+            let is_open =
+                layer.is_none_or(|it| it.conditional.contains(name) || it.defaulted.contains(name));
+            if is_open || is_included && is_global {
                 self.state.given.insert(name.clone());
                 continue;
             }
@@ -276,10 +395,10 @@ impl<'s> Scope<'s, '_> {
             self.budget.spend(64 + it.len());
             return it.clone();
         }
-        let layers = self.layers();
-        self.is_exact &= layers.iter().all(|it| !it.conditional.contains(name))
+        let layer = self.layer_of(name);
+        self.is_exact &= layer.is_none_or(|it| !it.conditional.contains(name))
             && self.included.as_ref().is_some_and(|it| !it.contains(name));
-        if let Some(it) = layers.iter().find_map(|it| it.values.get(name)) {
+        if let Some(it) = layer.and_then(|it| it.values.get(name)) {
             return if depth > DEPTH { placeholder::unknown() } else { self.expand(it, depth + 1) };
         }
         if let Some(it) = self.state.variables.get(name) {
@@ -364,8 +483,7 @@ impl<'s> Scope<'s, '_> {
             ("shell", _) => {
                 let script = self.expand(words, depth);
                 let place = Place::default();
-                let mut facts =
-                    ScriptFacts { budget: self.budget.clone(), ..ScriptFacts::default() };
+                let mut facts = ScriptFacts::with_budget(self.budget.clone());
                 let printed =
                     Runner::new(self.world, &place, &mut facts).printed(&self.state, &script);
                 printed.text.map_or_else(placeholder::unknown, |it| each(&it, &str::to_owned))

@@ -8,7 +8,7 @@ mod doco_cd;
 mod document;
 mod just;
 mod komodo;
-mod make;
+pub(super) mod make;
 mod portainer;
 mod powershell;
 mod scope;
@@ -21,7 +21,7 @@ use memchr::memmem;
 
 pub(super) use text::read_script;
 
-use crate::project::kind::Kind;
+use crate::project::kind::{Kind, kind};
 use crate::project::path;
 use crate::project::script_facts::{Place, ScriptFacts};
 use crate::project::shell::{Runner, State};
@@ -58,9 +58,27 @@ pub(super) fn mentions_deploy(text: &str) -> bool {
         || memmem::find_iter(bytes, b"docker deploy").next().is_some()
 }
 
+/// Returns whether `text` contains a command that removes a stack.
+pub(super) fn mentions_removal(text: &str) -> bool {
+    ["stack rm", "stack remove", "stack down"].iter().any(|it| text.contains(it))
+}
+
+/// Returns the word with which a shell script or a Makefile is called.
+pub(super) fn command_name(path: &str) -> &str {
+    if kind(path) == Some(Kind::Make) { "make" } else { path::name(path) }
+}
+
+/// Returns whether `text` has `command` as a whole word.
+pub(super) fn calls(text: &str, command: &str) -> bool {
+    let is_name = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-');
+    text.match_indices(command).any(|(at, _)| {
+        !text[..at].ends_with(is_name) && !text[at + command.len()..].starts_with(is_name)
+    })
+}
+
 /// Returns whether `text` names one of the repository's deploy scripts.
-fn starts(world: &World, text: &str) -> bool {
-    world.scripts.keys().any(|it| text.contains(path::name(it)))
+pub(super) fn starts(world: &World, text: &str) -> bool {
+    world.commands.iter().any(|it| calls(text, it))
 }
 
 /// Returns whether a file can name stack files without a command, as those of tools and actions do.
@@ -80,6 +98,8 @@ fn tool_reader(path: &str, kind: Kind, text: &str) -> Option<&'static ToolReader
 /// Adds the deploys of one file to `facts`, within the budget of one script.
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     facts.budget.renew();
+    facts.begin_run(script.path.clone());
+    facts.is_example = script.kind == Kind::Document;
     if script.text.len() > budget::MAX_SCRIPT {
         facts.budget.exceed();
     } else if let Some(reader) = tool_reader(&script.path, script.kind, &script.text) {

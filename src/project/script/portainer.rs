@@ -39,6 +39,8 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         let name = template.get("name").and_then(Node::as_text).map(stack_name);
         let place = Place::line_of(&script.path, lines.line_of(file.span().start()) + 1);
         let method = Method::with_tool(Tool::Portainer);
+        // Templates are offered, not deployed together.
+        facts.begin_run(format!("{}:{}", script.path, place.lines[0]));
         facts.deploy(&place, 0, &state, name, vec![Wanted::Exact(path)], method);
     }
 }

@@ -45,11 +45,38 @@ impl Scope {
             if !budget.spend(32 + if is_copied { self.state.size() / 4 } else { 0 }) {
                 return;
             }
+            if let Some(text) = scalar(entry.node.get("name").unwrap_or(&entry.node)) {
+                self.enter_trail(&entry.key.text, expressions(&text), map);
+            }
             if entry.key.text == "dotenv" && self.has_final_values {
                 self.read_dotenv(&entry.node, world, budget);
             } else {
                 surround(&entry.key.text, &entry.node, self, budget);
             }
+        }
+    }
+
+    /// Applies an entry of `map` that says where or under which condition its commands run.
+    fn enter_trail(&mut self, key: &str, value: String, map: &Map) {
+        let has = |keys: &[&str]| keys.iter().any(|it| map.get(it).is_some());
+        match key {
+            "environment" if has(&["steps", "script", "uses"]) => {
+                self.state.trail.environment = Some(value);
+            }
+            "hosts" | "delegate_to" => self.state.trail.host = Some(value),
+            // The inputs of an action that runs a script over SSH.
+            "host" if has(&["script", "command"]) => self.state.trail.host = Some(value),
+            // Conditions that compare the same value with different ones are alternatives.
+            "if" | "when" => {
+                let text = map.get(key).and_then(Node::as_text).unwrap_or_default();
+                if let Some((left, right)) =
+                    text.find("==").or(text.find("!=")).map(|it| text.split_at(it))
+                {
+                    let trim = |it: &str| it.trim_matches([' ', '$', '{', '}']).to_owned();
+                    self.state.trail.take(trim(left), trim(right));
+                }
+            }
+            _ => {}
         }
     }
 
@@ -163,9 +190,17 @@ pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
         let next = pairs.map(|(state, value)| {
             let mut state = state.clone();
             state.variables.insert(name.clone(), value.clone());
+            if name.starts_with("matrix.") {
+                state.trail.take(name, value);
+            }
             state
         });
         states = next.collect();
+    }
+    for state in &mut states {
+        let resolve = |it: &Option<String>| it.as_ref().map(|it| state.resolve(it, budget));
+        let resolved = (resolve(&state.trail.host), resolve(&state.trail.environment));
+        (state.trail.host, state.trail.environment) = resolved;
     }
     states
 }

@@ -8,10 +8,11 @@ use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::scope::{Scope, expressions, turns};
 use crate::project::script::{
-    Script, ansible, flag, mentions_deploy, portainer, read_script, scalar, start, starts,
+    Script, ansible, flag, mentions_deploy, mentions_removal, portainer, read_script, scalar,
+    start, starts,
 };
 use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::shell::{Runner, State};
+use crate::project::shell::{Runner, State, Trail};
 use crate::project::world::World;
 use crate::source::SourceId;
 use crate::tools::{Flags, Login, Method, ResolveImage, Tool};
@@ -45,14 +46,23 @@ pub(super) const KEYS: [&str; 12] = [
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let document = yaml::parse(SourceId::default(), &script.text);
     let lines = Lines::new(&script.text);
-    let mut reader = Reader { world, path: &script.path, lines, route: Vec::new(), facts };
+    let mut reader = Reader {
+        world,
+        path: &script.path,
+        lines,
+        route: Vec::new(),
+        trail: Trail::default(),
+        steps: 0,
+        facts,
+    };
     let mut state = start(&script.path);
     if is_workflow(&script.path) {
         state.folders = vec![String::new()];
     }
     let is_taskfile = path::name(&script.path).to_ascii_lowercase().starts_with("taskfile");
     let has_final_values = is_taskfile || document.root.as_list().is_some();
-    for state in reader.with_inputs(&document.root, &state) {
+    for (caller, mut state) in reader.with_inputs(&document.root, &state).into_iter().enumerate() {
+        state.trail.take("caller", caller);
         reader.node(&document.root, &Scope { state, has_final_values, ..Scope::default() }, "");
     }
 }
@@ -67,6 +77,10 @@ struct Reader<'r, 't> {
     lines: Lines<'r>,
     /// The indexes of the items and entries that lead to the current node.
     route: Vec<usize>,
+    /// What the earlier steps of the run have done.
+    trail: Trail,
+    /// The number of scripts and modules that were interpreted.
+    steps: usize,
     facts: &'r mut ScriptFacts,
 }
 
@@ -125,6 +139,26 @@ impl Reader<'_, '_> {
         self.route.pop();
     }
 
+    /// Returns a state for each combination of the scope's choices, after the earlier steps of the run.
+    fn turns(&self, scope: &Scope) -> Vec<State> {
+        let mut states = turns(scope, &self.facts.budget);
+        states.iter_mut().for_each(|it| it.trail.resume(&self.trail));
+        states
+    }
+
+    /// Interprets one step of the run.
+    fn run(&mut self, place: &Place, scope: &Scope) {
+        self.steps += 1;
+        for (turn, state) in self.turns(scope).into_iter().enumerate() {
+            let after = Runner::new(self.world, place, self.facts).script(state, &place.text);
+            match State::common_trail(&after) {
+                Some(trail) if turn == 0 => self.trail.resume(&trail),
+                Some(trail) => self.trail.add_removals(&trail),
+                None => {}
+            }
+        }
+    }
+
     fn node(&mut self, node: &Node, scope: &Scope, key: &str) {
         if !self.facts.budget.spend(64 + node.as_text().map_or(0, str::len)) {
             return;
@@ -146,7 +180,13 @@ impl Reader<'_, '_> {
                 }
                 let mut scope = scope.clone();
                 for (index, item) in items.iter().enumerate() {
+                    let (before, steps) = (self.trail.clone(), self.steps);
                     self.child(index, item, &scope, key);
+                    if steps == self.steps {
+                        self.trail.wait();
+                    } else if item.get("if").or_else(|| item.get("when")).is_some() {
+                        self.trail.intersect(&before);
+                    }
                     for (name, value) in self.facts.handed_on.drain(..) {
                         scope.state.given.insert(name.clone());
                         scope.state.variables.insert(name, value);
@@ -185,6 +225,11 @@ impl Reader<'_, '_> {
             {
                 continue;
             }
+            // A job is at the top level, or directly under `jobs` or the `tasks` of a Taskfile.
+            if self.route.is_empty() || self.route.len() == 1 && matches!(name, "jobs" | "tasks") {
+                self.facts.begin_run(format!("{} {}", self.path, it.key.text));
+                self.trail = Trail::default();
+            }
             self.child(index, &it.node, &scope, &it.key.text);
         }
     }
@@ -219,9 +264,7 @@ impl Reader<'_, '_> {
         }
         let text = scope.dialect.translate(text);
         let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
-        for state in turns(scope, &self.facts.budget) {
-            Runner::new(self.world, &place, self.facts).script(state, &place.text);
-        }
+        self.run(&place, scope);
     }
 
     /// Returns whether `text` names one of the repository's deploy scripts.
@@ -243,16 +286,18 @@ impl Reader<'_, '_> {
         let Some(first) = items.first().filter(|_| mentions_deploy(&text)) else { return };
         let lines = vec![self.lines.of(first.span().start())];
         let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
-        for state in turns(scope, &self.facts.budget) {
-            Runner::new(self.world, &place, self.facts).script(state, &place.text);
-        }
+        self.run(&place, scope);
     }
 
     /// Reads the arguments of `docker_stack`, which are the entry at `index` of the current task.
     fn module(&mut self, index: usize, arguments: &Node, scope: &Scope) {
         let route = [&self.route[..], &[index]].concat();
         let place = Place::line_of(self.path, self.lines.of(arguments.span().start()));
-        for state in turns(scope, &self.facts.budget) {
+        self.steps += 1;
+        for state in self.turns(scope) {
+            if let Some((name, waits)) = ansible::removal(arguments, &state, &self.facts.budget) {
+                self.trail.remove(&name, state.trail.target(), place.removal(0, waits));
+            }
             let Some(task) =
                 ansible::task(arguments, self.path, &route, &state, &self.facts.budget)
             else {
@@ -295,6 +340,12 @@ impl Reader<'_, '_> {
         let method =
             Method { tool: is_portainer.then_some(Tool::Portainer), flags, ..Method::default() };
         let mut scope = scope.clone();
+        let server = ["host", "remote_host", "url", "portainer-host", "portainer_url"];
+        let endpoint = ["endpoint", "endpoint-id", "endpoint_id"];
+        if let Some(host) = input(&server) {
+            scope.state.trail.host =
+                Some(format!("{host}/{}", input(&endpoint).unwrap_or_default()));
+        }
         let mut keys = inputs.as_map().into_iter().flat_map(|it| &it.entries);
         scope.state.others |= is_portainer || keys.any(|it| it.key.text.contains("env"));
         let name = input(&NAMES).map(|name| {
@@ -343,7 +394,7 @@ impl Reader<'_, '_> {
         method: &Method,
     ) {
         let place = Place::line_of(self.path, self.lines.of(node.span().start()));
-        for state in turns(scope, &self.facts.budget) {
+        for state in self.turns(scope) {
             let files = state.resolve(files, &self.facts.budget);
             let files = files.split([',', '\n', ' ']).filter(|it| !it.is_empty());
             let files = files.map(|it| Wanted::File(state.source(it))).collect();
@@ -353,9 +404,11 @@ impl Reader<'_, '_> {
     }
 }
 
-/// Returns whether a command can log in, or render or edit a stack file, for a deploy in a later step.
+/// Returns whether a command can log in, choose a context, remove a stack, or render or edit a stack file, for
+/// a deploy in a later step.
 fn prepares_deploy(text: &str) -> bool {
-    ["docker login", "sed -i", "yq -i"].iter().any(|it| text.contains(it))
+    ["docker login", "context use", "sed -i", "yq -i"].iter().any(|it| text.contains(it))
+        || mentions_removal(text)
         || text.contains("compose ") && text.contains(" config")
 }
 

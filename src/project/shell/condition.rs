@@ -60,3 +60,17 @@ impl Runner<'_, '_> {
         Some(rest.map(|it| self.string(state, it)).collect())
     }
 }
+
+/// Returns whether a condition asks Docker if a stack exists, as `docker stack ls | grep -q shop` does.
+pub(super) fn asks_for_stack(head: &[Command]) -> bool {
+    head.iter().any(|command| match command {
+        Command::Simple(it) => {
+            let text = it.words.join(" ");
+            ["stack ls", "stack list", "stack ps", "stack services"]
+                .iter()
+                .any(|it| text.contains(it))
+        }
+        Command::Pipe(inner) | Command::Group { body: inner, .. } => asks_for_stack(inner),
+        _ => false,
+    })
+}

@@ -23,10 +23,24 @@ impl Runner<'_, '_> {
     /// programs.
     pub(super) fn docker(&mut self, state: &State, words: &[String]) -> Option<Vec<State>> {
         if let Some(at) = subcommand(words, &["stack"], &["deploy", "up"]) {
-            return Some(vec![self.deploy(state, &words[at..])]);
+            return Some(vec![self.deploy(state, words, at)]);
         }
         if let Some(at) = subcommand(words, &["docker"], &["deploy"]) {
-            return Some(vec![self.deploy(state, &words[at..])]);
+            return Some(vec![self.deploy(state, words, at)]);
+        }
+        if let Some(at) = subcommand(words, &["stack"], &["rm", "remove", "down"]) {
+            let (target, mut state) = (aimed(state, &words[..at]).trail.target(), state.clone());
+            self.facts.budget.spend(SEARCH + self.at / 16);
+            let removal = self.place.removal(self.at, false);
+            for name in positionals(&words[at..], &[]) {
+                state.trail.remove(name, target.clone(), removal.clone());
+            }
+            return Some(vec![state]);
+        }
+        if let Some(at) = subcommand(words, &["context"], &["use"]) {
+            let mut state = state.clone();
+            state.trail.context = words.get(at).cloned();
+            return Some(vec![state]);
         }
         if let Some(at) = subcommand(words, &["stack"], &["config"]) {
             let mut state = state.clone();
@@ -45,7 +59,9 @@ impl Runner<'_, '_> {
         Some(vec![self.compose(state, &words[at + 1..], is_standalone(&words[at]))])
     }
 
-    fn deploy(&mut self, state: &State, words: &[String]) -> State {
+    /// Interprets `docker stack deploy`, whose arguments start at the index `at`.
+    fn deploy(&mut self, state: &State, words: &[String], at: usize) -> State {
+        let (before, words) = words.split_at(at);
         let files = options(words, &["-c", "--compose-file"]);
         let files: Vec<Wanted> = files
             .iter()
@@ -71,7 +87,7 @@ impl Runner<'_, '_> {
             // A command in documentation does not rule out that a tool does the real deploy.
             let tool = (!self.place.is_document).then_some(Tool::Docker);
             let method = Method { tool, flags, ..Method::default() };
-            self.facts.deploy(self.place, self.at, state, name, files, method);
+            self.facts.deploy(self.place, self.at, &aimed(state, before), name, files, method);
         }
         state.clone()
     }
@@ -98,6 +114,9 @@ impl Runner<'_, '_> {
             )
         });
         let Some(at) = command else { return state };
+        if !matches!(words[at].as_str(), "config" | "convert") {
+            state.wait();
+        }
         let (before, command) = (&words[..at], words[at].as_str());
         let mut files = options(before, &["-f", "--file"]);
         if files.is_empty() {
@@ -284,6 +303,50 @@ impl Runner<'_, '_> {
     }
 }
 
+/// Returns the state with the target of a Docker command. `words` are those before its arguments.
+fn aimed(state: &State, words: &[String]) -> State {
+    let mut state = state.clone();
+    let at = words.iter().rposition(|it| path::name(it).starts_with("docker")).unwrap_or_default();
+    let (wrappers, own) = words.split_at(at);
+    let remote = ssh_destination(wrappers);
+    let variable = |name: &str| {
+        let assigned = wrappers.iter().find_map(|it| it.strip_prefix(name)?.strip_prefix('='));
+        let is_exported = remote.is_none() && state.given.contains(name);
+        let exported = is_exported.then(|| {
+            placeholder::resolve(&state.value(name), |it| state.variables.get(it).cloned())
+        });
+        assigned.map(str::to_owned).or(exported).filter(|it| !it.is_empty())
+    };
+    let (context, host) =
+        match (options(own, &["--context", "-c"]).pop(), options(own, &["--host", "-H"]).pop()) {
+            (None, None) => (variable("DOCKER_CONTEXT"), variable("DOCKER_HOST")),
+            named => named,
+        };
+    if let Some(host) = host.filter(|it| !it.starts_with("unix:")).or(remote) {
+        (state.trail.host, state.trail.context) = (Some(host), None);
+    }
+    if context.is_some() {
+        state.trail.context = context;
+    }
+    state
+}
+
+/// Returns the destination if `words` run `ssh`.
+pub(super) fn ssh_destination(words: &[String]) -> Option<String> {
+    let at = words.iter().position(|it| path::name(it) == "ssh")?;
+    let with_value = ["-b", "-c", "-E", "-F", "-i", "-J", "-L", "-l", "-o", "-p", "-R", "-S"];
+    let found = positionals(&words[at + 1..], &with_value);
+    // A variable in front of the destination holds options.
+    let is_host = |it: &str| !placeholder::is_known(it) || it.contains(['@', '.']);
+    Some(match found.as_slice() {
+        [first, second, ..] if !placeholder::is_known(first) && is_host(second) => {
+            (*second).clone()
+        }
+        [first, ..] => (*first).clone(),
+        [] => placeholder::unknown(),
+    })
+}
+
 fn has_blank(word: &str) -> bool {
     word.contains([' ', '\n'])
 }
@@ -364,7 +427,7 @@ fn stack_name(words: &[String]) -> Option<String> {
 }
 
 /// Returns the words that belong to no option. `with_value` lists the options that take a value.
-fn positionals<'w>(words: &'w [String], with_value: &[&str]) -> Vec<&'w String> {
+pub(super) fn positionals<'w>(words: &'w [String], with_value: &[&str]) -> Vec<&'w String> {
     let (mut found, mut rest) = (Vec::new(), words.iter());
     while let Some(word) = rest.next() {
         if with_value.contains(&word.as_str()) {

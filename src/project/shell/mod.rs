@@ -1,6 +1,7 @@
 //! Interprets shell scripts to find what they would deploy. No command is actually run.
 
 mod builtin;
+mod call;
 mod command;
 mod compound;
 mod condition;
@@ -16,6 +17,7 @@ mod quote;
 mod relevant;
 mod run;
 mod state;
+mod trail;
 mod turns;
 
 pub(super) use docker::deploy_flags;
@@ -24,3 +26,4 @@ pub(super) use processing::{FileEdit, Processing};
 pub(super) use relevant::used;
 pub(super) use run::Runner;
 pub(super) use state::{Output, Source, State};
+pub(super) use trail::Trail;

@@ -3,13 +3,13 @@
 use crate::project::path;
 use crate::project::placeholder::{self, Part};
 use crate::project::script::budget::COMMAND;
-use crate::project::script_facts::Place;
 use crate::project::shell::command::Simple;
+use crate::project::shell::docker::ssh_destination;
 use crate::project::shell::run::{Runner, distinct};
 use crate::project::shell::state::{Output, Shared, State};
 
-/// The maximum depth of scripts that call other scripts.
-const MAX_CALL_DEPTH: usize = 4;
+/// Programs that end at once, unlike `sleep` or a build.
+const INSTANT: [&str; 10] = ["tee", "[", "[[", "test", ":", "cat", "grep", "sed", "envsubst", "cp"];
 
 /// Programs that inject variables from an external source into the command that they run.
 const ENV_INJECTORS: [&str; 14] = [
@@ -132,85 +132,47 @@ impl Runner<'_, '_> {
         if let Some(states) = self.docker(&state, words) {
             return states;
         }
-        if self.start(&state, words) {
+        if self.follow_call(&mut state, words) {
             return vec![state];
         }
         let runs = matches!(program.as_str(), "ssh" | "bash" | "sh");
         if let Some(text) = state.input.text.clone().filter(|it| runs && is_script(it)) {
-            return self.within(state, &program, &[program.clone(), text], 1);
+            return self.within(state, words, &text);
         }
-        if let Some(inner) = words.iter().skip(1).position(|it| is_script(it)) {
-            return self.within(state, &program, words, inner + 1);
+        if let Some(at) = words.iter().skip(1).position(|it| is_script(it)) {
+            // `ssh` joins all its arguments into one script, as in `ssh host cd app '&&' docker …`.
+            let end = if program == "ssh" { words.len() } else { at + 2 };
+            return self.within(state, &words[..=at], &words[at + 1..end].join(" "));
+        }
+        let is_object =
+            |it: &String| matches!(it.as_str(), "stack" | "secret" | "config" | "network");
+        if !INSTANT.contains(&program.as_str()) && !words.get(1).is_some_and(is_object) {
+            state.wait();
         }
         self.filter(&mut state, &program, &words[1..]);
         vec![state]
     }
 
-    /// Follows a call to another deploy script of the repository. Returns whether the command is
-    /// such a call.
-    fn start(&mut self, state: &State, words: &[String]) -> bool {
-        let is_shell =
-            |it: &str| matches!(it, "bash" | "sh" | "sudo" | "exec" | "zsh" | "time" | "-x" | "-e");
-        let Some(at) = words.iter().position(|it| !is_shell(it)) else { return false };
-        if self.world.scripts.is_empty() || words.len() == at + 1 || !words[at].contains(['/', '.'])
-        {
-            return false;
-        }
-        let found = self.find(state, &words[at]);
-        let Some((path, text)) =
-            found.first().and_then(|it| self.world.scripts.get_key_value(&it.path))
-        else {
-            return false;
-        };
-        if *path == self.place.path || self.calls >= MAX_CALL_DEPTH {
-            return path == &self.place.path;
-        }
-        if !self.facts.calls.insert(format!("{path} {}", words[at + 1..].join(" "))) {
-            return true;
-        }
-        if !self.facts.budget.spend(state.size() + text.len()) {
-            return true;
-        }
-        let place = Place::whole(path, text);
-        let mut inner = state.clone();
-        inner.folders.extend(path::ancestors(path::folder(path)));
-        inner.variables.retain(|it, _| state.given.contains(it));
-        inner.variables.insert("0".to_owned(), path::rooted(path));
-        inner.variables.insert("BASH_SOURCE".to_owned(), path::rooted(path));
-        for (at, it) in words[at + 1..].iter().enumerate() {
-            inner.variables.insert((at + 1).to_string(), it.clone());
-        }
-        inner.variables.insert("@".to_owned(), words[at + 1..].join(" "));
-        let mut runner = Runner::new(self.world, &place, self.facts);
-        runner.calls = self.calls + 1;
-        runner.nesting = self.nesting;
-        runner.script(inner, text);
-        true
-    }
-
     /// Interprets a script that is passed as an argument, as in `ssh host '…'`, `bash -c '…'` or
-    /// `sops exec-env FILE '…'`.
-    fn within(
-        &mut self,
-        mut state: State,
-        program: &str,
-        words: &[String],
-        at: usize,
-    ) -> Vec<State> {
-        if program == "ssh" || words.iter().any(|it| it == "ssh") {
-            state.given = Shared::default();
-            state.env_files.clear();
-            state.others = false;
+    /// `sops exec-env FILE '…'`. `words` are those before it.
+    fn within(&mut self, mut state: State, words: &[String], script: &str) -> Vec<State> {
+        let mut ways = vec![state.clone()];
+        if let Some(host) = ssh_destination(words) {
+            let remote = &mut ways[0];
+            remote.given = Shared::default();
+            remote.env_files.clear();
+            remote.others = false;
+            remote.trail.host = Some(host);
+            remote.trail.context = None;
+        } else if let [program, command, file, ..] = words
+            && (path::name(program), command.as_str()) == ("sops", "exec-env")
+        {
+            ways = self.env_file(State { others: false, ..state.clone() }, file, true);
         }
-        if program == "sops" && words.get(1).is_some_and(|it| it == "exec-env") {
-            state.others = false;
-            let file = words.get(2).cloned().unwrap_or_default();
-            let ways = self.env_file(state, &file, true);
-            return self.nested(ways, &words[at]);
-        }
-        // `ssh` joins all its arguments into one script, as in `ssh host cd app '&&' docker …`.
-        let script = if program == "ssh" { words[at..].join(" ") } else { words[at].clone() };
-        self.nested(vec![state], &script)
+        let after = self.nested(ways, script);
+        state.resume(&after);
+        state.output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
+        vec![state]
     }
 }
 

@@ -8,6 +8,7 @@ use crate::project::placeholder;
 use crate::project::script::budget::COMMAND;
 use crate::project::script_facts::{Place, ScriptFacts};
 use crate::project::shell::command::{Command, Redirect};
+use crate::project::shell::condition::asks_for_stack;
 use crate::project::shell::parse;
 use crate::project::shell::relevant;
 use crate::project::shell::state::{Flow, Output, State};
@@ -35,7 +36,7 @@ pub(in crate::project) struct Runner<'w, 't> {
     /// The current depth of embedded scripts, such as those of `$(…)` and `bash -c`.
     inner: usize,
     /// The number of command lists and expansions that are running.
-    pub(super) nesting: usize,
+    pub(in crate::project) nesting: usize,
     depth: usize,
     /// The variables that can affect a deploy.
     pub(super) relevant: BTreeSet<String>,
@@ -43,8 +44,6 @@ pub(in crate::project) struct Runner<'w, 't> {
     pub(super) inputs: BTreeSet<String>,
     /// Whether the environment may have additional variables that the repository does not show.
     pub(super) has_more: bool,
-    /// The number of scripts in the call chain above this one.
-    pub(super) calls: usize,
 }
 
 impl<'w, 't> Runner<'w, 't> {
@@ -64,14 +63,14 @@ impl<'w, 't> Runner<'w, 't> {
             inner: 0,
             nesting: 0,
             depth: 0,
-            relevant: BTreeSet::new(),
+            relevant: ["DOCKER_HOST", "DOCKER_CONTEXT"].map(str::to_owned).into(),
             inputs: BTreeSet::new(),
             has_more: false,
-            calls: 0,
         }
     }
 
-    /// Interprets a whole script, then the functions that it defines but never calls.
+    /// Interprets a whole script, and returns the states at its end. Each function that it defines but never
+    /// calls is a run of its own.
     pub(in crate::project) fn script(&mut self, state: State, text: &str) -> Vec<State> {
         if !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return vec![state];
@@ -79,16 +78,21 @@ impl<'w, 't> Runner<'w, 't> {
         relevant::add(text, &mut self.relevant);
         let commands = parse::parse(text);
         let first = self.facts.deploys.len();
+        let trail = state.trail.clone();
         let states = self.list(vec![state], &commands);
         let idle: Vec<_> = self.functions.iter().filter(|it| !self.called.contains(it.0)).collect();
         let idle: Vec<_> = idle.into_iter().map(|it| (it.0.clone(), it.1.clone())).collect();
         for (name, body) in idle {
-            if self.called.insert(name) {
+            if self.facts.calls.is_empty() && self.called.insert(name.clone()) {
+                let run = self.facts.run.clone();
+                self.facts.run = format!("{run} {name}");
                 let mut ways: Vec<_> = states.iter().take(2).cloned().collect();
                 for it in &mut ways {
                     it.flow = Flow::On;
+                    it.trail.clone_from(&trail);
                 }
                 self.list(ways, &body);
+                self.facts.run = run;
             }
         }
         for it in &mut self.facts.deploys[first..] {
@@ -148,13 +152,16 @@ impl<'w, 't> Runner<'w, 't> {
         states
     }
 
-    fn command(&mut self, state: State, command: &Command) -> Vec<State> {
+    fn command(&mut self, mut state: State, command: &Command) -> Vec<State> {
         match command {
             Command::Simple(it) => self.simple(state, it),
             Command::Pipe(stages) => self.pipe(&state, stages),
             Command::If { arms, otherwise } => self.branches(state, arms, otherwise),
             Command::For { name, words, body } => self.each(state, name, words, body),
-            Command::While { head, body } => self.repeat(state, head, body),
+            Command::While { head, body } => {
+                state.wait();
+                self.repeat(state, head, body)
+            }
             Command::Case { word, arms } => self.case(state, word, arms),
             Command::Function { name, body } => {
                 self.functions.insert(name.clone(), body.clone());
@@ -163,6 +170,7 @@ impl<'w, 't> Runner<'w, 't> {
             Command::Group { body, is_subshell: false } => self.list(vec![state], body),
             Command::Group { body, is_subshell: true } => {
                 let after = self.list(vec![state.clone()], body);
+                state.resume(&after);
                 let output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
                 vec![State { output, ..state }]
             }
@@ -227,7 +235,9 @@ impl<'w, 't> Runner<'w, 't> {
             }
             ways = self.list(ways, std::slice::from_ref(stage));
         }
-        // Each stage runs in a subshell, so only its output survives.
+        // Each stage runs in a subshell, so its variables do not survive.
+        let mut state = state.clone();
+        state.resume(&ways);
         let mut outputs: Vec<Output> = Vec::new();
         for it in ways {
             if !outputs.contains(&it.output) {
@@ -248,7 +258,7 @@ impl<'w, 't> Runner<'w, 't> {
         arms: &[(Vec<Command>, Vec<Command>)],
         otherwise: &[Command],
     ) -> Vec<State> {
-        let (mut ways, mut done) = (vec![state], Vec::new());
+        let (mut ways, mut ends) = (vec![state], Vec::new());
         for (head, body) in arms {
             self.facts.budget.spend(ways.iter().map(|it| it.copied_size(it.addresses())).sum());
             let (mut taken, mut passed) = (Vec::new(), Vec::new());
@@ -258,19 +268,31 @@ impl<'w, 't> Runner<'w, 't> {
                     Some(false) => passed.push(it),
                     None => {
                         let values = self.condition(&mut it, head);
-                        taken.push(it.bound(&values, &self.facts.budget));
+                        let (mut way, condition) =
+                            (it.bound(&values, &self.facts.budget), self.facts.next_condition());
+                        way.trail.take(condition, true);
+                        it.trail.take(condition, false);
+                        taken.push(way);
                         passed.push(it);
                     }
                 }
             }
             let taken = if head.is_empty() { taken } else { self.list(taken, head) };
-            done.extend(self.list(taken, body));
+            ends.push(self.list(taken, body));
             ways = passed;
             if ways.is_empty() {
                 break;
             }
         }
-        done.extend(self.list(ways, otherwise));
+        ends.push(self.list(ways, otherwise));
+        // A stack that is removed if it exists is gone in either case.
+        let is_guard = matches!(arms, [(head, _)] if asks_for_stack(head));
+        let removing = ends.iter().filter(|it| is_guard && it.iter().any(|it| it.flow == Flow::On));
+        let trails: Vec<_> = removing.filter_map(|it| State::common_trail(it)).collect();
+        let mut done: Vec<State> = ends.into_iter().flatten().collect();
+        for state in &mut done {
+            trails.iter().for_each(|it| state.trail.add_removals(it));
+        }
         distinct(done)
     }
 
@@ -283,6 +305,7 @@ impl<'w, 't> Runner<'w, 't> {
         let word = self.string(&mut state, word);
         let mut done = Vec::new();
         let mut is_open = true;
+        let condition = self.facts.next_condition();
         for (patterns, body) in arms {
             for pattern in patterns {
                 let pattern = self.string(&mut state, pattern);
@@ -290,8 +313,8 @@ impl<'w, 't> Runner<'w, 't> {
                     return vec![state];
                 }
                 let mut way = state.clone();
-                if placeholder::is_known(&word) && !has_glob(&pattern) {
-                    if pattern != word {
+                if placeholder::is_known(&word) && (!has_glob(&pattern) || pattern == "*") {
+                    if pattern != word && pattern != "*" {
                         continue;
                     }
                     is_open = false;
@@ -299,7 +322,10 @@ impl<'w, 't> Runner<'w, 't> {
                     placeholder::parts(&word).as_slice()
                     && !has_glob(&pattern)
                 {
-                    way = way.bound(&[((*name).to_owned(), pattern)], &self.facts.budget);
+                    way = way.bound(&[((*name).to_owned(), pattern.clone())], &self.facts.budget);
+                }
+                if is_open {
+                    way.trail.take(condition, &pattern);
                 }
                 done.extend(self.list(vec![way], body));
             }
@@ -308,6 +334,7 @@ impl<'w, 't> Runner<'w, 't> {
             }
         }
         if done.is_empty() || !arms.iter().any(|it| it.0.iter().any(|it| it == "*")) {
+            state.trail.take(condition, "*");
             done.push(state);
         }
         distinct(done)
@@ -353,12 +380,12 @@ pub(super) fn distinct(states: Vec<State>) -> Vec<State> {
     let mut kept: Vec<State> = Vec::with_capacity(states.len());
     for state in states {
         if let Some(same) = kept.iter_mut().find(|it| it.is_equivalent(&state)) {
-            same.intersect_literals(&state);
+            same.intersect(&state);
         } else if kept.len() < MAX_STATES {
             kept.push(state);
         } else {
             for other in &mut kept {
-                other.intersect_literals(&state);
+                other.intersect(&state);
             }
         }
     }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::budget::Budget;
-use crate::project::shell::Processing;
+use crate::project::shell::{Processing, Trail};
 
 /// The longest value that is recorded as known, in bytes.
 const MAX_LITERAL: usize = 4096;
@@ -38,6 +38,7 @@ pub(in crate::project) struct State {
     pub(super) input: Output,
     pub(super) output: Output,
     pub(super) flow: Flow,
+    pub(in crate::project) trail: Shared<Trail>,
 }
 
 /// A collection that states share until one of them changes it.
@@ -166,19 +167,48 @@ impl State {
         exported.map(|(name, value)| (name.clone(), value.to_string())).collect()
     }
 
-    /// Returns whether two states differ at most in their literals, which do not affect any command.
+    /// Returns whether two states differ at most in their literals and their past, which affect no command.
     pub(super) fn is_equivalent(&self, other: &Self) -> bool {
         (self.flow, self.others, self.exports_all) == (other.flow, other.others, other.exports_all)
             && self.variables == other.variables
             && self.given == other.given
+            && self.trail.context == other.trail.context
             && (&self.env_files, &self.folders) == (&other.env_files, &other.folders)
             && (&self.input, &self.output) == (&other.input, &other.output)
     }
 
-    /// Keeps only the literals that another state has too.
-    pub(super) fn intersect_literals(&mut self, other: &Self) {
+    /// Keeps only the literals and the past that another state has too.
+    pub(super) fn intersect(&mut self, other: &Self) {
+        if self.trail != other.trail {
+            self.trail.intersect(&other.trail);
+        }
         if self.literals != other.literals {
             self.literals.retain(|name, value| other.literals.get(name) == Some(value));
+        }
+    }
+
+    /// Returns what holds for all paths that reach the end of a script, or else for those that exit.
+    pub(in crate::project) fn common_trail(states: &[Self]) -> Option<Trail> {
+        let reaches_end = states.iter().any(|it| it.flow != Flow::Ended);
+        let mut ends = states.iter().filter(|it| !reaches_end || it.flow != Flow::Ended);
+        let mut trail = Trail::clone(&ends.next()?.trail);
+        ends.for_each(|it| trail.intersect(&it.trail));
+        Some(trail)
+    }
+
+    /// Continues after a subshell or another script, which ended in one of `states`.
+    pub(in crate::project) fn resume(&mut self, states: &[Self]) {
+        if states.iter().any(|it| it.trail != self.trail)
+            && let Some(trail) = Self::common_trail(states)
+        {
+            self.trail.resume(&trail);
+        }
+    }
+
+    /// Records a command that takes time.
+    pub(super) fn wait(&mut self) {
+        if self.trail.is_removing() {
+            self.trail.wait();
         }
     }
 
@@ -198,6 +228,7 @@ impl State {
         let now = self.addresses();
         let copied: usize = (0..3).filter(|it| now[*it] != before[*it]).map(|it| sizes[it]()).sum();
         copied
+            + ENTRY * self.trail.branches.len()
             + list_size(&self.folders)
             + list_size(&self.env_files)
             + self.input.size()

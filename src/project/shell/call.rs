@@ -1,0 +1,101 @@
+//! Follows the calls of other scripts and of Makefiles in the repository.
+
+use crate::project::kind::{Kind, kind};
+use crate::project::path;
+use crate::project::script::make;
+use crate::project::script_facts::Place;
+use crate::project::shell::docker::{options, positionals};
+use crate::project::shell::run::Runner;
+use crate::project::shell::state::{Output, State};
+
+/// The maximum depth of scripts and targets that call each other.
+const MAX_CALL_DEPTH: usize = 8;
+
+impl Runner<'_, '_> {
+    /// Returns whether the command calls a script or a Makefile that deploys, and follows it if so.
+    pub(super) fn follow_call(&mut self, state: &mut State, words: &[String]) -> bool {
+        let is_shell =
+            |it: &str| matches!(it, "bash" | "sh" | "sudo" | "exec" | "zsh" | "time" | "-x" | "-e");
+        let Some(at) = words.iter().position(|it| !is_shell(it)) else { return false };
+        let (program, arguments) = (&words[at], &words[at + 1..]);
+        // Without arguments, an example adds nothing to the script.
+        if self.place.is_document && arguments.is_empty()
+            || !self.world.commands.contains(path::name(program))
+        {
+            return false;
+        }
+        let is_make = program == "make";
+        let file = if is_make {
+            self.makefile(state, arguments)
+        } else {
+            let found = self.find(state, program).into_iter().next().map(|it| it.path);
+            found.filter(|it| program.contains(['/', '.']) && kind(it) == Some(Kind::Shell))
+        };
+        let Some((path, text)) = file.and_then(|it| self.world.scripts.get_key_value(&it)) else {
+            return false;
+        };
+        let call = if is_make { format!("{path} {}", arguments.join(" ")) } else { path.clone() };
+        if call == self.place.path
+            || self.facts.calls.contains(&call)
+            || self.facts.calls.len() >= MAX_CALL_DEPTH
+            || !self.facts.budget.spend(state.size() + 8 * text.len())
+        {
+            return true;
+        }
+        let mut inner = State { output: Output::default(), ..state.clone() };
+        inner.exports_all = false;
+        inner.variables.retain(|it, _| state.given.contains(it));
+        inner.variables.extend(state.known_values());
+        self.facts.calls.push(call);
+        let after = if is_make {
+            let with_value = ["-C", "--directory", "-f", "--file"];
+            let call =
+                make::Call { words: positionals(arguments, &with_value), nesting: self.nesting };
+            let folder = path::folder(path);
+            let is_beside = options(arguments, &with_value[2..]).is_empty();
+            inner.folders.splice(0..0, is_beside.then(|| folder.to_owned()));
+            inner.folders.extend(path::ancestors(folder));
+            vec![make::call(self.world, path, text, inner, &call, self.facts)]
+        } else {
+            self.run_script(inner, path, text, arguments)
+        };
+        self.facts.calls.pop();
+        state.resume(&after);
+        true
+    }
+
+    fn run_script(
+        &mut self,
+        mut state: State,
+        path: &str,
+        text: &str,
+        arguments: &[String],
+    ) -> Vec<State> {
+        state.folders.extend(path::ancestors(path::folder(path)));
+        for name in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {
+            state.variables.insert(name.to_owned(), path::rooted(path));
+        }
+        for (at, it) in arguments.iter().enumerate() {
+            state.variables.insert((at + 1).to_string(), it.clone());
+        }
+        if !arguments.is_empty() {
+            state.variables.insert("@".to_owned(), arguments.join(" "));
+        }
+        let place = Place::whole(path, text);
+        let mut runner = Runner::new(self.world, &place, self.facts);
+        runner.nesting = self.nesting;
+        runner.script(state, text)
+    }
+
+    /// Returns the path of the file that `make` reads.
+    fn makefile(&self, state: &State, arguments: &[String]) -> Option<String> {
+        let directory = options(arguments, &["-C", "--directory"]).pop().unwrap_or_default();
+        let mut names = options(arguments, &["-f", "--file"]);
+        if names.is_empty() {
+            names = ["GNUmakefile", "makefile", "Makefile"].map(str::to_owned).into();
+        }
+        let folders = state.folders.iter().map(|it| path::join(it, &directory));
+        let mut files = folders.flat_map(|it| names.iter().map(move |name| path::join(&it, name)));
+        files.find(|it| self.world.tree.has(it))
+    }
+}

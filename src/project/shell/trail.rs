@@ -1,0 +1,128 @@
+//! What one path through a run has done so far: its branches, its target, and the stacks that it removed.
+
+use crate::project::placeholder::{self, Part};
+use crate::project::route::Branch;
+use crate::tools::Removal;
+
+/// The maximum number of branches, and of removed stacks, that a trail keeps.
+const MAX_ENTRIES: usize = 64;
+
+/// The part of a state that outlives a shell, and passes from one step or command of a run to the next.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(in crate::project) struct Trail {
+    pub(in crate::project) branches: Vec<Branch>,
+    /// The `environment` of the CI job.
+    pub(in crate::project) environment: Option<String>,
+    /// The machine on which the commands run, or the server of a tool. `None` for the local machine.
+    pub(in crate::project) host: Option<String>,
+    /// The argument of the last `docker context use`.
+    pub(super) context: Option<String>,
+    removed: Vec<Removed>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Removed {
+    name: String,
+    target: Option<String>,
+    removal: Removal,
+}
+
+impl Trail {
+    /// Records that the path takes one alternative of a condition.
+    pub(in crate::project) fn take(&mut self, condition: impl ToString, arm: impl ToString) {
+        if self.branches.len() == MAX_ENTRIES {
+            self.branches.remove(0);
+        }
+        self.branches.push(Branch { condition: condition.to_string(), arm: arm.to_string() });
+    }
+
+    /// Returns the swarm that a Docker command reaches, as [`crate::project::Route::target`] describes it.
+    pub(in crate::project) fn target(&self) -> Option<String> {
+        let context = self.context.as_ref().filter(|it| *it != "default");
+        let context = context.map(|it| format!("context {it}"));
+        let host = self.host.as_ref().map(|it| format!("host {}", host_name(it)));
+        let address = Some([host, context].into_iter().flatten().collect::<Vec<_>>().join(", "));
+        let address = address.filter(|it| !it.is_empty());
+        // A secret or a variable can have another value in each environment.
+        let is_known = address.as_deref().is_some_and(placeholder::is_known);
+        let environment = self.environment.as_ref().filter(|_| !is_known);
+        let parts = environment.map(|it| format!("environment {it}")).into_iter().chain(address);
+        let text = parts.collect::<Vec<_>>().join(", ");
+        let named = placeholder::parts(&text).into_iter().map(|it| match it {
+            Part::Known(text) => text.to_owned(),
+            Part::Variable(name, _) | Part::Content(name) | Part::Excerpt(name) => {
+                format!("${{{name}}}")
+            }
+            Part::Stream(_) => "${}".to_owned(),
+        });
+        Some(named.collect::<String>()).filter(|it| !it.is_empty())
+    }
+
+    /// Records that a stack is removed from `target`.
+    pub(in crate::project) fn remove(
+        &mut self,
+        name: &str,
+        target: Option<String>,
+        removal: Removal,
+    ) {
+        self.removed.retain(|it| it.name != name || it.target != target);
+        if self.removed.len() < MAX_ENTRIES {
+            self.removed.push(Removed { name: name.to_owned(), target, removal });
+        }
+    }
+
+    /// Returns the removal of a stack from the current target.
+    pub(in crate::project) fn removal(&self, name: &str) -> Option<Removal> {
+        let found = self.removed.iter().find(|it| it.name == name && it.target == self.target());
+        found.map(|it| it.removal.clone())
+    }
+
+    /// Returns whether a stack was removed, and nothing has taken time since.
+    pub(in crate::project) fn is_removing(&self) -> bool {
+        self.removed.iter().any(|it| !it.removal.waits)
+    }
+
+    /// Records a command that takes enough time for the networks of removed stacks to disappear.
+    pub(in crate::project) fn wait(&mut self) {
+        for it in &mut self.removed {
+            it.removal.waits = true;
+        }
+    }
+
+    /// Keeps only what also holds for another path.
+    pub(in crate::project) fn intersect(&mut self, other: &Self) {
+        self.branches.retain(|it| other.branches.contains(it));
+        self.removed.retain_mut(|own| {
+            let same =
+                other.removed.iter().find(|it| it.name == own.name && it.target == own.target);
+            same.inspect(|it| own.removal.waits |= it.removal.waits).is_some()
+        });
+        if self.context != other.context {
+            self.context = Some(placeholder::unknown());
+        }
+    }
+
+    /// Adds the removals of another path.
+    pub(in crate::project) fn add_removals(&mut self, other: &Self) {
+        for it in &other.removed {
+            self.remove(&it.name, it.target.clone(), it.removal.clone());
+        }
+    }
+
+    /// Continues after a subshell, script or step that ended with `other`.
+    pub(in crate::project) fn resume(&mut self, other: &Self) {
+        self.removed.clone_from(&other.removed);
+        if self.host == other.host {
+            self.context.clone_from(&other.context);
+        }
+    }
+}
+
+/// Reduces an address such as `ssh://deploy@Example.org:22` to the name of the machine.
+fn host_name(address: &str) -> String {
+    let rest = address.split_once("://").map_or(address, |it| it.1);
+    let rest = rest.rsplit_once('@').map_or(rest, |it| it.1).trim_end_matches('/');
+    let rest =
+        [":22", ":2375", ":2376"].iter().find_map(|it| rest.strip_suffix(it)).unwrap_or(rest);
+    if placeholder::is_known(rest) { rest.to_lowercase() } else { rest.to_owned() }
+}
