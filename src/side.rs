@@ -1,8 +1,44 @@
 //! One side of a comparison: a stack and the specs that its deploy sends.
 
-pub use crate::deploy::side::{Remembered, Side, keep_images, knows_tasks, refusal, running};
+pub use crate::analysis::adapt::keep_images;
+pub use crate::analysis::contents::{Remembered, running};
+pub use crate::analysis::judge::knows_tasks;
 
 /// Configs and secrets that are named after their content.
 pub mod object_names {
     pub use crate::analysis::object_names::give;
+}
+
+use crate::source::Files;
+use crate::stack::{self, Stack, Step, Verdict};
+use crate::swarm::convert::{self, Existing};
+use crate::swarm::spec::Specs;
+
+/// A stack that passes Docker's loader, with its specs.
+#[derive(Debug)]
+pub struct Side {
+    pub stack: Stack,
+    /// The specs, including the content of secrets and configs.
+    pub specs: Specs,
+}
+
+impl Side {
+    /// Converts a stack to specs. The files of secrets and configs are read from `contents`.
+    pub fn of(mut stack: Stack, name: &str, existing: &Existing, contents: &dyn Files) -> Self {
+        let (specs, problems) = convert::convert(&convert::Input {
+            stack: &stack,
+            namespace: name,
+            existing,
+            disk: contents,
+            read_data: true,
+        });
+        stack.problems.extend(convert::check_name(name));
+        stack.problems.extend(problems);
+        Self { stack, specs }
+    }
+}
+
+/// Returns Docker's error if it refuses the stack before it changes anything in the swarm.
+pub fn refusal(stack: &Stack) -> Option<Verdict> {
+    stack::verdict(&stack.problems).filter(|it| it.step < Step::Networks)
 }

@@ -21,6 +21,8 @@ mod action;
 #[cfg(unix)]
 mod bad_input;
 #[cfg(unix)]
+mod cases;
+#[cfg(unix)]
 mod certainty;
 #[cfg(unix)]
 mod cli;
@@ -58,6 +60,8 @@ mod lsp;
 mod manual;
 #[cfg(unix)]
 mod neighbors;
+#[cfg(unix)]
+mod outcome;
 #[cfg(unix)]
 mod output;
 #[cfg(unix)]

@@ -29,7 +29,7 @@ fn web(more: &str) -> String {
     format!("services:\n  web:\n    image: example/web:1.4\n{more}")
 }
 
-fn repository(files: &[(&str, &str)]) -> Folder {
+pub fn repository(files: &[(&str, &str)]) -> Folder {
     let folder = Folder::with(&[]);
     for (name, text) in files {
         fs::create_dir_all(folder.path().join(name).parent().unwrap()).unwrap();

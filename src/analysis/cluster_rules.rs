@@ -4,36 +4,33 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use crate::analysis::Request;
 use crate::analysis::unparsed::UnparsedLines;
-use crate::cluster::Cluster;
-use crate::cluster::running::Running;
+use crate::analysis::{Prepared, Scope};
+use crate::diagnostic::Diagnostic;
 use crate::found::Found;
-use crate::plan::diff::{self, Object};
-use crate::plan::{Policy, Survive};
+use crate::plan::diff::{Diff, Object};
+use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
 use crate::rule::{Deployment, Subjects};
 use crate::rules;
 use crate::scheduler::{self, Options};
 use crate::source::Sources;
-use crate::stack::Stack;
-use crate::swarm::spec::Specs;
-use crate::swarm::{convert, images};
 
-/// Schedules the stack on the cluster and runs the placement rules, then the rules about changes if
-/// the running state is known.
+/// Schedules the stack on the swarm and runs the placement rules, then the rules about changes if the
+/// running state is known. `diff` is `None` if Docker refuses the files.
 pub(super) fn run(
-    stack: &Stack,
-    all: &Specs,
+    prepared: &Prepared,
+    diff: Option<&Diff>,
     unparsed: &UnparsedLines,
-    cluster: &Cluster,
     sources: &Sources,
-    request: &Request,
+    scope: Scope,
     found: &mut Found,
 ) {
+    let Prepared { stack, specs: all, context, .. } = prepared;
+    let Some(cluster) = prepared.swarm.as_deref() else { return };
     let networks = scheduler::network_drivers(all, cluster);
     let options = Options { networks: networks.clone(), ..Options::default() };
-    // Services that Docker refuses or that have unknown values cannot be scheduled. Omitting them
-    // causes no false errors: a task that does not fit without them does not fit with them either.
+    // Services that Docker refuses cannot be scheduled. Omitting them causes no false errors: a task
+    // that does not fit without them does not fit with them either.
     let problems = stack.problems.iter().chain(&stack.incomplete);
     let refused = problems.filter(|it| it.refusal.is_some() || it.lacks_variable);
     let refused: FxHashSet<&str> = refused.filter_map(|it| it.service.as_deref()).collect();
@@ -42,14 +39,12 @@ pub(super) fn run(
     if all.services.keys().any(|it| is_left_out(it)) {
         schedulable.to_mut().services.retain(|name, _| !is_left_out(name));
     }
-    if !stack.images.deploy.images.is_empty() {
-        images::add_facts(stack, schedulable.to_mut());
-    }
     let specs = schedulable.as_ref();
     let services: Vec<_> = specs.services.values().collect();
     let schedule =
         (!cluster.nodes.is_empty()).then(|| scheduler::schedule(&services, cluster, &options));
-    let configured = request.levels.policy();
+    let levels = context.request.levels;
+    let configured = levels.policy();
     let policy = Policy {
         survive: configured.survive.iter().filter_map(|it| Survive::read(it, cluster)).collect(),
         min_available: configured.min_available.clone(),
@@ -57,7 +52,7 @@ pub(super) fn run(
     let deployment = Deployment {
         cluster,
         stack,
-        name: request.stack_name,
+        name: context.request.stack_name,
         specs,
         all,
         networks: &networks,
@@ -65,66 +60,44 @@ pub(super) fn run(
         schedule: schedule.as_ref(),
         diff: None,
     };
-    let levels = request.levels;
-    for rule in rules::about(Subjects::CLUSTER).filter(|it| !levels.is_off(it)) {
-        rule.run_on(&deployment, sources, levels.options(rule.id), found);
+    let mut run = |subjects, deployment: Deployment| {
+        for rule in rules::about(subjects).filter(|it| scope.includes(it) && !levels.is_off(it)) {
+            rule.run_on(&deployment, sources, levels.options(rule.id), found);
+        }
+    };
+    run(Subjects::CLUSTER, deployment);
+    // An error elsewhere in the file must not hide what the rest of it changes.
+    let of_rest = diff.is_none().then(|| prepared.compare()).flatten().map(|mut diff| {
+        let prefix = format!("{}_", context.request.stack_name);
+        diff.left.retain(|left| {
+            let key = left.name.strip_prefix(&prefix).unwrap_or(&left.name);
+            stack.service(key).is_none() && !unparsed.might_mention(key)
+        });
+        for step in &mut diff.steps {
+            step.changes.retain(|it| {
+                it.object != Object::Service || !it.key.as_deref().is_some_and(is_left_out)
+            });
+        }
+        diff
+    });
+    if let Some(diff) = diff.or(of_rest.as_ref()) {
+        run(Subjects::CHANGES, Deployment { diff: Some(diff), ..deployment });
     }
-    if let Some(running) = &cluster.running {
-        run_change_rules(&deployment, running, unparsed, &is_left_out, sources, request, found);
-    }
+    drop_passing_waits(prepared, &deployment, found);
 }
 
-/// Runs the rules about the changes that a deploy makes, ignoring services for which `is_left_out`
-/// returns true.
-fn run_change_rules(
-    deployment: &Deployment,
-    running: &Running,
-    unparsed: &UnparsedLines,
-    is_left_out: &dyn Fn(&str) -> bool,
-    sources: &Sources,
-    request: &Request,
-    found: &mut Found,
-) {
-    let stack = deployment.stack;
-    // An unset variable outside a service can change the name of an object, so the stack cannot be
-    // matched with the running objects.
-    if stack
-        .problems
-        .iter()
-        .chain(&stack.incomplete)
-        .any(|it| it.lacks_variable && it.service.is_none())
-    {
+/// Drops the findings about pending tasks that find a node once the deploy has replaced old tasks.
+fn drop_passing_waits(prepared: &Prepared, deployment: &Deployment, found: &mut Found) {
+    let Deployment { cluster, specs, policy, name, .. } = *deployment;
+    let is_of_pending = |it: &Diagnostic| rules::traits(it.rule).is_of_pending;
+    if cluster.tasks.is_none() || !found.listed_mut().iter().any(is_of_pending) {
         return;
     }
-    let (specs, _) = convert::convert(&convert::Input {
-        stack,
-        namespace: request.stack_name,
-        existing: request.existing,
-        disk: request.disk,
-        read_data: true,
-    });
-    let mut diff = diff::diff(&diff::Request {
-        name: request.stack_name,
-        stack,
-        specs: &specs,
-        running,
-        prune: false,
-        cluster: Some(deployment.cluster),
-    });
-    // A service that is refused or unparsed is still in the file, so do not report it as left over.
-    let prefix = format!("{}_", request.stack_name);
-    diff.left.retain(|left| {
-        let key = left.name.strip_prefix(&prefix).unwrap_or(&left.name);
-        stack.service(key).is_none() && !unparsed.might_mention(key)
-    });
-    for step in &mut diff.steps {
-        step.changes.retain(|it| {
-            it.object != Object::Service || !it.key.as_deref().is_some_and(is_left_out)
-        });
-    }
-    let deployment = Deployment { diff: Some(&diff), ..*deployment };
-    let levels = request.levels;
-    for rule in rules::about(Subjects::CHANGES).filter(|it| !levels.is_off(it)) {
-        rule.run_on(&deployment, sources, levels.options(rule.id), found);
-    }
+    let (what_if, assumptions) = (&WhatIf::default(), Assumptions::default());
+    let request = plan::Request { stack: name, specs, cluster, policy, what_if, assumptions };
+    let plan = plan::brief_with(&request, &prepared.facts);
+    let placed = plan.services.iter().filter(|it| it.missing() == 0).filter_map(|it| it.key);
+    let placed: FxHashSet<&str> = placed.collect();
+    let is_placed = |it: &Diagnostic| it.service.as_deref().is_some_and(|it| placed.contains(it));
+    found.listed_mut().retain(|it| !is_of_pending(it) || !is_placed(it));
 }

@@ -1,23 +1,34 @@
-//! The entry point for analysis: loads the files of a stack and runs all rules on it.
+//! Prepares a deploy and judges it. All commands show parts of the one outcome.
+//!
+//! [`analyze`] does both for a deploy with Docker's defaults, and returns its findings.
 
+pub(crate) mod adapt;
 mod certainty;
+pub(crate) mod clearance;
 mod cluster_rules;
+pub(crate) mod contents;
 mod filters;
+pub(crate) mod judge;
 pub(crate) mod object_names;
-mod pipeline;
+pub(crate) mod outcome;
+mod prepare;
 mod problems;
 mod suppressions;
+mod unknown;
 mod unparsed;
+
+pub(crate) use contents::Contents;
+pub(crate) use judge::{Scope, Simulation, judge};
+pub(crate) use outcome::Outcome;
+pub(crate) use prepare::{Context, Prepared, prepare};
 
 use std::path::Path;
 use std::sync::Arc;
 
-use self::pipeline::Pipeline;
+use crate::analysis::outcome::Report;
 use crate::cluster::{self, Cluster};
 use crate::diagnostic::Diagnostic;
 use crate::found::Unlisted;
-use crate::rule::Subjects;
-use crate::rules;
 use crate::settings::Levels;
 use crate::source::{Files, SourceId, Sources};
 use crate::stack::environment::Environment;
@@ -26,6 +37,7 @@ use crate::stack::{self, Input, Stack};
 use crate::suppression::Silenced;
 use crate::swarm::convert::Existing;
 use crate::swarm::spec::Specs;
+use crate::tools::{Flags, Method};
 
 /// The inputs for analyzing one stack.
 #[derive(Clone, Copy)]
@@ -101,18 +113,29 @@ pub fn analyze_among(
     analyses.pop().unwrap_or_default()
 }
 
-/// Like [`analyze_among`] for several independent stacks. Each phase runs for all stacks before the
-/// next starts, to keep its code in the instruction cache.
+/// Like [`analyze_among`] for several independent stacks, which is faster than one by one.
 pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<Analysis> {
-    let mut pipelines: Vec<_> = subjects.into_iter().map(Pipeline::load).collect();
-    pipelines.iter_mut().for_each(Pipeline::convert);
-    pipelines.iter_mut().for_each(Pipeline::read_related_files);
-    let available =
-        pipelines.iter().map(Pipeline::subjects).fold(Subjects::default(), Subjects::and);
-    for rule in rules::about(available) {
-        for pipeline in &mut pipelines {
-            pipeline.run_rule(rule);
-        }
+    let method = &Method::default();
+    let deploy = |Subject { sources, request, neighbors }: Subject<'a>| {
+        let (flags, contents) = (Flags::DOCKER, Contents::IfCompared);
+        (sources, Context { request, neighbors, method, flags, contents, is_export: false })
+    };
+    findings_of(subjects.into_iter().map(deploy).collect())
+}
+
+/// Prepares and judges several deploys, and keeps only their stacks, specs and findings.
+pub(crate) fn findings_of(deploys: Vec<(&mut Sources, Context)>) -> Vec<Analysis> {
+    let prepared = deploys.into_iter().map(|(sources, it)| (prepare(sources, it), &*sources));
+    let prepared: Vec<(Prepared, &Sources)> = prepared.collect();
+    let outcomes = judge::judge_all(prepared.iter().map(|it| (&it.0, it.1)), Scope::default());
+    let reports: Vec<Report> = outcomes.into_iter().map(|it| it.report).collect();
+    prepared.into_iter().zip(reports).map(|((it, _), report)| Analysis::of(it, report)).collect()
+}
+
+impl Analysis {
+    #[expect(deprecated, reason = "the field `untold` is part of the released API")]
+    fn of(prepared: Prepared, Report { diagnostics, unlisted, silenced }: Report) -> Self {
+        let Prepared { stack, specs, .. } = prepared;
+        Self { stack, specs, diagnostics, untold: unlisted.clone(), unlisted, silenced }
     }
-    pipelines.into_iter().map(Pipeline::finish).collect()
 }

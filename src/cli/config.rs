@@ -12,6 +12,7 @@ use crate::cli::project::Projects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
 use crate::deploy::Deploy;
+use crate::deploy::compare::Refused;
 use crate::stack;
 use crate::stack::environment::Given;
 
@@ -37,7 +38,8 @@ pub(super) fn run(
     let mut inputs = Deploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
     let stack = if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
     if let Some(verdict) = stack::config_verdict(&stack.problems) {
-        refusal::report(&inputs, stack, verdict, &args.stack);
+        let sources = inputs.sources.clone();
+        refusal::report(&inputs, Refused { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }
     write!(terminal.out(), "{}", stack::show(&stack))?;

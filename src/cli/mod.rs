@@ -7,7 +7,6 @@ mod choose;
 mod command;
 mod completions;
 mod config;
-mod declared;
 mod diff;
 mod dump;
 mod error;

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+use crate::analysis::outcome::{self, Sign};
 use crate::cli::args::{self, DeployWords, Global, Stack};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -124,7 +125,7 @@ pub(super) fn run(
         WhatIf { down: nodes(&cluster, &args.down)?, drain: nodes(&cluster, &args.drain)? };
     let survive = failures_to_survive(&deploys, &cluster)?;
     let requested: Vec<String> = deploys.iter().map(Deploy::stack_name).collect();
-    let (together, is_accepted) = swarm::prepare(deploys, cluster, &args.stack)?;
+    let (together, is_accepted) = swarm::prepare(deploys, &cluster, &args.stack)?;
     if together.members.is_empty() {
         return Ok(Outcome::Findings);
     }
@@ -135,11 +136,13 @@ pub(super) fn run(
     let title = swarm::title(&together);
     let request = together.request(&title, &policy, &what_if, assumptions(&args.assume)?);
     let bar = Bar::new(global);
-    let mut plan = plan::in_order(&request, together.timing(), &|it| bar.show(it));
+    let mut plan = plan::full(&request, &together.facts, together.timing(), &|it| bar.show(it));
     bar.finish();
     together.restore(&mut plan);
     let blockers = if is_accepted { Vec::new() } else { refusals(&requested, &together) };
-    let succeeds = is_accepted && plan.succeeds();
+    let signs = together.members.iter().map(|it| it.sign);
+    let sign = signs.chain((!is_accepted).then_some(Sign::Fails)).max().unwrap_or_default();
+    let succeeds = outcome::sign(None, Some(&plan), [sign]) < Sign::Fails;
     let format = PlanFormat::from(args.format);
     if !(global.quiet && succeeds && format == PlanFormat::Human) {
         let all = if global.verbose { &[Section::All][..] } else { &[] };
@@ -152,7 +155,10 @@ pub(super) fn run(
         }
         let is_brief = global.quiet && format == PlanFormat::Human;
         let not_checked = if is_brief { NotChecked::default() } else { together.not_checked() };
-        let extras = PlanExtras { stacks: &stacks, not_checked: &not_checked, blockers: &blockers };
+        let concerns: Vec<_> = together.members.iter().flat_map(|it| it.concerns.clone()).collect();
+        let (stacks, not_checked) = (&stacks, &not_checked);
+        let extras =
+            PlanExtras { stacks, not_checked, blockers: &blockers, sign, concerns: &concerns };
         format.write_with(&plan, &view, Some(extras), out)?;
     }
     Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })

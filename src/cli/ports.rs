@@ -113,7 +113,7 @@ pub(super) fn run(
         terminal::complain("no stack found, so no published port is included; add `-c FILE`");
     }
     let inventory = nodes.path.as_deref().map_or_else(|| "the swarm".to_owned(), error::shown);
-    let (together, is_accepted) = swarm::prepare(deploys, nodes.cluster, &args.stack)?;
+    let (together, is_accepted) = swarm::prepare(deploys, &nodes.cluster, &args.stack)?;
     if !is_accepted {
         // A firewall without the ports of one stack would cut that stack off.
         return Ok(Outcome::Findings);

@@ -11,16 +11,11 @@ use crate::invisible::Invisible;
 use crate::output::{self, Checked};
 use crate::rules;
 use crate::source::{Sources, Span};
-use crate::stack::{self, Stack, Verdict};
+use crate::stack;
 use crate::value::shell;
 
 /// Reports why Docker refuses a stack, and the command that shows all of its problems.
-pub(super) fn report(inputs: &Inputs, stack: Stack, verdict: Verdict, args: &args::Stack) {
-    report_refused(inputs, Refused { sources: inputs.sources.clone(), stack, verdict }, args);
-}
-
-/// Like [`report`], for a stack that has its own copy of the sources.
-pub(super) fn report_refused(inputs: &Inputs, refused: Refused, args: &args::Stack) {
+pub(super) fn report(inputs: &Inputs, refused: Refused, args: &args::Stack) {
     terminal::complain(&describe(inputs, refused, args.show_secrets));
     let files = inputs.files.iter().map(|id| PathBuf::from(&inputs.sources.get(*id).name));
     let mut options = args::Stack { files: files.collect(), nodes: None, ..args.clone() }.options();
@@ -36,7 +31,7 @@ pub(super) fn report_refused(inputs: &Inputs, refused: Refused, args: &args::Sta
 
 /// Docker's error with its location. The error may quote the stack, so secrets are masked.
 pub(super) fn describe(inputs: &Inputs, refused: Refused, show_secrets: bool) -> String {
-    let Refused { mut sources, mut stack, verdict } = refused;
+    let Refused { sources, stack, verdict } = refused;
     let docker = verdict.sentence();
     let location = verdict.at.map(|span| format!("{}: ", location(&sources, span)));
     // If only this program rejects the text, Docker has no error for it.
@@ -55,7 +50,7 @@ pub(super) fn describe(inputs: &Inputs, refused: Refused, show_secrets: bool) ->
                 message = message.replace(line, "***");
             }
         }
-        let hidden = &inputs.secrets(&mut sources, &mut stack);
+        let hidden = &inputs.secrets(&sources, &stack);
         message = output::masked(&Checked { hidden, ..Checked::new(&sources, &[]) }, &message);
     }
     format!("{}{}", location.unwrap_or_default(), message.trim_end())

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use clap::Args;
 use serde::Serialize;
 
+use crate::analysis::{Contents, Context, Prepared, Request, prepare};
 use crate::cli::args::{Global, Stack};
 use crate::cli::choose;
 use crate::cli::error::Error;
@@ -13,9 +14,9 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::deploy::side::Side;
-use crate::deploy::{Contents, Deploy};
-use crate::stack;
+use crate::deploy::Deploy;
+use crate::deploy::compare::Refused;
+use crate::stack::Step;
 use crate::stack::environment::Given;
 use crate::swarm::convert::Existing;
 use crate::swarm::spec::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
@@ -48,12 +49,15 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
-    let mut inputs = Deploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
+    let inputs = Deploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
     // The inventory only gives the version of the client: specs do not depend on what exists.
-    inputs.existing = Existing::default();
-    let Side { stack, specs } = inputs.prepare(Contents::Read);
-    if let Some(verdict) = stack::verdict(&stack.problems) {
-        refusal::report(&inputs, stack, verdict, &args.stack);
+    let request = Request { existing: &Existing::default(), cluster: None, ..inputs.request() };
+    let context = Context { request, contents: Contents::Read, ..inputs.context() };
+    let mut sources = inputs.sources.clone();
+    let Prepared { stack, specs, verdict, .. } = prepare(&mut sources, context);
+    // The specs show what the client sends, whether or not the manager accepts it.
+    if let Some(verdict) = verdict.filter(|it| it.step < Step::Manager) {
+        refusal::report(&inputs, Refused { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }
     let printed = Printed {

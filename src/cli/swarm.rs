@@ -73,7 +73,7 @@ fn inventory(deploys: &[Deploy], args: &Stack, projects: &mut Projects) -> Resul
 /// If a file cannot be read.
 pub(super) fn prepare(
     mut deploys: Vec<Deploy>,
-    cluster: Cluster,
+    cluster: &Cluster,
     args: &Stack,
 ) -> Result<(Together, bool), Error> {
     neighbors::sort_by_deploy_order(&mut deploys);
@@ -82,7 +82,7 @@ pub(super) fn prepare(
         deploy.nodes = Some(PathBuf::new());
     }
     neighbors::introduce(&mut deploys, true, &Workspace::disk());
-    let mut together = Together::prepare(deploys, cluster)?;
+    let mut together = Together::judge(deploys, cluster, args.show_secrets)?;
     let rejected = std::mem::take(&mut together.rejected);
     let conflicts = together.port_conflicts();
     let is_accepted = rejected.is_empty() && conflicts.is_empty();
@@ -91,8 +91,8 @@ pub(super) fn prepare(
             "Swarm refuses {refused}: {holder} already publishes port {port}"
         ));
     }
-    for Rejected { inputs, stack, verdict } in rejected {
-        refusal::report(&inputs, stack, verdict, args);
+    for Rejected { inputs, refused } in rejected {
+        refusal::report(&inputs, refused, args);
     }
     Ok((together, is_accepted))
 }

@@ -1,11 +1,14 @@
 //! The deploys of a repository as they were at a Git revision.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use rustc_hash::FxHashMap;
+
 use crate::deploy::{Configuration, Deploy, Error, Texts};
 use crate::disk::revision::Revision;
-use crate::project::{Project, Tree, name_of};
+use crate::project::{Deployment, Project, Tree, name_of};
 use crate::stack::unknown::Unknown;
 
 /// A repository at a revision. Each of its stacks is matched with at most one of today's.
@@ -15,7 +18,46 @@ pub(crate) struct EarlierProject {
     /// All files of the revision, sorted, as paths from the root.
     files: Vec<String>,
     /// The indices of the stacks that are not matched yet.
-    unmatched: Vec<usize>,
+    unmatched: BTreeSet<usize>,
+}
+
+/// What identifies a stack across revisions.
+struct Identity {
+    name: String,
+    is_guess: bool,
+    /// The paths from the root of the repository.
+    files: Vec<String>,
+}
+
+/// A reason to take two stacks for versions of each other.
+#[derive(Clone, Copy)]
+enum Evidence {
+    NameAndFiles,
+    /// Both deploys give the same name.
+    KnownName,
+    /// They have the same files, and one of the names is a guess.
+    Files,
+    /// They have the same name, of which one is a guess.
+    Name,
+}
+
+impl Evidence {
+    /// The parts that must be equal.
+    fn key(self, stack: &Identity) -> (&str, &[String]) {
+        match self {
+            Self::NameAndFiles => (&stack.name, &stack.files),
+            Self::KnownName | Self::Name => (&stack.name, &[]),
+            Self::Files => ("", &stack.files),
+        }
+    }
+
+    fn applies(self, old: &Identity, new: &Identity) -> bool {
+        match self {
+            Self::NameAndFiles => true,
+            Self::KnownName => !old.is_guess && !new.is_guess,
+            Self::Files | Self::Name => old.is_guess || new.is_guess,
+        }
+    }
 }
 
 impl EarlierProject {
@@ -42,30 +84,66 @@ impl EarlierProject {
         self.revision.clone()
     }
 
-    /// The earlier version of one of today's deploys; `None` if the stack is new. If the user
-    /// `names_stack`, its files count even if nothing deployed them then.
+    /// The earlier version of each of today's deploys; `None` if the stack is new. If the user
+    /// `names_stacks`, their files count even if nothing deployed them then.
+    ///
+    /// A deploy whose name is unknown gets the name that its files were deployed with.
     ///
     /// # Errors
     ///
     /// If the settings of the revision cannot be read.
-    pub(crate) fn version_of(
+    pub(crate) fn versions_of(
         &mut self,
-        new: &Deploy,
-        name: &str,
-        names_stack: bool,
-    ) -> Result<Option<Deploy>, Error> {
-        let absolute = new.files.iter().filter_map(|it| std::path::absolute(it).ok());
-        let files: Vec<String> = absolute.map(|it| self.project.relative(&it)).collect();
-        let existed = files.iter().all(|it| self.files.binary_search(it).is_ok());
-        let old = match self.project.earlier(&self.unmatched, Some(name), &files) {
-            Some(position) => {
-                let index = self.unmatched.remove(position);
-                self.deploy(index)?
-            }
-            None if names_stack && existed => new.clone(),
-            None => return Ok(None),
+        deploys: &mut [Deploy],
+        names_stacks: bool,
+    ) -> Result<Vec<Option<Deploy>>, Error> {
+        let identity = |deploy: &Deploy| {
+            let absolute = deploy.files.iter().filter_map(|it| std::path::absolute(it).ok());
+            let files = absolute.map(|it| self.project.relative(&it)).collect();
+            Identity { name: deploy.stack_name(), is_guess: deploy.name.is_none(), files }
         };
-        Ok(Some(old.before(new, name)))
+        let identities: Vec<Identity> = deploys.iter().map(identity).collect();
+        let matches = self.pair(&identities);
+        let mut versions = Vec::new();
+        for ((new, identity), index) in deploys.iter_mut().zip(identities).zip(matches) {
+            let existed = identity.files.iter().all(|it| self.files.binary_search(it).is_ok());
+            let old = match index {
+                Some(index) => Some(self.deploy(index)?),
+                None => (names_stacks && existed).then(|| new.clone()),
+            };
+            if new.name.is_none() {
+                new.name = old.as_ref().and_then(|it| it.name.clone());
+            }
+            versions.push(old.map(|it| it.before(new, &new.stack_name())));
+        }
+        Ok(versions)
+    }
+
+    /// Returns the index of the earlier stack for each of today's, and marks these stacks as matched.
+    /// Better evidence is used first, so that a new stack cannot take the past of another one.
+    fn pair(&mut self, today: &[Identity]) -> Vec<Option<usize>> {
+        let identity = |stack: &Deployment| Identity {
+            name: name_of(&self.project.root, stack).unwrap_or_default(),
+            is_guess: stack.name.is_none(),
+            files: stack.files.clone(),
+        };
+        let earlier: Vec<Identity> = self.project.stacks.iter().map(identity).collect();
+        let mut matches = vec![None; today.len()];
+        for evidence in
+            [Evidence::NameAndFiles, Evidence::KnownName, Evidence::Files, Evidence::Name]
+        {
+            let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
+            for &index in &self.unmatched {
+                candidates.entry(evidence.key(&earlier[index])).or_default().push(index);
+            }
+            for (new, found) in today.iter().zip(&mut matches).filter(|it| it.1.is_none()) {
+                let Some(indices) = candidates.get_mut(&evidence.key(new)) else { continue };
+                let position = indices.iter().position(|it| evidence.applies(&earlier[*it], new));
+                *found = position.map(|it| indices.remove(it));
+            }
+            self.unmatched = candidates.into_values().flatten().collect();
+        }
+        matches
     }
 
     /// The unmatched stacks that have a file below an absolute directory.
@@ -78,8 +156,7 @@ impl EarlierProject {
         for index in std::mem::take(&mut self.unmatched) {
             let stack = &self.project.stacks[index];
             if stack.files.iter().any(|it| self.project.path(it).starts_with(directory)) {
-                let name = name_of(&self.project.root, stack);
-                removed.push(Deploy { name, ..self.deploy(index)? });
+                removed.push(self.deploy(index)?);
             }
         }
         Ok(removed)
@@ -110,5 +187,19 @@ impl Deploy {
             created_earlier: Arc::clone(&new.created_earlier),
             ..self
         }
+    }
+
+    /// Whether this deploy, the old side of a comparison, runs like `new` if the files that they read
+    /// have the same content.
+    pub(crate) fn has_same_inputs(&self, new: &Self) -> bool {
+        let unknown = |it: &Self| Unknown {
+            candidates: None,
+            name: false,
+            shared: false,
+            ..it.unknown.clone()
+        };
+        (&self.files, &self.sourced, &self.env_files) == (&new.files, &new.sourced, &new.env_files)
+            && (&self.given, &self.made, &self.method) == (&new.given, &new.made, &new.method)
+            && unknown(self) == unknown(new)
     }
 }

@@ -3,20 +3,16 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use crate::analysis::{self, Analysis, Request};
-use crate::cluster::running::Running;
+use crate::analysis::{self, Analysis, Contents, Context, Request};
 use crate::cluster::{self, Cluster};
 use crate::deploy::Deploy;
-use crate::deploy::side::{self, Remembered, Side};
 use crate::disk::clean;
 use crate::hidden::{self, Hidden};
-use crate::images;
 use crate::project::WithMade;
-use crate::source::{Files, SourceId, Sources};
-use crate::stack::environment::Environment;
-use crate::stack::{Stack, exposure};
+use crate::source::{SourceId, Sources};
+use crate::stack::Stack;
+use crate::stack::environment::{Environment, Given};
 use crate::swarm::convert::Existing;
-use crate::swarm::spec::Specs;
 
 /// A deploy whose files are read.
 #[derive(Clone, Debug, Default)]
@@ -43,23 +39,18 @@ pub(crate) struct Inputs {
     pub in_editor: bool,
 }
 
-/// How [`Inputs::prepare`] treats the files of configs and secrets.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Contents<'a> {
-    /// Only their sizes are checked.
-    Unread,
-    /// They are read into the specs.
-    Read,
-    /// They are read for an earlier deploy. The content of a missing file is unknown, and so is
-    /// that of these absolute paths, which the new deploy reads too.
-    Earlier(&'a BTreeSet<PathBuf>),
-}
-
 impl Inputs {
     /// Returns a copy of these inputs for another swarm.
     pub(crate) fn with_cluster(&self, cluster: Cluster) -> Self {
         let existing = self.deploy.existing_in(Some(&cluster));
         Self { cluster: Some(cluster), inventory: Vec::new(), existing, ..self.clone() }
+    }
+
+    /// Returns a copy in which every variable that is not set here is unknown, for comparing with a
+    /// deploy that runs elsewhere.
+    pub(crate) fn with_unknown_variables(&self) -> Self {
+        let given = Given { others: true, ..self.environment.given().clone() };
+        Self { environment: self.environment.with(given), ..self.clone() }
     }
 
     /// The request that analyzes this deploy.
@@ -77,9 +68,27 @@ impl Inputs {
         }
     }
 
+    /// The inputs of [`analysis::prepare`].
+    pub(crate) fn context(&self) -> Context<'_> {
+        let deploy = &self.deploy;
+        Context {
+            request: self.request(),
+            neighbors: &deploy.neighbors,
+            method: &deploy.method,
+            flags: deploy.flags(),
+            contents: Contents::IfCompared,
+            is_export: deploy.exported.is_some(),
+        }
+    }
+
+    /// Like [`Inputs::context`], for a deploy to another swarm than the one that was read.
+    pub(crate) fn context_on<'a>(&'a self, cluster: &'a Cluster) -> Context<'a> {
+        Context { request: Request { cluster: Some(cluster), ..self.request() }, ..self.context() }
+    }
+
     /// Runs the rules. `sources` is a copy of [`Inputs::sources`], which fixes can have edited.
     pub(crate) fn analyze(&self, sources: &mut Sources) -> Analysis {
-        analysis::analyze_among(sources, &self.request(), &self.deploy.neighbors)
+        analysis::findings_of(vec![(sources, self.context())]).pop().unwrap_or_default()
     }
 
     /// Merges the stack files as the deploy does, without running any rule.
@@ -92,41 +101,8 @@ impl Inputs {
         self.with_sources(|inputs, sources| analysis::load(sources, &inputs.request(), false))
     }
 
-    /// The stack and the specs that the deploy sends.
-    pub(crate) fn prepare(&mut self, contents: Contents) -> Side {
-        self.with_sources(|inputs, sources| inputs.prepare_with(sources, contents))
-    }
-
-    /// Like [`Inputs::prepare`], but adds the env files to `sources` instead of
-    /// [`Inputs::sources`].
-    pub(crate) fn prepare_with(&self, sources: &mut Sources, contents: Contents) -> Side {
-        let stack = analysis::load(sources, &self.request(), true);
-        let convert = |existing: &Existing, files: &dyn Files, read_data: bool| {
-            Side::convert(stack, &self.name, existing, files, read_data)
-        };
-        match contents {
-            Contents::Unread => convert(&self.existing, &self.disk, false),
-            Contents::Read => convert(&self.existing, &self.disk, true),
-            // The earlier deploy is assumed to have found all that it needed.
-            Contents::Earlier(shared) => {
-                convert(&Existing::default(), &Remembered { disk: &self.disk, shared }, true)
-            }
-        }
-    }
-
-    /// Turns the specs into those that a swarm in this state receives: with the images that the
-    /// client resolves, and with what the deploy tool adds.
-    pub(crate) fn adapt_to(&self, running: &Running, stack: &Stack, specs: &mut Specs) {
-        self.deploy.method.keep_additions(specs, stack, running, &self.name);
-        if !self.deploy.flags().resolves_all_images() {
-            side::keep_images(specs, running);
-        }
-        images::apply(stack, &self.name, self.deploy.flags(), running, specs);
-    }
-
-    /// Finds the secrets of a stack, which no output may show.
-    pub(crate) fn secrets(&self, sources: &mut Sources, stack: &mut Stack) -> Hidden {
-        stack.exposures = exposure::find(stack, sources, &self.disk);
+    /// Finds the secrets of a prepared stack, which no output may show.
+    pub(crate) fn secrets(&self, sources: &Sources, stack: &Stack) -> Hidden {
         hidden::hidden(sources, stack, &self.environment)
     }
 

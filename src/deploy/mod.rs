@@ -1,30 +1,32 @@
 //! One deploy, the same for all commands and for the language server.
 //!
 //! ```text
-//! project ─ found ─▶ Deploy ─ read ─▶ Inputs ─ prepare, analyze ─▶ specs, findings
+//! project ─ found ─▶ Deploy ─ read ─▶ Inputs ─ prepare ─▶ Prepared ─ judge ─▶ Outcome
 //! ```
 //!
 //! A [`Deploy`] names all inputs, but does not read them. Commands have no defaults of their own,
 //! so they cannot disagree.
 
 pub(crate) mod compare;
+mod digests;
+pub(crate) mod drift;
 pub(crate) mod earlier;
 mod error;
 mod inputs;
 pub(crate) mod lookups;
 pub(crate) mod neighbors;
 mod not_checked;
+pub(crate) mod old_state;
 mod paths;
 mod read;
 mod review;
-pub(crate) mod side;
 mod swarm;
 pub(crate) mod together;
-mod unknown;
 pub(crate) mod variables;
 
+pub(crate) use digests::CHANGED_BY_HAND;
 pub(crate) use error::Error;
-pub(crate) use inputs::{Contents, Inputs};
+pub(crate) use inputs::Inputs;
 pub(crate) use paths::{make_names_relative, relative};
 pub(crate) use read::{Texts, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use swarm::Swarm;

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::deploy::{Contents, Deploy, Workspace, is_stdin};
+use crate::analysis::prepare;
+use crate::deploy::{Deploy, Workspace, is_stdin};
 use crate::disk::{absolute, is_handed_over};
 use crate::parallel::in_parallel;
 use crate::project::{Home, Origin, related_stacks};
@@ -154,10 +155,10 @@ fn load(deploy: &Deploy, workspace: &Workspace) -> (NeighborStack, Created) {
     if deploy.files.iter().any(|it| is_stdin(it) || is_handed_over(it)) {
         return Default::default();
     }
-    let Ok(mut inputs) = deploy.without_nodes().read_from(workspace) else {
+    let Ok(inputs) = deploy.without_nodes().read_from(workspace) else {
         return Default::default();
     };
-    let side = inputs.prepare(Contents::Unread);
+    let side = prepare(&mut inputs.sources.clone(), inputs.context());
     // An editor has absolute paths, which are too long for a message.
     let file = first.file_name().filter(|_| inputs.in_editor).unwrap_or(first.as_os_str());
     (of_stack(&side.stack, &inputs.name, &file.to_string_lossy()), Created::of(&side.specs))

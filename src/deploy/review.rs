@@ -1,34 +1,25 @@
-//! Finds the errors and warnings that a change introduces.
+//! Tells the findings that a change introduces from those that were there before.
 
 use std::cell::LazyCell;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::analysis::{self, Request};
+use crate::analysis::contents::running;
+use crate::analysis::outcome::{Concern, Sign};
+use crate::analysis::{self, Outcome, Request};
 use crate::cluster::running::Running;
-use crate::deploy::{Inputs, side};
+use crate::deploy::old_state::OldState;
+use crate::deploy::{Inputs, make_names_relative};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::export::Exporter;
-use crate::output::{self, Comparison, Introduced};
-use crate::plan::diff::{Diff, Outcome};
-use crate::rule::{Check, Group, Rule};
+use crate::hidden::Hidden;
+use crate::output::{self, Checked, ShownConcern, without_secrets};
+use crate::plan::diff::{self, Change, Diff, Field};
+use crate::rule::Check;
 use crate::rules;
 use crate::source::{Sources, Span};
 use crate::stack::environment::Environment;
-use crate::swarm::convert::Existing;
-
-/// The rules about changes whose findings are also rows of the table of `diff`.
-const IN_TABLE: [&str; 9] = [
-    "config-content-changed",
-    "job-runs-again",
-    "network-change-ignored",
-    "orphaned-service",
-    "port-held-by-another-service",
-    "scale-overwritten",
-    "secret-content-changed",
-    "service-mode-changed",
-    "volume-options-frozen",
-];
+use crate::swarm::convert::{Existing, IMAGE_LABEL};
 
 /// The fields that identify a finding across a change. Its line and the numbers in its message,
 /// such as the replicas, can change without making it a new finding.
@@ -51,60 +42,71 @@ impl Identity {
     }
 }
 
-/// Whether a finding is about a stack, and serious enough for a review.
-pub(super) fn is_reviewed(finding: &Diagnostic) -> bool {
-    finding.severity >= Severity::Warning
-        && rule_of(finding).is_none_or(|rule| rule.group != Group::Inventory)
-}
-
-/// Removes the findings that the old stack files have too.
-pub(super) fn remove_known(findings: &mut Vec<Diagnostic>, old: &[Identity]) {
-    let mut counts: FxHashMap<&Identity, usize> = FxHashMap::default();
-    for identity in old {
-        *counts.entry(identity).or_default() += 1;
+/// Records which errors and warnings the old state does not have.
+pub(super) fn mark_new(outcome: &mut Outcome, old: &OldState, sources: &Sources, inputs: &Inputs) {
+    let Outcome { diff: Some(diff), report, is_new, .. } = outcome else { return };
+    let findings = report.diagnostics.iter().zip(is_new);
+    let mut findings = findings.filter(|it| it.0.severity >= Severity::Warning).peekable();
+    if findings.peek().is_none() {
+        return;
     }
-    findings.retain(|finding| match counts.get_mut(&Identity::of(finding)) {
-        Some(count) if *count > 0 => {
-            *count -= 1;
-            false
+    if let Some(stack) = &old.stack {
+        let mut counts: FxHashMap<&Identity, usize> = FxHashMap::default();
+        for identity in stack.findings() {
+            *counts.entry(identity).or_default() += 1;
         }
-        _ => true,
-    });
+        for (finding, is_new) in findings {
+            let count = counts.get_mut(&Identity::of(finding)).filter(|it| **it > 0);
+            *is_new = count.map(|it| *it -= 1).is_none();
+        }
+    } else {
+        let is_caused = caused_by(diff, sources, inputs);
+        findings.for_each(|(finding, is_new)| *is_new |= is_caused(finding));
+    }
 }
 
-/// Keeps the findings that a deploy to a running swarm introduces.
+/// Returns a test for the findings that a deploy to a running swarm introduces.
 ///
-/// A swarm has no stack files whose findings could be subtracted. A finding is therefore kept if it
-/// is about the change itself, a new service or a changed line. A change can also cause a finding on
-/// another line, or remove a line. To detect that, both states are exported as stack files and
-/// checked, so that whatever an export omits is missing on both sides.
-pub(super) fn keep_changed(
-    findings: &mut Vec<Diagnostic>,
-    diff: &Diff,
-    sources: &Sources,
-    inputs: &Inputs,
-) {
+/// A swarm has no stack files whose findings could be subtracted. A finding therefore counts if it is
+/// about a new service or a changed line. A change can also cause a finding on another line, or remove
+/// a line. To detect that, both states are exported as stack files and checked, so that whatever an
+/// export omits is missing on both sides.
+fn caused_by<'a>(
+    diff: &'a Diff,
+    sources: &'a Sources,
+    inputs: &'a Inputs,
+) -> impl Fn(&Diagnostic) -> bool {
     let line = |span: Span| (span.source, sources.get(span.source).line_of(span.start()));
-    let created = diff.changes().filter(|it| it.outcome == Outcome::Create);
+    let created = diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
     let created: FxHashSet<&str> = created.filter_map(|it| it.key.as_deref()).collect();
-    let fields = diff.changes().flat_map(|it| &it.fields);
-    let changed: Vec<Span> = fields.filter_map(|it| it.span).collect();
+    let fields = diff.changes().flat_map(|it| it.fields.iter().map(move |field| (it, field)));
+    let edited = fields.filter(|(change, field)| is_edited(change, field, diff));
+    let edited: Vec<Option<Span>> = edited.map(|(_, field)| field.span).collect();
+    let is_edit = !(edited.is_empty() && created.is_empty());
+    let changed: Vec<Span> = edited.into_iter().flatten().collect();
     let lines: FxHashSet<_> = changed.iter().copied().map(line).collect();
     let only_after = LazyCell::new(|| {
         let before = findings_in_export(diff.running.clone(), inputs);
-        let after = findings_in_export(side::running(diff.name, diff.specs), inputs);
+        let after = findings_in_export(running(diff.name, diff.specs), inputs);
         &after - &before
     });
-    findings.retain(|finding| {
-        let has = |kind: fn(&Check) -> bool| rule_of(finding).is_some_and(|it| has_check(it, kind));
+    move |finding| {
         // A snapshot has hashes instead of secrets, so only the new export shows any.
-        let is_comparable = !diff.is_empty() && !has(|it| matches!(it, Check::Exposure(_)));
-        has(|it| matches!(it, Check::Change(_)))
-            || finding.service.as_deref().is_some_and(|it| created.contains(it))
+        let is_comparable = is_edit && !has_check(finding, |it| matches!(it, Check::Exposure(_)));
+        finding.service.as_deref().is_some_and(|it| created.contains(it))
             || lines.contains(&line(finding.span))
             || changed.iter().any(|span| contains(*span, finding.span))
             || is_comparable && only_after.contains(&(finding.rule, finding.service.clone()))
-    });
+    }
+}
+
+/// Whether a field differs because of the stack file. An image also changes when its tag moves.
+fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
+    let old = diff.running.services.get(&change.name).map(|it| &it.spec);
+    let new = change.key.as_ref().and_then(|key| diff.specs.services.get(key));
+    let [old, new] = [old, new].map(|spec| spec.and_then(|it| it.labels.get(IMAGE_LABEL)));
+    let is_of_image = field.name == "image" || field.path.contains("Placement.Platforms");
+    field.outcome != diff::Outcome::Unknown && (!is_of_image || old != new)
 }
 
 /// Exports the stack of `inputs` from a state, and returns the rule and service of each finding.
@@ -123,7 +125,7 @@ fn findings_in_export(
         ..inputs.request()
     };
     let analysis = analysis::analyze_among(&mut sources, &request, &inputs.deploy.neighbors);
-    let findings = analysis.diagnostics.into_iter().filter(is_reviewed);
+    let findings = analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning);
     findings.map(|it| (it.rule, it.service)).collect()
 }
 
@@ -131,56 +133,61 @@ fn contains(outer: Span, inner: Span) -> bool {
     outer.source == inner.source && outer.start() <= inner.start() && inner.end() <= outer.end()
 }
 
-/// Describes a finding, whose secrets are already masked, for the report of a comparison.
+/// Describes the concerns of an outcome for a report. The `hidden` secrets are masked.
 pub(super) fn describe(
-    finding: &Diagnostic,
+    outcome: &Outcome,
     sources: &Sources,
-    comparison: &Comparison,
-) -> Introduced {
-    let span = finding.span;
-    let (line, column) = output::place(sources, span, span.start());
-    Introduced {
-        rule: finding.rule,
-        severity: finding.severity,
-        message: finding.message().to_string(),
-        service: finding.service.clone(),
-        help: finding.advice().map(ToString::to_string),
-        path: sources.get(span.source).name.clone(),
-        line,
-        column,
-        breaks: breaks(finding),
-        is_repeated: is_repeated(finding, comparison),
+    hidden: Option<&Hidden>,
+    inputs: &Inputs,
+) -> Vec<ShownConcern> {
+    let concerns = outcome.concerns();
+    if concerns.is_empty() {
+        return Vec::new();
     }
+    let mut findings: Vec<Diagnostic> = concerns.iter().map(|it| it.finding.clone()).collect();
+    if let Some(hidden) = hidden {
+        findings = without_secrets(&Checked { hidden, ..Checked::new(sources, &findings) });
+    }
+    let mut sources = sources.clone();
+    if !inputs.in_editor {
+        make_names_relative(&mut sources);
+    }
+    let describe = |(concern, finding): (&Concern, Diagnostic)| {
+        let span = finding.span;
+        let (line, column) = output::place(&sources, span, span.start());
+        ShownConcern {
+            rule: finding.rule,
+            severity: finding.severity,
+            message: finding.message().to_string(),
+            help: finding.advice().map(ToString::to_string),
+            path: sources.get(span.source).name.clone(),
+            line,
+            column,
+            breaks: concern.sign == Sign::Fails,
+            is_new: concern.is_new,
+            is_in_diff: outcome.diff.as_ref().is_some_and(|diff| is_in_table(&finding, diff)),
+            is_of_placement: is_of_placement(&finding),
+            service: finding.service,
+        }
+    };
+    concerns.iter().zip(findings).map(describe).collect()
 }
 
-/// Whether the deploy is refused or its tasks do not run. That does not follow from a leaked secret,
-/// a security risk, a team's policy, or a rule that only the settings make an error.
-fn breaks(finding: &Diagnostic) -> bool {
-    finding.severity == Severity::Error
-        && rule_of(finding).is_some_and(|rule| {
-            rule.severity == Severity::Error
-                && !matches!(rule.group, Group::Security | Group::Style | Group::Suppressions)
-                && rule.id != "secret-file-tracked"
-                && !has_check(rule, |it| matches!(it, Check::Exposure(_)))
-        })
-}
-
-/// Whether the table or the plan of the comparison already says the same.
-fn is_repeated(finding: &Diagnostic, comparison: &Comparison) -> bool {
-    let Comparison { diff, plan, .. } = comparison;
+/// Whether the table of the changes already says the same as a finding.
+fn is_in_table(finding: &Diagnostic, diff: &Diff) -> bool {
     let stops = !diff.succeeds() || diff.may_stop().next().is_some();
-    if IN_TABLE.contains(&finding.rule) || rules::is_refusal(finding.rule, finding.severity) {
-        return stops || finding.severity < Severity::Error;
-    }
-    let is_placement = |check: &Check| matches!(check, Check::Cluster(_) | Check::Placement(_));
-    plan.is_some_and(|plan| !plan.problems().is_empty())
-        && rule_of(finding).is_some_and(|rule| has_check(rule, is_placement))
+    let has_row = rules::traits(finding.rule).is_in_diff;
+    (has_row || rules::is_refusal(finding.rule, finding.severity))
+        && (stops || finding.severity < Severity::Error)
 }
 
-fn rule_of(finding: &Diagnostic) -> Option<&'static Rule> {
-    rules::find(finding.rule).map(|entry| entry.rule)
+/// Whether a finding is about a problem that a plan explains.
+fn is_of_placement(finding: &Diagnostic) -> bool {
+    rules::traits(finding.rule).is_in_plan
+        || has_check(finding, |it| matches!(it, Check::Cluster(_) | Check::Placement(_)))
+            && !has_check(finding, |it| matches!(it, Check::Change(_)))
 }
 
-fn has_check(rule: &Rule, matches: impl Fn(&Check) -> bool) -> bool {
-    rule.checks().iter().any(matches)
+fn has_check(finding: &Diagnostic, matches: impl Fn(&Check) -> bool) -> bool {
+    rules::find(finding.rule).is_some_and(|it| it.rule.checks().iter().any(matches))
 }

@@ -1,34 +1,36 @@
 //! The deploys of all stacks of one swarm, as one deploy that can be planned.
 
-use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::outcome::{self, Sign};
+use crate::analysis::{self, Prepared, Scope, clearance};
 use crate::cluster::Cluster;
-use crate::deploy::compare::pruned;
-use crate::deploy::side::Side;
-use crate::deploy::{Contents, Deploy, Error, Inputs};
+use crate::deploy::compare::Refused;
+use crate::deploy::{Deploy, Error, Inputs, review};
 use crate::not_checked::NotChecked;
+use crate::output::ShownConcern;
 use crate::plan::{self, Plan, Policy};
 use crate::scheduler::{self, Options};
-use crate::stack::{self, Stack, Verdict};
+use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
-use crate::swarm::{images, manager, newer};
 
 /// A stack that Docker accepts.
 #[derive(Debug)]
 pub(crate) struct Member {
     pub inputs: Inputs,
-    pub stack: Stack,
     /// The specs as the manager stores them.
     pub specs: Specs,
+    /// The sign of the deploy by itself, without its placement.
+    pub sign: Sign,
+    pub concerns: Vec<ShownConcern>,
+    not_checked: NotChecked,
 }
 
 /// A stack that Docker or the manager refuses.
 #[derive(Debug)]
 pub(crate) struct Rejected {
     pub inputs: Inputs,
-    pub stack: Stack,
-    pub verdict: Verdict,
+    pub refused: Refused,
 }
 
 /// The stacks of one swarm, in the order of their deploys.
@@ -36,40 +38,48 @@ pub(crate) struct Rejected {
 pub(crate) struct Together {
     pub members: Vec<Member>,
     pub rejected: Vec<Rejected>,
-    /// The swarm without the services that `--prune` removes.
+    /// The swarm without the services that the deploys remove first.
     pub cluster: Cluster,
     /// The specs of all members. With several members, the keys of the services only give the order.
     pub specs: Specs,
+    pub facts: SpecFacts,
 }
 
 impl Together {
-    /// Prepares deploys, which are sorted in the order in which they run.
+    /// Prepares and judges deploys, which are sorted in the order in which they run.
     ///
     /// # Errors
     ///
     /// If a file cannot be read.
-    pub(crate) fn prepare(deploys: Vec<Deploy>, mut cluster: Cluster) -> Result<Self, Error> {
+    pub(crate) fn judge(
+        deploys: Vec<Deploy>,
+        cluster: &Cluster,
+        show_secrets: bool,
+    ) -> Result<Self, Error> {
         let (mut members, mut rejected) = (Vec::new(), Vec::new());
-        let running = cluster.running.clone();
+        let (mut facts, mut removed) = (SpecFacts::default(), BTreeSet::new());
         for deploy in deploys {
-            let mut inputs = deploy.read_for(&cluster)?;
-            let Side { mut stack, mut specs } = inputs.prepare(Contents::Unread);
-            stack.problems.extend(manager::refusals(&stack, &specs));
-            if let Some(verdict) = stack::verdict(&stack.problems) {
-                rejected.push(Rejected { inputs, stack, verdict });
+            let inputs = deploy.read_for(cluster)?;
+            let mut sources = inputs.sources.clone();
+            let prepared = analysis::prepare(&mut sources, inputs.context_on(cluster));
+            if let Prepared { stack, verdict: Some(verdict), .. } = prepared {
+                rejected.push(Rejected { inputs, refused: Refused { sources, stack, verdict } });
                 continue;
             }
-            images::add_facts(&stack, &mut specs);
-            if let Some(running) = &running {
-                inputs.adapt_to(running, &stack, &mut specs);
-                if let Cow::Owned(remaining) = pruned(&cluster, running, &inputs, &specs) {
-                    cluster = remaining;
-                }
-            }
-            let specs = newer::read(&specs, running.as_ref().and_then(|it| it.api));
-            members.push(Member { inputs, stack, specs });
+            let scope = Scope { is_verdict_only: true, simulation: None };
+            let judged = analysis::judge(&prepared, &sources, scope);
+            let signs = judged.concerns().into_iter().map(|it| it.sign);
+            let sign = outcome::sign(judged.diff.as_ref(), None, signs);
+            let hidden = (!show_secrets).then(|| inputs.secrets(&sources, &prepared.stack));
+            let concerns = review::describe(&judged, &sources, hidden.as_ref(), &inputs);
+            let not_checked = inputs.not_checked(&prepared.stack, &sources, true);
+            let specs = prepared.stored_specs().clone();
+            facts.extend(&prepared.facts);
+            removed.extend(prepared.removed.iter().cloned());
+            members.push(Member { inputs, specs, sign, concerns, not_checked });
         }
-        Ok(Self { specs: merge(&members), members, rejected, cluster })
+        let cluster = clearance::without(cluster, &removed).into_owned();
+        Ok(Self { specs: merge(&members), members, rejected, cluster, facts })
     }
 
     /// The names of the stacks.
@@ -79,11 +89,7 @@ impl Together {
 
     /// Returns the checks that could not be made for any of the stacks.
     pub(crate) fn not_checked(&self) -> NotChecked {
-        let mut all = NotChecked::default();
-        for Member { inputs, stack, .. } in &self.members {
-            all.extend(&inputs.not_checked(stack, &inputs.sources, true));
-        }
-        all
+        self.members.iter().map(|it| &it.not_checked).collect()
     }
 
     /// The ports of the routing mesh that a stack cannot publish because an earlier one does. Each

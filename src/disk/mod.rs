@@ -12,6 +12,7 @@ mod git;
 mod head;
 mod ignores;
 mod path;
+mod recorded;
 mod remembered;
 pub mod revision;
 pub mod walk;
@@ -26,6 +27,7 @@ pub use crate::source::clean;
 pub(crate) use ahead::ReadAhead;
 pub use head::Head;
 pub(crate) use path::{absolute, below, is_tidy};
+pub(crate) use recorded::Recorded;
 pub use remembered::Remembered;
 
 /// Reads files from the real file system.

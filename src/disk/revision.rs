@@ -1,13 +1,17 @@
-//! Reads the files of a repository at a revision, by running Git.
+//! Reads the files of a repository at a revision as a checkout has them, by running Git.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, OnceLock, PoisonError};
 
 use crate::disk::{Disk, clean};
 use crate::source::Files;
+
+/// The most symbolic links that one path can lead through, as on Linux.
+const MAX_LINKS: usize = 40;
 
 /// A revision of a repository.
 pub struct Revision {
@@ -15,27 +19,68 @@ pub struct Revision {
     root: PathBuf,
     /// The full hash of the commit.
     commit: String,
-    git: Mutex<Git>,
+    /// The entries of the commit, by their paths from the root. Listed on first use.
+    entries: OnceLock<BTreeMap<String, Entry>>,
+    /// `git cat-file --batch`.
+    blobs: Mutex<Git>,
+    /// `git check-attr --stdin`, started on first use.
+    attributes: OnceLock<Option<Mutex<Git>>>,
 }
 
-/// A running `git cat-file --batch`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Entry {
+    File,
+    Link,
+    Submodule,
+}
+
+/// Where a checkout gets a file from.
+enum Origin {
+    /// The file of the commit with this path from the root.
+    Commit(String),
+    /// The commit does not have the content, so only today's file at this absolute path is known.
+    Disk(PathBuf),
+    Missing,
+}
+
+/// What Git does to a file when it checks it out.
+#[derive(Clone, Copy, Debug, Default)]
+struct Conversion {
+    /// Whether a program, such as git-crypt or Git LFS, makes the content.
+    is_filtered: bool,
+    /// Whether its attributes change its line ends or its encoding.
+    is_converted: bool,
+    /// Whether its attributes cannot be read.
+    is_unknown: bool,
+}
+
+/// A Git process that answers requests on its standard input.
 struct Git {
     child: Child,
     requests: ChildStdin,
     responses: BufReader<ChildStdout>,
 }
 
-impl fmt::Debug for Revision {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Revision({})", self.commit)
+impl Git {
+    fn start(root: &Path, args: &[&str]) -> io::Result<Mutex<Self>> {
+        let mut child =
+            git(root).args(args).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
+        let (requests, responses) =
+            child.stdin.take().zip(child.stdout.take()).ok_or(ErrorKind::BrokenPipe)?;
+        Ok(Mutex::new(Self { child, requests, responses: BufReader::new(responses) }))
     }
 }
 
-impl Drop for Revision {
+impl Drop for Git {
     fn drop(&mut self) {
-        let git = self.git.get_mut().unwrap_or_else(PoisonError::into_inner);
         // Killing the process is safe, because it only reads.
-        let _ = git.child.kill().and_then(|()| git.child.wait());
+        let _ = self.child.kill().and_then(|()| self.child.wait());
+    }
+}
+
+impl fmt::Debug for Revision {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Revision({})", self.commit)
     }
 }
 
@@ -53,15 +98,9 @@ impl Revision {
         if !output.status.success() || commit.is_empty() {
             return Ok(None);
         }
-        let mut child = git(root)
-            .args(["cat-file", "--batch"])
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .spawn()?;
-        let (requests, responses) =
-            child.stdin.take().zip(child.stdout.take()).ok_or(ErrorKind::BrokenPipe)?;
-        let git = Mutex::new(Git { child, requests, responses: BufReader::new(responses) });
-        Ok(Some(Self { root: root.to_owned(), commit, git }))
+        let blobs = Git::start(root, &["cat-file", "--batch"])?;
+        let (entries, attributes) = (OnceLock::new(), OnceLock::new());
+        Ok(Some(Self { root: root.to_owned(), commit, entries, blobs, attributes }))
     }
 
     /// Returns the sorted paths of all files, relative to the root and with `/` as the separator.
@@ -71,23 +110,118 @@ impl Revision {
     ///
     /// Git cannot be run.
     pub fn files(&self) -> io::Result<Vec<String>> {
-        let args = ["ls-tree", "-r", "-z", "--full-tree", &self.commit];
-        let output = git(&self.root).args(args).output()?;
-        let entries = output.stdout.split(|it| *it == 0).filter_map(|it| str::from_utf8(it).ok());
-        // `100644 blob <hash>\tpath`
-        let files = entries.filter(|it| it.starts_with("100"));
-        let mut files: Vec<_> =
-            files.filter_map(|it| Some(it.split_once('\t')?.1.to_owned())).collect();
-        files.sort_unstable();
-        Ok(files)
+        let files = self.entries()?.iter().filter(|it| *it.1 == Entry::File);
+        Ok(files.map(|it| it.0.clone()).collect())
     }
 
-    /// Returns the content of a file at this revision. `path` is relative to the root.
+    fn entries(&self) -> io::Result<&BTreeMap<String, Entry>> {
+        if let Some(entries) = self.entries.get() {
+            return Ok(entries);
+        }
+        let output =
+            git(&self.root).args(["ls-tree", "-r", "-z", "--full-tree", &self.commit]).output()?;
+        let lines = output.stdout.split(|it| *it == 0).filter_map(|it| str::from_utf8(it).ok());
+        // `100644 blob <hash>\tpath`
+        let entries = lines.filter_map(|line| {
+            let entry = match line.get(..2)? {
+                "12" => Entry::Link,
+                "16" => Entry::Submodule,
+                _ => Entry::File,
+            };
+            Some((line.split_once('\t')?.1.to_owned(), entry))
+        });
+        Ok(self.entries.get_or_init(|| entries.collect()))
+    }
+
+    /// Follows the symbolic links of the commit in an absolute path.
+    fn origin(&self, path: &Path) -> io::Result<Origin> {
+        let (entries, mut path) = (self.entries()?, clean(path));
+        for _ in 0..MAX_LINKS {
+            // Files outside the repository have no history.
+            let Ok(inside) = path.strip_prefix(&self.root) else { return Ok(Origin::Disk(path)) };
+            let text = inside.to_str().ok_or(ErrorKind::NotFound)?;
+            let text = if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() };
+            let mut ends = text.match_indices('/').map(|it| it.0).chain([text.len()]);
+            match ends.find_map(|end| Some((end, entries.get(&text[..end])?))) {
+                Some((end, Entry::File)) if end == text.len() => return Ok(Origin::Commit(text)),
+                Some((end, Entry::Link)) => {
+                    let target = String::from_utf8_lossy(&self.show(&text[..end])?).into_owned();
+                    let link = self.root.join(&text[..end]);
+                    path = clean(
+                        &link.with_file_name(target).join(text[end..].trim_start_matches('/')),
+                    );
+                }
+                Some((_, Entry::Submodule)) => return Ok(Origin::Disk(path)),
+                None if Disk.size(&path).is_ok() && Disk.is_ignored(&path) => {
+                    return Ok(Origin::Disk(path));
+                }
+                Some((_, Entry::File)) | None => break,
+            }
+        }
+        Ok(Origin::Missing)
+    }
+
+    /// Asks for the attributes of a path from the root.
+    fn conversion(&self, path: &str) -> io::Result<Conversion> {
+        const ATTRIBUTES: [&str; 4] = ["filter", "eol", "ident", "working-tree-encoding"];
+        // Git would wait forever for a named pipe.
+        let folders = Path::new(path).ancestors().skip(1).map(|it| it.join(".gitattributes"));
+        let mut read = folders.chain([".git/info/attributes".into()]);
+        if read.any(|it| self.root.join(it).metadata().is_ok_and(|it| !it.is_file())) {
+            return Ok(Conversion { is_unknown: true, ..Conversion::default() });
+        }
+        let start = || {
+            Git::start(&self.root, &[&["check-attr", "--stdin", "-z"][..], &ATTRIBUTES].concat())
+                .ok()
+        };
+        let git = self.attributes.get_or_init(start).as_ref().ok_or(ErrorKind::BrokenPipe)?;
+        let git = &mut *git.lock().unwrap_or_else(PoisonError::into_inner);
+        write!(git.requests, "{path}\0")?;
+        git.requests.flush()?;
+        let mut conversion = Conversion::default();
+        for attribute in ATTRIBUTES {
+            // The response is the path, the attribute and its value.
+            let mut value = Vec::new();
+            for _ in 0..3 {
+                value.clear();
+                git.responses.read_until(0, &mut value)?;
+            }
+            let is_set = !matches!(&value[..], b"" | b"unspecified\0" | b"unset\0" | b"lf\0");
+            match attribute {
+                "filter" => conversion.is_filtered = is_set,
+                _ => conversion.is_converted |= is_set,
+            }
+        }
+        Ok(conversion)
+    }
+
+    /// Returns the content that a checkout gives a file of the commit. For a filtered file, that is
+    /// today's content: a filter is a program, and none is run.
+    fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
+        let (blob, today) = (self.show(path)?, Disk.read(&self.root.join(path)));
+        if today.as_ref().is_ok_and(|it| *it == blob) {
+            return Ok(blob);
+        }
+        let conversion = self.conversion(path)?;
+        if conversion.is_filtered {
+            return today;
+        }
+        // `core.autocrlf` converts without an attribute.
+        let may_differ = conversion.is_converted || today.is_ok_and(|it| it.contains(&b'\r'));
+        if conversion.is_unknown || !may_differ {
+            return Ok(blob);
+        }
+        let object = format!("{}:{path}", self.commit);
+        let output = git(&self.root).args(["cat-file", "--filters", &object]).output()?;
+        Ok(if output.status.success() { output.stdout } else { blob })
+    }
+
+    /// Returns the stored content of a file or link. `path` is relative to the root.
     fn show(&self, path: &str) -> io::Result<Vec<u8>> {
         if path.contains('\n') {
             return Err(ErrorKind::NotFound.into());
         }
-        let git = &mut *self.git.lock().unwrap_or_else(PoisonError::into_inner);
+        let git = &mut *self.blobs.lock().unwrap_or_else(PoisonError::into_inner);
         writeln!(git.requests, "{}:{path}", self.commit)?;
         git.requests.flush()?;
         let mut line = String::new();
@@ -107,14 +241,10 @@ impl Revision {
 
 impl Files for Revision {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        let path = clean(path);
-        match path.strip_prefix(&self.root) {
-            Ok(inside) => {
-                let text = inside.to_str().ok_or(ErrorKind::NotFound)?;
-                self.show(&if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() })
-            }
-            // Files outside the repository have no history, so the current version is used.
-            Err(_) => Disk.read(&path),
+        match self.origin(path)? {
+            Origin::Commit(path) => self.check_out(&path),
+            Origin::Disk(path) => Disk.read(&path),
+            Origin::Missing => Err(ErrorKind::NotFound.into()),
         }
     }
 
@@ -124,6 +254,19 @@ impl Files for Revision {
             return Err(ErrorKind::IsADirectory.into());
         }
         self.read(path).map(|it| it.len() as u64)
+    }
+
+    fn is_tracked(&self, path: &Path) -> bool {
+        matches!(self.origin(path), Ok(Origin::Commit(_)))
+    }
+
+    /// Whether the commit does not have the content of the file, so that [`Files::read`] has today's.
+    fn is_ignored(&self, path: &Path) -> bool {
+        match self.origin(path) {
+            Ok(Origin::Commit(path)) => self.conversion(&path).is_ok_and(|it| it.is_filtered),
+            Ok(Origin::Disk(_)) => true,
+            Ok(Origin::Missing) | Err(_) => Disk.is_ignored(path),
+        }
     }
 }
 
@@ -144,6 +287,12 @@ pub fn recent(root: &Path, files: &[PathBuf], most: usize) -> io::Result<Vec<(St
 
 fn git(folder: &Path) -> Command {
     let mut command = Command::new("git");
-    command.arg("-C").arg(folder).stdin(Stdio::null()).stderr(Stdio::null());
+    // A file system monitor is a program that the repository's configuration names.
+    command
+        .arg("-C")
+        .arg(folder)
+        .args(["-c", "core.fsmonitor="])
+        .stdin(Stdio::null())
+        .stderr(Stdio::null());
     command
 }

@@ -9,6 +9,7 @@ use crate::image::facts::{Access, ImageFacts};
 use crate::images::batch::Results;
 use crate::images::{CLIENT, Request, is_resolved, name};
 use crate::registry::real_platforms;
+use crate::swarm::images::with_tag;
 use crate::value::image::{self, Image};
 
 /// The manager's answers to requests without and with the user's login.
@@ -71,15 +72,13 @@ fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFa
             slow().insert(image.domain.clone());
             ImageFacts::unknown(TOO_SLOW)
         }
+        Ok(Resolution::Failed(500)) => ImageFacts {
+            is_unreachable: true,
+            ..ImageFacts::unknown("the manager cannot reach the registry")
+        },
         Ok(Resolution::Failed(status)) => ImageFacts::unknown(format!(
             "the manager answered GET /distribution with status {status}"
         )),
         Err(_) => ImageFacts::unknown("the manager gave no valid answer to GET /distribution"),
     }
-}
-
-/// Returns the reference as the Docker CLI sends it: with `latest` if it has no tag or digest.
-pub(super) fn with_tag(image: &Image) -> String {
-    let latest = if image.tag.is_none() && image.digest.is_none() { ":latest" } else { "" };
-    format!("{}{latest}", image.familiar())
 }

@@ -5,9 +5,6 @@
 
 mod batch;
 mod manager;
-mod specs;
-
-pub(crate) use specs::{apply, explain};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -20,7 +17,7 @@ use crate::registry::Client;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 use crate::swarm::convert::IMAGE_LABEL;
-use crate::tools::{Flags, ResolveImage};
+use crate::tools::Flags;
 use crate::value::image;
 
 /// The number of images that are read from registries at the same time.
@@ -103,14 +100,10 @@ fn name(service: &Service) -> Option<&str> {
 
 /// Returns whether the deploy looks up the image of a service, given its `--resolve-image`.
 fn is_resolved(service: &Named<Service>, stack: &str, flags: Flags, running: &Running) -> bool {
-    match flags.resolve_image.unwrap_or(ResolveImage::Always) {
-        ResolveImage::Always => true,
-        ResolveImage::Never => false,
-        ResolveImage::Changed => {
-            let old = running.services.get(&format!("{stack}_{}", service.name.value));
-            old.and_then(|it| it.spec.labels.get(IMAGE_LABEL)).map(String::as_str) != name(service)
-        }
-    }
+    let old = running.services.get(&format!("{stack}_{}", service.name.value));
+    flags.resolves(
+        old.and_then(|it| it.spec.labels.get(IMAGE_LABEL)).map(String::as_str) != name(service),
+    )
 }
 
 /// Prefers the answer of the manager, which can see another registry than this machine does.

@@ -2,12 +2,11 @@
 
 use std::fmt::Write;
 
-use crate::cluster::Cluster;
-use crate::deploy::compare::MAX_PLACED_IN_EDITOR;
+use crate::analysis::judge::MAX_PLACED_IN_EDITOR;
+use crate::analysis::{Scope, Simulation, judge, prepare};
 use crate::lsp::check::Snapshot;
-use crate::plan::{self, Assumptions, Plan, Policy, Request, Update, WhatIf};
+use crate::plan::{Assumptions, Plan, Policy, Update};
 use crate::scheduler::Fate;
-use crate::swarm::spec::Specs;
 
 /// The placement of one service's tasks.
 #[derive(Clone, Debug)]
@@ -27,32 +26,24 @@ pub(super) struct Placement {
 const MAX_NAMED_NODES: usize = 4;
 
 /// Places the tasks of every service. Returns an empty list if there are no nodes, Docker refuses
-/// the stack, a variable is missing, or the plan would be too large.
+/// the stack, or the plan would be too large.
 pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
-    let Some(cluster) = snapshot.cluster.as_ref().filter(|it| !it.nodes.is_empty()) else {
-        return Vec::new();
-    };
-    let stack = &snapshot.analysis.stack;
-    let mut problems = stack.problems.iter().chain(&stack.incomplete);
-    let is_refused = problems.any(|it| it.refusal.is_some() || it.lacks_variable);
-    let specs = &snapshot.analysis.specs;
-    if is_refused || is_large(cluster, specs) {
+    if snapshot.cluster.is_none() {
         return Vec::new();
     }
-    let request = Request {
-        stack: &snapshot.name,
-        specs,
-        cluster,
-        policy: &Policy::default(),
-        what_if: &WhatIf::default(),
-        assumptions: Assumptions::default(),
-    };
-    of_plan(&plan::plan(&request))
-}
-
-/// Returns whether planning would be too slow for an editor.
-fn is_large(cluster: &Cluster, specs: &Specs) -> bool {
-    cluster.nodes.len().saturating_mul(specs.services.len()) > MAX_PLACED_IN_EDITOR
+    let inputs = snapshot.with_unknown_variables();
+    let mut sources = inputs.sources.clone();
+    let prepared = prepare(&mut sources, inputs.context());
+    let nodes = inputs.cluster.as_ref().map_or(0, |it| it.nodes.len());
+    if prepared.verdict.is_some()
+        || nodes.saturating_mul(prepared.specs.services.len()) > MAX_PLACED_IN_EDITOR
+    {
+        return Vec::new();
+    }
+    let (policy, assumptions) = (&Policy::default(), Assumptions::default());
+    let simulation = Some(Simulation { policy, assumptions, is_brief: false });
+    let outcome = judge(&prepared, &sources, Scope { is_verdict_only: true, simulation });
+    outcome.plan.as_ref().map(of_plan).unwrap_or_default()
 }
 
 /// Extracts the placement of each of the stack's services from a plan.

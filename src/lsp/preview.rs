@@ -5,15 +5,17 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::Simulation;
 use crate::deploy::Inputs;
-use crate::deploy::compare::{OldState, Options, compare};
-use crate::deploy::side;
+use crate::deploy::compare::{Options, compare};
+use crate::deploy::old_state::OldState;
 use crate::lsp::baseline::Baseline;
 use crate::lsp::check::Snapshot;
 use crate::lsp::placement::{self, Placement};
 use crate::output::{Checked, masked};
 use crate::plan::diff::{Reach, Stage};
 use crate::plan::{Assumptions, Policy};
+use crate::side;
 use crate::stack::{Problem, Verdict};
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
@@ -75,11 +77,11 @@ fn compare_with_baseline(
             (snapshot, &saved, "the saved swarm")
         }
     };
-    let options = Options {
-        policy: &Policy::default(),
-        assumptions: Assumptions::default(),
-        show_secrets: false,
-    };
+    let (policy, assumptions) = (&Policy::default(), Assumptions::default());
+    let simulation = Some(Simulation { policy, assumptions, is_brief: true });
+    let options = Options { simulation, show_secrets: false };
+    // The deploy may set the variables that the editor lacks.
+    let inputs = &inputs.with_unknown_variables();
     let preview = compare(inputs, old, options, |comparison| DeployPreview {
         summaries: comparison.service_lines(),
         placements: comparison.plan.map(placement::of_plan).unwrap_or_default(),

@@ -105,7 +105,7 @@ impl<'a> CheckView<'a> {
 }
 
 /// The name and the inputs of a stack. Paths are in the form that the user sees.
-#[derive(Clone, Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct About {
     pub name: String,

@@ -5,6 +5,9 @@ use std::io;
 
 use termcolor::WriteColor;
 
+use crate::analysis::outcome;
+use crate::not_checked::NotChecked;
+use crate::output::not_checked;
 use crate::output::plan::Page;
 use crate::output::signs::Sign;
 use crate::output::text::few;
@@ -63,20 +66,35 @@ pub struct Drift {
     pub with_networks: bool,
 }
 
+/// What the outcomes of the stacks add to a [`Drift`].
+#[derive(Clone, Debug, Default)]
+pub(crate) struct DriftExtras {
+    /// The worst sign of a deploy of each stack.
+    pub sign: outcome::Sign,
+    /// The services and stacks that need attention although they match their files, each with the reason.
+    pub troubles: Vec<(String, String)>,
+    pub not_checked: NotChecked,
+}
+
 impl Drift {
     /// Writes a line for each service and stack that differs.
     pub fn write(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.write_with(&[], width, out)
+        self.write_with(&DriftExtras::default(), width, out)
     }
 
-    /// Like `write`, and adds the services that are down or belong to no stack, each with a description.
+    /// Like `write`, with the extras.
     pub(crate) fn write_with(
         &self,
-        troubles: &[(String, String)],
+        extras: &DriftExtras,
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let page = &mut Page { out, width };
+        self.differences(extras, &mut Page { out, width })?;
+        not_checked::human(&extras.not_checked, width, out)
+    }
+
+    fn differences(&self, extras: &DriftExtras, page: &mut Page) -> io::Result<()> {
+        let troubles = &extras.troubles;
         let differs = self.stacks.iter().filter(|it| it.state != Drifted::No);
         let differs: Vec<&StackDrift> = differs.collect();
         let all = count(self.stacks.len(), "stack");
@@ -89,7 +107,7 @@ impl Drift {
             0 => format!("{all}: no differences from the files, but services need attention"),
             number => format!("{number} of {all} {verb} from the files"),
         };
-        page.verdict(Sign::Risk, &verdict)?;
+        page.verdict(extras.sign.max(outcome::Sign::Risk).into(), &verdict)?;
         self.without_networks(page)?;
         page.blank()?;
         let lines: Vec<(String, String)> =

@@ -3,6 +3,7 @@
 mod changes;
 mod check;
 mod checkstyle;
+mod concern;
 mod diff;
 mod drift;
 mod escape;
@@ -33,6 +34,7 @@ mod text;
 mod unused;
 mod uri;
 mod watch;
+mod watch_note;
 mod xml;
 
 use std::borrow::Cow;
@@ -47,11 +49,13 @@ use crate::suppression::Silenced;
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::{Format, Report};
 pub use changes::{Comparison, Overview, StackChange, View, service_lines};
-pub(crate) use changes::{Introduced, Review, Reviewed};
+pub(crate) use changes::{Review, Reviewed};
 pub(crate) use check::CheckExtras;
 pub use check::{About, Again, CheckFormat, CheckView, Show};
+pub(crate) use concern::ShownConcern;
 pub(crate) use diff::write_starred_diff;
 pub use diff::{starred, write_diff};
+pub(crate) use drift::DriftExtras;
 pub use drift::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 pub use escape::escaped;
 pub use fingerprint::Prints;
@@ -65,6 +69,7 @@ pub(crate) use text::{few, shortened, wrap_to};
 pub use unused::UnusedReport;
 pub(crate) use watch::without_secrets as masked_task_error;
 pub use watch::{WatchEnd, WatchView};
+pub(crate) use watch_note::WatchNote;
 
 /// Returns a path with `/` as separator, relative to `folder` if it is inside that directory.
 pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {

@@ -4,13 +4,17 @@ use crate::output::text::few;
 use crate::plan::diff::{Change, ServiceNote};
 use crate::plural::count;
 
-/// Returns a note as a sentence.
-pub(super) fn sentence(note: &ServiceNote) -> String {
+/// Returns a note as a sentence, or `None` if another part of its row says the same.
+pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
     let tasks = |number: u64, verb: &str| {
         let ending = if number == 1 { "s" } else { "" };
         (number > 0).then(|| format!("{} {verb}{ending}", count(number, "task")))
     };
-    match note {
+    let text = match note {
+        ServiceNote::RemovedFirst | ServiceNote::WithoutDigest => return None,
+        ServiceNote::Unpinned => {
+            "Without the digest, tasks restart if the tag points to another image.".to_owned()
+        }
         ServiceNote::GlobalTasks { started, stopped } => {
             let parts: Vec<String> =
                 tasks(*started, "start").into_iter().chain(tasks(*stopped, "stop")).collect();
@@ -32,7 +36,8 @@ pub(super) fn sentence(note: &ServiceNote) -> String {
             "after this deploy, `docker service rollback` cannot restore the previous {}",
             few(keys)
         ),
-    }
+    };
+    Some(text)
 }
 
 /// Returns a clause for the verdict if a note gives reason to doubt that the service will run.
@@ -43,6 +48,8 @@ pub(super) fn doubt(change: &Change) -> Option<String> {
         ServiceNote::SameVersionRolledBack { .. } => {
             Some(format!("this version of {name} was rolled back before"))
         }
+        ServiceNote::RemovedFirst => Some("`docker stack rm` stops all tasks first".to_owned()),
+        ServiceNote::WithoutDigest => Some(format!("{name} loses its digest")),
         _ => None,
     })
 }

@@ -15,6 +15,7 @@ use crate::output::plan::{Page, time};
 use crate::output::schema;
 use crate::output::signs::Sign;
 use crate::output::text::few;
+use crate::output::watch_note::WatchNote;
 use crate::plural::count;
 use crate::value::shell;
 use crate::watch::{Cause, Details, Progress, Stall, State};
@@ -154,6 +155,9 @@ struct EndEvent<'a> {
     services: Vec<&'a str>,
     /// The keys that differ, by service. The list is empty for a service that does not exist.
     differences: &'a BTreeMap<String, Vec<String>>,
+    /// Remarks on a deploy whose services all run, such as a task that moved away from its volume.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    notes: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -314,6 +318,17 @@ impl WatchView {
 
     /// Writes the verdict as one line of JSON.
     pub fn end_event(&self, now: u64, end: &WatchEnd, out: &mut dyn WriteColor) -> io::Result<()> {
+        self.end_event_with(now, end, &[], out)
+    }
+
+    /// Like `end_event`, with notes.
+    pub(crate) fn end_event_with(
+        &self,
+        now: u64,
+        end: &WatchEnd,
+        notes: &[WatchNote],
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
         let none = BTreeMap::new();
         let (services, differences) = match end {
             WatchEnd::Differs(them) => (them.keys().map(String::as_str).collect(), them),
@@ -328,6 +343,7 @@ impl WatchView {
             compared: matches!(end, WatchEnd::AsDeclared { .. } | WatchEnd::Differs(_)),
             services,
             differences,
+            notes: notes.iter().map(|it| it.text(&self.nodes)).collect(),
         };
         writeln!(out, "{}", serde_json::to_string(&event)?)
     }
@@ -340,7 +356,7 @@ impl WatchView {
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        self.detailed_end(now, end, &BTreeMap::new(), width, out)
+        self.detailed_end(now, end, &BTreeMap::new(), &[], width, out)
     }
 
     /// Like `end`, with the details of each service by name.
@@ -349,19 +365,24 @@ impl WatchView {
         now: u64,
         end: &WatchEnd,
         details: &BTreeMap<String, Details>,
+        notes: &[WatchNote],
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let page = &mut Page { out, width };
         let (name, took) = (&self.name, time(now / 1000 * 1000));
+        let good = |page: &mut Page, text: &str| {
+            page.verdict(WatchNote::sign(notes), text)?;
+            notes.iter().try_for_each(|it| page.line(2, &it.text(&self.nodes)))
+        };
         match end {
             WatchEnd::AsDeclared { with_networks } => {
                 let text = format!("{name}: all services run as the files say, after {took}");
-                page.verdict(Sign::Works, &text)?;
+                good(page, &text)?;
                 if *with_networks { Ok(()) } else { page.line(0, NO_NETWORKS) }
             }
             WatchEnd::Converged => {
-                page.verdict(Sign::Works, &format!("{name}: all services run, after {took}"))?;
+                good(page, &format!("{name}: all services run, after {took}"))?;
                 page.line(0, "No stack file was compared; name it with `-c FILE`.")
             }
             WatchEnd::Differs(them) => {

@@ -5,10 +5,12 @@ mod deployment;
 mod group;
 mod refusal;
 mod subject;
+mod traits;
 
 pub use deployment::Deployment;
 pub use group::{Group, Preset};
 pub use subject::Subjects;
+pub(crate) use traits::{Stops, Traits};
 
 use std::ops::Range;
 

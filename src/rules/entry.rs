@@ -1,11 +1,12 @@
 //! Links a rule to its documentation.
 
-use crate::rule::Rule;
+use crate::rule::{Rule, Traits};
 
 /// A rule and the source of its documentation.
 #[derive(Debug)]
 pub struct Entry {
     pub rule: &'static Rule,
+    pub(crate) traits: Traits,
     pub(super) page: Page,
 }
 

@@ -1,7 +1,11 @@
 //! Every rule, by id. The tests write the list: `UPDATE=1 cargo test project::`.
 
+use crate::rule::Traits;
 use crate::rules::entry::Page;
 use crate::rules::{Entry, refusals};
+
+/// The traits of a rule whose file defines no constant of this name.
+const TRAITS: Traits = Traits::USUAL;
 
 /// The entry of a rule whose page is the header of the file `GROUP/NAME.rs`.
 macro_rules! entry {
@@ -11,6 +15,15 @@ macro_rules! entry {
     ($group:ident::$name:ident, $end:literal) => {
         Entry {
             rule: &crate::rules::$group::$name::RULE,
+            traits: {
+                #[allow(
+                    clippy::wildcard_imports,
+                    unused_imports,
+                    reason = "`TRAITS` is optional"
+                )]
+                use crate::rules::$group::$name::*;
+                TRAITS
+            },
             page: Page::Header(include_str!(concat!(
                 stringify!($group),
                 "/",
@@ -33,6 +46,7 @@ macro_rules! refusal {
     ($id:literal) => {
         Entry {
             rule: refusals::rule($id),
+            traits: Traits::STOPS_DEPLOY,
             page: Page::Section(refusals::pages(refusals::rule($id).group)),
         }
     };
@@ -69,7 +83,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(security::curl_pipe_shell),
     entry!(security::dangerous_capability),
     entry!(security::dangerous_sysctl),
-    entry!(storage::data_left_behind),
+    folder!(storage::data_left_behind),
     entry!(storage::data_outside_volume),
     entry!(storage::database_in_memory),
     entry!(storage::database_never_starts),
@@ -295,6 +309,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(storage::sqlite_on_network_volume),
     entry!(secrets::ssh_key_readable),
     refusal!("stack-name-invalid"),
+    entry!(rollout::stack_removed_before_deploy),
     entry!(rollout::stateful_short_grace),
     entry!(network::static_address_ignored),
     entry!(rollout::stop_first_gap),

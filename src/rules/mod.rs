@@ -69,7 +69,7 @@ mod words;
 
 use std::sync::LazyLock;
 
-use crate::rule::{Rule, Subjects};
+use crate::rule::{Rule, Subjects, Traits};
 
 pub use causes::{GUESSING, ONE_CAUSE};
 pub use covered::COVERED;
@@ -98,4 +98,9 @@ pub use words::nearest as near;
 /// The id of the rule that is closest to a misspelled name.
 pub fn nearest(name: &str) -> Option<&'static str> {
     words::nearest(name, ALL.iter().map(|it| it.rule.id))
+}
+
+/// Returns the traits of the rule that has `id`. Policies have the usual ones.
+pub(crate) fn traits(id: &str) -> Traits {
+    find(id).map_or(Traits::USUAL, |it| it.traits)
 }

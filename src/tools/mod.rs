@@ -63,6 +63,16 @@ impl Flags {
         self.prune.unwrap_or_default()
     }
 
+    /// Returns whether the client looks up the digest of an image, given whether the stack file names
+    /// another one than at the last deploy.
+    pub(crate) fn resolves(self, is_changed: bool) -> bool {
+        match self.resolve_image.unwrap_or(ResolveImage::Always) {
+            ResolveImage::Always => true,
+            ResolveImage::Changed => is_changed,
+            ResolveImage::Never => false,
+        }
+    }
+
     /// Returns whether the client looks up the digest of every image, which is its default.
     pub(crate) fn resolves_all_images(self) -> bool {
         self.resolve_image.is_none_or(|it| it == ResolveImage::Always)
@@ -196,7 +206,7 @@ impl Method {
         if !self.variables.is_empty() {
             environment = environment.with_defaults(&self.variables);
         }
-        if self.tool() == Tool::Docker {
+        if self.tool() == Tool::Docker && self.removal.is_none() {
             return environment;
         }
         if self.tool().behavior().has_own_variables {
@@ -232,6 +242,8 @@ impl Loader for ToolLoader {
         if let Some(naming) = behavior.object_name.filter(|_| !self.method.keeps_names) {
             names::rename(&mut stack, &self.stack_name, naming, input.disk);
         }
+        let hasty = self.method.removal.as_ref().filter(|it| !it.waits);
+        stack.tool.removed_just_before = hasty.map(|it| (it.path.clone(), it.line));
         stack
     }
 }

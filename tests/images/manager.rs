@@ -101,17 +101,21 @@ fn a_deleted_tag_fails_the_deploy() {
 
 #[test]
 fn a_failed_lookup_makes_no_claim() {
-    let answers: [fn(&Request) -> Response; 3] = [
-        |_| Response::new(403, "<h1>Forbidden</h1>"),
-        |_| error(404, "page not found"),
-        |_| error(500, "dial tcp: connect: connection refused"),
-    ];
+    let answers: [fn(&Request) -> Response; 2] =
+        [|_| Response::new(403, "<h1>Forbidden</h1>"), |_| error(404, "page not found")];
     for answer in answers {
         let (_, project) = deployed(Some("old"), answer);
         for command in [DIFF, PLAN] {
             project.run(command).exits(0).says("Not checked").says("/distribution");
         }
     }
+}
+
+#[test]
+fn an_outage_of_the_registry_gets_no_tick() {
+    let (_, project) =
+        deployed(Some("old"), |_| error(500, "dial tcp: connect: connection refused"));
+    project.run(DIFF).says("! shop").says("digest");
 }
 
 #[test]

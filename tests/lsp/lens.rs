@@ -70,7 +70,7 @@ fn lenses_show_the_effect_of_a_deploy() {
             "busybox:1.36",
             "busybox",
             "no changes",
-            "restarts all tasks: image changed; warning: `busybox` has no tag, so Docker uses `busybox:latest`",
+            "! restarts all tasks: image changed; warning: `busybox` has no tag, so Docker uses `busybox:latest`; add a version: `busybox:VERSION`",
         ),
         ("replicas: 3", "replicas: 5", "starts 2 more tasks, no restart", "no changes"),
         ("replicas: 3", "replicas: 2", "stops 1 task, no restart", "no changes"),

@@ -21,7 +21,7 @@ pub(in crate::cli) struct Arguments {
     pub stack: Stack,
     #[command(flatten)]
     pub deploy: DeployWords,
-    /// Accepted as in `docker stack deploy`, but has no effect
+    /// Assume that the deploy first removes the services that are not in the files
     #[arg(long, hide = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub prune: Option<bool>,
     #[command(flatten)]

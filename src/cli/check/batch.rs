@@ -3,7 +3,7 @@
 //! Analyzing small stacks together is faster, because each phase stays in the instruction cache.
 //! Parsed files take many times the memory of their source, so large stacks are analyzed separately.
 
-use crate::analysis::{self, Analysis, Subject};
+use crate::analysis::{self, Analysis};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::error::Error;
 use crate::deploy::{Deploy, Inputs, Workspace};
@@ -19,6 +19,8 @@ pub(super) struct BatchOptions {
     /// Whether the run has only one stack, so that the process exits soon after checking it.
     pub(super) is_only_stack: bool,
     pub(super) show_secrets: bool,
+    /// Whether findings are added later, so that the report may quote a stack that has none now.
+    pub(super) may_gain_findings: bool,
 }
 
 /// A stack whose files have been read but not parsed.
@@ -72,18 +74,16 @@ fn can_share_batch(first: &LoadedStack, second: &LoadedStack) -> bool {
 
 /// Returns one analysis for each stack of the batch, in the same order.
 fn analyze(batch: &mut [LoadedStack]) -> Vec<Analysis> {
-    analysis::analyze_all(batch.iter_mut().map(|LoadedStack { sources, inputs }| Subject {
-        sources,
-        request: inputs.request(),
-        neighbors: &inputs.deploy.neighbors,
-    }))
+    let deploys =
+        batch.iter_mut().map(|LoadedStack { sources, inputs }| (sources, inputs.context()));
+    analysis::findings_of(deploys.collect())
 }
 
 /// Moves the stack's sources and findings into its result, and releases the parsed files.
 fn finish(stack: &mut LoadedStack, mut analysis: Analysis, options: BatchOptions) -> CheckedStack {
     // The report does not quote a stack without findings, so there is nothing to mask.
     let is_clean = analysis.diagnostics.is_empty() && analysis.silenced.is_empty();
-    let clues = if options.show_secrets || is_clean {
+    let clues = if options.show_secrets || is_clean && !options.may_gain_findings {
         Clues::default()
     } else {
         Clues::of(&analysis.stack, &stack.inputs.environment)

@@ -5,6 +5,7 @@ use std::sync::OnceLock;
 use crate::analysis::Analysis;
 use crate::deploy::{Inputs, make_names_relative};
 use crate::diagnostic::Diagnostic;
+use crate::found::place;
 use crate::hidden::{Clues, Hidden};
 use crate::not_checked::NotChecked;
 use crate::output::{About, Checked};
@@ -64,6 +65,17 @@ impl CheckedStack {
             clues,
             hidden: OnceLock::new(),
         }
+    }
+
+    /// Adds the findings of another analysis of the same files, except those that the stack has.
+    pub(super) fn add(&mut self, mut findings: Vec<Diagnostic>) {
+        let is_known = |new: &Diagnostic| {
+            self.diagnostics.iter().any(|it| (it.rule, it.span) == (new.rule, new.span))
+        };
+        findings.retain(|it| !is_known(it));
+        // The other analysis has added the same env files to its sources, in the same order.
+        self.diagnostics.extend(findings);
+        self.diagnostics.sort_by(|a, b| place(a).cmp(&place(b)));
     }
 
     /// Returns a view for reports that quote the files. The first call locates the secrets to mask.

@@ -10,6 +10,7 @@ mod ineffective_overrides;
 mod left_out;
 mod repeated_options;
 mod rule_selection;
+mod since_head;
 mod stack_selection;
 
 pub(super) use arguments::{Arguments, Section};
@@ -56,9 +57,13 @@ pub(super) fn run(
     neighbors::introduce(&mut selection.deploys, are_named, &workspace);
     let meter = Meter::new(selection.deploys.len(), global.quiet);
     let mut fixer = Fixer::from_args(args, global);
+    let changed =
+        if args.changed && fixer.is_none() { selection.deploys.clone() } else { Vec::new() };
     let (mut checked, has_errors) =
         check_all(selection.deploys, &workspace, args, fixer.as_mut(), &meter, terminal);
     meter.finish();
+    let settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
+    since_head::add_refusals(changed, &mut checked, &folder, settings);
     let failed = has_errors || selection.failed;
 
     if let Some(baseline) = baseline {
@@ -132,6 +137,7 @@ fn check_all(
         let options = BatchOptions {
             is_only_stack: deploys.len() == 1,
             show_secrets: args.stack.show_secrets,
+            may_gain_findings: args.changed,
         };
         let results = parallel::in_parallel(parallel::groups(deploys), |deploys| {
             let count = deploys.len();

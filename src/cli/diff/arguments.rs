@@ -19,6 +19,9 @@ pub(in crate::cli) struct Arguments {
     /// Compare with the same files at this Git revision
     #[arg(long, value_name = "REVISION", group = "old")]
     pub git: Option<String>,
+    /// With `--git`, leave out the stacks whose files have not changed, even if they have errors
+    #[arg(long, requires = "git")]
+    pub changed: bool,
     /// Compare with a swarm that `swarm-plan snapshot` saved to this file
     #[arg(long, value_name = "FILE", group = "old")]
     pub snapshot: Option<PathBuf>,

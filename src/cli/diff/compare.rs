@@ -1,8 +1,11 @@
 //! Reads both sides of one stack and compares them.
 
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
+use std::sync::Arc;
 
+use crate::analysis::{Simulation, prepare};
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::sides::{Old, Pair};
@@ -11,54 +14,91 @@ use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
-use crate::deploy::compare::{self, OldState, Options};
-use crate::deploy::{Contents, Deploy, Inputs, Workspace};
-use crate::disk::shown;
+use crate::deploy::compare::{self, Options};
+use crate::deploy::old_state::OldState;
+use crate::deploy::{Deploy, Inputs, Workspace};
+use crate::disk::{Recorded, shown};
 use crate::not_checked::NotChecked;
 use crate::output::{Review, Reviewed};
 use crate::plan;
 
-/// Compares a stack and passes the result to `show`. Returns `None` after reporting that Docker
-/// refuses the new side.
+/// The result of comparing one stack.
+pub(super) enum Compared<T> {
+    /// What `show` returned.
+    Shown(T),
+    /// No file of the stack has changed, and nothing needs to be shown.
+    Same,
+    /// Docker refuses the new side, which has been reported.
+    Refused,
+}
+
+/// How a stack is treated if none of its files has changed since the revision.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum IfSame {
+    /// It is compared like any other, which shows what a repeated deploy does.
+    Compare,
+    /// It is shown without changes.
+    Show,
+    /// It is only counted, unless it has a concern.
+    Count,
+}
+
+/// Compares a stack and passes the result to `show`.
 pub(super) fn compare<T>(
     pair: Pair,
+    if_same: IfSame,
     args: &Arguments,
     global: &Global,
     show: &mut dyn FnMut(&Reviewed) -> Result<T, Error>,
-) -> Result<Option<T>, Error> {
-    let Pair { old, new: Some(new) } = pair else { return Ok(None) };
-    let inputs = new.read()?;
+) -> Result<Compared<T>, Error> {
+    let Pair { old, new: Some(new) } = pair else { return Ok(Compared::Same) };
+    let files = Arc::new(Recorded::default());
+    let inputs = new.read_from(&Workspace::disk().with_files(files.clone()))?;
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
     }
+    let required = inputs.deploy.levels.policy();
+    let policy = inputs.cluster.as_ref().map(|cluster| planning::policy(required, cluster));
+    let policy = &policy.transpose()?.unwrap_or_default();
+    let assumptions = planning::assumptions(&args.assume)?;
+    let simulation = Some(Simulation { policy, assumptions, is_brief: false });
+    let options = Options { simulation, show_secrets: args.stack.show_secrets };
+    let mut show = |reviewed: &Reviewed| {
+        if !(global.quiet && args.is_for_people()) {
+            return show(reviewed).map(Compared::Shown);
+        }
+        let review = Review { not_checked: NotChecked::default(), ..reviewed.review.clone() };
+        show(&Reviewed { review: &review, ..*reviewed }).map(Compared::Shown)
+    };
+    if let Old::Revision { deploy: Some(earlier), files: revision, name } = &old
+        && (if_same != IfSame::Compare || args.changed)
+    {
+        let is_same = OnceCell::new();
+        let ask = || {
+            *is_same.get_or_init(|| {
+                earlier.has_same_inputs(&inputs.deploy) && files.are_same_in(&**revision)
+            })
+        };
+        let is_shown = if_same != IfSame::Count;
+        let options = Options { simulation: simulation.filter(|_| is_shown), ..options };
+        let shown = |it: &Reviewed| if is_shown { show(it) } else { Ok(Compared::Same) };
+        match compare::unchanged(&inputs, name, ask, options, shown) {
+            Some(compared) => return compared,
+            None if args.changed && is_same.get() == Some(&true) => return Ok(Compared::Same),
+            None => {}
+        }
+    }
     if let Some(cluster) = &inputs.cluster {
-        let specs = inputs.prepare_with(&mut inputs.sources.clone(), Contents::Unread).specs;
+        let specs = prepare(&mut inputs.sources.clone(), inputs.context()).specs;
         if let Some(message) = plan::too_many_tasks(&specs, cluster) {
             return Err(Error::usage(message));
         }
     }
     let old = old_state(old, &inputs, args, global)?;
-    let required = inputs.deploy.levels.policy();
-    let policy = inputs.cluster.as_ref().map(|cluster| planning::policy(required, cluster));
-    let options = Options {
-        policy: &policy.transpose()?.unwrap_or_default(),
-        assumptions: planning::assumptions(&args.assume)?,
-        show_secrets: args.stack.show_secrets,
-    };
-    let show = |reviewed: &Reviewed| {
-        if !(global.quiet && args.is_for_people()) {
-            return show(reviewed);
-        }
-        let review = Review { not_checked: NotChecked::default(), ..reviewed.review.clone() };
-        show(&Reviewed { review: &review, ..*reviewed })
-    };
-    match compare::compare(&inputs, &old, options, show) {
-        Ok(shown) => shown.map(Some),
-        Err(refused) => {
-            refusal::report_refused(&inputs, *refused, &args.stack);
-            Ok(None)
-        }
-    }
+    compare::compare(&inputs, &old, options, show).unwrap_or_else(|refused| {
+        refusal::report(&inputs, *refused, &args.stack);
+        Ok(Compared::Refused)
+    })
 }
 
 fn old_state(old: Old, new: &Inputs, args: &Arguments, global: &Global) -> Result<OldState, Error> {

@@ -1,18 +1,26 @@
 //! Compares a whole swarm with the repository, and finds the revision that each differing service
 //! was deployed from.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::cli::declared::{Declared, Differences};
+use crate::analysis::outcome::Sign;
+use crate::analysis::prepare;
+use crate::cli::args::Global;
+use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
+use crate::cli::troubles::troubles;
 use crate::cluster::running::Running;
-use crate::deploy::{Deploy, Workspace};
+use crate::deploy::drift::{self, Differences};
+use crate::deploy::lookups::Lookups;
+use crate::deploy::{CHANGED_BY_HAND, Deploy, Workspace};
 use crate::disk::Disk;
 use crate::disk::revision::{Revision, recent};
-use crate::output::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
+use crate::not_checked::Kind;
+use crate::output::{Drift, DriftExtras, Drifted, Origin, Reviewed, ServiceDrift, StackDrift};
 use crate::project;
 use crate::swarm::convert::NAMESPACE_LABEL;
 
@@ -21,15 +29,22 @@ const REVISIONS: usize = 30;
 
 /// Compares each stack with the swarm. Stacks that have files come first, then those that only run.
 /// Returns `None` if the services of the swarm cannot be read.
-pub(super) fn drift(pairs: &[Pair]) -> Result<Option<Drift>, Error> {
+pub(super) fn drift(
+    pairs: &[Pair],
+    args: &Arguments,
+    global: &Global,
+) -> Result<Option<(Drift, DriftExtras)>, Error> {
     let Some(running) = running(pairs) else { return Ok(None) };
     let mut stacks = stacks(&running);
     let mut found = Vec::new();
-    for deploy in pairs.iter().filter_map(|it| it.new.as_ref()) {
+    let mut extras = DriftExtras { troubles: troubles(&running), ..DriftExtras::default() };
+    for (old, deploy) in pairs.iter().filter_map(|it| Some((&it.old, it.new.as_ref()?))) {
         let about = deploy.about();
         let state = if stacks.remove(about.name.as_str()).is_some() || is_seen(&found, &about.name)
         {
-            compared(deploy, &running)?
+            // The deploy may have had variables that are not set here.
+            let deploy = deploy.clone().with_unknown_variables();
+            compared(old, &deploy, &mut extras, args, global)?
         } else {
             Drifted::NotDeployed(about.files)
         };
@@ -40,7 +55,7 @@ pub(super) fn drift(pairs: &[Pair]) -> Result<Option<Drift>, Error> {
         state: Drifted::NoFile(services),
     });
     found.extend(left);
-    Ok(Some(Drift { stacks: found, with_networks: !running.unseen.networks }))
+    Ok(Some((Drift { stacks: found, with_networks: !running.unseen.networks }, extras)))
 }
 
 /// The parts of a swarm that no stack file declares.
@@ -68,7 +83,7 @@ pub(super) fn undeclared(pairs: &[Pair]) -> Undeclared {
 }
 
 /// Returns the running swarm, or `None` if its services cannot be read.
-pub(super) fn running(pairs: &[Pair]) -> Option<Running> {
+fn running(pairs: &[Pair]) -> Option<Running> {
     let snapshot = pairs.iter().find_map(|it| match &it.old {
         Old::Live(snapshot) => Some(snapshot),
         _ => None,
@@ -93,15 +108,24 @@ fn is_seen(found: &[StackDrift], name: &str) -> bool {
     found.iter().any(|it| it.name == name && !matches!(it.state, Drifted::NotDeployed(_)))
 }
 
-fn compared(deploy: &Deploy, running: &Running) -> Result<Drifted, Error> {
-    let Some(declared) = declared(deploy, &Workspace::disk(), running)? else {
+/// Judges the deploy of a running stack, and adds to `extras` what is no difference from its files.
+fn compared(
+    old: &Old,
+    deploy: &Deploy,
+    extras: &mut DriftExtras,
+    args: &Arguments,
+    global: &Global,
+) -> Result<Drifted, Error> {
+    let pair = Pair { old: old.clone(), new: Some(deploy.clone()) };
+    let mut show = |outcome: &Reviewed| Ok(differences(outcome, extras));
+    let Compared::Shown(now) = compare(pair, IfSame::Compare, args, global, &mut show)? else {
+        extras.sign = Sign::Fails;
         return Ok(Drifted::Refused);
     };
-    let now = declared.differences(running);
     if now.is_empty() {
         return Ok(Drifted::No);
     }
-    let origins = origins(deploy, &now, running);
+    let origins = origins(deploy, &now);
     let service = |(name, keys): (String, Vec<String>)| {
         let origin = origins.get(&name).cloned().unwrap_or_default();
         ServiceDrift { name, keys, origin }
@@ -109,18 +133,51 @@ fn compared(deploy: &Deploy, running: &Running) -> Result<Drifted, Error> {
     Ok(Drifted::Services(now.into_iter().map(service).collect()))
 }
 
-/// Loads the files of a deploy, or returns `None` if Docker refuses them.
-fn declared(
-    deploy: &Deploy,
-    workspace: &Workspace,
-    running: &Running,
-) -> Result<Option<Declared>, Error> {
-    let inputs = deploy.without_nodes().with_unknown_variables().read_from(workspace)?;
-    Ok(Declared::read(inputs, running))
+/// Returns the differences from the files, and adds the rest of the outcome to `extras`.
+fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
+    let (diff, review) = (outcome.diff, outcome.review);
+    let mut differences = drift::differences(diff);
+    let before = extras.troubles.len();
+    // The registry, and not the file, is the cause of these.
+    for (service, reason) in review.image_reasons.iter().filter(|it| *it.1 != CHANGED_BY_HAND) {
+        extras.troubles.push((service.clone(), (*reason).to_owned()));
+        if let Some(keys) = differences.get_mut(service) {
+            keys.retain(|it| it != "image" && !it.contains("platforms"));
+            if keys.is_empty() {
+                differences.remove(service);
+            }
+        }
+    }
+    let undeclared = drift::undeclared(diff).into_iter();
+    extras
+        .troubles
+        .extend(undeclared.map(|it| (it, "runs, but is not in the stack file".to_owned())));
+    let sign = outcome.sign();
+    let is_own = |name: &String| diff.changes().any(|it| it.name == *name);
+    let is_told = !differences.is_empty()
+        || extras.troubles.len() > before
+        || extras.troubles.iter().any(|it| is_own(&it.0));
+    let is_open = diff.changes().any(|it| !it.depends_on.is_empty());
+    if sign == Sign::Fails || sign == Sign::Risk && !is_told && !is_open {
+        extras.troubles.push((diff.name.to_owned(), format!("next deploy: {}", outcome.verdict())));
+    }
+    extras.sign = extras.sign.max(sign);
+    extras.not_checked.extend(&review.not_checked);
+    extras.not_checked.add(Kind::Variables, diff.changes().flat_map(|it| &it.depends_on));
+    differences
+}
+
+/// Returns the services and configs that match the files of a revision. A revision with missing or
+/// refused files cannot have been deployed.
+fn matching(deploy: &Deploy, revision: Revision) -> Option<BTreeSet<String>> {
+    let deploy = Deploy { lookups: Lookups::default(), ..deploy.clone() };
+    let inputs = deploy.read_from(&Workspace::disk().with_files(Arc::new(revision))).ok()?;
+    let prepared = prepare(&mut inputs.sources.clone(), inputs.context());
+    Some(drift::matching(&prepared.diff()?))
 }
 
 /// Returns, for each differing service, the newest revision whose files match the running service.
-fn origins(deploy: &Deploy, now: &Differences, running: &Running) -> BTreeMap<String, Origin> {
+fn origins(deploy: &Deploy, now: &Differences) -> BTreeMap<String, Origin> {
     let mut found = BTreeMap::new();
     let files = deploy.files.iter().chain(deploy.all_env_files());
     let files: Vec<PathBuf> = files.filter_map(|it| std::path::absolute(it).ok()).collect();
@@ -132,10 +189,7 @@ fn origins(deploy: &Deploy, now: &Differences, running: &Running) -> BTreeMap<St
             break;
         }
         let Ok(Some(revision)) = Revision::open(&root, id) else { continue };
-        // A revision with missing or refused files cannot have been deployed.
-        let then = declared(deploy, &Workspace::disk().with_files(Arc::new(revision)), running);
-        let Ok(Some(then)) = then else { continue };
-        let same = then.same(running);
+        let Some(same) = matching(deploy, revision) else { continue };
         for name in now.keys().filter(|it| same.contains(*it)) {
             let origin = || Origin::Revision { id: id.clone(), day: day.clone() };
             found.entry(name.clone()).or_insert_with(origin);

@@ -3,17 +3,17 @@
 
 use termcolor::Buffer;
 
+use crate::analysis::outcome::Sign;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::compare::compare;
-use crate::cli::diff::drift::{drift, running, undeclared};
+use crate::cli::diff::compare::{Compared, IfSame, compare};
+use crate::cli::diff::drift::{drift, undeclared};
 use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
-use crate::cli::troubles::troubles;
 use crate::deploy::{Deploy, Texts, Workspace};
-use crate::output::{Drift, Drifted, Overview, PlanFormat, Reviewed, StackChange};
+use crate::output::{Drift, DriftExtras, Drifted, Overview, PlanFormat, Reviewed, StackChange};
 
 pub(super) fn run(
     pairs: Vec<Pair>,
@@ -30,22 +30,25 @@ pub(super) fn run(
     let is_short = args.is_for_people() && !global.verbose && args.show.is_empty();
     if args.is_whole()
         && is_short
-        && let Some(drift) = drift(&pairs)?
+        && let Some((drift, extras)) = drift(&pairs, args, global)?
     {
-        let troubles = running(&pairs).map(|it| troubles(&it)).unwrap_or_default();
-        return show_drift(&drift, &troubles, args, global, terminal);
+        return show_drift(&drift, &extras, args, global, terminal);
     }
     let is_swarm = args.is_whole() && format == PlanFormat::Json;
     let undeclared = is_swarm.then(|| undeclared(&pairs));
     let colors = terminal.out().supports_color();
     let view = args.view(global, terminal.columns());
+    let is_shown = format == PlanFormat::Json || pairs.len() == 1;
+    let if_same = if is_shown { IfSame::Show } else { IfSame::Count };
     let (mut stacks, mut clean) = (Vec::new(), true);
     for pair in pairs {
         let about = pair.new.as_ref().or(old_deploy(&pair)).map(Deploy::about).unwrap_or_default();
         let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
         if let (Old::Revision { deploy: Some(deploy), files, .. }, None) = (&pair.old, &pair.new) {
             let services = services(deploy, files)?;
-            stacks.push(StackChange::gone(about, services));
+            let is_named = deploy.name.is_some();
+            let gone = if is_named { StackChange::gone } else { StackChange::gone_without_name };
+            stacks.push(gone(about, services));
             continue;
         }
         let mut show = |it: &Reviewed| {
@@ -54,9 +57,14 @@ pub(super) fn run(
             let about = about.clone();
             Ok(StackChange::reviewed(about, is_new, it, (format, view), out)?)
         };
-        let compared = compare(pair, args, global, &mut show)?;
-        clean &= compared.is_some();
-        stacks.push(compared.unwrap_or_else(|| StackChange::refused(about)));
+        stacks.push(match compare(pair, if_same, args, global, &mut show)? {
+            Compared::Shown(stack) => stack,
+            Compared::Same => StackChange::same(about),
+            Compared::Refused => {
+                clean = false;
+                StackChange::refused(about)
+            }
+        });
     }
     clean &= !(args.exit_code && stacks.iter().any(StackChange::is_gone));
     if !(global.quiet && clean && format == PlanFormat::Human) {
@@ -71,23 +79,19 @@ pub(super) fn run(
     Ok(if clean { Outcome::Clean } else { Outcome::Findings })
 }
 
-/// Prints how the swarm differs from the files. A refused stack fails even without `--exit-code`.
+/// Prints how the swarm differs from the files. A deploy that would fail fails even without `--exit-code`.
 fn show_drift(
     drift: &Drift,
-    troubles: &[(String, String)],
+    extras: &DriftExtras,
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let is_good = |it: &Drifted| match it {
-        Drifted::No => true,
-        Drifted::Refused => false,
-        _ => !args.exit_code,
-    };
-    let clean = drift.stacks.iter().all(|it| is_good(&it.state))
-        && (troubles.is_empty() || !args.exit_code);
+    let is_same =
+        drift.stacks.iter().all(|it| it.state == Drifted::No) && extras.troubles.is_empty();
+    let clean = extras.sign < Sign::Fails && (is_same || !args.exit_code);
     if !(global.quiet && clean) {
-        drift.write_with(troubles, terminal.room(), terminal.text())?;
+        drift.write_with(extras, terminal.room(), terminal.text())?;
     }
     Ok(if clean { Outcome::Clean } else { Outcome::Findings })
 }

@@ -10,7 +10,7 @@ mod sides;
 pub(super) use arguments::Arguments;
 
 use crate::cli::args::Global;
-use crate::cli::diff::compare::compare;
+use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -57,5 +57,9 @@ pub(super) fn run(
         }
         Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
     };
-    Ok(compare(pair, args, global, &mut show)?.unwrap_or(Outcome::Findings))
+    Ok(match compare(pair, IfSame::Compare, args, global, &mut show)? {
+        Compared::Shown(outcome) => outcome,
+        Compared::Same => Outcome::Clean,
+        Compared::Refused => Outcome::Findings,
+    })
 }

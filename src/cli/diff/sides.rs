@@ -133,7 +133,7 @@ fn swarm(deploys: &mut [Deploy], args: &Arguments, global: &Global) -> Result<Ol
 /// that were removed since are added.
 fn at_revision(
     name: &str,
-    deploys: Vec<Deploy>,
+    mut deploys: Vec<Deploy>,
     is_named: bool,
     args: &Arguments,
     projects: &mut Projects,
@@ -144,10 +144,8 @@ fn at_revision(
     };
     let root = projects.around(&directory, Reach::Near)?.root.clone();
     let mut earlier = EarlierProject::open(&root, name, projects.named_settings.clone())?;
-    let mut versions = Vec::new();
-    for new in deploys {
-        versions.push((earlier.version_of(&new, &new.stack_name(), is_named)?, Some(new)));
-    }
+    let olds = earlier.versions_of(&mut deploys, is_named)?;
+    let mut versions: Vec<_> = olds.into_iter().zip(deploys.into_iter().map(Some)).collect();
     if !is_named {
         versions.extend(earlier.removed(&directory)?.into_iter().map(|old| (Some(old), None)));
     }

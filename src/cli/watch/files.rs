@@ -2,25 +2,30 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::{Scope, Simulation, judge, prepare};
 use crate::cli::args::Global;
-use crate::cli::declared::{Declared, Differences};
 use crate::cli::error::Error;
-use crate::cli::live;
-use crate::cli::refusal;
 use crate::cli::swarm_args::Engine;
-use crate::cluster::Cluster;
-use crate::deploy::Deploy;
-use crate::plan::{self, Assumptions, Policy, WhatIf};
+use crate::cli::{live, refusal};
+use crate::deploy::drift::{self, Differences};
+use crate::deploy::{Deploy, Inputs};
+use crate::plan::diff::{Change, Remark};
+use crate::plan::{Assumptions, Policy};
 
-/// The services that the stack files declare, and the current state of the swarm.
-pub(super) struct DeclaredState {
-    declared: Declared,
-    cluster: Cluster,
+/// The stack files of a deploy, and the current state of the swarm.
+pub(super) struct DeclaredState(Inputs);
+
+/// How the running services compare with the stack files.
+pub(super) struct Match {
+    pub differences: Differences,
+    /// Whether every task runs, and no unknown value could hide a difference.
+    pub is_exact: bool,
+    /// Whether the manager allows listing networks. If not, those of the services are not compared.
+    pub sees_networks: bool,
 }
 
 impl DeclaredState {
-    /// Reads the stack files and queries the swarm. Returns `None` if the files or the swarm's
-    /// inventory are invalid.
+    /// Reads the stack files and queries the swarm. Returns `None` if the swarm's inventory is invalid.
     pub(super) fn read(
         deploy: &Deploy,
         engine: &Engine,
@@ -30,24 +35,17 @@ impl DeclaredState {
         // The deploy may have had variables that are not set here. Treat their values as unknown,
         // so that they do not count as differences.
         let inputs = Deploy { live, ..deploy.without_nodes().with_unknown_variables() }.read()?;
-        let cluster = inputs.cluster.clone().filter(|_| refusal::check_inventory(&inputs));
-        let Some(cluster) = cluster else { return Ok(None) };
-        let running = cluster.running.clone().unwrap_or_default();
-        let declared = Declared::read(inputs, &running);
-        Ok(declared.map(|declared| Self { declared, cluster }))
+        Ok(refusal::check_inventory(&inputs).then_some(Self(inputs)))
     }
 
     /// Returns the estimated duration of each service's update, in milliseconds.
     pub(super) fn expected_durations(&self) -> BTreeMap<String, u64> {
-        let (policy, what_if) = (Policy::default(), WhatIf::default());
-        let plan = plan::plan(&plan::Request {
-            stack: &self.declared.name,
-            specs: &self.declared.specs,
-            cluster: &self.cluster,
-            policy: &policy,
-            what_if: &what_if,
-            assumptions: Assumptions::default(),
-        });
+        let mut sources = self.0.sources.clone();
+        let prepared = prepare(&mut sources, self.0.context());
+        let (policy, assumptions) = (&Policy::default(), Assumptions::default());
+        let simulation = Some(Simulation { policy, assumptions, is_brief: false });
+        let outcome = judge(&prepared, &sources, Scope { is_verdict_only: true, simulation });
+        let Some(plan) = outcome.plan else { return BTreeMap::new() };
         let updates = plan.updates.iter().filter_map(|update| {
             let service = plan.services.get(update.service)?;
             Some((service.name.to_owned(), update.course.done_at?))
@@ -55,15 +53,18 @@ impl DeclaredState {
         updates.collect()
     }
 
-    /// Returns the differences between the running services and the stack files.
-    pub(super) fn differences(&self) -> Differences {
-        let running = self.cluster.running.as_ref();
-        running.map(|it| self.declared.differences(it)).unwrap_or_default()
-    }
-
-    /// Whether the manager allows listing networks. If not, the networks of services are not
-    /// compared.
-    pub(super) fn sees_networks(&self) -> bool {
-        self.cluster.running.as_ref().is_some_and(|it| !it.unseen.networks)
+    /// Compares the running services with the stack files. Returns `None` if Docker refuses the files.
+    pub(super) fn compare(&self) -> Option<Match> {
+        let prepared = prepare(&mut self.0.sources.clone(), self.0.context());
+        let diff = prepared.diff()?;
+        let is_exact = |change: &Change| {
+            change.depends_on.is_empty()
+                && !change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
+        };
+        Some(Match {
+            differences: drift::differences(&diff),
+            is_exact: diff.changes().all(is_exact),
+            sees_networks: !diff.running.unseen.networks,
+        })
     }
 }

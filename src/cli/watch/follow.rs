@@ -11,6 +11,7 @@ use crate::cli::terminal::Terminal;
 use crate::cli::watch::show::ProgressPrinter;
 use crate::engine::{List, Session, Target};
 use crate::output::WatchEnd;
+use crate::plan::moved::{MovedTask, moved_tasks};
 use crate::watch::{Answers, Context, Details, Progress, Service, State, Task, Watch};
 
 /// The time between two polls.
@@ -117,6 +118,17 @@ impl<'a> Manager<'a> {
     /// Lists all services of the swarm.
     pub(super) fn services(&mut self) -> Result<Vec<Service>, Error> {
         Ok(self.session.need(List::Services)?.iter().filter_map(Service::read).collect())
+    }
+
+    /// Finds the tasks that the last update of these services has moved away from their local volumes.
+    /// A manager that does not answer shows none.
+    pub(super) fn moved_data(&mut self, services: &[Service]) -> Vec<MovedTask> {
+        let ids: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
+        self.session.set_deadline(Instant::now().checked_add(SILENCE_NOTICE));
+        let services = self.session.need(List::ServicesOf(&ids)).unwrap_or_default();
+        let tasks = self.session.need(List::TasksOf(&ids)).unwrap_or_default();
+        let tasks: Vec<Task> = tasks.iter().filter_map(Task::read).collect();
+        services.iter().flat_map(|service| moved_tasks(service, &tasks)).collect()
     }
 
     /// Reads the services with these ids, and their tasks.

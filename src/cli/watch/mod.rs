@@ -24,9 +24,9 @@ use crate::cli::watch::files::DeclaredState;
 use crate::cli::watch::follow::{Manager, follow};
 use crate::cli::watch::show::ProgressPrinter;
 use crate::engine::may_hide_objects;
-use crate::output::WatchEnd;
+use crate::output::{WatchEnd, WatchNote};
 use crate::value::duration;
-use crate::watch::Service;
+use crate::watch::{Service, State};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -112,7 +112,9 @@ pub(super) fn run(
         name.clone().unwrap_or_else(|| stacks.iter().copied().collect::<Vec<_>>().join(", "));
     let mut printer = ProgressPrinter::new(&name, expected, args.format, global);
     let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut printer, terminal)?;
-    if end == WatchEnd::Converged {
+    let rolled_back = rolled_back(&end);
+    let mut notes = Vec::new();
+    if end == WatchEnd::Converged || !rolled_back.is_empty() {
         let mut deploys: Vec<_> =
             deployed.filter(|_| is_named && files.is_some()).into_iter().collect();
         // A script does not name its stacks, so they are known only now.
@@ -124,37 +126,60 @@ pub(super) fn run(
         if !is_named && deploys.is_empty() {
             deploys.extend(find_stack(args, &deploy, stacks.first().copied(), global)?);
         }
-        end = compare(&deploys, &engine, global)?;
+        let (compared, is_exact) = compare(&deploys, &engine, global)?;
+        if rolled_back.is_empty() {
+            end = compared;
+        } else if is_exact && matches!(compared, WatchEnd::AsDeclared { .. }) {
+            // The files describe the version that Swarm went back to, as after a revert.
+            notes.push(WatchNote::RolledBack(rolled_back));
+            end = compared;
+        }
     }
-    printer.end(elapsed, &end, terminal)?;
+    if end.is_good() {
+        notes.extend(manager.moved_data(&services).into_iter().map(WatchNote::Moved));
+    }
+    printer.end(elapsed, &end, &notes, terminal)?;
     Ok(if end.is_good() { Outcome::Clean } else { Outcome::Findings })
 }
 
-/// Compares the running services with the files of all deploys. Returns `Converged` without
-/// comparing if the files of any deploy are unknown or invalid.
+/// Returns the services whose update was rolled back, if all others have converged.
+fn rolled_back(end: &WatchEnd) -> Vec<String> {
+    let WatchEnd::Failed(all) = end else { return Vec::new() };
+    let others = all.iter().filter(|it| it.state != State::Converged);
+    let names = others.map(|it| (it.state == State::RolledBack).then(|| it.service.clone()));
+    names.collect::<Option<_>>().unwrap_or_default()
+}
+
+/// Compares the running services with the files of all deploys, and returns whether the comparison is
+/// exact. Returns `Converged` without comparing if the files of any deploy are unknown or invalid.
 fn compare(
     deploys: &[crate::deploy::Deploy],
     engine: &Engine,
     global: &Global,
-) -> Result<WatchEnd, Error> {
+) -> Result<(WatchEnd, bool), Error> {
     if deploys.is_empty() || deploys.iter().any(|it| it.files.is_empty()) {
-        return Ok(WatchEnd::Converged);
+        return Ok((WatchEnd::Converged, false));
     }
     let quiet = Global { quiet: true, ..global.clone() };
-    let (mut differences, mut with_networks) = (BTreeMap::new(), true);
+    let (mut differences, mut with_networks, mut is_exact) = (BTreeMap::new(), true, true);
     for deploy in deploys {
-        let Some(files) = DeclaredState::read(deploy, engine, &quiet)? else {
-            return Ok(WatchEnd::Converged);
+        let Some(found) = DeclaredState::read(deploy, engine, &quiet)?.and_then(|it| it.compare())
+        else {
+            return Ok((WatchEnd::Converged, false));
         };
-        differences.extend(files.differences());
-        with_networks &= files.sees_networks();
+        differences.extend(found.differences);
+        with_networks &= found.sees_networks;
+        is_exact &= found.is_exact;
     }
     let is_same = differences.is_empty();
-    Ok(if is_same {
-        WatchEnd::AsDeclared { with_networks }
-    } else {
-        WatchEnd::Differs(differences)
-    })
+    Ok((
+        if is_same {
+            WatchEnd::AsDeclared { with_networks }
+        } else {
+            WatchEnd::Differs(differences)
+        },
+        is_exact,
+    ))
 }
 
 /// Finds the stack files to compare with. Returns `None` if they are unknown or came from standard

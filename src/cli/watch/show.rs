@@ -9,7 +9,7 @@ use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::Error;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::{WatchEnd, WatchView, escaped};
+use crate::output::{WatchEnd, WatchNote, WatchView, escaped};
 use crate::watch::{Details, Progress};
 
 pub(super) struct ProgressPrinter {
@@ -103,6 +103,7 @@ impl ProgressPrinter {
         &mut self,
         elapsed: Duration,
         end: &WatchEnd,
+        notes: &[WatchNote],
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
         if let Some((all, _)) = self.bars.take() {
@@ -110,11 +111,18 @@ impl ProgressPrinter {
         }
         let millis = elapsed.as_millis() as u64;
         match self.format {
-            ListFormat::Json => self.view.end_event(millis, end, terminal.out())?,
-            ListFormat::Human if self.is_quiet && end.is_good() => {}
+            ListFormat::Json => self.view.end_event_with(millis, end, notes, terminal.out())?,
+            ListFormat::Human if self.is_quiet && end.is_good() && notes.is_empty() => {}
             ListFormat::Human => {
                 let width = terminal.room();
-                self.view.detailed_end(millis, end, &self.details, width, terminal.text())?;
+                self.view.detailed_end(
+                    millis,
+                    end,
+                    &self.details,
+                    notes,
+                    width,
+                    terminal.text(),
+                )?;
             }
         }
         Ok(())

@@ -41,6 +41,8 @@ pub struct ImageFacts {
     pub platforms: Vec<ImagePlatform>,
     /// Whether Swarm does not learn the platforms, as for a single OCI manifest.
     pub hides_platforms: bool,
+    /// Whether the manager cannot reach the registry, so that the lookup of a deploy would fail too.
+    pub is_unreachable: bool,
     /// The config. Only a registry reports it.
     pub config: Option<ImageConfig>,
     /// The reason why some or all facts are missing, as a clause for the user.

@@ -1,7 +1,7 @@
 //! Assumed durations for pulling, starting and stopping containers.
 
 use crate::rollout::Behaviour;
-use crate::swarm::images;
+use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{HealthConfig, PortConfig, ServiceSpec};
 
 /// Durations that cannot be derived from the stack file, in milliseconds.
@@ -30,11 +30,26 @@ impl Default for Assumptions {
 
 /// Returns the timing of a container of this service that does not fail.
 pub fn usual(spec: &ServiceSpec, it: Assumptions) -> Behaviour {
-    let container = &spec.task_template.container_spec;
-    let grace = container.stop_grace_period.map_or(10_000, |it| (it / 1_000_000).max(0) as u64);
-    let start = images::health_check(spec).map_or(it.start, |check| healthy(&check, it.start));
-    let wait = if is_in_network(spec) { WITHDRAWAL } else { 0 };
-    Behaviour { prepare: it.pull, start, stop: wait + it.stop.min(grace), fault: None }
+    Conditions { assumptions: it, facts: SpecFacts::NONE }.usual(spec)
+}
+
+/// Everything besides their specs that decides how the tasks of a deploy behave.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Conditions<'a> {
+    pub(super) assumptions: Assumptions,
+    pub(super) facts: &'a SpecFacts,
+}
+
+impl Conditions<'_> {
+    /// Like [`usual`], with the health check of the image.
+    pub(super) fn usual(self, spec: &ServiceSpec) -> Behaviour {
+        let (it, container) = (self.assumptions, &spec.task_template.container_spec);
+        let grace = container.stop_grace_period.map_or(10_000, |it| (it / 1_000_000).max(0) as u64);
+        let check = self.facts.of(spec).health_check.as_ref().or(container.healthcheck.as_ref());
+        let start = check.map_or(it.start, |check| healthy(check, it.start));
+        let wait = if is_in_network(spec) { WITHDRAWAL } else { 0 };
+        Behaviour { prepare: it.pull, start, stop: wait + it.stop.min(grace), fault: None }
+    }
 }
 
 /// Whether the service's tasks are attached to a Swarm network, including `ingress`.

@@ -6,11 +6,12 @@
 //! runs the whole deploy through [`rollout`] and reads the final tasks from the timeline.
 
 use crate::cluster::{self, Cluster, TaskState};
-use crate::plan::assumptions::{Assumptions, usual};
+use crate::plan::assumptions::Conditions;
 use crate::plan::existing::{self, ExistingService};
 use crate::plan::service::{Service, is_pending, is_running};
 use crate::rollout::{self, Containers, Course, Effect, Left, Place, Scenario, Timeline};
 use crate::scheduler::{Choice, Fate, Options, Task};
+use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use crate::value::constraint;
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -29,7 +30,11 @@ pub(super) type ExistingServices = BTreeMap<String, ExistingService>;
 /// Compares each of the `wanted` specs with the running service of the same name.
 ///
 /// The result is empty if the cluster's tasks are unknown, because there is then nothing to replace.
-pub(super) fn existing_services(wanted: &[&ServiceSpec], cluster: &Cluster) -> ExistingServices {
+pub(super) fn existing_services(
+    wanted: &[&ServiceSpec],
+    cluster: &Cluster,
+    facts: &SpecFacts,
+) -> ExistingServices {
     let mut services = ExistingServices::new();
     if cluster.tasks.is_none() {
         return services;
@@ -39,7 +44,8 @@ pub(super) fn existing_services(wanted: &[&ServiceSpec], cluster: &Cluster) -> E
     for running in cluster.services.iter().flatten() {
         let Some(new) = wanted.get(running.name.value.as_str()) else { continue };
         let outdated = existing::outdated_tasks(&new.name, cluster, new);
-        let service = ExistingService { outdated, ..ExistingService::new(&running.value, new) };
+        let compared = ExistingService::new(&running.value, new, facts.of(new));
+        let service = ExistingService { outdated, ..compared };
         services.insert(new.name.clone(), service);
     }
     services
@@ -47,7 +53,14 @@ pub(super) fn existing_services(wanted: &[&ServiceSpec], cluster: &Cluster) -> E
 
 /// Returns Swarm's error message if it would refuse to update a running service to `wanted`.
 pub fn refusal(wanted: &ServiceSpec, cluster: &Cluster) -> Option<&'static str> {
-    existing_services(&[wanted], cluster).remove(&wanted.name)?.refused
+    existing_services(&[wanted], cluster, SpecFacts::NONE).remove(&wanted.name)?.refused
+}
+
+/// Returns whether deploying `wanted` replaces every task that the cluster lists for it.
+#[doc(hidden)]
+pub fn replaces_all_tasks(wanted: &ServiceSpec, cluster: &Cluster) -> bool {
+    let existing = existing_services(&[wanted], cluster, SpecFacts::NONE).remove(&wanted.name);
+    existing.is_some_and(|it| it.refused.is_none() && it.effect == Effect::Replace)
 }
 
 /// Returns how many random orders to simulate for `size` nodes and tasks.
@@ -63,7 +76,7 @@ pub(super) struct Deploy<'d> {
     /// The cluster before the deploy.
     pub(super) cluster: &'d Cluster,
     pub(super) options: &'d Options,
-    pub(super) assumptions: Assumptions,
+    pub(super) conditions: Conditions<'d>,
 }
 
 impl Deploy<'_> {
@@ -190,7 +203,7 @@ impl Deploy<'_> {
 
     /// Returns the assumed timing of each service's containers.
     pub(super) fn containers(&self) -> Containers {
-        let timing = |spec: &&ServiceSpec| (spec.name.clone(), usual(spec, self.assumptions));
+        let timing = |spec: &&ServiceSpec| (spec.name.clone(), self.conditions.usual(spec));
         Containers { services: self.wanted.iter().map(timing).collect(), ..Containers::default() }
     }
 }

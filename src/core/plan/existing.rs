@@ -4,8 +4,9 @@
 use crate::cluster::running::{RunningService, RunningTask, Tasks};
 use crate::cluster::{Cluster, Service as Running};
 use crate::plan::diff::revealed;
-use crate::plan::stored_spec::as_stored;
+use crate::plan::stored_spec::{as_replaced, as_stored};
 use crate::rollout::{self, Effect, Scenario, effect};
+use crate::swarm::facts::ServiceFacts;
 use crate::swarm::spec::{Mode, Resources, ServiceSpec, TaskSpec};
 
 /// A service of the stack that is already running, and the effect of the deploy on it.
@@ -26,7 +27,7 @@ pub(super) struct ExistingService {
 }
 
 impl ExistingService {
-    pub(super) fn new(running: &Running, new: &ServiceSpec) -> Self {
+    pub(super) fn new(running: &Running, new: &ServiceSpec, facts: &ServiceFacts) -> Self {
         let old = if running.is_short {
             complete_partial_spec(&running.spec, new)
         } else {
@@ -34,7 +35,7 @@ impl ExistingService {
         };
         let is_other_mode = std::mem::discriminant(&old.mode) != std::mem::discriminant(&new.mode);
         let refused = is_other_mode.then_some("service mode change is not allowed");
-        let (before, after) = (as_stored(&old, new), as_stored(new, new));
+        let (before, after) = (as_replaced(&old, new, facts), as_stored(new, new));
         let effect = effect(&before, &after);
         let fields = changed_keys(&before, &after);
         let spec = match effect {
@@ -168,7 +169,7 @@ pub(super) fn compare_template(
     new: &ServiceSpec,
 ) -> ExistingService {
     let earlier = Running { spec: running.made_from(template), ..Running::default() };
-    ExistingService::new(&earlier, new)
+    ExistingService::new(&earlier, new, &ServiceFacts::default())
 }
 
 impl OutdatedTasks {
@@ -201,6 +202,7 @@ mod tests {
     use super::ExistingService;
     use crate::cluster::Service as Running;
     use crate::rollout::Effect;
+    use crate::swarm::facts::ServiceFacts;
     use crate::swarm::spec::ServiceSpec;
     use serde_json::{Value, json};
 
@@ -246,7 +248,7 @@ mod tests {
                 "PublishedPort": 80, "PublishMode": "ingress" }] },
         });
         let running = Running { spec: spec(running), ..Running::default() };
-        let before = ExistingService::new(&running, &spec(sent()));
+        let before = ExistingService::new(&running, &spec(sent()), &ServiceFacts::default());
         assert_eq!((before.effect, before.fields.as_slice()), (Effect::Keep, &[][..]));
         assert_eq!(before.spec.task_template, spec(sent()).task_template);
     }
@@ -275,7 +277,7 @@ mod tests {
                 new["TaskTemplate"]["ContainerSpec"]["Env"] = json!(["A=1"]);
             }
             let running = Running { spec: spec(sent()), ..Running::default() };
-            let before = ExistingService::new(&running, &spec(new));
+            let before = ExistingService::new(&running, &spec(new), &ServiceFacts::default());
             assert_eq!((before.effect, before.fields), (effect, vec![field]));
         }
     }
@@ -287,7 +289,7 @@ mod tests {
         new["Mode"]["Replicated"]["Replicas"] = 5.into();
         new["UpdateConfig"] = json!({ "Parallelism": 2 });
         let running = Running { spec: spec(sent()), ..Running::default() };
-        let before = ExistingService::new(&running, &spec(new));
+        let before = ExistingService::new(&running, &spec(new), &ServiceFacts::default());
         assert_eq!((before.effect, before.fields), (Effect::Keep, vec!["replicas"]));
     }
 
@@ -295,10 +297,13 @@ mod tests {
     fn partial_service_is_compared_only_by_its_given_fields() {
         let given = json!({ "TaskTemplate": { "ContainerSpec": { "Image": "nginx:1.26" } } });
         let running = Running { spec: spec(given), is_short: true, ..Running::default() };
-        let before = ExistingService::new(&running, &spec(sent()));
+        let before = ExistingService::new(&running, &spec(sent()), &ServiceFacts::default());
         assert_eq!((before.effect, before.fields), (Effect::Replace, vec!["image"]));
         let running = Running { is_short: true, ..Running::default() };
-        assert_eq!(ExistingService::new(&running, &spec(sent())).effect, Effect::Keep);
+        assert_eq!(
+            ExistingService::new(&running, &spec(sent()), &ServiceFacts::default()).effect,
+            Effect::Keep
+        );
     }
 
     #[test]
@@ -306,7 +311,7 @@ mod tests {
         let mut new = sent();
         new["Mode"] = json!({ "Global": {} });
         let running = Running { spec: spec(sent()), ..Running::default() };
-        let refused = ExistingService::new(&running, &spec(new)).refused;
+        let refused = ExistingService::new(&running, &spec(new), &ServiceFacts::default()).refused;
         assert_eq!(refused, Some("service mode change is not allowed"));
     }
 }

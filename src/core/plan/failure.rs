@@ -4,7 +4,7 @@
 //! Without a quorum, no task moves. Tasks do not move back when a node returns.
 
 use crate::cluster::{Cluster, NodeStatus};
-use crate::plan::assumptions::{self, Assumptions};
+use crate::plan::assumptions::Conditions;
 use crate::plan::local_data::left_behind;
 use crate::plan::service::{Service, is_running};
 use crate::plan::{Policy, Quorum};
@@ -123,7 +123,7 @@ pub(super) struct FailureSimulator<'t, 'a> {
     settled: &'t Cluster,
     services: &'t [Service<'a>],
     quorum: &'t Quorum,
-    assumptions: Assumptions,
+    conditions: Conditions<'t>,
     standing: Standing<'t>,
     /// The running tasks of each node, as pairs of service index and task index.
     tasks: Vec<Vec<(usize, usize)>>,
@@ -185,7 +185,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         services: &'t [Service<'a>],
         options: &'t Options,
         quorum: &'t Quorum,
-        assumptions: Assumptions,
+        conditions: Conditions<'t>,
     ) -> Self {
         let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
         let mut tasks = vec![Vec::new(); settled.nodes.len()];
@@ -204,7 +204,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             settled,
             services,
             quorum,
-            assumptions,
+            conditions,
             standing: Standing::new(&specs, settled, options),
             tasks,
             facts: services.iter().map(facts).collect(),
@@ -292,7 +292,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
     /// Returns the milliseconds until a replacement task runs. Swarm prepares it during the restart
     /// delay or, on a drained node, while the old task stops.
     fn back_after(&self, spec: &ServiceSpec, is_down: bool) -> u64 {
-        let usual = assumptions::usual(spec, self.assumptions);
+        let usual = self.conditions.usual(spec);
         let delay = spec.task_template.restart_policy.as_ref().and_then(|it| it.delay);
         let delay = delay
             .map_or(DEFAULT_RESTART_DELAY, |it| u64::try_from(it).unwrap_or_default() / 1_000_000);

@@ -1,7 +1,7 @@
 //! Finds small changes that let pending tasks be placed, and verifies them by simulation.
 
 use crate::cluster::{Availability, Cluster, Node};
-use crate::plan::assumptions::Assumptions;
+use crate::plan::assumptions::Conditions;
 use crate::plan::pending::Reason;
 use crate::plan::place;
 use crate::plan::service::Service;
@@ -59,7 +59,7 @@ pub(super) struct PendingFixes<'a> {
     wanted: &'a [&'a ServiceSpec],
     empty: EmptyCluster<'a>,
     options: &'a Options,
-    assumptions: Assumptions,
+    conditions: Conditions<'a>,
 }
 
 impl<'a> PendingFixes<'a> {
@@ -67,13 +67,13 @@ impl<'a> PendingFixes<'a> {
         wanted: &'a [&'a ServiceSpec],
         cluster: &'a Cluster,
         options: &'a Options,
-        assumptions: Assumptions,
+        conditions: Conditions<'a>,
     ) -> Self {
         Self {
             wanted,
             empty: EmptyCluster::for_services(cluster, wanted, options),
             options,
-            assumptions,
+            conditions,
         }
     }
 
@@ -100,7 +100,7 @@ impl<'a> PendingFixes<'a> {
             .iter()
             .map(|it| spec.filter(|spec| spec.name == it.name).unwrap_or(it))
             .collect();
-        place::waiting(name, &wanted, empty, self.options, self.assumptions)
+        place::waiting(name, &wanted, empty, self.options, self.conditions)
     }
 
     fn activate(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {

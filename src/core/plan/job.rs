@@ -1,7 +1,7 @@
 //! Simulates the stack's jobs, whose tasks start as earlier ones complete.
 
 use crate::cluster::TaskState;
-use crate::plan::assumptions::{Assumptions, usual};
+use crate::plan::assumptions::Conditions;
 use crate::plan::service::Service;
 use crate::rollout::{Behaviour, Containers, Fault, FaultKind, Settled, What};
 use crate::swarm::spec::Mode;
@@ -25,18 +25,13 @@ pub struct Job {
 const MAX_TASKS: u64 = 2_000;
 
 /// Simulates each job of the stack while all other services are running.
-pub(super) fn jobs(services: &[Service], settled: &Settled, assumptions: Assumptions) -> Vec<Job> {
+pub(super) fn jobs(services: &[Service], settled: &Settled, conditions: Conditions) -> Vec<Job> {
     let own = services.iter().enumerate();
     let own = own.filter(|(_, it)| it.key.is_some() && it.spec.mode.is_job());
-    own.filter_map(|(index, it)| job(index, it, settled, assumptions)).collect()
+    own.filter_map(|(index, it)| job(index, it, settled, conditions)).collect()
 }
 
-fn job(
-    index: usize,
-    service: &Service,
-    settled: &Settled,
-    assumptions: Assumptions,
-) -> Option<Job> {
+fn job(index: usize, service: &Service, settled: &Settled, conditions: Conditions) -> Option<Job> {
     let (at_once, total) = if let Mode::ReplicatedJob(it) = &service.spec.mode {
         let at_once = it.max_concurrent.unwrap_or(1);
         (at_once, it.total_completions.unwrap_or(at_once))
@@ -47,8 +42,8 @@ fn job(
     if total > MAX_TASKS {
         return None;
     }
-    let work = Fault { kind: FaultKind::Complete, after: assumptions.work, first: None };
-    let times = Behaviour { fault: Some(work), ..usual(service.spec, assumptions) };
+    let work = Fault { kind: FaultKind::Complete, after: conditions.assumptions.work, first: None };
+    let times = Behaviour { fault: Some(work), ..conditions.usual(service.spec) };
     let containers =
         Containers { services: [(service.name.to_owned(), times)].into(), ..Containers::default() };
     let timeline = settled.create(service.spec, containers);

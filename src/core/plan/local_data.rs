@@ -16,6 +16,13 @@ pub(super) fn left_behind(spec: &ServiceSpec) -> Vec<String> {
     found
 }
 
+/// Returns the mounts of writable volumes that exist separately on each node, except those whose
+/// name is a template, which are meant to.
+pub fn local_volumes(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
+    let mounts = spec.task_template.container_spec.mounts.iter();
+    mounts.filter(|it| it.kind == "volume" && is_local_data(it) && !it.source.contains("{{"))
+}
+
 fn is_local_data(mount: &Mount) -> bool {
     if mount.read_only || mount.source.is_empty() {
         return false;

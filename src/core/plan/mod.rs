@@ -24,6 +24,8 @@ mod job;
 mod load;
 mod local_data;
 mod lookup;
+#[doc(hidden)]
+pub mod moved;
 mod order;
 mod pending;
 mod place;
@@ -50,10 +52,14 @@ pub use budget::too_many_tasks;
 pub use capacity::{Capacity, Limit};
 pub use crash::Crash;
 pub use deploy::refusal;
+#[doc(hidden)]
+pub use deploy::replaces_all_tasks;
 pub use failure::{Failure, Hit, Lost, Move, Outcome};
 pub use fix::{Fix, Remedy};
 pub use job::Job;
 pub use load::{Load, Share};
+#[doc(hidden)]
+pub use local_data::local_volumes;
 pub use order::Waits;
 pub use pending::{Pending, Reason, grouped};
 pub use policy::{Breach, Policy, Survive};
@@ -65,12 +71,14 @@ pub use what_if::{WhatIf, add_nodes};
 pub use why::{Spread, Why};
 
 use crate::cluster::Cluster;
+use crate::plan::assumptions::Conditions;
 use crate::plan::deploy::Deploy;
 use crate::plan::failure::FailureSimulator;
 use crate::plan::fix::PendingFixes;
 use crate::plan::place::Placed;
 use crate::rollout::Settled;
 use crate::scheduler::{self, EmptyCluster, Options, OrderMatters};
+use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ServiceSpec, Specs};
 
 /// The input of [`plan`].
@@ -138,22 +146,24 @@ pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
 
 /// Like [`plan`], but reports its progress to `watch`.
 pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> {
-    in_order(request, scheduler::Deploy::Together, watch)
+    full(request, SpecFacts::NONE, scheduler::Deploy::Together, watch)
 }
 
-/// Like [`watched`], with the timing in which the services reach the scheduler. Sequential services
-/// are deployed in the order of their keys.
+/// Like [`watched`], with the facts about the specs, and the timing in which the services reach the
+/// scheduler. Sequential services are deployed in the order of their keys.
 #[doc(hidden)]
-pub fn in_order<'a>(
+pub fn full<'a>(
     request: &Request<'a>,
+    facts: &SpecFacts,
     timing: scheduler::Deploy,
     watch: &dyn Fn(Progress),
 ) -> Plan<'a> {
     watch(Progress { stage: Stage::Placing, done: 0, of: 0 });
     let Request { stack, specs, cluster, policy, what_if, assumptions } = *request;
+    let conditions = Conditions { assumptions, facts };
     let wanted: Vec<&ServiceSpec> = specs.services.values().collect();
     let options = Options { deploy: timing, ..Options::of(specs, cluster) };
-    let mut placed = place::of_stack(request, &wanted, &options);
+    let mut placed = place::of_stack(request, &wanted, &options, conditions);
     let size = placed.size();
     let is_abridged = size > MAX_FULL_PLAN_SIZE;
     let mut order = None;
@@ -166,7 +176,7 @@ pub fn in_order<'a>(
     if placed.timeline.is_some() && !is_abridged {
         let Placed { services, existing, .. } = &mut placed;
         let (wanted, options) = (&wanted, &options);
-        placed.random_timelines = Deploy { wanted, existing, cluster, options, assumptions }
+        placed.random_timelines = Deploy { wanted, existing, cluster, options, conditions }
             .simulate_random_orders(services, size);
     }
     let loads = load::loads(cluster, &placed.services, &options);
@@ -175,7 +185,7 @@ pub fn in_order<'a>(
     let schedule =
         EmptyCluster::for_services(&placed.settled, &specs, &options).schedule(&specs, &options);
     let has_fixes = !is_abridged && placed.services.iter().any(|it| it.waiting() > 0);
-    let fixes = has_fixes.then(|| PendingFixes::new(&wanted, cluster, &options, assumptions));
+    let fixes = has_fixes.then(|| PendingFixes::new(&wanted, cluster, &options, conditions));
     let pending = pending::pending(&placed, &schedule, fixes.as_ref());
     let capacities = capacity::capacities(&placed.services, &schedule, &addresses);
     let explained = if is_abridged { &[][..] } else { &placed.services };
@@ -189,11 +199,11 @@ pub fn in_order<'a>(
             existing: &placed.existing,
             cluster,
             options: &options,
-            assumptions,
+            conditions,
         };
         let settled = Settled::new(&placed.settled, &schedule, &options.networks);
         let updates = update_simulation::updates(&placed, &deploy, &schedule, &settled, watch);
-        (updates, job::jobs(&placed.services, &settled, assumptions))
+        (updates, job::jobs(&placed.services, &settled, conditions))
     };
     drop(schedule);
 
@@ -201,12 +211,12 @@ pub fn in_order<'a>(
     let Placed { mut services, settled, .. } = placed;
     for (service, why) in services.iter_mut().zip(whys) {
         service.why = why;
-        service.rejected = rejected::of(service, cluster);
+        rejected::record(service, cluster, facts);
     }
     // The simulation assumes that new tasks start, so its timeline is wrong if they are rejected.
     updates.retain(|it| !(it.is_deploy && services[it.service].is_rejected()));
     let (candidates, failures_left_out) = failure::candidates(cluster, size, policy);
-    let mut simulator = FailureSimulator::new(&settled, &services, &options, &quorum, assumptions);
+    let mut simulator = FailureSimulator::new(&settled, &services, &options, &quorum, conditions);
     let of = candidates.len();
     let mut failures: Vec<Failure> = Vec::with_capacity(of);
     for it in candidates {
@@ -242,7 +252,8 @@ pub fn in_order<'a>(
 pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
     let wanted: Vec<&ServiceSpec> = specs.services.values().collect();
     let options = Options::of(specs, &cluster);
-    let placed = place::place(&wanted, &cluster, &options, Assumptions::default());
+    let conditions = Conditions { assumptions: Assumptions::default(), facts: SpecFacts::NONE };
+    let placed = place::place(&wanted, &cluster, &options, conditions);
     let (services, tasks) = (placed.settled.services, placed.settled.tasks);
     Cluster { services, tasks, ..cluster }
 }
@@ -258,10 +269,17 @@ impl Plan<'_> {
 /// order. Unlike [`plan`], it skips node failures, remedies, future updates and crash
 /// simulations.
 pub fn brief<'a>(request: &Request<'a>) -> Plan<'a> {
+    brief_with(request, SpecFacts::NONE)
+}
+
+/// Like [`brief`], with the facts about the specs.
+#[doc(hidden)]
+pub fn brief_with<'a>(request: &Request<'a>, facts: &SpecFacts) -> Plan<'a> {
     let Request { stack, specs, cluster, assumptions, .. } = *request;
+    let conditions = Conditions { assumptions, facts };
     let wanted: Vec<&ServiceSpec> = specs.services.values().collect();
     let options = Options::of(specs, cluster);
-    let placed = place::of_stack(request, &wanted, &options);
+    let placed = place::of_stack(request, &wanted, &options, conditions);
     let all = placed.specs();
     let schedule = scheduler::schedule(&all, &placed.settled, &options);
     let pending = pending::pending(&placed, &schedule, None);

@@ -3,7 +3,7 @@
 use crate::cluster::running::{RunningService, Shortfall};
 use crate::cluster::{Cluster, Service as Running, Task, TaskState};
 use crate::plan::Request;
-use crate::plan::assumptions::Assumptions;
+use crate::plan::assumptions::Conditions;
 use crate::plan::budget;
 use crate::plan::deploy::{self, Deploy, ExistingServices};
 use crate::plan::existing::OutdatedTasks;
@@ -49,8 +49,9 @@ pub(super) fn of_stack<'a>(
     request: &Request<'a>,
     wanted: &[&'a ServiceSpec],
     options: &Options,
+    conditions: Conditions,
 ) -> Placed<'a> {
-    let mut placed = place(wanted, request.cluster, options, request.assumptions);
+    let mut placed = place(wanted, request.cluster, options, conditions);
     for (service, key) in placed.services.iter_mut().zip(request.specs.services.keys()) {
         service.key = Some(key);
     }
@@ -62,9 +63,9 @@ pub(super) fn place<'a>(
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
     options: &Options,
-    assumptions: Assumptions,
+    conditions: Conditions,
 ) -> Placed<'a> {
-    place_on(None, wanted, cluster, options, assumptions)
+    place_on(None, wanted, cluster, options, conditions)
 }
 
 /// Like [`place`], but faster if given the precomputed empty cluster. Ties between nodes are then
@@ -74,14 +75,14 @@ pub(super) fn place_on<'a>(
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
     options: &Options,
-    assumptions: Assumptions,
+    conditions: Conditions,
 ) -> Placed<'a> {
-    let (wanted, existing) = accepted_specs(wanted, cluster);
+    let (wanted, existing) = accepted_specs(wanted, cluster, conditions);
     let first = match empty {
         Some(it) => it.schedule(&wanted, options),
         None => scheduler::schedule(&wanted, cluster, options),
     };
-    let deploy = Deploy { wanted: &wanted, existing: &existing, cluster, options, assumptions };
+    let deploy = Deploy { wanted: &wanted, existing: &existing, cluster, options, conditions };
     let (services, timeline) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
     let old = timeline.as_ref().map(|it| stalled_specs(it, &existing)).unwrap_or_default();
     let settled = settled_cluster(&services, cluster, &old);
@@ -94,10 +95,10 @@ pub(super) fn waiting(
     wanted: &[&ServiceSpec],
     empty: &EmptyCluster,
     options: &Options,
-    assumptions: Assumptions,
+    conditions: Conditions,
 ) -> usize {
     let cluster = empty.cluster;
-    let (wanted, existing) = accepted_specs(wanted, cluster);
+    let (wanted, existing) = accepted_specs(wanted, cluster, conditions);
     let first = empty.try_out(&wanted, options, Choice::ByName);
     // In an empty swarm no task is replaced or removed, so nothing changes later.
     if existing.is_empty()
@@ -107,7 +108,7 @@ pub(super) fn waiting(
         return first.pending(service);
     }
     let first = first.finish();
-    let deploy = Deploy { wanted: &wanted, existing: &existing, cluster, options, assumptions };
+    let deploy = Deploy { wanted: &wanted, existing: &existing, cluster, options, conditions };
     let (services, _) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
     services.iter().find(|it| it.name == name).map_or(0, Service::waiting)
 }
@@ -117,8 +118,9 @@ pub(super) fn waiting(
 fn accepted_specs<'a>(
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
+    conditions: Conditions,
 ) -> (Vec<&'a ServiceSpec>, ExistingServices) {
-    let existing = deploy::existing_services(wanted, cluster);
+    let existing = deploy::existing_services(wanted, cluster, conditions.facts);
     let kept = |it: &&'a ServiceSpec| {
         let is_refused = existing.get(&it.name).is_some_and(|it| it.refused.is_some());
         let running = if is_refused { cluster.service(&it.name) } else { None };

@@ -3,18 +3,24 @@
 use crate::cluster::Cluster;
 use crate::plan::service::{Service, is_running};
 use crate::scheduler::Fate;
-use crate::swarm::images;
+use crate::swarm::facts::SpecFacts;
 use crate::swarm::node::{Rejection, has_too_few_cpus, rejection};
 
 /// One CPU, in the Engine API's unit of billionths.
 const CPU: i64 = 1_000_000_000;
 
-/// Returns the reason if every eligible node would reject the new tasks of a service of the stack.
-pub(super) fn of(service: &Service, cluster: &Cluster) -> Option<Rejection> {
+/// Swarm's message for a task whose image the node cannot pull.
+const NO_SUCH_IMAGE: &str = "No such image";
+
+/// Records the reason if every eligible node would reject the new tasks of a service of the stack.
+pub(super) fn record(service: &mut Service, cluster: &Cluster, facts: &SpecFacts) {
     if !starts_tasks(service) {
-        return None;
+        return;
     }
-    rejection(service.spec).or_else(|| cpus(service, cluster))
+    service.rejected = rejection(service.spec).or_else(|| cpus(service, cluster));
+    if facts.of(service.spec).lacks_image {
+        service.message.get_or_insert_with(|| NO_SUCH_IMAGE.to_owned());
+    }
 }
 
 /// Checks whether the CPU limit exceeds the CPUs of every eligible node. The scheduler ignores
@@ -39,7 +45,7 @@ impl Service<'_> {
     /// Returns whether the new tasks need an image that the registry does not have.
     #[doc(hidden)]
     pub fn lacks_image(&self) -> bool {
-        images::is_missing(self.spec) && starts_tasks(self)
+        self.message.as_deref() == Some(NO_SUCH_IMAGE)
     }
 
     /// Returns whether the nodes reject every new task, because of its spec or its image.

@@ -17,7 +17,7 @@ pub struct Service<'a> {
     pub spec: &'a ServiceSpec,
     /// The tasks, sorted by slot and then by node.
     pub tasks: Vec<Task>,
-    /// Swarm's message for the pending tasks that are not bound to a node.
+    /// Swarm's message for the pending tasks that are not bound to a node, or for a missing image.
     pub message: Option<String>,
     /// Whether Swarm's random choices could distribute the tasks differently.
     pub varies: bool,

@@ -5,7 +5,7 @@
 //! An absent section still differs from an explicit default: adding `restart_policy: {}` replaces
 //! every task.
 
-use crate::swarm::images;
+use crate::swarm::facts::ServiceFacts;
 use crate::swarm::spec::{
     BindOptions, ContainerSpec, DnsConfig, EndpointSpec, JobMode, Mode, Mount, NetworkAttachment,
     Placement, RestartPolicy, ServiceSpec, UpdateConfig,
@@ -17,13 +17,12 @@ use crate::value::image;
 pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let mut spec = spec.clone();
     without_defaults(&mut spec, new);
-    images::remove_labels(&mut spec);
     let (task, wanted) = (&mut spec.task_template, &new.task_template);
     // A deploy preserves the `ForceUpdate` counter.
     task.force_update = wanted.force_update;
     "container".clone_into(&mut task.runtime);
     let (image, next) = (&mut task.container_spec.image, &wanted.container_spec.image);
-    if is_same_image(image, next, images::is_exact(new)) {
+    if is_same_image(image, next) {
         image.clone_from(next);
     }
     container(&mut task.container_spec);
@@ -39,6 +38,20 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     spec.rollback_config.iter_mut().for_each(update);
     endpoint(spec.endpoint_spec.get_or_insert_default());
     spec
+}
+
+/// Like [`as_stored`], for a running spec that a deploy with these facts replaces by `new`.
+pub(super) fn as_replaced(
+    spec: &ServiceSpec,
+    new: &ServiceSpec,
+    facts: &ServiceFacts,
+) -> ServiceSpec {
+    let mut stored = as_stored(spec, new);
+    let image = &spec.task_template.container_spec.image;
+    if facts.drops_digest && image.contains('@') {
+        stored.task_template.container_spec.image.clone_from(image);
+    }
+    stored
 }
 
 fn default_if_empty(text: &mut String, default: &str) {
@@ -157,8 +170,8 @@ fn endpoint(endpoint: &mut EndpointSpec) {
     }
 }
 
-/// Whether both name the same image. Unless `new` is exact, its tag is assumed to keep its digest.
-fn is_same_image(old: &str, new: &str, is_exact: bool) -> bool {
+/// Whether both name the same image. A tag without a digest is assumed to keep the one that it has.
+fn is_same_image(old: &str, new: &str) -> bool {
     let (Ok(old), Ok(new)) = (image::read(old), image::read(new)) else { return old == new };
     let tag = |it: &image::Image| match (&it.tag, &it.digest) {
         (Some(tag), _) => tag.text.clone(),
@@ -166,7 +179,7 @@ fn is_same_image(old: &str, new: &str, is_exact: bool) -> bool {
         (None, None) => "latest".to_owned(),
     };
     let digest = |it: &image::Image| it.digest.as_ref().map(|it| it.text.clone());
-    let is_same_digest = (new.digest.is_none() && !is_exact) || digest(&old) == digest(&new);
+    let is_same_digest = new.digest.is_none() || digest(&old) == digest(&new);
     old.name() == new.name() && tag(&old) == tag(&new) && is_same_digest
 }
 

@@ -138,8 +138,8 @@ impl UpdateFixes<'_, '_> {
         let changed = |it: &ServiceSpec| others.iter().copied().find(|other| other.name == it.name);
         let wanted: Vec<&ServiceSpec> =
             self.deploy.wanted.iter().map(|it| changed(it).unwrap_or(it)).collect();
-        let Deploy { options, assumptions, .. } = *self.deploy;
-        let placed = place::place_on(Some(&empty), &wanted, empty.cluster, options, assumptions);
+        let Deploy { options, conditions, .. } = *self.deploy;
+        let placed = place::place_on(Some(&empty), &wanted, empty.cluster, options, conditions);
         if placed.waiting(name) > 0 {
             return None;
         }

@@ -4,7 +4,6 @@
 //! in several orders, of which the worst is reported, and again with a new version that crashes.
 
 use crate::cluster::Cluster;
-use crate::plan::assumptions::usual;
 use crate::plan::budget::max_fixed_services;
 use crate::plan::crash::{Crash, crash, crashing};
 use crate::plan::deploy::{Deploy, random_order_count};
@@ -168,7 +167,7 @@ impl UpdateSimulator<'_> {
     }
 
     fn containers(&self, service: &Service) -> Containers {
-        let usual = usual(service.spec, self.deploy.assumptions);
+        let usual = self.deploy.conditions.usual(service.spec);
         Containers { usual, ..Containers::default() }
     }
 }
@@ -198,7 +197,7 @@ pub(super) fn simulate_next_update(
     deploy: &Deploy,
     spec: &ServiceSpec,
 ) -> Timeline {
-    let containers = Containers { usual: usual(spec, deploy.assumptions), ..Default::default() };
+    let containers = Containers { usual: deploy.conditions.usual(spec), ..Default::default() };
     let settled = Settled::new(settled, schedule, &deploy.options.networks);
     settled.update(spec, containers, Choice::ByName)
 }

@@ -24,6 +24,8 @@ pub struct ToolEffects {
     pub is_merged: bool,
     /// The values that Compose prints in a form that Docker refuses, and that no filter is known to repair.
     pub compose_output: Vec<ComposeOutput>,
+    /// The script and the one-based line of a `docker stack rm` that the deploy follows without a pause.
+    pub removed_just_before: Option<(String, usize)>,
 }
 
 /// A value that `docker compose config` prints in a form that `docker stack deploy` refuses.

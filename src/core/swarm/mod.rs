@@ -1,6 +1,8 @@
 //! The specs that a deploy sends to the Engine API, and the checks that Swarm applies to them.
 
 pub mod convert;
+#[doc(hidden)]
+pub mod facts;
 pub(crate) mod gosort;
 #[doc(hidden)]
 pub mod images;

@@ -3,8 +3,9 @@
 
 use crate::not_checked::NotChecked;
 use crate::output::changes::document::{self, Document};
-use crate::output::changes::value::{SAVED_AS_HASH, duration, pair, written};
-use crate::output::changes::{Introduced, Reviewed, left, words};
+use crate::output::changes::value::{SAVED_AS_HASH, SecretFilter, duration, pair, written};
+use crate::output::changes::{Reviewed, left, words};
+use crate::output::concern::ShownConcern;
 use crate::output::signs::Sign;
 use crate::plan::diff::{self, Object, Outcome, Reach};
 use crate::plan::effect::Unit;
@@ -31,8 +32,8 @@ pub(super) struct Answer {
     pub(super) possible: Vec<Row>,
     /// The changes after the step that fails, which are never made.
     pub(super) ahead: Vec<Row>,
-    /// The errors and warnings that the change introduces, beyond those in the rows.
-    pub(super) findings: Vec<Introduced>,
+    /// The findings that affect the verdict, beyond those in the rows.
+    findings: Vec<ShownConcern>,
     pub(super) not_checked: NotChecked,
     /// The objects that are no longer in the stack file, but stay in the swarm.
     pub(super) left: Vec<left::Group>,
@@ -60,19 +61,15 @@ pub(super) struct Entry {
 }
 
 impl Answer {
-    pub(super) fn of(reviewed: &Reviewed, document: &Document) -> Self {
+    pub(super) fn of(reviewed: &Reviewed, document: &Document, veil: &SecretFilter) -> Self {
         let diff = reviewed.diff;
         let builder = RowBuilder { comparison: reviewed, has_files: has_files(document) };
         let mut answer = Self {
-            sign: match document.summary.verdict {
-                "good" => Sign::Works,
-                "doubtful" => Sign::Risk,
-                _ => Sign::Fails,
-            },
+            sign: reviewed.sign().into(),
             stack: diff.name.to_owned(),
             verdict: document.summary.text.clone(),
             remark: remark(reviewed),
-            findings: document.findings.iter().filter(|it| !it.is_repeated).cloned().collect(),
+            findings: reviewed.shown().map(|it| veil.concern(it)).collect(),
             not_checked: reviewed.review.not_checked.clone(),
             changes: Vec::new(),
             halt: document
@@ -115,6 +112,16 @@ impl Answer {
         self.unchanged.sort_by_key(|it| it.0);
     }
 
+    /// The findings under their titles: those that the change adds, then those that were there before.
+    pub(super) fn findings(&self) -> impl Iterator<Item = (&'static str, Vec<&ShownConcern>)> {
+        let group = |(title, is_new)| {
+            (title, self.findings.iter().filter(|it| it.is_new == is_new).collect::<Vec<_>>())
+        };
+        let titles =
+            [("The change adds:", true), ("Already there, and in the way of this deploy:", false)];
+        titles.into_iter().map(group).filter(|it| !it.1.is_empty())
+    }
+
     /// All rows, in order.
     pub(super) fn rows(&self) -> impl Iterator<Item = &Row> {
         self.changes.iter().chain(&self.possible).chain(&self.ahead)
@@ -152,9 +159,6 @@ fn remark(reviewed: &Reviewed) -> Option<&'static str> {
         "Services still restart if the registry has a new image for the same tag."
     })
 }
-
-/// The title of the findings that a change introduces.
-pub(super) const INTRODUCED: &str = "The change adds:";
 
 /// The title of the changes that Docker might make before the deploy stops.
 pub(super) const POSSIBLE: &str = "These may be done before the deploy stops:";
@@ -218,11 +222,14 @@ impl RowBuilder<'_, '_> {
     /// Returns the text next to an object's name, such as `4 tasks, 1 at a time`.
     fn text(&self, change: &diff::Change) -> String {
         if change.outcome == Outcome::Unknown
-            && let Some(dependency) = self.comparison.review.dependency(&change.name)
+            && let Some(dependency) = words::dependency(change)
         {
             return format!("whether it changes {dependency}");
         }
         let text = words::outcome(self.comparison.diff, change);
+        if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) {
+            return format!("{text}, down until the deploy has created the service again");
+        }
         if change.outcome != Outcome::Restart || change.remarks.contains(&diff::Remark::RunsAgain) {
             return text;
         }

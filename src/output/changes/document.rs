@@ -10,7 +10,8 @@ use termcolor::WriteColor;
 
 use crate::not_checked::NotChecked;
 use crate::output::changes::value::SecretFilter;
-use crate::output::changes::{Introduced, Reviewed, advice, left, words};
+use crate::output::changes::{Reviewed, advice, left, words};
+use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::escape::write_json;
 use crate::output::place;
 use crate::output::plan::PlanJson;
@@ -49,7 +50,10 @@ pub(super) struct Document<'a> {
     volumes: Vec<Volume<'a>>,
     /// The errors and warnings that the change introduces.
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
-    pub(super) findings: Vec<Introduced>,
+    findings: Vec<ShownConcern>,
+    /// The findings that the stack already had, and that can stop the deploy or its tasks.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    earlier_findings: Vec<ShownConcern>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     not_checked: &'a NotChecked,
     /// The version of each running service, if known.
@@ -223,22 +227,8 @@ impl<'a> Document<'a> {
         let diff = it.diff;
         let builder = StepBuilder { comparison: it, veil };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
-        // A task without an error is still starting.
-        let is_down =
-            |it: &diff::Remark| matches!(it, diff::Remark::NotRunning { error: Some(_), .. });
-        let is_unknown = diff.may_stop().next().is_some()
-            || diff.changes().any(|it| {
-                it.outcome == diff::Outcome::Unknown && !it.is_unread()
-                    || it.remarks.iter().any(is_down)
-                    || service_note::doubt(it).is_some()
-            });
-        let is_doubtful = is_unknown || it.review.shown().next().is_some();
-        // A rule about changes may quote the old side, whose secrets its analysis does not know.
-        let masked = |finding: &Introduced| Introduced {
-            message: veil.text(&finding.message),
-            help: finding.help.as_ref().map(|it| veil.text(it)),
-            ..finding.clone()
-        };
+        let concerns = it.review.concerns.iter().map(|it| veil.concern(it));
+        let (findings, earlier_findings) = concerns.partition(|it| it.is_new);
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
         Self {
             schema: SCHEMA,
@@ -246,12 +236,8 @@ impl<'a> Document<'a> {
             stack: diff.name,
             old: &diff.running.name,
             summary: Summary {
-                verdict: match (!it.fails(), is_doubtful) {
-                    (false, _) => "bad",
-                    (true, true) => "doubtful",
-                    (true, false) => "good",
-                },
-                text: words::verdict(diff, it.plan) + &it.review.clause(),
+                verdict: verdict_word(it.sign().into()),
+                text: it.verdict(),
                 succeeds: it.succeeds(),
                 changes: !diff.is_empty(),
                 counts: counts.collect(),
@@ -268,7 +254,8 @@ impl<'a> Document<'a> {
             volumes: (diff.volumes.iter())
                 .map(|it| Volume { name: &it.name, service: &it.service, note: left::volume(it) })
                 .collect(),
-            findings: it.review.findings.iter().map(masked).collect(),
+            findings,
+            earlier_findings,
             not_checked: &it.review.not_checked,
             versions: diff.running.versions(),
             plan: it.plan.map(PlanJson),
@@ -307,7 +294,11 @@ impl<'a> StepBuilder<'_, 'a> {
         let is_for_text = |it: &&diff::Remark| !matches!(it, diff::Remark::UsedBy { .. });
         let reason = self.comparison.review.image_reasons.get(&it.name);
         let reason = reason.filter(|_| it.object == Object::Service).map(|it| self.veil.text(it));
-        let more = it.service_notes.iter().map(|it| self.veil.text(&service_note::sentence(it)));
+        let more = it
+            .service_notes
+            .iter()
+            .filter_map(service_note::sentence)
+            .map(|it| self.veil.text(&it));
         let more = more.chain(reason);
         let told =
             it.remarks.iter().filter(is_for_text).filter_map(note).chain(more.clone()).collect();
@@ -321,12 +312,7 @@ impl<'a> StepBuilder<'_, 'a> {
             tasks: it.tasks,
             replaced: it.replaced(),
             fields: it.fields.iter().map(|field| self.field(it, field)).collect(),
-            depends_on: self
-                .comparison
-                .review
-                .unknown
-                .get(&it.name)
-                .filter(|_| it.object == Object::Service),
+            depends_on: Some(&it.depends_on).filter(|it| !it.is_empty()),
             message: it.message().as_ref().map(|it| self.veil.text(it)),
             notes,
             told,

@@ -5,9 +5,9 @@ use std::io;
 
 use termcolor::{NoColor, WriteColor};
 
-use crate::diagnostic::Severity;
-use crate::output::changes::answer::{AHEAD, Answer, INTRODUCED, POSSIBLE, Row};
-use crate::output::changes::{Comparison, Introduced, left};
+use crate::output::changes::answer::{AHEAD, Answer, POSSIBLE, Row};
+use crate::output::changes::{Comparison, left};
+use crate::output::concern::ShownConcern;
 use crate::output::plan::{STYLE, causes, escaped_html as text};
 use crate::output::signs::Sign;
 use crate::output::{PlanFormat, escaped, not_checked};
@@ -76,10 +76,10 @@ fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result
         }
         rows.iter().try_for_each(|it| row(it, page))?;
     }
-    if !answer.findings.is_empty() {
-        writeln!(page, "<h2>{}</h2>", INTRODUCED.trim_end_matches(':'))?;
+    for (title, findings) in answer.findings() {
+        writeln!(page, "<h2>{}</h2>", title.trim_end_matches(':'))?;
+        findings.iter().try_for_each(|it| finding(it, page))?;
     }
-    answer.findings.iter().try_for_each(|it| finding(it, page))?;
     if !answer.left.is_empty() {
         writeln!(page, "<h2>Not removed</h2>\n<ul>")?;
         for group in &answer.left {
@@ -97,9 +97,9 @@ fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result
     writeln!(page, "</main>")
 }
 
-fn finding(finding: &Introduced, page: &mut String) -> std::fmt::Result {
-    let Introduced { severity, message, path, line, rule, .. } = finding;
-    let class = class(if *severity == Severity::Error { Sign::Fails } else { Sign::Risk });
+fn finding(finding: &ShownConcern, page: &mut String) -> std::fmt::Result {
+    let ShownConcern { severity, message, path, line, rule, .. } = finding;
+    let class = class(finding.mark());
     write!(
         page,
         "<p class=\"card change\"><b class=\"{class}\">{severity}</b> {}",

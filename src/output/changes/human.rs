@@ -5,12 +5,11 @@ use std::io;
 use termcolor::{ColorSpec, WriteColor};
 
 use crate::diagnostic::Severity;
-use crate::output::changes::answer::{AHEAD, Answer, Entry, INTRODUCED, POSSIBLE, Row};
-use crate::output::changes::{Introduced, View, left};
+use crate::output::changes::answer::{AHEAD, Answer, Entry, POSSIBLE, Row};
+use crate::output::changes::{View, left};
 use crate::output::plan::{causes, left_out, placement, problems};
-use crate::output::signs::Sign;
 use crate::output::text::wrap_to;
-use crate::output::{escaped, not_checked};
+use crate::output::{ShownConcern, escaped, not_checked};
 use crate::plan::Plan;
 use crate::plural::plural;
 
@@ -97,7 +96,7 @@ pub(super) fn body(answer: &Answer, view: View, out: &mut dyn WriteColor) -> io:
             rows.iter().try_for_each(|it| table.row(it, out))?;
         }
     }
-    findings(&answer.findings, view, out)?;
+    answer.findings().try_for_each(|(title, all)| findings(title, &all, view, out))?;
     if !answer.left.is_empty() {
         writeln!(out, "\nNot removed:")?;
     }
@@ -121,25 +120,17 @@ pub(super) fn body(answer: &Answer, view: View, out: &mut dyn WriteColor) -> io:
 /// The most findings that are listed by default. Errors come first, and are always listed.
 const MAX_FINDINGS: usize = 10;
 
-fn findings(all: &[Introduced], view: View, out: &mut dyn WriteColor) -> io::Result<()> {
-    if all.is_empty() {
-        return Ok(());
-    }
+fn findings(
+    title: &str,
+    all: &[&ShownConcern],
+    view: View,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let width = view.width.map(|it| it.min(WIDEST));
     let errors = all.iter().filter(|it| it.severity == Severity::Error).count();
     let most = if view.unchanged && view.placement { all.len() } else { MAX_FINDINGS.max(errors) };
-    writeln!(out, "\n{INTRODUCED}")?;
-    for finding in all.iter().take(most) {
-        let Introduced { severity, message, path, line, rule, .. } = finding;
-        let sign = if *severity == Severity::Error { Sign::Fails } else { Sign::Risk };
-        write!(out, "  ")?;
-        sign.color_text(severity.word(), out)?;
-        writeln!(out, ": {}", wrap(&escaped(message), severity.word().len() + 4, 4, width))?;
-        writeln!(out, "    {}", wrap(&format!("{}:{line}  {rule}", escaped(path)), 4, 4, width))?;
-        if let Some(help) = &finding.help {
-            writeln!(out, "    help: {}", wrap(&escaped(help), 10, 6, width))?;
-        }
-    }
+    writeln!(out, "\n{title}")?;
+    all.iter().take(most).try_for_each(|it| it.write(width, out))?;
     if all.len() > most {
         writeln!(out, "  and {} more (--show all)", all.len() - most)?;
     }

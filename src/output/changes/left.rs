@@ -11,6 +11,8 @@ pub(super) struct Group {
     object: Option<Object>,
     names: Vec<String>,
     users: Option<Vec<String>>,
+    /// The services whose rollback needs the objects.
+    former_users: Vec<String>,
 }
 
 /// The order in which the kinds are listed.
@@ -20,9 +22,12 @@ const KINDS: [Object; 4] = [Object::Service, Object::Network, Object::Secret, Ob
 pub(super) fn groups(diff: &Diff) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
     for leftover in &diff.left {
-        let users = diff.users(leftover);
-        let is_same =
-            |group: &&mut Group| group.object == Some(leftover.object) && group.users == users;
+        let (users, former_users) = (diff.users(leftover), diff.former_users(leftover));
+        let is_same = |group: &&mut Group| {
+            group.object == Some(leftover.object)
+                && group.users == users
+                && group.former_users == former_users
+        };
         if let Some(same) = groups.iter_mut().find(is_same) {
             same.names.push(leftover.name.clone());
         } else {
@@ -30,13 +35,19 @@ pub(super) fn groups(diff: &Diff) -> Vec<Group> {
                 object: Some(leftover.object),
                 names: vec![leftover.name.clone()],
                 users,
+                former_users,
             });
         }
     }
     groups.sort_by_key(|group| KINDS.iter().position(|it| Some(*it) == group.object));
     if !diff.volumes.is_empty() {
         let names = diff.volumes.iter().map(|it| format!("{} of {}", it.name, it.service));
-        groups.push(Group { object: None, names: names.collect(), users: None });
+        groups.push(Group {
+            object: None,
+            names: names.collect(),
+            users: None,
+            former_users: Vec::new(),
+        });
     }
     groups
 }
@@ -49,16 +60,22 @@ pub(super) fn sentence(group: &Group, all: bool) -> String {
         let keeps = if group.names.len() == 1 { "keeps its" } else { "keep their" };
         return format!("{noun} {names} {keeps} data on the nodes");
     };
-    let fate = fate(object, &group.names, group.users.as_deref());
+    let fate = fate(object, &group.names, group.users.as_deref(), &group.former_users);
     format!("{noun} {names} {fate}")
 }
 
 /// Explains why one object stays and how to remove it. The result follows the object's name.
 pub(super) fn note(diff: &Diff, object: &Left) -> String {
-    fate(object.object, std::slice::from_ref(&object.name), diff.users(object).as_deref())
+    let names = std::slice::from_ref(&object.name);
+    fate(object.object, names, diff.users(object).as_deref(), &diff.former_users(object))
 }
 
-fn fate(object: Object, names: &[String], users: Option<&[String]>) -> String {
+fn fate(
+    object: Object,
+    names: &[String],
+    users: Option<&[String]>,
+    former_users: &[String],
+) -> String {
     let verb = |one: &'static str, more: &'static str| if names.len() == 1 { one } else { more };
     let (stays, it) = (verb("stays", "stay"), verb("it", "them"));
     if object == Object::Service {
@@ -67,6 +84,9 @@ fn fate(object: Object, names: &[String], users: Option<&[String]>) -> String {
     let arguments: Vec<String> = names.iter().map(|it| shell::argument(it)).collect();
     let remove = format!("`docker {} rm {}` removes {it}", object.word(), arguments.join(" "));
     match users {
+        None | Some([]) if !former_users.is_empty() => {
+            format!("{stays}, and a rollback of {} needs {it}", few(former_users))
+        }
         None => format!("{stays}; if no service uses {it}, {remove}"),
         Some([]) => format!("{stays}, but no service uses {it}; {remove}"),
         Some([one]) => format!("{stays}, because {one} uses {it}"),

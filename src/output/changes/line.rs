@@ -28,12 +28,13 @@ impl Reviewed<'_> {
         };
         let stop = stop(self.diff).map(&docker);
         let accepted = |change: &Change| {
-            let mut text = match self.review.dependency(&change.name) {
+            let mut text = match words::dependency(change) {
                 Some(on) if change.outcome == Outcome::Unknown => format!("{}: {on}", what(change)),
                 _ => line(change, self.plan, &shown),
             };
-            if let Some(finding) = self.review.shown().find(|it| it.service == change.key) {
-                text = format!("{text}; {}: {}", finding.severity, shown(&finding.message));
+            if let Some(finding) = self.shown().find(|it| it.service == change.key) {
+                text = format!("! {text}; {}: {}", finding.severity, shown(&finding.message));
+                text.extend(finding.help.iter().map(|help| format!("; {}", shown(help))));
             }
             text
         };

@@ -5,9 +5,8 @@ use std::io;
 
 use termcolor::{NoColor, WriteColor};
 
-use crate::diagnostic::Severity;
-use crate::output::changes::answer::{AHEAD, Answer, INTRODUCED, POSSIBLE, Row};
-use crate::output::changes::{Introduced, View, human, left};
+use crate::output::changes::answer::{AHEAD, Answer, POSSIBLE, Row};
+use crate::output::changes::{View, human, left};
 use crate::output::markdown::{Comment, block, code, folded, plain};
 use crate::output::signs::Sign;
 use crate::output::{PlanFormat, not_checked};
@@ -24,7 +23,11 @@ pub(super) fn write(
     if let Some(remark) = answer.remark {
         comment.close(&format!("\n{remark}\n"));
     }
-    findings(&answer.findings, &mut comment);
+    for (title, findings) in answer.findings() {
+        comment.add(&format!("\n{title}\n\n"));
+        let items: Vec<String> = findings.iter().map(|it| it.markdown()).collect();
+        comment.add_all(&items, |count| format!("- and {count} more\n"));
+    }
     table(None, &answer.changes, &mut comment);
     if !answer.halt.is_empty() {
         comment.add(&format!("\n{}\n", plain(&answer.halt)));
@@ -54,21 +57,6 @@ pub(super) fn write(
     }
     comment.close(&not_checked::markdown(&answer.not_checked));
     write!(out, "{}", comment.into_text())
-}
-
-fn findings(all: &[Introduced], comment: &mut Comment) {
-    if all.is_empty() {
-        return;
-    }
-    let item = |finding: &Introduced| {
-        let sign = sign(if finding.severity == Severity::Error { Sign::Fails } else { Sign::Risk });
-        let location = code(&format!("{}:{}", finding.path, finding.line));
-        let help = finding.help.as_ref().map(|it| format!("<br>{}", plain(it))).unwrap_or_default();
-        format!("- {sign} {} ({location}, {}){help}\n", plain(&finding.message), code(finding.rule))
-    };
-    comment.add(&format!("\n{INTRODUCED}\n\n"));
-    let items: Vec<String> = all.iter().map(item).collect();
-    comment.add_all(&items, |count| format!("- and {count} more\n"));
 }
 
 /// Adds a collapsed section, or a note if the comment has no room for it.

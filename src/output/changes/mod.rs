@@ -16,7 +16,7 @@ mod words;
 
 pub use line::service_lines;
 pub use overview::{Overview, StackChange};
-pub(crate) use review::{Introduced, Review, Reviewed};
+pub(crate) use review::{Review, Reviewed};
 pub use view::View;
 
 use std::io;
@@ -79,7 +79,7 @@ impl Reviewed<'_> {
     ) -> io::Result<()> {
         let veil = SecretFilter::of(self.hidden);
         let document = Document::of(self, &veil);
-        let answer = Answer::of(self, &document);
+        let answer = Answer::of(self, &document, &veil);
         match format {
             PlanFormat::Json => document.write(out),
             PlanFormat::Human => human::write(&answer, self.plan, view, out),

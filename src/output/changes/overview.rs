@@ -102,8 +102,8 @@ impl StackChange {
     ) -> io::Result<Self> {
         let veil = SecretFilter::of(it.hidden);
         let document = StackDocument::of(it, &veil);
-        let answer = Answer::of(it, &document);
-        let state = match (document.summary.succeeds, is_new, document.summary.changes) {
+        let answer = Answer::of(it, &document, &veil);
+        let state = match (answer.sign != Sign::Fails, is_new, document.summary.changes) {
             (false, _, _) => State::Fails,
             (true, true, _) => State::New,
             (true, false, true) => State::Changed,
@@ -136,6 +136,21 @@ impl StackChange {
     pub fn gone(about: About, left: Vec<String>) -> Self {
         let verdict = format!("no file deploys it; it runs until `docker stack rm {}`", about.name);
         Self::without_details(about, State::Gone, verdict, left)
+    }
+
+    /// Like [`Self::gone`], for a stack whose name is only a guess. Another stack may have that name.
+    pub(crate) fn gone_without_name(about: About, left: Vec<String>) -> Self {
+        let verdict = "no file deploys it; if it was deployed, it keeps running".to_owned();
+        Self::without_details(about, State::Gone, verdict, left)
+    }
+
+    /// Creates the entry for a stack without changes or concerns, if its report is not shown.
+    pub(crate) fn same(about: About) -> Self {
+        let verdict = "no changes".to_owned();
+        Self {
+            sign: Sign::Update,
+            ..Self::without_details(about, State::Unchanged, verdict, Vec::new())
+        }
     }
 
     fn without_details(about: About, state: State, verdict: String, left: Vec<String>) -> Self {
@@ -205,6 +220,10 @@ struct OrphanedService<'a> {
     name: &'a str,
     #[cfg_attr(test, schemars(extend("const" = "left")))]
     outcome: &'static str,
+}
+
+fn needs(stacks: usize) -> String {
+    format!("{stacks} {}", if stacks == 1 { "needs" } else { "need" })
 }
 
 /// If more stacks than this change, their details are shown only on request.
@@ -287,9 +306,12 @@ impl Overview<'_> {
         let changed = self.changed();
         let fails = changed.iter().filter(|it| it.state <= State::Fails).count();
         let total = changed.iter().filter(|it| it.state != State::Unchanged).count();
-        let is_doubtful = changed.iter().any(|it| it.sign == Sign::Risk && !it.is_gone());
+        let is_doubtful = changed.iter().any(|it| it.sign == Sign::Risk);
         let sign = if is_doubtful { Sign::Risk } else { Sign::Works };
         match (fails, total - fails) {
+            (0, 0) if is_doubtful => {
+                (sign, format!("no changes in {all}, but {} attention", needs(changed.len())))
+            }
             (0, 0) => (sign, format!("no changes in {all}")),
             (0, 1) => (sign, format!("1 of {all} changes")),
             (0, more) => (sign, format!("{more} of {all} change")),

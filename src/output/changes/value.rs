@@ -5,6 +5,7 @@ use std::ops::Range;
 use serde_json::Value;
 
 use crate::output::Checked;
+use crate::output::ShownConcern;
 use crate::output::mask::veil;
 use crate::plan::effect::Unit;
 use crate::secret::{self, Context, Text};
@@ -23,6 +24,15 @@ type Mask<'a> = Box<dyn Fn(&str) -> String + 'a>;
 pub(super) const SAVED_AS_HASH: &str = "(not shown)";
 
 impl<'a> SecretFilter<'a> {
+    /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.
+    pub(super) fn concern(&self, concern: &ShownConcern) -> ShownConcern {
+        ShownConcern {
+            message: self.text(&concern.message),
+            help: concern.help.as_ref().map(|it| self.text(it)),
+            ..concern.clone()
+        }
+    }
+
     pub(super) fn of(hidden: Option<&'a [Checked<'a>]>) -> Self {
         Self { masks: hidden.map(|them| them.iter().map(veil).collect()) }
     }

@@ -38,6 +38,14 @@ pub(super) fn verdict(diff: &Diff, plan: Option<&Plan>) -> String {
         parts.push(format!("the deploy might stop at {} {}", risky.object.word(), risky.name));
     }
     parts.extend(diff.changes().find_map(service_note::doubt));
+    let is_ignored = |it: &&Change| it.fields.iter().any(|it| it.outcome == Outcome::Ignored);
+    if let Some(ignored) = diff.changes().find(is_ignored).filter(|_| !diff.is_empty()) {
+        parts.push(format!(
+            "Docker ignores a change of {} {}",
+            ignored.object.word(),
+            ignored.name
+        ));
+    }
     parts.join(", ") + &not_running(diff) + &unless(diff)
 }
 
@@ -149,6 +157,12 @@ pub(super) fn outcome(diff: &Diff, change: &Change) -> String {
         }
         Outcome::Fails => format!("the {word} is not created"),
     }
+}
+
+/// Returns a note such as `depends on TAG`, if variables decide whether a service changes.
+pub(super) fn dependency(change: &Change) -> Option<String> {
+    let names: Vec<_> = change.depends_on.iter().collect();
+    (!names.is_empty()).then(|| format!("depends on {}", few(&names)))
 }
 
 /// Returns the note on a changed field, if it has one or if its effect differs from that of the

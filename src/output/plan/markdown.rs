@@ -7,14 +7,21 @@ use crate::output::escaped;
 use crate::output::markdown::plain;
 use crate::output::plan::page::Table;
 use crate::output::plan::words::{self, Advice, ProblemText};
-use crate::output::plan::{human, mermaid};
+use crate::output::plan::{PlanExtras, human, mermaid};
 use crate::output::signs::Sign;
 use crate::plan::Plan;
 
-pub(super) fn write(plan: &Plan, blockers: &[String], out: &mut dyn Write) -> io::Result<()> {
-    let verdict = words::verdict_with(plan, blockers);
+pub(super) fn write(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let verdict = words::verdict_with(plan, extras);
     writeln!(out, "### {} `{}`: {}", sign(verdict.sign), code(plan.stack), rich(&verdict.text))?;
     words::problems(plan).iter().try_for_each(|it| problem(it, out))?;
+    for (at, concern) in PlanExtras::shown(extras, plan).iter().enumerate() {
+        write!(out, "{}{}", if at == 0 { "\n" } else { "" }, concern.markdown())?;
+    }
     if let Some(failure) = &plan.what_if {
         writeln!(out, "\nIf {}:\n", plain(&words::lost(plan, &failure.lost)))?;
         for hit in &failure.hits {

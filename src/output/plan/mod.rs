@@ -24,9 +24,10 @@ use std::io;
 
 use termcolor::{Color, WriteColor};
 
+use crate::analysis::outcome;
 use crate::not_checked::NotChecked;
-use crate::output::not_checked;
 use crate::output::signs::Sign;
+use crate::output::{ShownConcern, not_checked};
 use crate::plan::{Cause, Plan};
 
 /// Returns the color, sign and text of the plan's problems, for display below the headline of a
@@ -78,15 +79,14 @@ impl PlanFormat {
     ) -> io::Result<()> {
         let nothing = NotChecked::default();
         let gaps = extras.map_or(&nothing, |it| it.not_checked);
-        let blockers = extras.map(|it| it.blockers).unwrap_or_default();
         match self {
             Self::Human => {
-                human::write(plan, blockers, view, out)?;
+                human::write(plan, extras, view, out)?;
                 not_checked::human(gaps, view.width, out)
             }
             Self::Json => json::write(plan, extras, out),
             Self::Markdown => {
-                markdown::write(plan, blockers, out)?;
+                markdown::write(plan, extras, out)?;
                 write!(out, "{}", not_checked::markdown(gaps))
             }
             Self::Html => html::write(plan, extras, out),
@@ -102,4 +102,18 @@ pub(crate) struct PlanExtras<'a> {
     pub not_checked: &'a NotChecked,
     /// Problems that fail the plan although the planner does not see them, one clause each.
     pub blockers: &'a [String],
+    /// The worst sign of the stacks by themselves, without their placement.
+    pub sign: outcome::Sign,
+    /// The findings that affect the verdict.
+    pub concerns: &'a [ShownConcern],
+}
+
+impl<'a> PlanExtras<'a> {
+    /// Returns the concerns that the plan does not explain itself.
+    fn shown(extras: Option<Self>, plan: &Plan) -> Vec<&'a ShownConcern> {
+        let concerns = extras.map(|it| it.concerns).unwrap_or_default();
+        let is_blocked = extras.is_some_and(|it| !it.blockers.is_empty());
+        let is_blocker = |it: &ShownConcern| is_blocked && it.is_of_placement && it.breaks;
+        concerns.iter().filter(|it| !it.is_in_plan(plan) && !is_blocker(it)).collect()
+    }
 }

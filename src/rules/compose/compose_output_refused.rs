@@ -35,7 +35,7 @@
 //! Compose 5.5.1, with its output given to `docker stack config` of Docker CLI 28.2.2.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::stack::Stack;
 use crate::stack::loader::{ComposeForm, Likelihood};
 
@@ -48,6 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let outputs = &stack.tool.compose_output;

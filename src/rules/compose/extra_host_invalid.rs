@@ -28,7 +28,7 @@
 //! Moby, `opts/hosts.go`: "invalid IP address in add-host".
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -44,6 +44,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for written in service.extra_hosts.iter().filter(|it| !it.place.is_unset()) {

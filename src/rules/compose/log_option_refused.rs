@@ -38,7 +38,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{change_to, code, guess, listed, nearest};
 use crate::source::Named;
 use crate::stack::model::{Text, text};
@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The options that add attributes to each message.
 const ATTRIBUTES: &str = "env env-regex labels labels-regex tag";

@@ -33,7 +33,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{change_to, code, guess, nearest};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -47,6 +47,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 const KNOWN: &[&str] = &[
     "awslogs",

@@ -34,7 +34,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -48,6 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The kernel settings that a container can set: those of the IPC namespace and one of the UTS
 /// namespace.

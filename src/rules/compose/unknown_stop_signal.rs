@@ -31,7 +31,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 use crate::rules::words::{change_to, code, guess, nearest};
 use crate::source::Named;
@@ -47,6 +47,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(signal) = service.stop_signal.as_ref().filter(|it| !it.place.is_unset()) else {

@@ -32,7 +32,7 @@
 //! moby/moby, `daemon/pkg/opts/env.go`.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::model::text;
@@ -47,6 +47,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The longest value that a message repeats, in bytes.
 const LONGEST_WORD: usize = 12;

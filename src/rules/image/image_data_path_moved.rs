@@ -40,7 +40,7 @@
 
 use crate::diagnostic::Severity;
 use crate::image::repository;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::known;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(known) = known(service) else { return };

@@ -29,7 +29,7 @@
 
 use crate::diagnostic::Severity;
 use crate::image::facts::Access;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::reference;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -44,6 +44,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The official images that have no `latest` tag, each with the repository that has its current
 /// versions.

@@ -49,7 +49,7 @@
 use crate::diagnostic::Severity;
 use crate::image;
 use crate::plan::diff::{Diff, Object};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::data_mount;
 use crate::rules::services;
 use crate::stack::model::text;
@@ -63,6 +63,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Change(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The repository of each database image, the name of the product, and the maximum number of major
 /// versions that an upgrade can advance without migrating the data.

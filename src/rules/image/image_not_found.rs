@@ -37,7 +37,7 @@
 
 use crate::diagnostic::Severity;
 use crate::image::facts::Access;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::reference;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_missing = stack.images.facts(service).is_some_and(|it| it.access == Access::Missing);

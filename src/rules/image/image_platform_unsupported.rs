@@ -46,7 +46,7 @@ use std::collections::BTreeSet;
 use crate::cluster::Node;
 use crate::diagnostic::Severity;
 use crate::image::facts::{ImageFacts, ImagePlatform};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::{head, named, replicas};
 use crate::rules::words::together;
@@ -63,6 +63,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The nodes that satisfy the constraints of a service, but cannot run its image.
 struct Mismatch<'a> {

@@ -34,7 +34,7 @@
 
 use crate::diagnostic::Severity;
 use crate::image::facts::{Access, ScriptLogin};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::image::registry_login_needed::PUBLIC;
 use crate::rules::services::{has_one_node, reference};
 use crate::rules::words::code;
@@ -51,6 +51,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let deploy = &stack.images.deploy;

@@ -27,7 +27,7 @@
 
 use crate::cluster::Availability;
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -39,6 +39,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;

@@ -32,7 +32,7 @@
 use crate::cluster::NodeStatus;
 use crate::diagnostic::Severity;
 use crate::plan::{Cause, Quorum};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {
@@ -44,6 +44,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let quorum = Quorum::of(deployment.cluster);

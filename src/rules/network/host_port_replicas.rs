@@ -39,7 +39,7 @@
 //! task with the same port. Reported in docker/compose#3088.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{has_one_node, host_port, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };

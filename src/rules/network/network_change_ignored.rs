@@ -43,7 +43,7 @@
 
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Diff, Object, Outcome};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Change(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::USUAL };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     for it in diff.changes() {

@@ -36,7 +36,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::users;
 use crate::rules::words::code;
 use crate::stack::Stack;
@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let used = users(stack);

@@ -30,7 +30,7 @@
 //! Traefik's "v2 to v3 migration" guide.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::texts;
 use crate::rules::traefik::{options, version};
 use crate::source::Named;
@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// Sections that only version 1 has.
 const FIRST: &[&str] = &["acme", "defaultentrypoints", "docker", "loglevel", "web"];

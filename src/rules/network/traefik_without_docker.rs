@@ -40,7 +40,7 @@
 //! default. Reported in traefik/traefik#1545.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::holds;
 use crate::rules::traefik::{options, readers};
 use crate::stack::model::Mount;
@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &["traefik-provider-mismatch"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     for (service, _) in readers(stack).filter(|it| it.1.services || it.1.containers.is_some()) {

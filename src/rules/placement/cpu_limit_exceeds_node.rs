@@ -39,7 +39,7 @@
 //! Docker Engine, `daemon/daemon_unix.go`: the limit is checked when the container is created.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::amounts::{cpus, nodes_named};
 use crate::rules::placement::placing::{eligible, first_obstacle};
 use crate::rules::words::code;
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());

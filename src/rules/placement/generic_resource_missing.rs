@@ -44,7 +44,7 @@
 //! SwarmKit, `manager/scheduler/filter.go`.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::{
     Obstacle, eligible, is_blocked_by, missing_generic_resources,
 };
@@ -61,6 +61,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     if !is_blocked_by(service, deployment, Obstacle::MissingGenericResource) {

@@ -42,7 +42,7 @@
 use crate::diagnostic::Severity;
 use crate::plan::Cause;
 use crate::rollout::DeadEndKind;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::updating::report_blocked;
 use crate::source::Named;
 use crate::stack::Service;
@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let is_meant = |it: &Named<Service>| {

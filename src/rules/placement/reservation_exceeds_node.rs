@@ -39,7 +39,7 @@
 //! SwarmKit, `manager/scheduler/filter.go`. Reported in moby/moby#25069.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::{Obstacle, eligible, is_blocked_by, oversized_reservation};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     if !is_blocked_by(service, deployment, Obstacle::OversizedReservation) {

@@ -46,7 +46,7 @@
 
 use crate::cluster::subnet::{Subnet, overlaps};
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::{node_in, real_name};
 use crate::rules::words::code;
 use crate::source::Place;
@@ -61,6 +61,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 const HELP: &str = "use a different subnet, or remove it and let Swarm choose one";
 
@@ -79,7 +81,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         let rank = |it: usize| (all[it].is_new, all[it].place.span);
         let (at, with) = if rank(one) > rank(other) { (one, other) } else { (other, one) };
         let (at, with) = (&all[at], &all[with]);
-        if at.network == with.network {
+        // The deploy cannot change networks that both exist.
+        if at.network == with.network || !at.is_new {
             continue;
         }
         found

@@ -50,7 +50,7 @@
 
 use crate::diagnostic::Severity;
 use crate::plan::{self, Cause};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::amounts::count;
 use crate::rules::inventory_facts::real_name;
 use crate::rules::words::code;
@@ -65,6 +65,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let Some(schedule) = deployment.schedule else { return };

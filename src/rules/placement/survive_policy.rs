@@ -95,6 +95,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
             let message =
                 format!("if {} fails, a task of {} {why}", lost(plan, failure), code(key));
             let finding = found.report(service.name.place, message);
+            finding.service = Some(key.to_owned());
             finding.note(format!("The setting `survive` contains {}.", code(policy)));
             if let Some(message) = it.outcome.message() {
                 finding.note(format!("Docker's message: {message}"));

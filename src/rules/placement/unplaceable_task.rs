@@ -43,7 +43,7 @@
 
 use crate::diagnostic::Severity;
 use crate::plan::{Cause, Reason, grouped};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::amounts::{bytes, count, cpus, nodes_named};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::words::{code, listed};
@@ -61,6 +61,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { is_of_pending: true, ..Traits::STOPS_TASKS };
 
 /// The maximum number of distinct reasons that a finding lists.
 const MOST_REASONS: usize = 8;
@@ -88,7 +90,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     };
     let why_all = shared(&verdicts).map_or(String::new(), |it| format!(": {it}"));
     let finding = found.report(blame.place, format!("{tasks}{why_all}"));
-    let is_moving = scheduled.tasks.iter().any(|it| it.fate == Fate::Placed);
+    let is_moving = scheduled.tasks.iter().any(|it| matches!(it.fate, Fate::Placed | Fate::Kept));
     if scheduled.spec.mode.is_job() && is_moving {
         finding
             .at_most(Severity::Info)

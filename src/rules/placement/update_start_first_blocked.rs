@@ -44,7 +44,7 @@
 use crate::diagnostic::Severity;
 use crate::plan::Cause;
 use crate::rollout::DeadEndKind;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::updating::report_blocked;
 use crate::rules::rollout::host_port_start_first;
 use crate::source::Named;
@@ -59,6 +59,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     // `host-port-start-first` already reports the cases that need no inventory.

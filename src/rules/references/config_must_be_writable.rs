@@ -37,7 +37,7 @@
 
 use crate::diagnostic::Severity;
 use crate::image::writes_settings;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::files::{config_path, secret_path};
 use crate::rules::services::image;
 use crate::rules::words::path;
@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };

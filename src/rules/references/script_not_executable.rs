@@ -37,7 +37,7 @@
 use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
 use crate::image::wants_executable;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::files::{config_path, secret_path};
 use crate::rules::services::image;
 use crate::rules::words::path;
@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The permission bits of which a file needs at least one to be executable.
 const EXECUTE: u32 = 0o111;

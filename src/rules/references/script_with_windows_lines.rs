@@ -39,7 +39,7 @@
 
 use crate::diagnostic::Severity;
 use crate::image::wants_executable;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::files::config_path;
 use crate::rules::mounts::ending;
 use crate::rules::services::image;
@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// Programs that read a script.
 const SHELLS: &[&str] = &["ash", "bash", "dash", "sh", "zsh"];

@@ -37,7 +37,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::files::{may_exist, secret_path};
 use crate::rules::services::named;
 use crate::rules::words::{code, nearest};
@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &["secret-path-as-value"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| !it.from_shell) {

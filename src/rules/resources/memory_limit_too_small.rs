@@ -28,7 +28,7 @@
 //! Moby, `daemon/daemon_unix.go`: "Minimum memory limit allowed is 6MB".
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::is_on_windows;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -43,6 +43,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The smallest memory limit that a manager accepts, in bytes.
 const MANAGER: i64 = 4 << 20;

@@ -39,7 +39,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{has_one_node, host_port, mode, replicas, start_first};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { is_in_plan: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((order, port)) = blocked(service) else { return };

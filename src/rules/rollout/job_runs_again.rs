@@ -38,7 +38,7 @@
 
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Diff, Remark};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Change(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::USUAL };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     for it in diff.changes().filter(|it| it.remarks.contains(&Remark::RunsAgain)) {

@@ -19,6 +19,7 @@ pub(super) mod scheduler_many_replicas;
 pub(super) mod service_without_healthcheck;
 pub(super) mod shell_as_first_process;
 pub(super) mod single_writer_start_first;
+pub(super) mod stack_removed_before_deploy;
 pub(super) mod stateful_short_grace;
 pub(super) mod stop_first_gap;
 pub(super) mod stop_grace_over_minute;

@@ -40,7 +40,7 @@
 
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Diff, Object, Remark};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 use crate::value::shell;
 
@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Change(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::USUAL };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let top = deployment.stack.files.first().map(|it| {

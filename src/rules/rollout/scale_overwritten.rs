@@ -48,7 +48,7 @@
 
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Diff, FieldNote};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Change(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::USUAL };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     if !diff.running.is_whole {

@@ -42,7 +42,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, has_one_writer};
 use crate::rules::services::{known, start_first};
 use crate::rules::words::code;
@@ -58,6 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let (Some(order), Some(known)) = (start_first(service), known(service)) else { return };

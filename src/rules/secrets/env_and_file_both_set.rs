@@ -36,7 +36,7 @@
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::image::{Both, file_variable};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::fixes;
 use crate::rules::services::image;
 use crate::rules::words::code;
@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };

@@ -35,7 +35,7 @@
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::image::{Both, file_variable, file_variables};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::fixes::rename_variable;
 use crate::rules::services::image;
 use crate::rules::words::code;
@@ -51,6 +51,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };

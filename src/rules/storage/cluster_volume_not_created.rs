@@ -34,7 +34,7 @@
 //! Docker's manual, "Swarm cluster volumes"; moby/swarmkit#3207; moby/moby#49257.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::volume;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Service(own), Check::Placement(external)]),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// Returns the declaration of the volume that a mount uses.
 fn declared_volume<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Named<Volume>> {

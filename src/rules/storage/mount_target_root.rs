@@ -34,7 +34,7 @@
 //! Moby, `volume/mounts`: "destination can't be '/'".
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 use crate::swarm::node::is_root;
@@ -48,6 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for mount in &service.volumes {

@@ -43,7 +43,7 @@
 use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
 use crate::image::{Kind, Known, Product, keeping};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, has_one_writer, is_per_task, local_volume, volume};
 use crate::rules::services::{known, named, replicas};
 use crate::rules::storage::replicas_unconnected::has_links;
@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((count, mount, product)) = second_writer(service, stack) else { return };

@@ -49,7 +49,7 @@ use rustc_hash::FxHashSet;
 
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Diff, FieldNote};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{volume, volume_source};
 use crate::rules::words::code;
 
@@ -62,6 +62,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Change(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::USUAL };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let mut reported = FxHashSet::default();

@@ -37,7 +37,7 @@
 //! device URL".
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, did_you_mean};
 use crate::source::Named;
 use crate::stack::model::{Text, is_true, text};
@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The options of the `local` driver.
 const KNOWN: &[&str] = &["device", "o", "size", "type"];

@@ -54,7 +54,7 @@
 
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Diff, Object};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::swarm::content;
 
 pub(crate) const RULE: Rule = Rule {
@@ -66,6 +66,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Change(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_DEPLOY };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     content::report(Object::Config, diff, found);

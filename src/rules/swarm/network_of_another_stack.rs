@@ -43,7 +43,7 @@
 //! Docker CLI 28.2.2, `cli/command/stack/swarm/deploy_composefile.go`.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, second_is_refused};
 use crate::stack::Stack;
 use crate::stack::neighbors::{Neighbor, Tie, created};
@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let neighbors = || stack.neighbors.0.iter().filter(|it| it.tie > Tie::Named);

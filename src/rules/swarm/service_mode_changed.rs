@@ -39,7 +39,7 @@
 use crate::diagnostic::Severity;
 use crate::plan::diff::Diff;
 use crate::plan::{self, Cause};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 use crate::value::shell;
 
@@ -52,6 +52,9 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Cluster(listed), Check::Change(check)]),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits =
+    Traits { is_in_diff: true, is_in_plan: true, ..Traits::STOPS_DEPLOY };
 
 /// Checks against the services that an inventory lists. If the running state is known, `check`
 /// compares the full specs instead.

@@ -32,7 +32,7 @@
 //! hosts](https://docs.docker.com/engine/swarm/swarm-tutorial/).
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for port in &service.ports {

@@ -43,7 +43,7 @@ use strsim::damerau_levenshtein;
 
 use crate::diagnostic::{ALSO_HERE, Severity};
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::dollars::is_meant_for_container;
 use crate::rules::words::{change_to, code, guess};
 use crate::sentence::Sentence;
@@ -59,6 +59,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 /// The note for variables that are set outside the repository.
 const GIVEN: &str = "If the deploy sets it, add it to `given` in swarm-plan.toml.";

@@ -220,6 +220,18 @@ impl Running {
         own.map(|(name, it)| (name.as_str(), it))
     }
 
+    /// Returns the state after `docker stack rm`. Volumes are not part of it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_stack(&self, stack: &str) -> Self {
+        let mut rest = self.clone();
+        rest.services.retain(|_, it| !is_of(&it.spec.labels, stack));
+        rest.networks.retain(|_, it| !is_of(&it.spec.labels, stack));
+        rest.secrets.retain(|_, it| !is_of(&it.labels, stack));
+        rest.configs.retain(|_, it| !is_of(&it.labels, stack));
+        rest
+    }
+
     /// Returns the object version of each service that has one.
     pub fn versions(&self) -> BTreeMap<&str, u64> {
         let all = self.services.iter();

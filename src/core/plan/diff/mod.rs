@@ -9,6 +9,7 @@ mod normal;
 mod objects;
 mod place;
 mod ports;
+mod removal;
 mod rename;
 mod reveal;
 mod services;
@@ -22,7 +23,7 @@ pub use crate::compat::Note;
 pub use compare::{Difference, Keyed};
 pub(super) use reveal::revealed;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
@@ -32,6 +33,7 @@ use crate::plan::effect::Unit;
 use crate::sentence::Sentence;
 use crate::source::Span;
 use crate::stack::Stack;
+use crate::swarm::facts::SpecFacts;
 use crate::swarm::manager::is_from_guessed_name;
 use crate::swarm::spec::Specs;
 use crate::swarm::validate::Refusal;
@@ -235,6 +237,9 @@ pub struct Change {
     pub remarks: Vec<Remark>,
     #[doc(hidden)]
     pub service_notes: Vec<ServiceNote>,
+    /// The variables with unknown values that decide whether a service changes.
+    #[doc(hidden)]
+    pub depends_on: BTreeSet<String>,
     #[deprecated(note = "see `Change::remarks`")]
     #[expect(deprecated, reason = "part of the released API")]
     pub notes: Vec<Note>,
@@ -360,7 +365,31 @@ pub struct KeptVolume {
 
 /// Compares a stack with the running swarm. The result is deterministic.
 pub fn diff<'a>(request: &Request<'a>) -> Diff<'a> {
-    steps::DiffContext::new(request).diff()
+    diff_with(request, Circumstances { facts: SpecFacts::NONE, removes_stack: false })
+}
+
+/// The inputs of a comparison for which [`Request`] has no fields.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct Circumstances<'a> {
+    pub facts: &'a SpecFacts,
+    /// Whether `docker stack rm` runs before the deploy.
+    pub removes_stack: bool,
+}
+
+/// Like [`diff`], for a deploy in these circumstances.
+#[doc(hidden)]
+pub fn diff_with<'a>(request: &Request<'a>, circumstances: Circumstances<'a>) -> Diff<'a> {
+    if circumstances.removes_stack {
+        return removal::diff(request, circumstances.facts);
+    }
+    steps::DiffContext::new(request, circumstances.facts).diff()
+}
+
+/// Returns the diff of a stack that needs no deploy, because `running` is what `specs` deploy.
+#[doc(hidden)]
+pub fn unchanged<'a>(name: &'a str, specs: &'a Specs, running: &'a Running) -> Diff<'a> {
+    steps::unchanged(name, specs, running)
 }
 
 impl Diff<'_> {
@@ -430,4 +459,10 @@ pub enum ServiceNote {
     SameVersionRolledBack { error: String },
     /// The deploy discards the previous spec, which has the same image and differs in these keys.
     RollbackLost { keys: Vec<String> },
+    /// The stack is removed before the deploy, so all tasks stop until the service is created again.
+    RemovedFirst,
+    /// The stack file no longer has the digest, so the image is whatever its tag points to.
+    Unpinned,
+    /// The client cannot look up the image, so it sends the tag without the digest that runs.
+    WithoutDigest,
 }

@@ -7,21 +7,27 @@ use serde_json::Value;
 use crate::cluster::running::RunningService;
 use crate::plan::diff::compare::{Difference, compare};
 use crate::plan::diff::tasks::Listed;
-use crate::plan::diff::{Field, FieldNote, Keyed, Outcome, normal, place, tasks};
+use crate::plan::diff::{Field, FieldNote, Keyed, Outcome, normal, place, revealed, tasks};
 use crate::plan::effect::{self, Effect, Row};
+use crate::plan::stored_spec::as_replaced;
 use crate::rollout;
 use crate::source::Named;
 use crate::stack::Service;
 use crate::swarm::convert::IMAGE_LABEL;
+use crate::swarm::facts::ServiceFacts;
 use crate::swarm::spec::{Mode, ServiceSpec};
 
 use crate::cluster::{Cluster, Node};
+
+/// The path of the image in the Engine API.
+pub(super) const IMAGE_PATH: &str = "TaskTemplate.ContainerSpec.Image";
 
 /// The running and the new version of a service.
 #[derive(Clone, Copy)]
 pub(super) struct Pair<'a> {
     pub(super) old: &'a RunningService,
     pub(super) new: &'a ServiceSpec,
+    pub(super) facts: &'a ServiceFacts,
     /// The service's definition in the stack file.
     pub(super) written: Option<&'a Named<Service>>,
     pub(super) cluster: Option<&'a Cluster>,
@@ -47,9 +53,33 @@ impl Pair<'_> {
         before != normal::service(self.new, self.new).endpoint_spec
     }
 
+    /// Returns the running spec, normalized for comparison with the new one.
+    pub(super) fn before(&self) -> ServiceSpec {
+        as_replaced(&revealed(&self.old.spec, self.new), self.new, self.facts)
+    }
+
+    /// Returns the change of an image that only loses the digest which the stack file gave it. Unless
+    /// the tag has been looked up, it is unknown whether it points to the same image.
+    pub(super) fn unpinned_image(&self) -> Option<Field> {
+        let [old, new] = [&self.old.spec, self.new].map(|it| it.labels.get(IMAGE_LABEL));
+        let (old, new) =
+            old.zip(new).filter(|(old, new)| old.contains('@') && !new.contains('@'))?;
+        let difference = Difference {
+            path: IMAGE_PATH.to_owned(),
+            field: IMAGE_PATH.to_owned(),
+            keys: Vec::new(),
+            old: Some(old.as_str().into()),
+            new: Some(new.as_str().into()),
+            is_order: false,
+        };
+        let is_resolved = self.new.task_template.container_spec.image.contains('@');
+        let outcome = if is_resolved { Outcome::InPlace } else { Outcome::Unknown };
+        Some(Field { outcome, ..self.field(difference, rollout::Effect::Replace) })
+    }
+
     /// Returns the changed fields, each with its effect on the tasks.
     pub(super) fn fields(&self) -> Vec<Field> {
-        let before = normal::service(&self.old.spec, self.new);
+        let before = self.before();
         let after = normal::service(self.new, self.new);
         let whole = rollout::effect(&before, &after);
         let (mut a, mut b) = (json(&before), json(&after));

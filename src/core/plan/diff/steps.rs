@@ -1,8 +1,11 @@
 //! Runs the steps of a deploy in Docker's order and finds the step at which it fails.
 
+use std::collections::BTreeSet;
+
 use rustc_hash::FxHashMap;
 
 use crate::cluster::Node;
+use crate::cluster::running::Running;
 use crate::plan::diff::objects::{self, DataKind};
 use crate::plan::diff::tasks::Listed;
 use crate::plan::diff::{
@@ -11,12 +14,14 @@ use crate::plan::diff::{
 use crate::sentence::Sentence;
 use crate::source::Named;
 use crate::stack::{self, Problem};
-use crate::swarm::spec::ServiceSpec;
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::value::image;
 
 /// The request, and lookup tables that all steps share.
 pub(super) struct DiffContext<'a> {
     pub(super) request: Request<'a>,
+    pub(super) facts: &'a SpecFacts,
     /// Maps the full name of each service to its key in the stack file.
     pub(super) keys: FxHashMap<&'a str, &'a str>,
     /// The names of the stack's running services that are no longer in the file.
@@ -35,7 +40,7 @@ pub(super) struct DiffContext<'a> {
 }
 
 impl<'a> DiffContext<'a> {
-    pub(super) fn new(request: &Request<'a>) -> Self {
+    pub(super) fn new(request: &Request<'a>, facts: &'a SpecFacts) -> Self {
         let request = *request;
         let services = request.specs.services.iter();
         let keys: FxHashMap<&str, &str> =
@@ -65,6 +70,7 @@ impl<'a> DiffContext<'a> {
         let listed = tasks::by_service(request.cluster);
         Self {
             request,
+            facts,
             keys,
             removed_services,
             renamed,
@@ -95,11 +101,8 @@ impl<'a> DiffContext<'a> {
             before: problems(self.request.stack, it.stage).next().is_some(),
         });
         let Request { name, running, specs, .. } = self.request;
-        let is_pinned = |image: &str| image::read(image).is_ok_and(|it| it.digest.is_some());
-        let images = specs.services.values().map(|it| &it.task_template.container_spec.image);
-        let tags = images.filter(|it| !is_pinned(it)).count();
         let (left, volumes) = (leftovers::objects(self), leftovers::volumes(self));
-        Diff { name, running, specs, steps, halt, left, volumes, tags }
+        Diff { name, running, specs, steps, halt, left, volumes, tags: tags(specs) }
     }
 
     fn prune(&self) -> Vec<Change> {
@@ -126,6 +129,39 @@ impl<'a> DiffContext<'a> {
     }
 }
 
+/// Returns a diff in which no object changes.
+pub(super) fn unchanged<'a>(name: &'a str, specs: &'a Specs, running: &'a Running) -> Diff<'a> {
+    let same = |object, name: &String| Change::of(object, name, Outcome::None);
+    let service = |(key, spec): (&String, &ServiceSpec)| Change {
+        key: Some(key.clone()),
+        tasks: tasks::wanted(spec),
+        ..same(Object::Service, &spec.name)
+    };
+    let step = |stage| {
+        let changes = match stage {
+            Stage::Prune => Vec::new(),
+            Stage::Networks => specs.networks.keys().map(|it| same(Object::Network, it)).collect(),
+            Stage::Secrets => {
+                specs.secrets.iter().map(|it| same(Object::Secret, &it.name)).collect()
+            }
+            Stage::Configs => {
+                specs.configs.iter().map(|it| same(Object::Config, &it.name)).collect()
+            }
+            Stage::Services => specs.services.iter().map(service).collect(),
+        };
+        Step { stage, changes }
+    };
+    let (steps, left, volumes) = (Stage::ALL.map(step).into(), Vec::new(), Vec::new());
+    Diff { name, running, specs, steps, halt: None, left, volumes, tags: tags(specs) }
+}
+
+/// Counts the services whose image has no digest.
+fn tags(specs: &Specs) -> usize {
+    let is_pinned = |image: &str| image::read(image).is_ok_and(|it| it.digest.is_some());
+    let images = specs.services.values().map(|it| &it.task_template.container_spec.image);
+    images.filter(|it| !is_pinned(it)).count()
+}
+
 /// Returns the problems that make the Docker CLI fail at the start of `stage`.
 pub(super) fn problems(stack: &stack::Stack, stage: Stage) -> impl Iterator<Item = &Problem> {
     let step = match stage {
@@ -138,7 +174,7 @@ pub(super) fn problems(stack: &stack::Stack, stage: Stage) -> impl Iterator<Item
     let refused = move |it: &&Problem| {
         it.refusal.as_ref().is_some_and(|it| step.is_some_and(|step| it.step == step))
     };
-    stack.problems.iter().filter(refused)
+    stack.problems.iter().chain(&stack.incomplete).filter(refused)
 }
 
 fn is_refused(change: &Change) -> bool {
@@ -158,6 +194,7 @@ impl Change {
             is_port_taken: false,
             remarks: Vec::new(),
             service_notes: Vec::new(),
+            depends_on: BTreeSet::new(),
             notes: Vec::new(),
             span: None,
             tasks: None,

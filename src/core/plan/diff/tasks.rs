@@ -144,7 +144,7 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
 /// `None`.
 fn effect(pair: &Pair, template: Option<&TaskSpec>, after: &ServiceSpec) -> Effect {
     match template {
-        None => rollout::effect(&normal::service(&pair.old.spec, pair.new), after),
+        None => rollout::effect(&pair.before(), after),
         Some(template) => existing::compare_template(pair.old, template, pair.new).effect,
     }
 }

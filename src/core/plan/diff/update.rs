@@ -1,12 +1,13 @@
 //! The last step of a deploy: Docker creates and updates services, and Swarm can refuse them.
 
 use crate::cluster::running::{RunningService, Shortfall, is_of, shortfall};
-use crate::plan::diff::services::Pair;
+use crate::plan::diff::services::{IMAGE_PATH, Pair};
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{
     Change, Field, FieldNote, Object, Outcome, Remark, ServiceNote, normal, ports, tasks,
 };
 use crate::sentence::Sentence;
+use crate::swarm::facts::ServiceFacts;
 use crate::swarm::newer;
 use crate::swarm::spec::{Mode, ServiceSpec, TaskSpec};
 use crate::swarm::validate::{self, Refusal, Refused, Subject};
@@ -52,10 +53,15 @@ fn change(
         ..Change::of(Object::Service, &new.name, Outcome::Create)
     };
     let (cluster, nodes, listed) = (request.cluster, &context.nodes, &context.listed);
-    let pair = own.as_deref().map(|old| Pair { old, new, written, cluster, nodes, listed });
+    let facts = context.facts.of(new);
+    let pair = own.as_deref().map(|old| Pair { old, new, facts, written, cluster, nodes, listed });
     if let Some(pair) = &pair {
         change.tasks = tasks::count(pair);
         change.fields = pair.fields();
+        add_unpinned_image(pair, &mut change);
+        if facts.drops_digest && pair.old.spec.task_template.container_spec.image.contains('@') {
+            change.service_notes.push(ServiceNote::WithoutDigest);
+        }
         drop_misleading_default_notes(&mut change.fields);
         if matches!(new.mode, Mode::Global(_)) && !pair.changes_mode() {
             apply_global_constraints(pair, &mut change);
@@ -127,6 +133,15 @@ fn change(
     change
 }
 
+/// Adds the image to the changed fields if it only loses the digest that the stack file gave it.
+fn add_unpinned_image(pair: &Pair, change: &mut Change) {
+    let is_listed = change.fields.iter().any(|it| it.path == IMAGE_PATH);
+    if let Some(field) = pair.unpinned_image().filter(|_| !is_listed) {
+        change.fields.push(field);
+        change.service_notes.push(ServiceNote::Unpinned);
+    }
+}
+
 /// Removes the note that a default value restarts tasks if another change restarts them anyway.
 fn drop_misleading_default_notes(fields: &mut [Field]) {
     let is_default = |field: &Field| field.note == Some(FieldNote::Default);
@@ -173,7 +188,9 @@ fn note_lost_rollback(pair: &Pair, change: &mut Change) {
         change.remarks.push(Remark::RollbackLost { image });
     } else if before != now {
         let previous = RunningService { spec: previous.clone(), ..RunningService::default() };
-        let fields = Pair { old: &previous, new: &old.spec, written: None, ..*pair }.fields();
+        let facts = &ServiceFacts::default();
+        let fields =
+            Pair { old: &previous, new: &old.spec, facts, written: None, ..*pair }.fields();
         let is_real = |field: &Field| {
             field.path.starts_with("TaskTemplate") && field.note != Some(FieldNote::Default)
         };

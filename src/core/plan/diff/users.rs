@@ -49,3 +49,14 @@ impl Diff<'_> {
         Some(users(self.specs.services.values().chain(others), left.object, &names))
     }
 }
+
+impl Diff<'_> {
+    /// Returns the services that stop using an object in this deploy. A rollback of one of them needs
+    /// the object.
+    #[doc(hidden)]
+    pub fn former_users(&self, left: &Left) -> Vec<String> {
+        let kept =
+            self.specs.services.values().filter_map(|it| self.running.services.get(&it.name));
+        users(kept.map(|it| &it.spec), left.object, &[&left.name])
+    }
+}

@@ -23,8 +23,7 @@ pub(super) fn write(
     let gaps = extras.map(|it| not_checked::html(it.not_checked)).unwrap_or_default();
     let (mut data, mut text) = (NoColor::new(Vec::new()), NoColor::new(Vec::new()));
     json::write(plan, extras, &mut data)?;
-    let blockers = extras.map(|it| it.blockers).unwrap_or_default();
-    human::write(plan, blockers, &PlanView::whole(), &mut text)?;
+    human::write(plan, extras, &PlanView::whole(), &mut text)?;
     let data = String::from_utf8_lossy(data.get_ref());
     let text = String::from_utf8_lossy(text.get_ref());
     // Escape `<`, so that a name cannot close the enclosing script element.

@@ -18,6 +18,7 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::output::WIDTH;
+use crate::output::plan::PlanExtras;
 use crate::output::plan::page::Page;
 use crate::output::plan::view::{PlanSection, PlanView};
 use crate::output::plan::words;
@@ -26,14 +27,18 @@ use crate::plan::Plan;
 
 pub(super) fn write(
     plan: &Plan,
-    blockers: &[String],
+    extras: Option<PlanExtras>,
     view: &PlanView,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let page = &mut Page { out, width: view.width };
-    let verdict = words::verdict_with(plan, blockers);
+    let verdict = words::verdict_with(plan, extras);
     page.verdict(verdict.sign, &format!("{}: {}", plan.stack, verdict.text))?;
     problem::write(plan, page)?;
+    for concern in PlanExtras::shown(extras, plan) {
+        page.blank()?;
+        concern.write(Some(view.width), page.out)?;
+    }
     failure::write_asked(plan, page)?;
     service::write(plan, view.is_whole(), page)?;
     if verdict.sign != Sign::Fails {

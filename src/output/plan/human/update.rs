@@ -61,7 +61,7 @@ fn one(plan: &Plan, it: &Update, is_drawn: bool, page: &mut Page) -> io::Result<
     for (_, text) in words::dead_ends(plan, it).into_iter().filter(|it| !it.0) {
         page.marked(2, Sign::Risk, &text)?;
     }
-    let notes = [words::delay(service.spec), words::health(service.spec, plan.assumptions)];
+    let notes = [words::delay(service.spec), words::health(service.spec, it, plan.assumptions)];
     for note in notes.into_iter().flatten() {
         page.line(2, &note)?;
     }

@@ -13,6 +13,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::not_checked::NotChecked;
+use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::escape::write_json;
 use crate::output::plan::json::failure::Failure;
 use crate::output::plan::json::limits::{Addresses, Capacity, Quorum};
@@ -23,6 +24,7 @@ use crate::output::plan::json::update::Update;
 use crate::output::plan::{PlanExtras, words};
 #[cfg(test)]
 use crate::output::schema;
+use crate::output::signs::Sign;
 use crate::plan::{self, Plan};
 
 const SCHEMA: &str = "swarm-plan/plan/1";
@@ -38,6 +40,9 @@ struct Document<'a> {
     stacks: &'a [&'a str],
     #[serde(skip_serializing_if = "Option::is_none")]
     not_checked: Option<&'a NotChecked>,
+    /// The findings of `check` that affect the verdict.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    findings: &'a [ShownConcern],
 }
 
 /// The fields that the output of `plan` shares with the plan in the output of `diff`.
@@ -168,11 +173,12 @@ pub(super) fn write(
     extras: Option<PlanExtras>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let verdict = words::verdict_with(plan, extras.map(|it| it.blockers).unwrap_or_default());
+    let verdict = words::verdict_with(plan, extras);
     let document = Document {
         plan: plan_fields(plan, &verdict),
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
         not_checked: extras.map(|it| it.not_checked),
+        findings: extras.map(|it| it.concerns).unwrap_or_default(),
     };
     write_json(out, &document)?;
     writeln!(out)
@@ -206,7 +212,7 @@ fn plan_fields<'a>(plan: &'a Plan, verdict: &'a words::Verdict) -> PlanFields<'a
         version: env!("CARGO_PKG_VERSION"),
         stack: plan.stack,
         summary: Summary {
-            verdict: words::mark(verdict.sign),
+            verdict: verdict_word(verdict.sign),
             text: &verdict.text,
             causes: verdict
                 .causes
@@ -216,7 +222,7 @@ fn plan_fields<'a>(plan: &'a Plan, verdict: &'a words::Verdict) -> PlanFields<'a
                     text,
                 })
                 .collect(),
-            succeeds: plan.succeeds() && !verdict.causes.iter().any(|(cause, _)| cause.is_fatal()),
+            succeeds: verdict.sign != Sign::Fails,
             tasks: words::tasks(plan),
             pending: plan.waiting(),
             abridged: plan.is_abridged,

@@ -2,7 +2,7 @@
 
 use crate::output::plan::amount::time;
 use crate::output::text::listed;
-use crate::plan::{Assumptions, Job, Plan, Service, Update, usual};
+use crate::plan::{Assumptions, Happens, Job, Plan, Service, Update, usual};
 use crate::plural::count;
 use crate::rollout::{DeadEnd, DeadEndKind, PATIENCE, Place, UpdateState};
 use crate::swarm::spec::ServiceSpec;
@@ -60,9 +60,23 @@ pub(in crate::output::plan) fn delay(spec: &ServiceSpec) -> Option<String> {
 /// Explains when a new task counts as running, if a health check delays that.
 pub(in crate::output::plan) fn health(
     spec: &ServiceSpec,
+    update: &Update,
     assumptions: Assumptions,
 ) -> Option<String> {
-    let start = usual(spec, assumptions).start;
+    let check = spec.task_template.container_spec.healthcheck.as_ref();
+    let start = if check.is_some_and(|it| !it.test.is_empty()) {
+        usual(spec, assumptions).start
+    } else {
+        // The image may have a health check, which only the simulation knows.
+        let runs = update.steps.iter().find(|it| it.what == Happens::Runs)?;
+        let before = update.steps.iter().filter(|it| it.place == runs.place && it.at < runs.at);
+        let ready = before.filter_map(|step| match step.what {
+            Happens::Made => Some(step.at + assumptions.pull),
+            Happens::Stopped => Some(step.at),
+            _ => None,
+        });
+        runs.at.checked_sub(ready.max()?).filter(|it| it.abs_diff(assumptions.start) >= 1000)?
+    };
     let after = time(start);
     (start != assumptions.start)
         .then(|| format!("A new task runs after its first health check, {after} after its start."))

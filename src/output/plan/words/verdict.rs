@@ -1,5 +1,7 @@
 //! The headline of a plan, and the notes on what it does not cover.
 
+use crate::analysis::outcome;
+use crate::output::plan::PlanExtras;
 use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::lost;
 use crate::output::signs::Sign;
@@ -15,40 +17,35 @@ pub(in crate::output::plan) struct Verdict {
     pub(in crate::output::plan) causes: Vec<(Cause, String)>,
 }
 
-/// Returns the value of `verdict` in JSON.
-pub(in crate::output::plan) fn mark(sign: Sign) -> &'static str {
-    match sign {
-        Sign::Works => "good",
-        Sign::Risk => "doubtful",
-        _ => "bad",
-    }
-}
-
 /// Returns the verdict on a plan.
 pub(in crate::output::plan) fn verdict(plan: &Plan) -> Verdict {
-    verdict_with(plan, &[])
+    verdict_with(plan, None)
 }
 
-/// Like [`verdict`], but fails if there are `blockers`: clauses about problems that the planner
-/// does not see, such as a stack that Docker refuses.
-pub(in crate::output::plan) fn verdict_with(plan: &Plan, blockers: &[String]) -> Verdict {
-    let blockers = blockers.iter().map(|it| (Cause::Refused, it.clone()));
-    let causes: Vec<_> = blockers.chain(causes(plan)).collect();
+/// Like [`verdict`], with what the `plan` command knows besides the simulation.
+pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtras>) -> Verdict {
+    let blockers = extras.iter().flat_map(|it| it.blockers).map(|it| (Cause::Refused, it.clone()));
+    let concerns = PlanExtras::shown(extras, plan).into_iter().map(|it| {
+        (if it.breaks { Cause::Rejected } else { Cause::NotRunning }, it.message.clone())
+    });
+    let mut causes: Vec<_> = blockers.chain(causes(plan)).chain(concerns).collect();
+    causes.sort_by_key(|it| !it.0.is_fatal());
     let fatal = causes.iter().filter(|it| it.0.is_fatal()).count();
+    let sign = outcome::sign(None, Some(plan), extras.map(|it| it.sign));
     let all = success(plan);
-    let (sign, text) = match causes.first() {
-        None => (Sign::Works, all),
-        Some((_, text)) if fatal > 0 => {
-            let more = match fatal {
-                1 => String::new(),
-                more => format!(", and {}", count(more - 1, "more problem")),
-            };
-            (Sign::Fails, format!("{text}{more}"))
+    let text = match (causes.first(), sign) {
+        (Some((_, text)), _) if fatal > 1 => {
+            format!("{text}, and {}", count(fatal - 1, "more problem"))
         }
-        Some((Cause::OrderMatters, text)) => (Sign::Risk, text.clone()),
-        Some((_, text)) => (Sign::Risk, format!("{all}, but {text}")),
+        (Some((cause, text)), _) if cause.is_fatal() || *cause == Cause::OrderMatters => {
+            text.clone()
+        }
+        (_, outcome::Sign::Fails) => "the deploy stops; `swarm-plan diff` shows where".to_owned(),
+        (Some((_, text)), _) => format!("{all}, but {text}"),
+        (None, outcome::Sign::Risk) => format!("{all}, but `swarm-plan diff` shows a risk"),
+        (None, outcome::Sign::Works) => all,
     };
-    Verdict { sign, text, causes }
+    Verdict { sign: sign.into(), text, causes }
 }
 
 /// Returns the headline of a plan without a fatal problem. With `--down` or `--drain`, it answers

@@ -85,7 +85,7 @@ mod pattern;
 mod role;
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rule::{Check, Group, Preset, Rule, Traits};
 use crate::rules::constraints::ParsedConstraint;
 use crate::value::constraint::Key;
 
@@ -116,6 +116,8 @@ pub(crate) const RULE: Rule = Rule {
     ],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// Returns whether one of the checks that need no inventory reports these constraints.
 pub(super) fn has_static_error(constraints: &[ParsedConstraint]) -> bool {

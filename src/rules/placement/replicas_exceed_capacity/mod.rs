@@ -54,7 +54,7 @@ mod nodes;
 mod one_node;
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "replicas-exceed-capacity",
@@ -66,3 +66,5 @@ pub(crate) const RULE: Rule = Rule {
     formerly: &["replicas-exceed-max-per-node"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;

@@ -118,7 +118,7 @@ mod shell;
 mod test;
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-misread",
@@ -141,3 +141,5 @@ pub(crate) const RULE: Rule = Rule {
     ],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;

@@ -43,7 +43,7 @@ mod neighbors;
 mod running;
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "port-held-by-another-service",
@@ -60,3 +60,6 @@ pub(crate) const RULE: Rule = Rule {
     formerly: &["port-conflict-cross-stack"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits =
+    Traits { is_in_diff: true, is_in_plan: true, ..Traits::STOPS_DEPLOY };

@@ -1,33 +1,19 @@
 //! Withdraws the predictions of a comparison that depend on a variable with an unknown value.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use crate::deploy::Inputs;
 use crate::plan::diff::{Change, Diff, Field, Object, Outcome, Remark};
 use crate::stack::{Stack, VariableUse};
 
-/// Marks each changed field as unknown if a value of its variables would make it unchanged. Returns
-/// these variables by the name of the service in the swarm.
-pub(super) fn mark(
-    diff: &mut Diff,
-    stack: &Stack,
-    inputs: &Inputs,
-) -> BTreeMap<String, BTreeSet<String>> {
-    // An editor does not have the variables of the deploy.
-    let is_unset = |it: &&VariableUse| inputs.in_editor && !it.is_set && !it.has_default;
-    let uses: Vec<_> =
-        stack.unknown_uses().chain(stack.variables.iter().filter(is_unset)).collect();
-    let mut by_service = BTreeMap::new();
+/// Marks each changed field as unknown if a value of its variables would make it unchanged.
+pub(super) fn mark(diff: &mut Diff, stack: &Stack) {
+    let uses: Vec<_> = stack.unknown_uses().collect();
     let changes = diff.steps.iter_mut().flat_map(|it| &mut it.changes);
     for change in changes.filter(|it| it.object == Object::Service && !uses.is_empty()) {
-        let variables = mark_service(change, &uses);
-        if !variables.is_empty() {
-            by_service.insert(change.name.clone(), variables);
-        }
+        change.depends_on = mark_service(change, &uses);
     }
-    by_service
 }
 
 fn mark_service(change: &mut Change, uses: &[&VariableUse]) -> BTreeSet<String> {
@@ -57,7 +43,14 @@ fn decides(variable: &VariableUse, field: &Field, service: &str) -> bool {
         |value: &Option<Value>| value.as_ref().is_some_and(|it| it.to_string().contains(&written));
     if has_variable(&field.new) {
         // A new key is a change, and so is other text around the same variable.
-        return field.old.is_some() && !has_variable(&field.old);
+        let repository = |it: &Option<Value>| {
+            let image = it.as_ref()?.as_str().filter(|_| field.name == "image")?;
+            let (name, _) = image.split('@').next()?.rsplit_once(':')?;
+            Some(name.rsplit('/').next()?.to_owned()).filter(|it| !it.contains('$'))
+        };
+        let is_other =
+            repository(&field.old).zip(repository(&field.new)).is_some_and(|it| it.0 != it.1);
+        return field.old.is_some() && !has_variable(&field.old) && !is_other;
     }
     // Typed values, such as ports and sizes, cannot hold the name of the variable.
     let text = variable.place.span;

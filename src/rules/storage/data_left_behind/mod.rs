@@ -3,8 +3,11 @@
 //! ## Why
 //!
 //! A volume is known by its name, and a local volume exists on one node. After a rename or a move
-//! to another node, Docker creates a new, empty volume. The deploy
-//! succeeds, and a database starts as if it were new.
+//! to another node, Docker creates a new, empty volume. The deploy succeeds, and a database starts
+//! as if it were new.
+//!
+//! Every restart can be such a move: the old task still counts on its node, so another node that
+//! matches the constraints looks emptier to Swarm.
 //!
 //! ## Example
 //!
@@ -45,6 +48,8 @@
 //!
 //! [Volumes with a service](https://docs.docker.com/engine/storage/volumes/#start-a-service-with-volumes).
 
+mod restart;
+
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Change, Diff, FieldNote, Object, Outcome, Remark};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
@@ -63,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Storage,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Change(check),
+    check: Check::Several(&[Check::Change(check), Check::Placement(restart::of_listed_tasks)]),
     ..Rule::USUAL
 };
 
@@ -79,7 +84,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         if change.outcome != Outcome::Fails {
             replaced_mounts(old, new, service, found);
-            moved(change, (old, new), service, deployment.stack, found);
+            if !moved(change, (old, new), service, deployment.stack, found) {
+                restart::of_change(change, old, service, deployment, found);
+            }
         }
     }
 }
@@ -132,25 +139,25 @@ fn replaced_mounts(
     }
 }
 
-/// Reports a local volume that stays on a node which the new constraints exclude.
+/// Reports a local volume that stays on a node which the new constraints exclude. Returns whether it did.
 fn moved(
     change: &Change,
     (old, new): (&ServiceSpec, &ServiceSpec),
     service: &Named<Service>,
     stack: &Stack,
     found: &mut Findings,
-) {
+) -> bool {
     let (before, after) = (constraints(old), constraints(new));
     let Some(added) = after.iter().position(|it| !before.iter().any(|old| is_same(old, it))) else {
-        return;
+        return false;
     };
     let mut kept = service.volumes.iter().filter(|mount| {
         let is_old = |it: &Mount| it.target == text(mount.target.as_ref()) && !it.read_only;
         mounts(old).iter().any(is_old)
     });
-    let Some(volume) = kept.find_map(|it| local_volume(it, stack)) else { return };
+    let Some(volume) = kept.find_map(|it| local_volume(it, stack)) else { return false };
     if matches!(new.mode, Mode::Global(_)) {
-        return;
+        return false;
     }
     let excludes = after.iter().any(|new| before.iter().any(|old| contradicts(old, new)));
     let moves = change.fields.iter().find_map(|field| match field.note {
@@ -159,8 +166,8 @@ fn moved(
     });
     let verb = match (excludes, moves) {
         (true, _) => "starts",
-        (false, _) if change.outcome < Outcome::Unknown => return,
-        (false, Some(false)) => return,
+        (false, _) if change.outcome < Outcome::Unknown => return false,
+        (false, Some(false)) => return false,
         (false, _) => "might start",
     };
     let message = format!(
@@ -173,6 +180,7 @@ fn moved(
     finding.service = Some(service.name.value.clone());
     finding.note("Each node has its own local volume of this name, and a new one is empty.");
     finding.help("copy the volume to the new node before the deploy");
+    true
 }
 
 fn constraints(spec: &ServiceSpec) -> Vec<Constraint> {

@@ -1,0 +1,94 @@
+//! Turns converted specs into those that a swarm receives: with what the tool adds, and with the images
+//! that the client resolves.
+
+use crate::analysis::prepare::Context;
+use crate::cluster::running::Running;
+use crate::image::facts::{Access, ImageFacts};
+use crate::stack::Stack;
+use crate::swarm::convert::IMAGE_LABEL;
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::images::{self, with_tag};
+use crate::swarm::spec::Specs;
+use crate::tools::Flags;
+
+/// Adapts the specs, and returns the facts that they have no fields for.
+pub(super) fn adapt(specs: &mut Specs, stack: &Stack, context: &Context) -> SpecFacts {
+    let mut facts = SpecFacts::default();
+    images::apply(stack, specs, &mut facts);
+    let Some(running) = context.running() else { return facts };
+    if context.is_export {
+        // A stack file cannot express all that a service can have, such as the order of its variables.
+        for spec in specs.services.values_mut() {
+            if let Some(service) = running.services.get(&spec.name) {
+                spec.clone_from(&service.spec);
+            }
+        }
+        return facts;
+    }
+    context.method.keep_additions(specs, stack, running, context.request.stack_name);
+    if !context.flags.resolves_all_images() {
+        keep_images(specs, running);
+    }
+    resolve_images(specs, stack, context.flags, running, &mut facts);
+    facts
+}
+
+/// Keeps the running image of each service whose image in the file is unchanged. Docker does this
+/// unless `--resolve-image` is `always`, even if the image was changed by hand.
+pub fn keep_images(specs: &mut Specs, running: &Running) {
+    for service in specs.services.values_mut() {
+        let Some(old) = running.services.get(&service.name) else { continue };
+        let image = &mut service.task_template.container_spec.image;
+        if old.spec.labels.get(IMAGE_LABEL) == Some(image) {
+            image.clone_from(&old.spec.task_template.container_spec.image);
+        }
+    }
+}
+
+/// Gives the services that run in a real swarm the digests that the Docker CLI sends for them.
+fn resolve_images(
+    specs: &mut Specs,
+    stack: &Stack,
+    flags: Flags,
+    running: &Running,
+    facts: &mut SpecFacts,
+) {
+    for service in &stack.services {
+        let Some(spec) = specs.services.get_mut(&service.name.value) else { continue };
+        let Some(old) = running.services.get(&spec.name) else { continue };
+        let is_changed = old.spec.labels.get(IMAGE_LABEL) != spec.labels.get(IMAGE_LABEL);
+        if !flags.resolves(is_changed) {
+            spec.task_template.placement.iter_mut().for_each(|it| it.platforms.clear());
+            continue;
+        }
+        let (Some(found), Some(image)) = (stack.images.facts(service), &service.reference) else {
+            continue;
+        };
+        // A service without an id comes from earlier stack files, whose digests are unknown.
+        if old.id.is_empty() || image.digest.is_some() {
+            continue;
+        }
+        let with_login = stack.images.deploy.with_registry_auth;
+        if let Some(digest) = readable_digest(found, with_login) {
+            spec.task_template.container_spec.image = format!("{}@{digest}", with_tag(image));
+        } else if lookup_fails(found, with_login, stack.images.is_built(service)) {
+            facts.entry(spec).drops_digest = true;
+        }
+    }
+}
+
+/// Returns the digest that the lookup of the deploy finds. `with_login` is its `--with-registry-auth`.
+fn readable_digest(image: &ImageFacts, with_login: Option<bool>) -> Option<&String> {
+    let is_readable =
+        matches!((image.access, with_login), (Access::Readable, _) | (Access::Private, Some(true)));
+    image.digest.as_ref().filter(|_| is_readable)
+}
+
+/// Whether the lookup of the deploy certainly fails. An image that `is_built` is pushed before.
+fn lookup_fails(image: &ImageFacts, with_login: Option<bool>, is_built: bool) -> bool {
+    match image.access {
+        Access::Missing => !is_built,
+        Access::Private | Access::Denied => with_login == Some(false),
+        Access::Unknown | Access::Readable => image.is_unreachable,
+    }
+}

@@ -1,0 +1,77 @@
+//! How a deploy is given the files of its configs and secrets.
+
+use std::collections::BTreeSet;
+use std::io;
+use std::path::{Path, PathBuf};
+
+use crate::analysis::Request;
+use crate::cluster::running::Running;
+use crate::source::{Files, clean};
+use crate::swarm::convert::Existing;
+use crate::swarm::spec::{Data, Specs};
+
+/// How much of the files of configs and secrets goes into the specs.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Contents<'a> {
+    /// They are read only if there is a running state to compare them with. Otherwise only their sizes
+    /// are checked.
+    IfCompared,
+    /// They are read.
+    Read,
+    /// They are read for an earlier deploy. The content of a missing file is unknown, and so is that
+    /// of these absolute paths, which have today's content.
+    Earlier(&'a BTreeSet<PathBuf>),
+}
+
+impl Contents<'_> {
+    /// Calls `convert` with the files, the existing objects, and whether to read the contents.
+    pub(super) fn with_files<T>(
+        self,
+        request: &Request,
+        convert: impl FnOnce(&dyn Files, &Existing, bool) -> T,
+    ) -> T {
+        let is_compared = request.cluster.is_some_and(|it| it.running.is_some());
+        match self {
+            Self::IfCompared => convert(request.disk, request.existing, is_compared),
+            Self::Read => convert(request.disk, request.existing, true),
+            // The earlier deploy is assumed to have found all that it needed.
+            Self::Earlier(shared) => {
+                convert(&Remembered { disk: request.disk, shared }, &Existing::default(), true)
+            }
+        }
+    }
+}
+
+/// Returns the state of an empty swarm after a deploy of `specs`. Reports call that state `name`.
+pub fn running(name: &str, specs: &Specs) -> Running {
+    Running::of_specs(name, specs, &is_known)
+}
+
+/// A marker for the content of a file that cannot be read any more.
+const LOST: &[u8] = b"\0swarm-plan: a content that nobody has any more\0";
+
+/// Returns whether the data is real content, and not [`LOST`].
+fn is_known(data: &Data) -> bool {
+    *data != Data::new(LOST)
+}
+
+/// The files of an earlier deploy. A file whose earlier content is unknown reads as a marker that
+/// matches no real content.
+pub struct Remembered<'a> {
+    pub disk: &'a dyn Files,
+    /// The absolute paths that the new deploy reads too, so that the disk has their new content.
+    pub shared: &'a BTreeSet<PathBuf>,
+}
+
+impl Files for Remembered<'_> {
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        if self.shared.contains(&clean(path)) {
+            return Ok(LOST.to_vec());
+        }
+        self.disk.read(path).or_else(|_| Ok(LOST.to_vec()))
+    }
+
+    fn size(&self, path: &Path) -> io::Result<u64> {
+        self.disk.size(path).or(Ok(LOST.len() as u64))
+    }
+}

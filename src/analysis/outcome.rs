@@ -1,0 +1,142 @@
+//! The result of judging a deploy, and the one function that gives its sign.
+
+use rustc_hash::FxHashSet;
+
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::found::Unlisted;
+use crate::plan::Plan;
+use crate::plan::diff::{self, Change, Diff, Object, Remark, ServiceNote};
+use crate::rule::{Check, Group, Stops};
+use crate::rules;
+use crate::suppression::Silenced;
+
+/// Everything that is known about a deploy. Each command shows a part of it.
+#[derive(Debug, Default)]
+pub(crate) struct Outcome<'a> {
+    /// The changes, if the state before the deploy is known and Docker reads the files.
+    pub diff: Option<Diff<'a>>,
+    /// The simulation on the nodes, if it was asked for and they are known.
+    pub plan: Option<Plan<'a>>,
+    pub report: Report,
+    /// For each of the diagnostics, whether the deploy introduces it. Only a comparison with the findings
+    /// of the earlier state can tell that for rules which are not about changes.
+    pub is_new: Vec<bool>,
+}
+
+/// The findings of a deploy.
+#[derive(Debug, Default)]
+pub(crate) struct Report {
+    /// The findings, sorted by file and position.
+    pub diagnostics: Vec<Diagnostic>,
+    /// The findings beyond each rule's limit.
+    pub unlisted: Vec<Unlisted>,
+    /// The findings that suppression comments silence.
+    pub silenced: Vec<Silenced>,
+}
+
+/// How a deploy ends, from best to worst.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Sign {
+    #[default]
+    Works,
+    /// Data is left behind, a change has no effect, a warning is new, something is down, or the result
+    /// depends on an unknown input.
+    Risk,
+    /// Docker refuses the deploy, or tasks would not run, for every value of the unknown inputs.
+    Fails,
+}
+
+/// A finding that keeps a deploy from getting a tick.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Concern<'a> {
+    pub finding: &'a Diagnostic,
+    pub sign: Sign,
+    pub is_new: bool,
+}
+
+impl<'a> Outcome<'a> {
+    pub(super) fn new(diff: Option<Diff<'a>>, plan: Option<Plan<'a>>, report: Report) -> Self {
+        let is_new = report.diagnostics.iter().map(is_about_change).collect();
+        Self { diff, plan, report, is_new }
+    }
+
+    /// Returns the findings that affect the sign, the worst first.
+    pub(crate) fn concerns(&self) -> Vec<Concern<'_>> {
+        let services = self.diff.iter().flat_map(Diff::changes);
+        let idle = services.filter(|it| it.object == Object::Service && !starts_tasks(it));
+        let idle: FxHashSet<&str> = idle.filter_map(|it| it.key.as_deref()).collect();
+        let findings = self.report.diagnostics.iter().zip(&self.is_new);
+        let concerns = findings.map(|(finding, &is_new)| {
+            let is_idle = finding.service.as_deref().is_some_and(|it| idle.contains(it));
+            Concern { finding, sign: sign_of_finding(finding, is_new, is_idle), is_new }
+        });
+        let mut concerns: Vec<_> = concerns.filter(|it| it.sign > Sign::Works).collect();
+        concerns.sort_by_key(|it| std::cmp::Reverse((it.finding.severity, it.sign)));
+        concerns
+    }
+}
+
+/// Returns the sign of a deploy from the parts of its outcome that are known, and the signs of its
+/// concerns.
+pub(crate) fn sign(
+    diff: Option<&Diff>,
+    plan: Option<&Plan>,
+    concerns: impl IntoIterator<Item = Sign>,
+) -> Sign {
+    let changes = diff.into_iter().flat_map(Diff::changes).map(sign_of_change);
+    let problems = plan.into_iter().flat_map(Plan::problems);
+    let problems = problems.map(|it| if it.cause.is_fatal() { Sign::Fails } else { Sign::Risk });
+    changes.chain(problems).chain(concerns).max().unwrap_or_default()
+}
+
+fn sign_of_change(change: &Change) -> Sign {
+    // A task without an error is still starting.
+    let is_down = |it: &Remark| matches!(it, Remark::NotRunning { error: Some(_), .. });
+    let is_doubt = |it: &ServiceNote| {
+        use ServiceNote::{NoNode, RemovedFirst, SameVersionRolledBack, WithoutDigest};
+        matches!(it, NoNode | RemovedFirst | SameVersionRolledBack { .. } | WithoutDigest)
+    };
+    // Swarm never shows the content of a secret, so that doubt would apply to every deploy.
+    let is_open =
+        (change.outcome == diff::Outcome::Unknown || change.may_fail()) && !change.is_unread();
+    if change.outcome == diff::Outcome::Fails {
+        Sign::Fails
+    } else if is_open
+        || change.fields.iter().any(|it| it.outcome == diff::Outcome::Ignored)
+        || change.remarks.iter().any(is_down)
+        || change.service_notes.iter().any(is_doubt)
+    {
+        Sign::Risk
+    } else {
+        Sign::Works
+    }
+}
+
+/// Returns the sign that a finding gives a deploy. `is_idle` is whether the deploy starts no task of its
+/// service.
+fn sign_of_finding(finding: &Diagnostic, is_new: bool, is_idle: bool) -> Sign {
+    let entry = rules::find(finding.rule);
+    let stops = entry.map_or(Stops::Nothing, |it| it.traits.stops);
+    // A rule that only the settings make an error is not certain.
+    let is_certain = entry.is_some_and(|it| it.rule.severity == Severity::Error);
+    let is_of_nodes = entry.is_some_and(|it| it.rule.group == Group::Inventory);
+    match (finding.severity, stops) {
+        (Severity::Hint | Severity::Info, _) => Sign::Works,
+        (Severity::Error, Stops::Tasks) if is_certain && is_idle && !is_new => Sign::Risk,
+        (Severity::Error, Stops::Deploy | Stops::Tasks) if is_certain => Sign::Fails,
+        (_, Stops::Deploy | Stops::Tasks) if !is_certain && !is_idle => Sign::Risk,
+        _ if is_new && !is_of_nodes => Sign::Risk,
+        _ => Sign::Works,
+    }
+}
+
+/// Whether a deploy may start a task of a service.
+pub(crate) fn starts_tasks(change: &Change) -> bool {
+    change.outcome >= diff::Outcome::Scale
+}
+
+/// Whether a finding comes from a rule that compares the deploy with what runs.
+fn is_about_change(finding: &Diagnostic) -> bool {
+    let checks = rules::find(finding.rule).map_or(&[][..], |it| it.rule.checks());
+    checks.iter().any(|it| matches!(it, Check::Change(_)))
+}

@@ -1,0 +1,143 @@
+//! Prepares a deploy: the one place that turns stack files into what a swarm receives.
+
+use std::borrow::Cow;
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use crate::analysis::contents::Contents;
+use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
+use crate::analysis::{Request, adapt, clearance, unknown};
+use crate::cluster::Cluster;
+use crate::cluster::running::Running;
+use crate::plan::diff::{self, Circumstances, Diff};
+use crate::source::Sources;
+use crate::stack::neighbors::Neighbors;
+use crate::stack::{self, Stack, Step, Verdict, beside, exposure};
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::spec::Specs;
+use crate::swarm::{convert, manager, newer};
+use crate::tools::{Flags, Method};
+
+/// The inputs of a deploy.
+#[derive(Clone, Copy)]
+pub(crate) struct Context<'a> {
+    /// The files, and the swarm before the deploy. `cluster.running` is what the deploy is compared with.
+    pub request: Request<'a>,
+    /// The other stacks of the swarm, as far as they are known.
+    pub neighbors: &'a Arc<Neighbors>,
+    /// The tool that deploys.
+    pub method: &'a Method,
+    pub flags: Flags,
+    pub contents: Contents<'a>,
+    /// Whether the file only describes a running stack, so that nothing is deployed.
+    pub is_export: bool,
+}
+
+/// A deploy that is ready to be judged.
+pub(crate) struct Prepared<'a> {
+    pub context: Context<'a>,
+    /// The merged stack files, with the problems that Docker and the manager have with them.
+    pub stack: Stack,
+    /// The specs as the tool sends them.
+    pub specs: Specs,
+    pub facts: SpecFacts,
+    /// Docker's first error, if it refuses the deploy.
+    pub verdict: Option<Verdict>,
+    /// The services that `docker stack rm` or `--prune` removes before any is created.
+    pub removed: BTreeSet<String>,
+    /// The swarm without those services.
+    pub swarm: Option<Cow<'a, Cluster>>,
+    stored: OnceCell<Specs>,
+}
+
+/// Loads and converts a stack, and adapts its specs to the tool and the swarm. Env files are added to
+/// `sources`.
+pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepared<'a> {
+    let request = &context.request;
+    let mut stack = crate::analysis::load(sources, request, true);
+    let (mut specs, verdict) = convert(&mut stack, &context);
+    read_surroundings(&mut stack, sources, &context);
+    let facts = adapt::adapt(&mut specs, &stack, &context);
+    let removed = clearance::removed_services(&specs, &context);
+    let swarm = request.cluster.map(|it| clearance::without(it, &removed));
+    Prepared { context, stack, specs, facts, verdict, removed, swarm, stored: OnceCell::new() }
+}
+
+/// Converts the stack to specs, and adds the problems for which the client or the manager would refuse it.
+fn convert(stack: &mut Stack, context: &Context) -> (Specs, Option<Verdict>) {
+    let request = &context.request;
+    let (specs, problems) = context.contents.with_files(request, |disk, existing, read_data| {
+        let namespace = request.stack_name;
+        convert::convert(&convert::Input { stack, namespace, existing, disk, read_data })
+    });
+    let invalid_name = convert::check_name(request.stack_name);
+    // An invalid stack name makes every derived name invalid, so report only the stack name.
+    let refused =
+        if invalid_name.is_none() { manager::refusals(stack, &specs) } else { Vec::new() };
+    stack.problems.extend(problems.into_iter().chain(invalid_name).chain(refused));
+    let verdict = stack::verdict(&stack.problems);
+    drop_consequences(&mut stack.problems);
+    (stack.incomplete, stack.problems) = std::mem::take(&mut stack.problems)
+        .into_iter()
+        .partition(|it| it.lacks_variable && !is_independent_of_variables(&it.fact));
+    (specs, verdict)
+}
+
+/// Adds what rules know besides the stack files: the files that they name, and the rest of the deploy.
+fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context) {
+    let request = &context.request;
+    stack.beside = beside::read(stack, request.disk);
+    stack.surroundings = beside::Surroundings::read(stack, request.stack_name, request.disk);
+    stack.neighbors = Arc::clone(context.neighbors);
+    stack.beside.data_path_port =
+        request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
+    stack.exposures = exposure::find(stack, sources, request.disk);
+}
+
+impl<'a> Context<'a> {
+    /// The state that the deploy is compared with, if it is known.
+    pub(crate) fn running(&self) -> Option<&'a Running> {
+        self.request.cluster?.running.as_deref()
+    }
+}
+
+impl Prepared<'_> {
+    /// Docker's error, if it refuses the files before it changes anything in the swarm.
+    pub(crate) fn refusal(&self) -> Option<&Verdict> {
+        self.verdict.as_ref().filter(|it| it.step < Step::Networks)
+    }
+
+    /// The specs as the manager stores them: without the fields that its version does not know.
+    pub(crate) fn stored_specs(&self) -> &Specs {
+        let api = self.context.running().and_then(|it| it.api);
+        self.stored.get_or_init(|| newer::read(&self.specs, api))
+    }
+
+    /// Compares the deploy with what runs. Returns `None` if that is unknown, or if Docker refuses the
+    /// files.
+    pub(crate) fn diff(&self) -> Option<Diff<'_>> {
+        self.refusal().is_none().then(|| self.compare()).flatten()
+    }
+
+    /// Compares as much of the deploy as could be converted with what runs.
+    pub(super) fn compare(&self) -> Option<Diff<'_>> {
+        let Context { request, method, flags, .. } = self.context;
+        let compared = diff::Request {
+            name: request.stack_name,
+            stack: &self.stack,
+            specs: &self.specs,
+            running: self.context.running()?,
+            prune: flags.prunes(),
+            cluster: request.cluster.filter(|it| !it.nodes.is_empty()),
+        };
+        let removes_stack = method.removal.is_some();
+        let mut diff =
+            diff::diff_with(&compared, Circumstances { facts: &self.facts, removes_stack });
+        if !flags.resolves_all_images() {
+            diff.tags = 0;
+        }
+        unknown::mark(&mut diff, &self.stack);
+        Some(diff)
+    }
+}

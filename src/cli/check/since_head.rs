@@ -1,0 +1,63 @@
+//! For `--changed`: what a deploy of the change would run into, if the last commit is what runs.
+
+use std::path::{Path, PathBuf};
+
+use crate::analysis::outcome::Sign;
+use crate::cli::check::checked_stack::CheckedStack;
+use crate::deploy::compare::judge_after;
+use crate::deploy::earlier::EarlierProject;
+use crate::deploy::old_state::OldState;
+use crate::deploy::{Deploy, Workspace};
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::disk::Disk;
+use crate::project::root_of;
+
+/// Adds to each checked stack what `diff --git HEAD` would fail on. These are warnings, because the last
+/// commit may not be what runs. Without a readable commit, nothing is added.
+pub(super) fn add_refusals(
+    mut deploys: Vec<Deploy>,
+    checked: &mut [CheckedStack],
+    here: &Path,
+    settings: Option<PathBuf>,
+) {
+    if deploys.is_empty() {
+        return;
+    }
+    let Ok(mut earlier) = EarlierProject::open(&root_of(here, &Disk), "HEAD", settings) else {
+        return;
+    };
+    let abouts: Vec<_> = deploys.iter().map(Deploy::about).collect();
+    let Ok(versions) = earlier.versions_of(&mut deploys, false) else { return };
+    let revision = Workspace::disk().with_files(earlier.texts());
+    for ((new, old), about) in deploys.into_iter().zip(versions).zip(abouts) {
+        let stack = checked.iter_mut().find(|it| it.about == about);
+        if let Some((stack, old)) = stack.zip(old) {
+            let refusals = refusals(new, old, &revision).unwrap_or_default();
+            stack.add(refusals);
+        }
+    }
+}
+
+fn refusals(new: Deploy, old: Deploy, revision: &Workspace) -> Option<Vec<Diagnostic>> {
+    let inputs = new.read().ok()?;
+    // A running or saved swarm is better evidence, and the check has used it.
+    if inputs.context().running().is_some() {
+        return None;
+    }
+    let old = OldState::revision(old.read_from(revision).ok()?, "HEAD");
+    let lowered = |finding: &Diagnostic| {
+        let mut finding = finding.clone();
+        finding
+            .at_most(Severity::Warning)
+            .note("This stops the deploy if the last commit is what runs.");
+        finding
+    };
+    let refusals = judge_after(&inputs, &old, None, |_, outcome, _| {
+        let concerns = outcome.concerns().into_iter();
+        concerns
+            .filter(|it| it.is_new && it.sign == Sign::Fails)
+            .map(|it| lowered(it.finding))
+            .collect()
+    });
+    refusals.ok()
+}

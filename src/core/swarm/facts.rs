@@ -1,0 +1,44 @@
+//! What is known about the services of a deploy, but has no field in their specs.
+
+use std::collections::BTreeMap;
+
+use crate::swarm::spec::{HealthConfig, ServiceSpec};
+
+/// The facts about the services of one or more deploys, by their names in the swarm.
+#[derive(Clone, Debug, Default)]
+pub struct SpecFacts(BTreeMap<String, ServiceFacts>);
+
+/// The facts about one service. With the default, its spec says everything.
+#[derive(Clone, Debug, Default)]
+pub struct ServiceFacts {
+    /// The health check that the Engine runs, if the image makes it differ from that of the spec.
+    pub health_check: Option<HealthConfig>,
+    /// Whether the deploy certainly sends the image without a digest. Otherwise a tag is assumed to
+    /// keep the digest that it has in the swarm.
+    pub drops_digest: bool,
+    /// Whether the nodes cannot pull the image, because the registry does not have it.
+    pub lacks_image: bool,
+}
+
+static NO_FACTS: ServiceFacts =
+    ServiceFacts { health_check: None, drops_digest: false, lacks_image: false };
+
+impl SpecFacts {
+    /// No facts about any service.
+    pub const NONE: &Self = &Self(BTreeMap::new());
+
+    /// Returns the facts about a service.
+    pub fn of(&self, spec: &ServiceSpec) -> &ServiceFacts {
+        self.0.get(&spec.name).unwrap_or(&NO_FACTS)
+    }
+
+    /// Returns the facts about a service, to add to them.
+    pub fn entry(&mut self, spec: &ServiceSpec) -> &mut ServiceFacts {
+        self.0.entry(spec.name.clone()).or_default()
+    }
+
+    /// Adds the facts of another deploy.
+    pub fn extend(&mut self, other: &Self) {
+        self.0.extend(other.0.iter().map(|(name, facts)| (name.clone(), facts.clone())));
+    }
+}

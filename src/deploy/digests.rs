@@ -1,0 +1,58 @@
+//! Explains why the image of a service changes although the stack file names the same one.
+
+use std::collections::BTreeMap;
+
+use crate::analysis::Prepared;
+use crate::cluster::running::Running;
+use crate::image::facts::{Access, ImageFacts};
+use crate::swarm::convert::IMAGE_LABEL;
+use crate::swarm::spec::ServiceSpec;
+use crate::value::image;
+
+/// The one reason that is not the registry's doing.
+pub(crate) const CHANGED_BY_HAND: &str =
+    "the image was changed outside the stack file, and the deploy undoes that";
+
+/// Returns the reason for each such service, by its name in the swarm.
+pub(super) fn reasons(prepared: &Prepared, running: &Running) -> BTreeMap<String, &'static str> {
+    let Prepared { stack, specs, facts, .. } = prepared;
+    let reasons = stack.services.iter().filter_map(|service| {
+        let new = specs.services.get(&service.name.value)?;
+        let old = &running.services.get(&new.name)?.spec;
+        let is_same = old.labels.get(IMAGE_LABEL) == new.labels.get(IMAGE_LABEL);
+        let found = stack.images.facts(service).filter(|_| is_same)?;
+        Some((new.name.clone(), reason(old, new, found, facts.of(new).drops_digest)?))
+    });
+    reasons.collect()
+}
+
+fn reason(
+    old: &ServiceSpec,
+    new: &ServiceSpec,
+    found: &ImageFacts,
+    drops_digest: bool,
+) -> Option<&'static str> {
+    let read = |spec: &ServiceSpec| image::read(&spec.task_template.container_spec.image).ok();
+    let (old, new) = (read(old)?, read(new)?);
+    let tag = |it: &image::Image| it.tag.as_ref().map_or("latest".to_owned(), |it| it.text.clone());
+    if old.name() != new.name() || tag(&old) != tag(&new) {
+        return Some(CHANGED_BY_HAND);
+    }
+    Some(match (old.digest, new.digest) {
+        (None, Some(_)) => "the service runs without a digest, and the deploy adds it",
+        (Some(old), Some(new)) if old.text != new.text => "the tag now points to another image",
+        (Some(_), None) if drops_digest => match found.access {
+            _ if found.is_unreachable => {
+                "the manager cannot reach the registry, so the deploy removes the digest, and nodes \
+                 may not find the image; `--resolve-image changed` avoids this"
+            }
+            Access::Missing => {
+                "the registry no longer has the tag, so the deploy removes the digest"
+            }
+            _ => {
+                "the image is private, so a deploy without `--with-registry-auth` removes its digest"
+            }
+        },
+        _ => return None,
+    })
+}

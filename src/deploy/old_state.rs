@@ -1,0 +1,115 @@
+//! The state that a deploy is compared with.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+use std::sync::OnceLock;
+
+use crate::analysis::contents::running;
+use crate::analysis::{self, Contents, Context};
+use crate::cluster::Cluster;
+use crate::cluster::running::Running;
+use crate::deploy::Inputs;
+use crate::deploy::compare::Refused;
+use crate::deploy::review::Identity;
+use crate::hidden::Hidden;
+use crate::plan;
+use crate::source::{Files, Sources};
+use crate::swarm::spec::Specs;
+
+/// What runs before a deploy. It belongs to one inventory.
+#[derive(Debug)]
+pub(crate) struct OldState {
+    pub running: Running,
+    /// The stack files that `running` was derived from; `None` for a real swarm.
+    pub(super) stack: Option<OldStack>,
+    /// The nodes with `running` on them, built on first use.
+    swarm: OnceLock<Cluster>,
+}
+
+/// An earlier version of the stack files.
+#[derive(Debug, Default)]
+pub(super) struct OldStack {
+    pub(super) sources: Sources,
+    pub(super) hidden: Hidden,
+    /// Whether Docker refuses the files, so that they were never deployed.
+    pub(super) is_refused: bool,
+    specs: Specs,
+    /// `None` if the stack did not exist.
+    inputs: Option<Inputs>,
+    /// The findings of `inputs`, analyzed on first use.
+    findings: OnceLock<Vec<Identity>>,
+}
+
+impl OldStack {
+    pub(super) fn findings(&self) -> &[Identity] {
+        self.findings.get_or_init(|| {
+            let Some(inputs) = &self.inputs else { return Vec::new() };
+            // The new side always has a cluster, so the same rules must run here.
+            let cluster = Cluster { running: None, ..inputs.cluster.clone().unwrap_or_default() };
+            let deploy = (&mut inputs.sources.clone(), inputs.context_on(&cluster));
+            let findings = analysis::findings_of(vec![deploy]).into_iter();
+            findings.flat_map(|it| it.diagnostics).map(|it| Identity::of(&it)).collect()
+        })
+    }
+}
+
+impl OldState {
+    /// A running or saved swarm.
+    pub(crate) fn swarm(running: Running) -> Self {
+        Self { running, stack: None, swarm: OnceLock::new() }
+    }
+
+    /// A revision, called `name`, that does not have the stack.
+    pub(crate) fn absent(name: &str) -> Self {
+        Self::of_files(name, OldStack::default())
+    }
+
+    /// The result of deploying earlier stack files, called `name` in reports. `shared` has the
+    /// absolute paths of configs and secrets whose earlier content is unknown.
+    ///
+    /// # Errors
+    ///
+    /// If Docker refuses the files.
+    pub(crate) fn deployed(
+        inputs: &Inputs,
+        name: &str,
+        shared: &BTreeSet<PathBuf>,
+    ) -> Result<Self, Box<Refused>> {
+        let (mut sources, empty) = (inputs.sources.clone(), Cluster::default());
+        let context = Context { contents: Contents::Earlier(shared), ..inputs.context_on(&empty) };
+        let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
+        let hidden = inputs.secrets(&sources, &prepared.stack);
+        let (specs, inputs) = (prepared.specs, Some(inputs.clone()));
+        Ok(Self::of_files(name, OldStack { sources, hidden, specs, inputs, ..OldStack::default() }))
+    }
+
+    /// The stack files of the revision `name`. If Docker refuses them, they were never deployed.
+    pub(crate) fn revision(mut inputs: Inputs, name: &str) -> Self {
+        let stack = inputs.clone().load();
+        let mut unversioned = inputs.object_files(&stack);
+        unversioned.retain(|path| inputs.disk.is_ignored(path));
+        if inputs.in_editor {
+            inputs = inputs.with_unknown_variables();
+        }
+        Self::deployed(&inputs, name, &unversioned).unwrap_or_else(|_| {
+            let stack = OldStack { inputs: Some(inputs), is_refused: true, ..OldStack::default() };
+            Self::of_files(name, stack)
+        })
+    }
+
+    fn of_files(name: &str, stack: OldStack) -> Self {
+        Self { running: running(name, &stack.specs), stack: Some(stack), swarm: OnceLock::new() }
+    }
+
+    /// The swarm before the deploy: the nodes, if they are known, with the tasks that run on them.
+    pub(super) fn on(&self, nodes: Option<&Cluster>) -> &Cluster {
+        self.swarm.get_or_init(|| {
+            let mut cluster = nodes.cloned().unwrap_or_default();
+            let stack = self.stack.as_ref().filter(|it| !it.specs.services.is_empty());
+            if let Some(stack) = stack.filter(|_| nodes.is_some()) {
+                cluster = plan::deployed(&stack.specs, cluster);
+            }
+            Cluster { running: Some(Box::new(self.running.clone())), ..cluster }
+        })
+    }
+}

@@ -1,0 +1,119 @@
+//! The findings that keep a deploy from getting a tick, as `diff` and `plan` show them.
+
+use std::fmt::Write;
+use std::io;
+
+use serde::{Serialize, Serializer};
+use termcolor::WriteColor;
+
+use crate::analysis::outcome;
+use crate::diagnostic::Severity;
+use crate::output::escaped;
+use crate::output::markdown::{code, plain};
+use crate::output::signs::Sign;
+use crate::output::text::wrap_to;
+use crate::plan::Plan;
+
+/// A finding that affects the verdict on a deploy.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ShownConcern {
+    pub rule: &'static str,
+    #[serde(serialize_with = "severity")]
+    #[cfg_attr(test, schemars(with = "String", extend("enum" = ["error", "warning"])))]
+    pub severity: Severity,
+    pub message: String,
+    /// The name of the service in the stack file.
+    pub service: Option<String>,
+    pub help: Option<String>,
+    pub path: String,
+    /// Starts at 1.
+    #[cfg_attr(test, schemars(range(min = 1)))]
+    pub line: usize,
+    /// Starts at 1, in characters.
+    #[cfg_attr(test, schemars(range(min = 1)))]
+    pub column: usize,
+    /// Whether the deploy is refused, or its tasks do not run, because of it.
+    pub breaks: bool,
+    /// Whether the deploy introduces it.
+    #[serde(skip)]
+    pub is_new: bool,
+    /// Whether the table of the changes says the same.
+    #[serde(skip)]
+    pub is_in_diff: bool,
+    /// Whether it is about placing tasks, which a plan explains in more detail.
+    #[serde(skip)]
+    pub is_of_placement: bool,
+}
+
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "Serde passes a reference")]
+fn severity<S: Serializer>(severity: &Severity, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(severity.word())
+}
+
+impl ShownConcern {
+    /// The sign that the finding gives its deploy.
+    pub(crate) fn sign(&self) -> outcome::Sign {
+        if self.breaks { outcome::Sign::Fails } else { outcome::Sign::Risk }
+    }
+
+    /// Whether a plan reports the same problem, at least as severely.
+    pub(super) fn is_in_plan(&self, plan: &Plan) -> bool {
+        let is_enough = |it: &crate::plan::Problem| it.cause.is_fatal() || !self.breaks;
+        self.is_of_placement && plan.problems().iter().any(is_enough)
+    }
+
+    /// The sign next to the finding itself.
+    pub(super) fn mark(&self) -> Sign {
+        if self.severity == Severity::Error { Sign::Fails } else { Sign::Risk }
+    }
+
+    /// Writes the message, the location and the help as indented lines of at most `width` columns.
+    pub(super) fn write(&self, width: Option<usize>, out: &mut dyn WriteColor) -> io::Result<()> {
+        let Self { severity, message, path, line, rule, .. } = self;
+        let wrap = |text: &str, column, indent| match width {
+            Some(width) => wrap_to(text, column, indent, width),
+            None => text.to_owned(),
+        };
+        write!(out, "  ")?;
+        self.mark().color_text(severity.word(), out)?;
+        writeln!(out, ": {}", wrap(&escaped(message), severity.word().len() + 4, 4))?;
+        writeln!(out, "    {}", wrap(&format!("{}:{line}  {rule}", escaped(path)), 4, 4))?;
+        match &self.help {
+            Some(help) => writeln!(out, "    help: {}", wrap(&escaped(help), 10, 6)),
+            None => Ok(()),
+        }
+    }
+
+    /// Returns the finding as an item of a Markdown list.
+    pub(super) fn markdown(&self) -> String {
+        let sign = if self.severity == Severity::Error { "❌" } else { "⚠️" };
+        let location = code(&format!("{}:{}", self.path, self.line));
+        let mut item =
+            format!("- {sign} {} ({location}, {})", plain(&self.message), code(self.rule));
+        if let Some(help) = &self.help {
+            // Writing to a `String` cannot fail.
+            let _ = write!(item, "<br>{}", plain(help));
+        }
+        item + "\n"
+    }
+}
+
+impl From<outcome::Sign> for Sign {
+    fn from(sign: outcome::Sign) -> Self {
+        match sign {
+            outcome::Sign::Works => Self::Works,
+            outcome::Sign::Risk => Self::Risk,
+            outcome::Sign::Fails => Self::Fails,
+        }
+    }
+}
+
+/// Returns the value of `verdict` in JSON.
+pub(super) fn verdict_word(sign: Sign) -> &'static str {
+    match sign {
+        Sign::Works => "good",
+        Sign::Risk => "doubtful",
+        _ => "bad",
+    }
+}

@@ -1,0 +1,72 @@
+//! Deploy follows `docker stack rm` without waiting.
+//!
+//! ## Why
+//!
+//! `docker stack rm` returns before the networks of the stack are gone, even with `--detach=false`,
+//! which waits only for the tasks. A deploy that follows directly still finds a network, does not
+//! create it, and then fails with `network shop_default not found`. The old services are gone by
+//! then, so nothing runs.
+//!
+//! ## Example
+//!
+//! ```sh deploy.sh
+//! docker stack rm shop
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//! ```
+//!
+//! ## Fix
+//!
+//! Deploy over the running stack, which also keeps unchanged services up. `--prune` removes the
+//! services that have left the file:
+//!
+//! ```sh deploy.sh good
+//! docker stack deploy --prune -c stack.yml shop
+//! ```
+//!
+//! If the stack has to go first, wait for its networks:
+//!
+//! ```sh deploy.sh good
+//! docker stack rm shop
+//! while docker network inspect shop_default > /dev/null 2>&1; do sleep 1; done
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! ## Source
+//!
+//! [moby/moby#29293](https://github.com/moby/moby/issues/29293).
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::services::{network, networks};
+use crate::rules::words::code;
+use crate::stack::Stack;
+use crate::stack::model::is_true;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "stack-removed-before-deploy",
+    summary: "deploy follows `docker stack rm` without waiting",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+fn check(stack: &Stack, found: &mut Findings) {
+    let Some((script, line)) = &stack.tool.removed_just_before else { return };
+    let is_own = |name: &&str| network(stack, name).is_none_or(|it| !is_true(&it.external));
+    let Some(service) = stack.services.iter().find(|it| networks(it).iter().any(is_own)) else {
+        return;
+    };
+    let place = code(&format!("{script}:{line}"));
+    found
+        .report(&service.name, format!("the deploy can fail, because `docker stack rm` at {place} does not wait"))
+        .note("The networks disappear a moment later, and the deploy then stops with `network not found`.")
+        .help("deploy with `--prune` instead of removing the stack, or wait until its networks are gone");
+}

@@ -1,0 +1,101 @@
+//! Finds restarts that can put a task on another node than its local volume.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::{Cluster, TaskState};
+use crate::plan::diff::{Change, Outcome};
+use crate::plan::{local_volumes, replaces_all_tasks};
+use crate::rule::{Deployment, Findings};
+use crate::rules::services::{may_have_one_node, named};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::Service;
+use crate::stack::model::text;
+use crate::swarm::spec::{Mode, ServiceSpec};
+
+/// Checks a service whose change is known. `old` is the spec that runs.
+pub(super) fn of_change(
+    change: &Change,
+    old: &ServiceSpec,
+    service: &Named<Service>,
+    deployment: &Deployment,
+    found: &mut Findings,
+) {
+    if change.outcome == Outcome::Restart && change.replaced() != Some(0) {
+        check(old, service, deployment, found);
+    }
+}
+
+/// Checks a service of which only an inventory tells what runs.
+pub(super) fn of_listed_tasks(
+    service: &Named<Service>,
+    deployment: &Deployment,
+    found: &mut Findings,
+) {
+    let cluster = deployment.cluster;
+    let Some(spec) = deployment.spec(service).filter(|_| cluster.running.is_none()) else { return };
+    if local_volumes(spec).next().is_some() && replaces_all_tasks(spec, cluster) {
+        check(spec, service, deployment, found);
+    }
+}
+
+fn check(
+    old: &ServiceSpec,
+    service: &Named<Service>,
+    deployment: &Deployment,
+    found: &mut Findings,
+) {
+    let Some(new) = deployment.spec(service) else { return };
+    let has_tasks =
+        |it: &ServiceSpec| matches!(&it.mode, Mode::Replicated(it) if it.replicas != Some(0));
+    let mut kept =
+        local_volumes(new).filter(|it| local_volumes(old).any(|old| old.source == it.source));
+    let Some(volume) = kept.next().filter(|_| has_tasks(old) && has_tasks(new)) else { return };
+
+    let cluster = deployment.cluster;
+    let homes = nodes_with_tasks(&old.name, cluster);
+    let can_move = match deployment.schedule.zip(deployment.scheduled(service)) {
+        Some((schedule, scheduled)) => {
+            let nodes: Vec<usize> =
+                schedule.candidates(scheduled).map(|it| it.node as usize).collect();
+            nodes.len() > homes.len().max(1)
+                || !homes.is_empty() && nodes.iter().any(|it| !homes.contains(it))
+        }
+        None => cluster.nodes.is_empty() && !may_have_one_node(service),
+    };
+    if !can_move {
+        return;
+    }
+    let written = service.volumes.iter().find(|it| text(it.target.as_ref()) == volume.target);
+    let finding = found.report(
+        written.map_or(service.name.place, |it| it.place),
+        format!(
+            "this restart can move {} to another node, where its volume {} is empty",
+            named(service),
+            code(&volume.source)
+        ),
+    );
+    finding.service = Some(service.name.value.clone());
+    finding
+        .note("Swarm does not keep a task on its node, and each node has its own local volumes.");
+    // The tasks of earlier stack files are only simulated, so their nodes are a guess.
+    let is_real = cluster.running.as_ref().is_none_or(|it| it.is_whole);
+    let hosts: Vec<&str> =
+        homes.iter().map(|it| cluster.nodes[*it].hostname.value.as_str()).collect();
+    finding.help(match hosts[..] {
+        [host] if is_real => {
+            format!("add the constraint {}", code(&format!("node.hostname == {host}")))
+        }
+        [_, _, ..] if is_real => format!(
+            "give {} a label, and add a constraint such as `node.labels.data == true`",
+            hosts.join(", ")
+        ),
+        _ => "add the constraint `node.hostname == NODE` for the node that has the data".to_owned(),
+    });
+}
+
+/// Returns the indices of the nodes on which tasks of a service run.
+fn nodes_with_tasks(service: &str, cluster: &Cluster) -> BTreeSet<usize> {
+    let own = cluster.tasks.iter().flatten().filter(|it| it.service.value == service);
+    own.filter(|it| it.state <= TaskState::Running).filter_map(|it| it.node_index).collect()
+}
