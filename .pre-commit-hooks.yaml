@@ -7,6 +7,8 @@
   always_run: true
   # One run gets all files, so that each stack is checked once.
   require_serial: true
+  # Without this, pre-commit hides the warnings of a hook that passes.
+  verbose: true
 - id: swarm-plan-system
   name: swarm-plan
   description: Check all Docker Swarm stacks of the repository, with the installed program.

@@ -13,7 +13,7 @@ inputs:
     description: "The variables of the stack, one per line: `NAME=value`, or `NAME` to take the value from the job. swarm-plan sees no other variables of the job"
     default: ""
   images:
-    description: Whether to check the images in their registries, as with `--images`
+    description: Whether to check the images in their registries, as with `--images`; the settings of the repository cannot change this
     default: "false"
   working-directory:
     description: The directory to check
@@ -72,7 +72,7 @@ runs:
       run: |
         read -r -d '' -a args <<< "$SWARM_PLAN_ARGS" || true
         [ -z "$SWARM_PLAN_FAIL_ON" ] || args+=(--fail-on "$SWARM_PLAN_FAIL_ON")
-        [ "$SWARM_PLAN_IMAGES" != true ] || args+=(--images)
+        [[ " $SWARM_PLAN_ARGS" == *" --images"* ]] || args+=("--images=${SWARM_PLAN_IMAGES:-false}")
         python=$(command -v python3 || command -v python)
         check() { "$python" "$SWARM_PLAN_SOURCE/.github/isolated.py" "$SWARM_PLAN_PROGRAM" check "${args[@]}" "$@"; }
         code=0
@@ -83,6 +83,22 @@ runs:
           check --format sarif > "$SWARM_PLAN_SARIF" || [ $? -eq 1 ]
         fi
         exit "$code"
+    - name: Compare with the base of the pull request
+      if: always()
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      env:
+        SWARM_PLAN_ARGS: ${{ inputs.args }}
+        SWARM_PLAN_IMAGES: ${{ inputs.images }}
+        SWARM_PLAN_PROGRAM: ${{ runner.temp }}/swarm-plan/bin/swarm-plan
+        SWARM_PLAN_SOURCE: ${{ github.action_path }}
+        SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
+      run: |
+        [ -x "$SWARM_PLAN_PROGRAM" ] || exit 0
+        read -r -d '' -a args <<< "$SWARM_PLAN_ARGS" || true
+        [[ " $SWARM_PLAN_ARGS" == *" --images"* ]] || args+=("--images=${SWARM_PLAN_IMAGES:-false}")
+        python=$(command -v python3 || command -v python)
+        "$python" -B "$SWARM_PLAN_SOURCE/.github/changes.py" "$SWARM_PLAN_PROGRAM" "${args[@]}"
     - name: Comment on the pull request
       if: always() && inputs.comment == 'true'
       shell: bash
@@ -99,6 +115,6 @@ runs:
       run: |
         [ "$SWARM_PLAN_COMMENT" = true ] && [ -x "$SWARM_PLAN_PROGRAM" ] || exit 0
         read -r -d '' -a args <<< "$SWARM_PLAN_ARGS" || true
-        [ "$SWARM_PLAN_IMAGES" != true ] || args+=(--images)
+        [[ " $SWARM_PLAN_ARGS" == *" --images"* ]] || args+=("--images=${SWARM_PLAN_IMAGES:-false}")
         python=$(command -v python3 || command -v python)
         "$python" -B "$SWARM_PLAN_SOURCE/.github/comment.py" "$SWARM_PLAN_PROGRAM" "$SWARM_PLAN_FOLDER" "${args[@]}"

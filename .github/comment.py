@@ -7,12 +7,14 @@ That is not the pull request's fault, so it does not fail the job.
 """
 import json
 import os
+import re
 import subprocess
 import sys
 import urllib.error
 import urllib.parse
 import urllib.request
 
+from changes import base, diff_commands, pull_request
 from isolated import environment
 
 MOST = 65_000  # GitHub limits a comment to 65,536 characters.
@@ -28,27 +30,21 @@ def tell(text):
         summary.write(text + "\n")
 
 
-def git(*args):
-    done = subprocess.run(["git", *args], capture_output=True, text=True)
-    return done.stdout if done.returncode == 0 else None
-
-
-def base(pull):
-    """Returns the commit to compare with, fetching it if necessary, or None if it cannot be fetched."""
-    commit = pull["base"]["sha"]
-    if git("rev-parse", "HEAD") == os.environ.get("GITHUB_SHA", "") + "\n":
-        # GitHub checks out a merge commit, whose first parent is the current tip of the base branch.
-        parents = [it[7:] for it in (git("cat-file", "-p", "HEAD") or "").splitlines() if it.startswith("parent ")]
-        commit = parents[0] if len(parents) == 2 else commit
-    if git("cat-file", "-e", commit) is None and git("fetch", "--quiet", "--no-tags", "--depth=1", "origin", commit) is None:
-        return None
-    return commit
-
-
-def report(program, *args):
-    """Returns the Markdown output of a swarm-plan command, or None if it cannot run. Its errors go to the log."""
+def report(program, title, *args):
+    """Returns the exit code, the title and the Markdown of a swarm-plan command. Its errors go to the log."""
     done = subprocess.run([program, *args, "--format", "markdown"], stdout=subprocess.PIPE, env=environment())
-    return done.stdout.decode() if done.returncode < 2 else None
+    return done.returncode, title, done.stdout.decode() if done.returncode < 2 else ""
+
+
+def under_one_verdict(reports):
+    """Returns the texts of the reports. The worst comes first, and only its heading has a sign."""
+    def rank(report):
+        code, _, text = report
+        return -code, [not text.startswith(f"### {sign}") for sign in ("❌", "⚠️")]
+
+    reports = sorted((it for it in reports if it[2]), key=rank)
+    rest = [re.sub(r"\A### \S+ ", f"**{title}:** ", text) for _, title, text in reports[1:]]
+    return [it[2] for it in reports[:1]] + rest
 
 
 def fitting(parts):
@@ -85,15 +81,12 @@ def write(number, mark, text):
 
 def main():
     program, folder, *args = sys.argv[1:]
-    with open(os.environ["GITHUB_EVENT_PATH"], encoding="utf-8") as event:
-        pull = json.load(event).get("pull_request")
+    pull = pull_request()
     if not pull:
         return tell("swarm-plan writes its comment only in workflows `on: pull_request`.")
-    parts = [report(program, "check", *args)]
     commit = base(pull)
-    images = [it for it in args if it == "--images"]
-    parts.append(report(program, "diff", "--git", commit, *images) if commit else None)
-    parts = [it for it in parts if it]
+    changes = [report(program, "Changes", *it) for it in (diff_commands(commit, args) if commit else [])]
+    parts = under_one_verdict([*changes, report(program, "Check", "check", *args)])
     if not parts:
         return tell("swarm-plan has nothing to write into its comment; the job's log says why.")
     tell("\n".join(parts))

@@ -2,9 +2,11 @@
 variables:
   # More arguments of `swarm-plan check`, such as paths or `--nodes nodes.yml`.
   SWARM_PLAN_ARGS: ""
+  # More arguments of `swarm-plan diff`, which compares a merge request with its base.
+  SWARM_PLAN_DIFF_ARGS: ""
   # The names of the variables of the stack, separated by spaces. swarm-plan sees no other variables of the job.
   SWARM_PLAN_VARIABLES: ""
-  # "true" checks the images in their registries, as with `--images`.
+  # "true" checks the images in their registries, as with `--images`. The settings cannot change this.
   SWARM_PLAN_CHECK_IMAGES: "false"
   # An image that has Git, and either `swarm-plan` or the tools for the command below.
   SWARM_PLAN_IMAGE: rust:1
@@ -38,10 +40,17 @@ swarm-plan:
         env -i "$@"
       }
   script:
-    - if [ "$SWARM_PLAN_CHECK_IMAGES" = true ]; then SWARM_PLAN_ARGS="$SWARM_PLAN_ARGS --images"; fi
+    - images="--images=${SWARM_PLAN_CHECK_IMAGES:-false}"
+    - case " $SWARM_PLAN_ARGS" in *" --images"*) ;; *) SWARM_PLAN_ARGS="$SWARM_PLAN_ARGS $images" ;; esac
     - isolated check $SWARM_PLAN_ARGS --format gitlab > gl-code-quality-report.json || code=$?
     - isolated check $SWARM_PLAN_ARGS --format junit > swarm-plan.xml || true
     - isolated check $SWARM_PLAN_ARGS || true
+    - |
+      base="${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}"
+      if [ -n "$base" ]; then
+        git cat-file -e "$base" 2> /dev/null || git fetch --quiet --no-tags --depth=1 origin "$base"
+        isolated diff --git "$base" --changed "$images" $SWARM_PLAN_DIFF_ARGS || code=${code:-$?}
+      fi
     - exit ${code:-0}
   artifacts:
     when: always

@@ -231,7 +231,7 @@ fn the_action_passes_only_its_inputs() {
     let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
     let inputs = [("SWARM_PLAN_IMAGES", "true"), ("SWARM_PLAN_VARIABLES", "TAG\n NAME=a b=c\n")];
     let calls = calls("bash", &script(steps[1].get("run").unwrap()), &inputs);
-    assert!(calls.starts_with("check --images --format github\n"), "{calls}");
+    assert!(calls.starts_with("check --images=true --format github\n"), "{calls}");
     assert!(calls.contains("TAG=1.27\n") && calls.contains("NAME=a b=c\n"), "{calls}");
     assert!(!calls.contains("DEPLOY_HOST"), "{calls}");
 }
@@ -243,7 +243,52 @@ fn the_gitlab_job_passes_only_its_variables_and_starts_no_pipeline() {
     assert!(job.get("rules").is_none() && file.get("workflow").is_none());
     let lines = ["before_script", "script"].map(|it| script(job.get(it).unwrap())).concat();
     let calls = calls("sh", &lines, &[("SWARM_PLAN_CHECK_IMAGES", "true"), ("CI_JOB_TOKEN", "a")]);
-    assert!(calls.starts_with("check --images --format gitlab\n"), "{calls}");
+    assert!(calls.starts_with("check --images=true --format gitlab\n"), "{calls}");
     assert!(calls.contains("TAG=1.27\n"), "{calls}");
     assert!(!calls.contains("DEPLOY_HOST") && !calls.contains("CI_JOB_TOKEN"), "{calls}");
+}
+
+#[test]
+fn only_the_workflow_lets_registries_be_asked() {
+    let action = ci_file("action.yml");
+    let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
+    let of_action = calls("bash", &script(steps[1].get("run").unwrap()), &[]);
+    assert!(of_action.starts_with("check --images=false "), "{of_action}");
+    let of_job = calls("sh", &gitlab_script(), &[]);
+    assert!(of_job.starts_with("check --images=false "), "{of_job}");
+}
+
+fn gitlab_script() -> String {
+    let file = ci_file(".gitlab/swarm-plan.yml");
+    let job = file.get("swarm-plan").unwrap();
+    ["before_script", "script"].map(|it| script(job.get(it).unwrap())).concat()
+}
+
+/// Returns the exit codes of the action's comparison and of the GitLab job.
+fn gates(job: &Job) -> [i32; 2] {
+    let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan"));
+    let mut action = Command::new("python3");
+    action.arg("-B").arg(root().join(".github/changes.py")).arg(program);
+    action.args(["--fail-on", "warning", "--images=false", "."]);
+    action.env("GITHUB_EVENT_PATH", job.path(".git/event.json"));
+    let mut gitlab = Command::new("sh");
+    gitlab.args(["-ec", &gitlab_script()]).env("CI_MERGE_REQUEST_DIFF_BASE_SHA", "HEAD");
+    gitlab.env("PATH", format!("{}:/usr/bin:/bin", program.parent().unwrap().display()));
+    [action, gitlab]
+        .map(|mut it| it.current_dir(job.folder.path()).output().unwrap().status.code().unwrap())
+}
+
+#[test]
+fn a_change_that_docker_refuses_fails_the_job_and_opens_the_comment() {
+    let job = Job::new();
+    fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
+    assert_eq!(gates(&job), [0, 0]);
+
+    let global = STACK.replace("1.26\"", "1.26\", deploy: {mode: global}");
+    fs::write(job.path("stack.yml"), global).unwrap();
+    assert_eq!(gates(&job), [1, 1]);
+    job.run();
+    let comment = job.comments().remove(0);
+    assert!(comment.lines().nth(1).unwrap().starts_with("### ❌"), "{comment}");
+    assert!(comment.contains("**Check:** ") && !comment.contains('✅'), "{comment}");
 }
