@@ -8,6 +8,7 @@ mod difference;
 mod docker;
 mod edits;
 mod halts;
+mod harm;
 mod hopeless;
 mod images;
 mod inventory;

@@ -1,0 +1,162 @@
+//! Deploys that succeed and still do harm, and a rollback that leaves nothing wrong.
+
+use std::io;
+use std::net::{Shutdown, TcpListener, TcpStream};
+use std::process::Command;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread::{self, sleep};
+use std::time::{Duration, Instant};
+
+use crate::support::Folder;
+use crate::swarm::docker::{Swarm, list, text};
+use crate::swarm::registry::Registry;
+
+/// Runs the program against the lab, and returns its exit code and its output as one line.
+fn run(swarm: &Swarm, folder: &Folder, words: &str) -> (i32, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+    command.args(words.split(' ')).current_dir(folder.path());
+    let done = command
+        .env("DOCKER_HOST", format!("unix://{}", swarm.socket("n1").display()))
+        .output()
+        .unwrap();
+    let output = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
+    (done.status.code().unwrap(), output.split_whitespace().collect::<Vec<_>>().join(" "))
+}
+
+fn wait_until(what: &str, is_done: impl Fn() -> bool) {
+    let start = Instant::now();
+    while !is_done() {
+        assert!(start.elapsed() < Duration::from_secs(90), "{what}");
+        sleep(Duration::from_millis(200));
+    }
+}
+
+/// Returns the id of the node of each running task.
+fn nodes_with_tasks(swarm: &Swarm) -> Vec<String> {
+    let tasks = swarm.get("/tasks");
+    list(&tasks)
+        .filter(|it| it["Status"]["State"] == "running")
+        .map(|it| text(&it["NodeID"]))
+        .collect()
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn an_update_moves_a_database_away_from_its_volume() {
+    let (swarm, folder) = (Swarm::of_the_lab(), Folder::with(&[]));
+    let stack = |round: u32| {
+        format!(
+            "services:\n  db:\n    image: lab/busybox:1\n    environment: {{ROUND: '{round}'}}\n    \
+             stop_grace_period: 1s\n    volumes: [data:/data]\n    \
+             deploy: {{placement: {{constraints: [node.labels.disk == ssd]}}}}\nvolumes: {{data: {{}}}}\n"
+        )
+    };
+    let file = folder.path().join("stack.yml");
+    folder.write("stack.yml", stack(1));
+    swarm.deploy("shop", &file).unwrap();
+    swarm.settled();
+    let before = nodes_with_tasks(&swarm);
+    let constraint = format!("node.hostname == {}", swarm.host_names()[&before[0]]);
+
+    folder.write("stack.yml", stack(2));
+    for command in ["diff", "plan"] {
+        let (code, out) = run(
+            &swarm,
+            &folder,
+            &format!("{command} --live --resolve-image never -c stack.yml shop"),
+        );
+        assert!(code == 0 && out.starts_with('!') && out.contains(&constraint), "{out}");
+    }
+    swarm.deploy("shop", &file).unwrap();
+    let (code, out) = run(&swarm, &folder, "watch -q -c stack.yml shop");
+    assert_ne!(nodes_with_tasks(&swarm), before);
+    assert!(code == 0 && out.starts_with('!') && out.contains(&constraint), "{out}");
+}
+
+/// Forwards connections from a new port on the same address as `target`, until the flag is set. Returns
+/// that address with its port.
+fn forward(target: &str, is_down: Arc<AtomicBool>) -> String {
+    let listener = TcpListener::bind((target.split(':').next().unwrap(), 0)).unwrap();
+    let (address, target) = (listener.local_addr().unwrap().to_string(), target.to_owned());
+    thread::spawn(move || {
+        for client in listener.incoming().flatten().take_while(|_| !is_down.load(Ordering::SeqCst))
+        {
+            let server = TcpStream::connect(&target).unwrap();
+            for (mut from, mut to) in
+                [(client.try_clone().unwrap(), server.try_clone().unwrap()), (server, client)]
+            {
+                thread::spawn(move || {
+                    io::copy(&mut from, &mut to).and_then(|_| to.shutdown(Shutdown::Write))
+                });
+            }
+        }
+    });
+    address
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn a_deploy_during_an_outage_of_the_registry_takes_the_service_down() {
+    let swarm = Swarm::of_the_lab();
+    let (registry, is_down) = (Registry::public(&swarm), Arc::new(AtomicBool::new(false)));
+    registry.push("lab/busybox:1", "outage:1");
+    let address = forward(&registry.address, is_down.clone());
+    let stack =
+        format!("services: {{db: {{image: '{address}/outage:1', stop_grace_period: 1s}}}}\n");
+    let folder = Folder::with(&[("stack.yml", &stack)]);
+    let deploy = || {
+        swarm
+            .deploy_with("shop", &folder.path().join("stack.yml"), &["--resolve-image=always"])
+            .unwrap()
+    };
+    deploy();
+    wait_until("the task did not start", || nodes_with_tasks(&swarm).len() == 1);
+    assert!(run(&swarm, &folder, "diff --live -c stack.yml shop").1.starts_with('✓'));
+
+    is_down.store(true, Ordering::SeqCst);
+    wait_until("the registry still answers", || TcpStream::connect(&address).is_err());
+    let (_, out) = run(&swarm, &folder, "diff --live -c stack.yml shop");
+    assert!(out.starts_with('!') && out.contains("1 service restarts"), "{out}");
+    assert!(out.contains("`--resolve-image changed`"), "{out}");
+    let (_, out) = run(&swarm, &folder, "diff --live --resolve-image changed -c stack.yml shop");
+    assert!(out.starts_with("✓ shop: no changes"), "{out}");
+
+    deploy();
+    wait_until("the service stayed up", || {
+        let tasks = swarm.get("/tasks");
+        nodes_with_tasks(&swarm).is_empty()
+            && list(&tasks).any(|it| it["Status"]["State"] == "rejected")
+    });
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn a_rollback_to_the_version_of_the_files_is_no_failure() {
+    let swarm = Swarm::of_the_lab();
+    let stack = |image: &str| {
+        format!(
+            "services:\n  web:\n    image: {image}\n    stop_grace_period: 1s\n    \
+             deploy: {{replicas: 2, update_config: {{failure_action: rollback}}}}\n"
+        )
+    };
+    let folder = Folder::with(&[
+        ("before.yml", &stack("lab/busybox:1")),
+        ("after.yml", &stack("lab/crash:1")),
+    ]);
+    swarm.deploy("shop", &folder.path().join("before.yml")).unwrap();
+    swarm.settled();
+    swarm.deploy("shop", &folder.path().join("after.yml")).unwrap();
+    wait_until("the update was not rolled back", || {
+        swarm.get("/services/shop_web")["UpdateStatus"]["State"] == "rollback_completed"
+            && nodes_with_tasks(&swarm).len() == 2
+    });
+
+    let (code, out) = run(&swarm, &folder, "watch -c before.yml shop");
+    assert!(
+        code == 0 && out.contains("as the files say") && out.contains("was rolled back"),
+        "{out}"
+    );
+    assert_eq!(run(&swarm, &folder, "watch -c after.yml shop").0, 1);
+    assert_eq!(run(&swarm, &Folder::with(&[]), "watch shop").0, 1);
+}
