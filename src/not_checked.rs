@@ -34,6 +34,8 @@ pub(crate) enum Kind {
     Files,
     /// The names that depend on the name of the stack, which is a guess.
     StackName,
+    /// The files that resemble stack files but belong to no stack. The names are their paths, each with the reason.
+    SkippedFiles,
 }
 
 impl Kind {
@@ -51,6 +53,7 @@ impl Kind {
             Self::PartialStack => "list all its files under `[[stacks]]`",
             Self::Files => "run the check where you deploy, with --strict",
             Self::StackName => "add -s NAME, or list the stack under `[[stacks]]`",
+            Self::SkippedFiles => "`-v` shows why; pass a file to check it",
             Self::Variables => "add --env-file, or list them under `given`",
         }
     }

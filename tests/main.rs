@@ -33,6 +33,7 @@ mod commands;
 mod conformance;
 #[cfg(unix)]
 mod diff;
+mod discovery;
 #[cfg(unix)]
 mod doubt;
 #[cfg(unix)]

@@ -119,7 +119,8 @@ fn scripts_that_grow_without_limit_are_abandoned() {
     ] {
         let folder = repository(&[("compose.yaml", WEB), (name, &script)]);
         assert_eq!(stacks(&folder)[0][1], json!(["compose.yaml"]), "{script}");
-        assert_ne!(stacks(&folder)[0][0], "shop", "{script}");
+        // A deploy command without variables is still read.
+        assert_eq!(stacks(&folder)[0][0] == "shop", !script.ends_with("$A\n"), "{script}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! The `Not checked` section, which ends a report and has at most three lines.
+//! The `Not checked` section, which ends a report and has at most four lines.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -17,7 +17,7 @@ pub(super) struct Line {
     pub remedy: &'static str,
 }
 
-/// One line each for the swarm, the images and the inputs of the deploy. A line gives the remedy of
+/// One line each for the swarm, the images, the inputs of the deploy and the skipped files. A line gives the remedy of
 /// its first kind; JSON has all of them.
 pub(super) fn lines(not_checked: &NotChecked) -> Vec<Line> {
     let all: Vec<_> = not_checked.iter().collect();
@@ -39,6 +39,7 @@ fn topic(kind: Kind) -> u8 {
         | Kind::RunningState => 0,
         Kind::ImageLookups | Kind::Images => 1,
         Kind::PartialStack | Kind::Variables | Kind::Files | Kind::StackName => 2,
+        Kind::SkippedFiles => 3,
     }
 }
 
@@ -62,6 +63,11 @@ fn subject(kinds: &[(Kind, &BTreeSet<String>)]) -> String {
             Kind::Files => format!("{} that only the deploy has", count(names.len(), "file")),
             Kind::StackName if names.len() == 1 => "the name of the stack".to_owned(),
             Kind::StackName => format!("the names of {} stacks", names.len()),
+            Kind::SkippedFiles => {
+                let paths =
+                    names.iter().map(|it| it.rsplit_once(" (").map_or(it.as_str(), |it| it.0));
+                few(&paths.collect::<Vec<_>>())
+            }
             Kind::Variables if names.len() == 1 => format!("the value of {}", some()),
             Kind::Variables => format!("the values of {}", some()),
         }

@@ -2,6 +2,7 @@
 
 use crate::project::Route;
 use crate::project::deployment::Deployment;
+use crate::project::shell::Processing;
 use crate::stack::unknown::Unknown;
 use crate::tools::Method;
 
@@ -21,10 +22,12 @@ pub(crate) struct DeployFacts {
 pub(super) struct Discovered {
     pub(super) stack: Deployment,
     pub(super) facts: DeployFacts,
+    /// The programs and files through which the stack files reach Docker.
+    pub(super) processing: Processing,
 }
 
 impl From<Deployment> for Discovered {
     fn from(stack: Deployment) -> Self {
-        Self { stack, facts: DeployFacts::default() }
+        Self { stack, ..Self::default() }
     }
 }

@@ -6,14 +6,14 @@ use std::collections::BTreeSet;
 use crate::project::deployment::{Deployment, Origin};
 use crate::project::facts::Discovered;
 use crate::project::path;
-use crate::project::placeholder;
 use crate::project::script_facts::ScriptFacts;
 use crate::project::tree::Tree;
 use crate::project::world::World;
+use crate::project::writes;
+use crate::tools::Method;
 
-/// Suffixes that mark an example of a file that exists only at deploy time.
+/// Suffixes that mark an example of an env file.
 const EXAMPLES: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
-const ENCRYPTED: [&str; 6] = ["enc", "gpg", "age", "asc", "sops", "vault"];
 
 /// Returns each stack once, sorted by files. The flag marks a stack
 /// from a document, which counts only if no script deploys the same files.
@@ -56,7 +56,8 @@ fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
         && !one.facts.method.variables.iter().any(differs)
 }
 
-fn merge(kept: &mut Discovered, Discovered { stack: new, facts }: Discovered) {
+fn merge(kept: &mut Discovered, Discovered { stack: new, facts, processing }: Discovered) {
+    kept.processing.then(&processing);
     let old = &mut kept.stack;
     old.given.names.extend(new.given.names);
     old.given.others |= new.given.others;
@@ -88,7 +89,8 @@ pub(super) fn with_examples<'t>(tree: &'t Tree) -> BTreeSet<&'t str> {
 /// set, and the files that the deploy creates.
 pub(super) fn complete(
     world: &World,
-    made_names: &FxHashSet<String>,
+    facts: &ScriptFacts,
+    method: &Method,
     with_examples: &BTreeSet<&str>,
     it: &mut Deployment,
 ) {
@@ -111,25 +113,22 @@ pub(super) fn complete(
         let always = used.into_iter().filter(|it| is_always_set(it, from));
         it.given.names.extend(always.cloned());
     }
-    let needed =
-        it.files.iter().filter_map(|it| world.stack_files.get(it)).flat_map(|it| &it.files);
-    let needed: BTreeSet<String> =
-        needed.filter(|it| !it.contains('$')).map(|it| path::join(&folder, it)).collect();
-    let is_made = |file: &String| {
-        !world.tree.has(file)
-            && (made_names.contains(path::name(file)) || is_expected_at_deploy(world, file))
-    };
-    it.made = needed.into_iter().filter(is_made).collect();
+    let missing = missing_files(world, it, method).into_iter();
+    it.made = missing.filter(|it| writes::is_written(world, facts, it)).collect();
 }
 
-/// Returns the names, without directories, of the absent files that scripts create.
-pub(super) fn made_names(world: &World, facts: &ScriptFacts) -> FxHashSet<String> {
-    let known = facts.made.iter().filter(|it| placeholder::is_known(&it.file.path));
-    known
-        .map(|it| path::join(it.file.folders.first().map_or("", |it| it), &it.file.path))
-        .filter(|it| !it.starts_with(['/', '.', '~']) && !world.tree.has(it))
-        .map(|it| path::name(&it).to_owned())
-        .collect()
+/// Returns the paths of the stack's configs, secrets and env files that the repository lacks, relative to its root.
+pub(super) fn missing_files(
+    world: &World,
+    stack: &Deployment,
+    method: &Method,
+) -> BTreeSet<String> {
+    let own = stack.files.first().map_or("", |it| path::folder(it));
+    let directory = method.working_dir.as_deref().unwrap_or(own);
+    let named =
+        stack.files.iter().filter_map(|it| world.stack_files.get(it)).flat_map(|it| &it.files);
+    let paths = named.filter(|it| !it.contains('$')).map(|it| path::join(directory, it));
+    paths.filter(|it| !world.tree.has(it) && !world.has_folder(it)).collect()
 }
 
 /// Returns whether a variable is set in every shell, or by the CI system that runs the file `from`.
@@ -144,15 +143,4 @@ fn is_always_set(name: &str, from: &str) -> bool {
     };
     matches!(name, "HOME" | "PATH" | "PWD" | "USER" | "LOGNAME" | "SHELL")
         || own.iter().any(|it| name.starts_with(it))
-}
-
-/// Returns whether a missing file is expected to exist at deploy time, because the repository has
-/// an example or an encrypted copy of it, or git ignores it.
-fn is_expected_at_deploy(world: &World, wanted: &str) -> bool {
-    let (stem, ending) = wanted.rsplit_once('.').unwrap_or((wanted, ""));
-    let near = EXAMPLES.iter().chain(&ENCRYPTED).any(|suffix| {
-        world.tree.has(&format!("{wanted}.{suffix}"))
-            || world.tree.has(&format!("{stem}.{suffix}.{ending}"))
-    });
-    near || world.tree.texts.is_ignored(&world.tree.path(wanted))
 }

@@ -5,11 +5,12 @@ use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
 
 use crate::disk::discover::{Kind, kind_of};
-use crate::project::deployment::{Deployment, LeftOut, Reason};
+use crate::project::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::project::kind::is_vendored;
 use crate::project::path;
 use crate::project::stack_file::StackFile;
 use crate::project::world::World;
+use crate::stack::loader::ComposeUse;
 
 /// The facts about the repository that the heuristics use.
 pub(super) struct RepositoryContext {
@@ -81,17 +82,20 @@ pub(super) fn skip_reason(
     let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
     let is_sample =
         |it: &str| SAMPLES.contains(&it) && !is_stack_name(it) || it.starts_with("legacy");
+    // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stacks_old`.
+    let is_hidden = |it: &str| {
+        it.starts_with('.')
+            && (!stack_file.is_for_swarm || it.split(['.', '_', '-']).any(is_sample))
+    };
     if is_vendored(file)
-        || file.split('/').any(|it| it.starts_with('.'))
+        || file.split('/').any(is_hidden)
         || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
         || words.iter().any(|it| matches!(*it, "example" | "sample" | "template"))
     {
         return Some(Reason::Sample);
     }
-    if context.started.contains(file)
-        || stack_file.builds
-        || words.iter().any(|it| LOCAL.contains(it))
-    {
+    let is_local = stack_file.builds || words.iter().any(|it| LOCAL.contains(it));
+    if context.started.contains(file) || is_local && !stack_file.is_for_swarm {
         return Some(Reason::Development);
     }
     if stack_file.is_partial || words.contains(&"override") {
@@ -99,10 +103,21 @@ pub(super) fn skip_reason(
     }
     // Require more evidence if the repository has deployed stacks but none in this directory.
     let enough = if is_near || context.folders.is_empty() { 1 } else { 2 };
-    if stack_file.signs >= enough || is_called_stack(file) || is_among_stacks {
+    if stack_file.is_for_swarm || stack_file.signs >= enough || is_called_stack(file) {
         return None;
     }
     Some(if stack_file.is_unreadable { Reason::Unreadable } else { Reason::NoSign })
+}
+
+/// Returns whether Compose runs the files of a stack too.
+pub(super) fn compose_use(stack: &Deployment, context: &RepositoryContext) -> ComposeUse {
+    if stack.files.iter().any(|it| context.started.contains(it)) {
+        ComposeUse::Known
+    } else if stack.from == Origin::Look && !stack.files.iter().any(|it| is_called_stack(it)) {
+        ComposeUse::Possible
+    } else {
+        ComposeUse::No
+    }
 }
 
 /// Returns whether a file builds unnamed images and its path suggests local use.
@@ -140,8 +155,10 @@ pub(super) fn stacks(
         let is_stack = match &reason {
             None => true,
             Some(Reason::Override) => {
-                let adds =
-                    stack_file.is_some_and(|it| it.signs > 0) && (base.is_some() || is_last_resort);
+                let adds = stack_file.is_some_and(|it| {
+                    it.signs > 0 && is_last_resort
+                        || (it.signs > 0 || it.has_deploy) && base.is_some()
+                });
                 !is_override && (adds || is_alone)
             }
             Some(Reason::NoSign) => is_last_resort && stack_file.is_some_and(|it| it.has_deploy),

@@ -1,12 +1,12 @@
 //! Marks in a stack file that a script replaces before the deploy, such as `{{domain}}` or `__TAG__`.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::sync::LazyLock;
 
 use regex::Regex;
 
-use crate::project::path;
-use crate::project::script::Script;
+use crate::project::shell::{Substitution, substitutions};
 
 /// The usual spellings of a mark.
 static MARK: LazyLock<Option<Regex>> = LazyLock::new(|| {
@@ -25,67 +25,58 @@ const SWARM_PLACEHOLDERS: [&str; 14] = [
     "index ", "join ", "printf ", "json ", "\"",
 ];
 
-/// Words that indicate that a script replaces text.
-const TOOLS: [&str; 12] = [
-    "sed", "perl", "awk", "replace", "template", "j2", "jinja", "jinja2", "mustache", "gomplate",
-    "envtpl", "m4",
-];
+/// The maximum number of marks that one command yields in one file.
+const MAX_MARKS: usize = 200;
 
-/// A script that replaces text.
-#[derive(Debug)]
-pub(super) struct Rewriter<'s> {
-    script: &'s Script,
-    /// The pattern of each `s/PATTERN/…/` and `replace("PATTERN", …)`, and its line.
-    patterns: Vec<(String, &'s str)>,
-    /// The marks that appear literally in the script.
-    marks: BTreeSet<&'s str>,
+/// Returns the strings that a command replaces in a stack file. `words` are the program and its arguments.
+///
+/// A program that is not understood may replace everything that is spelled like a mark.
+pub(super) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
+    let Some((program, arguments)) = words.split_first() else { return BTreeSet::new() };
+    if matches!(program.as_str(), "envsubst" | "grep" | "egrep" | "head" | "tail" | "tr") {
+        return BTreeSet::new();
+    }
+    let lines: Vec<&str> = text.lines().filter(|it| !it.trim_start().starts_with('#')).collect();
+    let Some(substitutions) = substitutions(program, arguments) else {
+        return lines.into_iter().flat_map(marks).take(MAX_MARKS).map(str::to_owned).collect();
+    };
+    let mut found = BTreeSet::new();
+    for Substitution { address, pattern } in substitutions {
+        let applies = |line: &str| address.as_ref().is_none_or(|it| it.is_match(line));
+        let (matched, others): (Vec<&str>, Vec<&str>) =
+            lines.iter().partition(|it| applies(it) && pattern.is_match(it));
+        let values = matched
+            .into_iter()
+            .flat_map(|line| pattern.find_iter(line).map(move |it| within_value(line, it.range())));
+        // A mark stands for all its occurrences. One that also occurs where it stays, such as `1`, is a real value.
+        let is_mark = |it: &&str| {
+            it.contains(char::is_alphanumeric) && !others.iter().any(|line| line.contains(it))
+        };
+        found.extend(values.take(MAX_MARKS).filter(is_mark).map(str::to_owned));
+    }
+    found
 }
 
-impl<'s> Rewriter<'s> {
-    /// Returns `None` if the script replaces nothing.
-    pub(super) fn new(script: &'s Script) -> Option<Self> {
-        let text = script.text.as_str();
-        let is_tool = |word: &str| TOOLS.iter().any(|it| word.eq_ignore_ascii_case(it));
-        if !text.split(|it: char| !it.is_ascii_alphanumeric()).any(is_tool) {
-            return None;
-        }
-        let patterns = text.lines().flat_map(|line| {
-            patterns(line).chain(replaced_literals(line)).map(move |it| (it, line))
-        });
-        let lines = text.lines().filter(|line| line.to_ascii_lowercase().contains("replace"));
-        Some(Self { script, patterns: patterns.collect(), marks: lines.flat_map(marks).collect() })
-    }
+/// Returns a part of a line without the indentation, the key and the quotes that it may span.
+fn within_value(line: &str, part: Range<usize>) -> &str {
+    let item = line.trim_start_matches([' ', '-']);
+    let key = item.find(": ").filter(|it| !item[..*it].contains([' ', '"', '\'']));
+    let value = key.map_or(item, |it| item[it + 1..].trim_start());
+    let (start, end) = (line.len() - value.len(), line.find(" #").unwrap_or(line.len()));
+    let is_in_key = part.start >= line.len() - item.len()
+        && marks(&line[part.clone()]).next().is_some()
+        && part.end < start;
+    let part = if is_in_key { part } else { part.start.max(start)..part.end.min(end) };
+    line.get(part).unwrap_or_default().trim().trim_matches(['"', '\''])
+}
 
-    pub(super) fn path(&self) -> &'s str {
-        &self.script.path
-    }
-
-    /// Returns the marks that the script replaces in a stack file with this path and text.
-    pub(super) fn marks_in(&self, file: &str, text: &str) -> BTreeSet<String> {
-        let name = path::name(file);
-        let script = self.script.text.as_str();
-        let is_template_line =
-            |line: &str| line.contains(name) && !line.contains("deploy") && renders(line);
-        let is_rendered = script.contains(name)
-            && (script.contains("template:") || script.lines().any(is_template_line));
-        let mut found: BTreeSet<String> = marks(text)
-            .filter(|it| self.marks.contains(it) || is_rendered && it.starts_with("{{"))
-            .map(str::to_owned)
-            .collect();
-        for (pattern, line) in &self.patterns {
-            let is_for_file = line.contains(name)
-                || looks_like_mark(pattern)
-                || pattern.starts_with('$') && script.contains(name);
-            if is_for_file && has_word(text, pattern) {
-                found.insert(pattern.clone());
-            }
-        }
-        // The pattern may be built from a variable, as in `s/__${key}__/$value/`.
-        if script.lines().any(|line| line.contains(name) && has_word(line, "sed")) {
-            found.extend(marks(text).map(str::to_owned));
-        }
-        found
-    }
+/// Returns the marks that a program in another language replaces with `replace("…", …)`.
+pub(super) fn replaced_in_code<'c>(code: &'c str, text: &'c str) -> impl Iterator<Item = String> {
+    let literals = code.split("eplace(").skip(1).filter_map(|arguments| {
+        let quote = arguments.chars().next().filter(|it| matches!(it, '"' | '\''))?;
+        Some(arguments[1..].split_once(quote)?.0)
+    });
+    literals.filter(move |it| looks_like_mark(it) && text.contains(it)).map(str::to_owned)
 }
 
 /// Returns the marks in `text`, except for Swarm's own placeholders.
@@ -126,43 +117,11 @@ pub(super) fn variable_keys(text: &str) -> impl Iterator<Item = &str> {
     keys.filter(|it| it.contains("${") && !it.starts_with(['#', '-']))
 }
 
-fn renders(line: &str) -> bool {
-    TOOLS.iter().any(|it| has_word(line, it))
-}
-
-fn looks_like_mark(pattern: &str) -> bool {
+/// Returns whether a string has one of the usual spellings of a mark, or is a word in upper case.
+pub(super) fn looks_like_mark(pattern: &str) -> bool {
     let is_upper = |it: char| it.is_ascii_uppercase() || it.is_ascii_digit() || it == '_';
-    marks(pattern).next().is_some() || pattern.len() > 3 && pattern.chars().all(is_upper)
-}
-
-/// Returns whether `word` appears in `text` other than as part of a longer name or as a variable.
-fn has_word(text: &str, word: &str) -> bool {
-    let is_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
-    let is_delimited = !word.starts_with(|it: char| it.is_ascii_alphanumeric());
-    text.match_indices(word).any(|(start, _)| {
-        let (before, after) = (&text[..start], &text[start + word.len()..]);
-        let is_variable = before.ends_with('$') || before.ends_with("${");
-        is_delimited || !before.ends_with(is_name) && !after.starts_with(is_name) && !is_variable
-    })
-}
-
-/// Returns the patterns of the `s` commands in a line, without their backslashes.
-fn patterns(line: &str) -> impl Iterator<Item = String> {
-    line.match_indices('s').filter_map(move |(start, _)| {
-        let mut rest = line[start + 1..].chars();
-        let delimiter = rest.next().filter(|it| "/|#~@,!+:%".contains(*it))?;
-        let is_command = line[..start].ends_with(['\'', '"', ';', ' ']);
-        let (pattern, replacement) = is_command.then(|| rest.as_str().split_once(delimiter))??;
-        let pattern = pattern.replace('\\', "");
-        (pattern.len() > 2 && replacement.contains(delimiter)).then_some(pattern)
-    })
-}
-
-/// Returns the first argument of each `replace("…", …)` in a line.
-fn replaced_literals(line: &str) -> impl Iterator<Item = String> {
-    line.split("eplace(").skip(1).filter_map(|arguments| {
-        let quote = arguments.chars().next().filter(|it| matches!(it, '"' | '\''))?;
-        let (pattern, _) = arguments[1..].split_once(quote)?;
-        (pattern.len() > 2).then(|| pattern.to_owned())
-    })
+    marks(pattern).next().is_some()
+        || pattern.len() > 3
+            && pattern.chars().all(is_upper)
+            && pattern.contains(char::is_alphabetic)
 }

@@ -40,6 +40,7 @@ mod stack_file;
 mod tree;
 mod unknown;
 mod world;
+mod writes;
 
 pub use deployment::{Deployment, Found, LeftOut, Origin, Reason};
 pub use earlier::name_of;
@@ -90,22 +91,25 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
         guess_stacks(&world, &context, &stacks, &missing_bases, without_services);
     stacks.extend(guessed.into_iter().map(Discovered::from));
 
-    complete_stacks(&world, &facts, &tools, &mut stacks);
+    complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
     let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
-    unknown::record(&world, &all_scripts, &facts.over_budget, &left_out, &mut stacks);
+    unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
 
     stacks.sort_by(|a, b| a.stack.files.cmp(&b.stack.files));
     (stacks, left_out)
 }
 
-/// Returns the contents of the shell scripts and Makefiles that deploy or remove a stack, or call one that
+/// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, or call one that
 /// does, by path.
 fn callable_scripts(scripts: &[Script], possible_callers: &[Script]) -> BTreeMap<String, String> {
     let all = scripts.iter().chain(possible_callers);
-    let (mut added, mut rest): (Vec<_>, Vec<_>) = all
-        .filter(|it| matches!(it.kind, Kind::Shell | Kind::Make))
-        .partition(|it| script::mentions_deploy(&it.text) || script::mentions_removal(&it.text));
+    let (mut added, mut rest): (Vec<_>, Vec<_>) =
+        all.filter(|it| matches!(it.kind, Kind::Shell | Kind::Make)).partition(|it| {
+            script::mentions_deploy(&it.text)
+                || script::mentions_removal(&it.text)
+                || it.text.contains("sed -i")
+        });
     let mut found = BTreeMap::new();
     for _ in 0..3 {
         found.extend(added.iter().map(|it| (it.path.clone(), it.text.clone())));
@@ -117,13 +121,14 @@ fn callable_scripts(scripts: &[Script], possible_callers: &[Script]) -> BTreeMap
 }
 
 /// Collects the deploy commands of `scripts`. Also interprets those of `possible_callers` that
-/// mention a deploying script, since they can supply its arguments.
+/// can supply the arguments of a deploying script, or write one of its files.
 fn interpret_scripts(
     world: &World,
     scripts: &[Script],
     possible_callers: &[Script],
 ) -> ScriptFacts {
-    let is_caller = |it: &&Script| script::starts(world, &it.text);
+    let is_caller =
+        |it: &&Script| script::starts(world, &it.text) || script::may_write(world, &it.text);
     let mut facts = ScriptFacts::default();
     for script in scripts.iter().chain(possible_callers.iter().filter(is_caller)) {
         script::find_deploys(world, script, &mut facts);
@@ -155,15 +160,25 @@ fn repository_context(
     deployed: &[Discovered],
 ) -> RepositoryContext {
     let files = deployed.iter().flat_map(|it| &it.stack.files);
-    let started = facts.started.iter().flat_map(|(_, source)| {
-        let matches = world.find(&source.folders, &source.path, Among::StackFiles);
-        matches.into_iter().take(1).map(|it| it.path)
-    });
     RepositoryContext {
         folders: files.map(|it| path::folder(it).to_owned()).collect(),
-        started: started.collect(),
+        started: started_files(world, facts),
         nothing_deployed: deployed.is_empty(),
     }
+}
+
+/// Returns the files that a command starts with Compose. A file of the same name elsewhere does not count.
+fn started_files(world: &World, facts: &ScriptFacts) -> BTreeSet<String> {
+    let found = facts.started.iter().flat_map(|source| {
+        let written = placeholder::settled(&source.path).unwrap_or(source.path.as_str().into());
+        let paths: Vec<_> = source.folders.iter().map(|it| path::join(it, &written)).collect();
+        let mut found = world.find(&source.folders, &source.path, Among::StackFiles);
+        // A path on a server can only be matched by its end.
+        let is_copy = found.len() == 1 && paths.first().is_some_and(|it| writes::is_outside(it));
+        found.retain(|it| is_copy || paths.contains(&it.path));
+        found
+    });
+    found.map(|it| it.path).collect()
 }
 
 /// Drops the stacks that have no file in a requested directory. The remaining stacks can include
@@ -192,6 +207,7 @@ fn guess_stacks(
         .filter(|(path, file)| file.has_services && world.tree.is_asked(path))
         .map(|(path, file)| {
             let missing = missing_bases.get(path);
+            let missing = missing.filter(|it| *it != path);
             let reason = missing.map(|it| Reason::MadeBase(placeholder::shown(it)));
             (path, reason.or_else(|| heuristics::skip_reason(path, file, context)))
         });
@@ -213,14 +229,15 @@ fn complete_stacks(
     world: &World,
     facts: &ScriptFacts,
     tools: &BTreeMap<String, Tool>,
+    context: &RepositoryContext,
     stacks: &mut [Discovered],
 ) {
-    let made_names = gather::made_names(world, facts);
     let with_examples = gather::with_examples(world.tree);
-    for Discovered { stack, facts } in stacks {
-        gather::complete(world, &made_names, &with_examples, stack);
+    for Discovered { stack, facts: own, .. } in stacks {
+        gather::complete(world, facts, &own.method, &with_examples, stack);
+        own.method.compose_use = heuristics::compose_use(stack, context);
         let from_contents = || stack.files.iter().find_map(|file| tools.get(file).copied());
-        facts.method.tool = facts.method.tool.or_else(from_contents);
+        own.method.tool = own.method.tool.or_else(from_contents);
     }
 }
 

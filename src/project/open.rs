@@ -103,7 +103,7 @@ impl Project {
             .flat_map(|it| it.settings.stacks.iter().map(|stack| project.listed(stack, it)));
         let mut named: Vec<_> = named.map(Discovered::from).collect();
         project.left_out = left_out;
-        for Discovered { stack, facts } in &mut named {
+        for Discovered { stack, facts, .. } in &mut named {
             // Listing a stack does not discard the facts from its deploy command.
             for found in found.iter().filter(|it| it.stack.files == stack.files) {
                 stack.given.names.extend(found.stack.given.names.iter().cloned());
@@ -146,7 +146,7 @@ impl Project {
                 .iter()
                 .any(|it| path.strip_prefix(&it.folder).is_ok_and(|path| globs(it).is_match(path)))
         };
-        for Discovered { stack, facts } in found {
+        for Discovered { stack, facts, .. } in found {
             if stack.files.iter().all(|file| taken.contains(file)) {
                 continue;
             }

@@ -22,7 +22,7 @@ pub(super) struct ClassifiedFiles {
     pub(super) stack_files: BTreeMap<String, StackFile>,
     /// The files that mention a deploy, sorted by path.
     pub(super) scripts: Vec<Script>,
-    /// The files that do not mention a deploy but may call a script that does.
+    /// The files that do not mention a deploy but may call a script that does, or write one of its files.
     pub(super) possible_callers: Vec<Script>,
     /// The files that are named like stack files but have no services.
     pub(super) without_services: Vec<LeftOut>,
@@ -92,8 +92,10 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> 
         // Compose commands matter too: a file that Compose starts is not a stack, but one that it
         // renders may be.
         || !matches!(kind, Kind::Document | Kind::Data) && memmem::find(text.as_bytes(), b"compose").is_some();
+    let is_called_stack =
+        discover::kind_of(path::name(path).as_ref()) == Some(discover::Kind::Stack);
     let may_start = match kind {
-        Kind::Yaml => path.starts_with('.'),
+        Kind::Yaml => path.starts_with('.') || text.contains(" dest:") && !is_called_stack,
         Kind::Document => path::name(path).to_lowercase().starts_with("readme"),
         Kind::Shell | Kind::Make | Kind::Just => true,
         Kind::Terraform | Kind::Code | Kind::Data => false,
@@ -102,8 +104,6 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> 
         let script = Script { path: path.to_owned(), kind, text };
         return Some((path.to_owned(), FileClass::PossibleCaller(script)));
     }
-    let is_called_stack =
-        discover::kind_of(path::name(path).as_ref()) == Some(discover::Kind::Stack);
     if is_called_stack && StackFile::is_meant(&text) {
         return Some((path.to_owned(), FileClass::StackFile(StackFile::broken(), None)));
     }

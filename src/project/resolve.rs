@@ -16,6 +16,7 @@ use crate::project::shell::{Output, Processing, Source, is_name};
 use crate::project::stack_file::StackFile;
 use crate::project::world::{Among, Match, World, is_specific};
 use crate::stack::environment::Given;
+use crate::stack::loader::{Loss, LostVariable};
 use crate::stack::unknown::Partial;
 
 /// The maximum number of file combinations for one command.
@@ -41,6 +42,8 @@ struct Reading {
     env_files: Vec<String>,
     others: bool,
     processing: Processing,
+    /// The generated files that were followed to their sources.
+    followed: Vec<String>,
     /// The first file that does not exist.
     missing: Option<String>,
     /// Whether the first file is missing, or one of the files is a template.
@@ -87,9 +90,12 @@ impl Resolver<'_, '_> {
         all.collect()
     }
 
-    fn file(&self, reading: Reading, source: &Source, depth: usize) -> Vec<Reading> {
+    fn file(&self, mut reading: Reading, source: &Source, depth: usize) -> Vec<Reading> {
         let wanted = placeholder::bind(&source.path, &reading.values);
-        if let Some(output) = self.made(source, &wanted, true).filter(|_| depth < MAX_DEPTH) {
+        // A script can replace a file with one that it made from it.
+        let is_new = depth < MAX_DEPTH && !reading.followed.contains(&wanted);
+        if let Some(output) = self.made(source, &wanted, true).filter(|_| is_new) {
+            reading.followed.push(wanted);
             return self.printed(reading, output, depth + 1);
         }
         let found = self.stack_files(source, &wanted);
@@ -283,6 +289,7 @@ impl Resolver<'_, '_> {
         }
         let (target, run, position) = (trail.target(), deploy.run.clone(), deploy.position);
         facts.routes.push(Route { target, run, position, branches: trail.branches });
+        let is_filtered = !reading.processing.filters.is_empty();
         let name = deploy.name.as_ref().map(|it| placeholder::bind(it, &reading.values));
         let name = name.as_deref().and_then(placeholder::settled).filter(|it| is_stack_name(it));
         let mut env_files = deploy.env_files.clone();
@@ -301,7 +308,16 @@ impl Resolver<'_, '_> {
             from: Origin::Deployed { path: deploy.path.clone(), line: deploy.line },
         };
         facts.method = reading.processing.apply(&deploy.method, &self.facts.edits);
-        Discovered { stack, facts }
+        // A program in front of Docker may have its own source for the variables.
+        let is_passed = |it: &LostVariable| {
+            is_filtered
+                || facts.method.pipeline.is_some()
+                || it.cause == Loss::NotExported && stack.given.holds(&it.name)
+        };
+        let lost = deploy.method.lost_variables.iter();
+        let lost = lost.filter(|it| !is_passed(it)).cloned().collect();
+        facts.method.lost_variables = lost;
+        Discovered { stack, facts, processing: reading.processing }
     }
 }
 

@@ -7,7 +7,7 @@ pub(crate) struct Route {
     /// have equal texts. `None` if the deploy goes wherever the Docker client points.
     pub(crate) target: Option<String>,
     /// Identifies one run of a script, CI job or Make target, including everything that it calls, or a tool's
-    /// list of stacks. It starts with the path of the file.
+    /// list of stacks. It starts with the path of the file or its directory.
     pub(crate) run: String,
     /// Increases with each deploy of the run.
     pub(crate) position: usize,

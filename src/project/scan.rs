@@ -155,6 +155,7 @@ impl Scan {
             }
             ["services", _, "deploy"] => {
                 *self.services.last_mut()?.deploy.as_mut()? += 1;
+                self.stack_file.is_for_swarm |= SWARM.contains(&key);
                 let scales = key == "replicas" && !matches!(value, "1" | "");
                 self.stack_file.signs += usize::from(SWARM.contains(&key) || scales);
             }

@@ -30,11 +30,9 @@ pub(super) struct ScriptFacts {
     /// The variables that a workflow step sets for later steps.
     pub(super) handed_on: Vec<(String, String)>,
     /// Files that Compose starts.
-    pub(super) started: Vec<(String, Source)>,
+    pub(super) started: Vec<Source>,
     /// Commands that can edit a YAML file in place.
     pub(super) edits: Vec<FileEdit>,
-    /// The paths of the scripts that exceeded the budget. They can deploy more than was found.
-    pub(super) over_budget: Vec<String>,
     /// The logins so far in the file that is being read.
     pub(super) logins: Vec<Login>,
     pub(super) budget: Rc<Budget>,
@@ -119,7 +117,7 @@ impl Place {
 
     /// Returns the line in the file of the command at offset `at`. For a command with several
     /// lines, this is the first that mentions `stack` or `deploy`.
-    fn line(&self, at: usize) -> usize {
+    pub(super) fn line(&self, at: usize) -> usize {
         let at = at.min(self.text.len());
         let before = memchr::memchr_iter(b'\n', &self.text.as_bytes()[..at]).count();
         let names = |it: &&str| it.contains("stack") || it.contains("deploy");

@@ -18,6 +18,8 @@ pub(super) struct StackFile {
     pub(super) has_services: bool,
     /// The number of signs that the file is meant for Swarm, such as Swarm-only keys.
     pub(super) signs: usize,
+    /// Whether the file has a key that Compose ignores and only Swarm reads.
+    pub(super) is_for_swarm: bool,
     /// Whether a service has `build` but no `image`, so that other nodes could not pull it.
     pub(super) builds: bool,
     /// Whether a service has neither `image` nor `build`, so that another file must add one.
@@ -155,6 +157,9 @@ impl StackFile {
             stack_file.lacks_images &= !image && !build;
             stack_file.has_deploy |= it.get("deploy").is_some();
             stack_file.signs += signs(it);
+            let deploy = it.get("deploy");
+            stack_file.is_for_swarm |=
+                SWARM.iter().any(|key| deploy.and_then(|it| it.get(key)).is_some());
             if let Some(files) = it.get("env_file") {
                 texts(files, &mut stack_file.files);
             }

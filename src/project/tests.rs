@@ -203,3 +203,158 @@ fn parameters_reach_the_deploy() {
         assert_eq!(names, expected, "{call}");
     }
 }
+
+const MARKED: &str = "# For __HOST__\nservices:\n  web:\n    image: example/web:1.4\n    \
+                      hostname: web.__HOST__\n    user: '{{ owner }}'\n    deploy:\n      replicas: 1\n";
+
+/// Returns the marks in [`MARKED`]. No command may make the stack partial.
+fn marks(files: &[(&str, &str)]) -> Vec<String> {
+    let unknown = deployed(&[&[("a.yml", MARKED)], files].concat()).remove(0).facts.unknown;
+    assert_eq!(unknown.partial, None, "{files:?}");
+    unknown.marks
+}
+
+#[test]
+fn a_mark_is_what_the_deploy_replaces() {
+    let from_input = "docker stack deploy -c - a";
+    for (script, expected) in [
+        ("sed -i \"s/__HOST__/$1/\" a.yml\n@A", &["__HOST__"][..]),
+        ("F=a.yml\nsudo sed -i.old -e \"s|__${KEY}__|$1|g\" \"$F\"\n@A", &["__HOST__"]),
+        ("sed s/__HOST__/x/ a.yml > new\nmv new a.yml\n@A", &["__HOST__"]),
+        (
+            "cp a.yml c.yml\nsed -i s/__HOST__/x/ c.yml\ndocker stack deploy -c c.yml a",
+            &["__HOST__"],
+        ),
+        (&format!("sed 's/{{{{ owner }}}}/x/' a.yml | {from_input}"), &["{{ owner }}"]),
+        (&format!("gomplate -f a.yml | {from_input}"), &["__HOST__", "{{ owner }}"]),
+        (&format!("envsubst < a.yml | {from_input}"), &[]),
+        ("sed -i \"s|image: .*|image: $1|\" a.yml\n@A", &["example/web:1.4"]),
+        ("sed -Ei \"/image/s/[0-9.]+$/$1/\" a.yml\n@A", &["1.4"]),
+        ("perl -pi -e \"s/__HOST__/$1/\" a.yml\n@A", &["__HOST__"]),
+        ("sed -i 's/replicas: 1/replicas: 3/' a.yml\n@A", &[]),
+        ("sed -i s/__HOST__/x/ b.yml site/a.yml\n@A", &[]),
+        ("sed s/__HOST__/x/ a.yml > hosts.txt\n@A", &[]),
+        ("# sed -i s/__HOST__/x/ a.yml\npython3 lint.py a.yml\n@A", &[]),
+    ] {
+        assert_eq!(marks(&[("deploy.sh", script)]), expected, "{script}");
+    }
+}
+
+#[test]
+fn marks_are_replaced_in_other_files_too() {
+    let play = "- template: {src: a.yml, dest: /srv/a.yml}\n- docker_stack: {name: a, compose: [/srv/a.yml]}\n";
+    let code = "text = open('a.yml').read().replace('__HOST__', host)\nrun('@A')\n";
+    let action = "{uses: example/replace-tokens@v1, with: {files: a.yml}}";
+    for (path, text, expected) in [
+        ("prepare.sh", "sed -i s/__HOST__/x/ *.yml", &["__HOST__"][..]),
+        ("bump.sh", "sed -i \"s/web:1.4/web:$1/\" a.yml", &[]),
+        ("hosts.sh", "grep hostname a.yml | sed s/__HOST__/x/", &[]),
+        ("site.yml", play, &["__HOST__", "{{ owner }}"]),
+        ("release.py", code, &["__HOST__"]),
+        (WORKFLOW, &steps(&[action]), &["__HOST__", "{{ owner }}"]),
+    ] {
+        assert_eq!(marks(&[("deploy.sh", "@A"), (path, text)]), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_script_that_is_too_long_hides_only_its_variables() {
+    let each = format!("for it in {}; do", "x ".repeat(60));
+    let script = &format!("{each} {each} {each} cd $it; done; done; done\n@A");
+    let found = deployed(&[("deploy.sh", script)]).remove(0);
+    assert_eq!((found.stack.name.as_deref(), found.facts.unknown.partial), (Some("a"), None));
+    assert!(found.stack.given.others);
+}
+
+#[test]
+fn a_file_is_made_only_if_a_command_writes_it() {
+    let stack = format!("{STACK}configs:\n  site: {{file: ./conf/site.conf}}\n");
+    for (path, text, expected) in [
+        ("setup.sh", "cp site.example conf/site.conf", true),
+        ("setup.sh", "cd conf\necho a | sudo tee site.conf", true),
+        ("setup.sh", "sops -d site.enc > conf/site.conf", true),
+        ("setup.sh", "curl -fsSLo conf/site.conf https://example.org/a", true),
+        ("setup.sh", "cd conf && wget https://example.org/site.conf", true),
+        ("setup.sh", "git clone https://example.org/conf.git", true),
+        ("setup.sh", "for it in $ALL; do render > \"conf/$it.conf\"; done", true),
+        ("README.md", "```sh\ntouch conf/site.conf\n```", true),
+        ("site.yml", "- template:\n    src: site.j2\n    dest: /srv/conf/site.conf\n", true),
+        (WORKFLOW, &steps(&["{env: {FILE: conf/site.conf}, run: 'echo $SITE > $FILE'}"]), true),
+        (WORKFLOW, &steps(&["{uses: example/vault@v1, with: {output: conf/site.conf}}"]), true),
+        ("setup.sh", "# generate conf/site.conf\necho create site.conf", false),
+        ("setup.sh", "cp conf/site.conf /backup/\ntar czf all.tgz conf/site.conf", false),
+        ("setup.sh", "echo a > other/site.conf", false),
+        ("conf/site.conf.example", "", false),
+    ] {
+        let stacks = deployed(&[("a.yml", &stack), ("deploy.sh", "@A"), (path, text)]);
+        assert_eq!(stacks[0].stack.made == ["conf/site.conf"], expected, "{text}");
+    }
+}
+
+#[test]
+fn a_copy_under_another_name_is_the_deployed_file() {
+    let play = "- copy: {src: web.yml, dest: /srv/a.yml}\n- docker_stack: {name: a, compose: [/srv/a.yml]}\n";
+    for (path, text, expected) in [
+        ("up.sh", "rsync -az -e 'ssh -i key' b.yml m1:a.yml\nssh m1 @A", "b.yml"),
+        ("up.sh", "curl -o a.yml https://example.org/b.yml\n@A", "a.yml"),
+        ("up.sh", "scp -P 2222 -i key b.yml m1:a.yml\nssh m1 @A", "b.yml"),
+        ("up.sh", "scp -P 2222 a.yml m1:shop/\nssh m1 'cd shop && @A'", "a.yml"),
+        ("roles/web/tasks/main.yml", play, "roles/web/files/web.yml"),
+    ] {
+        let stacks = deployed(&[(path, text), ("roles/web/files/web.yml", STACK)]);
+        assert_eq!(stacks[0].stack.files, [expected], "{text}");
+    }
+}
+
+#[test]
+fn make_exports_the_variables_of_included_files() {
+    for (file, text, export) in [
+        ("release.mk", "VERSION := 2.7", "TAG := $(VERSION)"),
+        ("release.mk", "TAG = 2.7", "TAG"),
+        (".env", "TAG=2.7", "TAG"),
+        (".env", "VERSION=2.7", "TAG := $(VERSION)"),
+    ] {
+        let make = format!("include {file}\nexport {export}\nup:\n\t@A\n");
+        let stacks = deployed(&[("Makefile", &make), (file, text)]);
+        assert_eq!(
+            stacks[0].facts.method.variables.get("TAG").map(String::as_str),
+            Some("2.7"),
+            "{make}"
+        );
+    }
+}
+
+#[test]
+fn reads_the_stacks_of_portainer_in_terraform() {
+    let resource = |kind: &str| {
+        format!(
+            "resource \"portainer_stack\" \"main\" {{\n  env {{\n    name = \"TAG\"\n  }}\n  name = \"Shop\"\n  \
+             deployment_type = \"{kind}\"\n  prune = true\n  stack_file_path = \"${{path.module}}/a.yml\"\n}}\n"
+        )
+    };
+    let Discovered { stack, facts, .. } = deployed(&[("main.tf", &resource("swarm"))]).remove(0);
+    assert_eq!((stack.name.as_deref(), stack.files[0].as_str()), (Some("shop"), "a.yml"));
+    assert_eq!((facts.method.tool().name(), facts.method.flags.prune), ("portainer", Some(true)));
+    assert!(deployed(&[("main.tf", &resource("standalone"))]).is_empty());
+}
+
+#[test]
+fn finds_the_variables_that_do_not_reach_docker() {
+    for (script, expected) in [
+        ("TAG=1\n@A", true),
+        (". ./live.env\n@A", true),
+        ("export TAG=1\nsudo @A", true),
+        ("TAG=1 sudo @A", true),
+        ("TAG=1\nexport TAG\n@A", false),
+        ("TAG=1\nTAG=$TAG @A", false),
+        ("TAG=${TAG:-1}\n@A", false),
+        ("TAG=1\nenv TAG=$TAG @A", false),
+        ("set -a; . ./live.env; set +a\nsudo -E @A", false),
+        ("export TAG=1\nsudo TAG=$TAG @A", false),
+        (". ./live.env\nexport $(cut -d= -f1 live.env)\n@A", false),
+    ] {
+        let stacks = deployed(&[("deploy.sh", script), ("live.env", "TAG=1\n")]);
+        let lost = &stacks[0].facts.method.lost_variables;
+        assert_eq!(lost.iter().any(|it| it.name == "TAG"), expected, "{script}");
+    }
+}

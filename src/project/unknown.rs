@@ -1,6 +1,7 @@
 //! Collects the evidence for what is unknown about each discovered stack.
 
 use std::cell::OnceCell;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -8,54 +9,54 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::project::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::project::facts::Discovered;
+use crate::project::gather::missing_files;
 use crate::project::kind::Kind;
 use crate::project::locate::{copied_paths, downloads};
-use crate::project::marks::{self, Rewriter};
+use crate::project::marks;
 use crate::project::path;
 use crate::project::resolve::is_template;
 use crate::project::script::Script;
+use crate::project::script_facts::ScriptFacts;
 use crate::project::world::World;
+use crate::project::writes;
 use crate::stack::unknown::{Candidates, Elsewhere, Partial};
 
-/// Words in a line of a script that creates or fetches a file.
-const CREATORS: [&str; 22] = [
-    "cp", "mv", "ln", "touch", "tee", "curl", "wget", "openssl", "htpasswd", "keygen", "mkcert",
-    "clone", "unzip", "tar", "scp", "rsync", "dest", "create", "generate", "write", "decrypt",
-    "output",
-];
+/// The maximum number of commands whose marks are searched in one stack file.
+const MAX_COMMANDS: usize = 64;
 
-/// Records the unknown inputs of each stack. `over_budget` has the scripts that were not read to the end.
+/// Records the unknown inputs of each stack.
 pub(super) fn record(
     world: &World,
     scripts: &[&Script],
-    over_budget: &[String],
+    script_facts: &ScriptFacts,
     left_out: &[LeftOut],
     stacks: &mut [Discovered],
 ) {
     let tree = world.tree;
-    let rewriters: Vec<_> = scripts.iter().filter_map(|it| Rewriter::new(it)).collect();
+    let programs: Vec<_> =
+        scripts.iter().filter(|it| it.kind == Kind::Code && it.text.contains("eplace(")).collect();
     let submodules = submodules(world);
     let (candidates, count) = candidates(world, left_out);
     let shared = shared_files(stacks, left_out);
     let anchors = OnceCell::new();
-    for Discovered { stack, facts } in stacks {
+    for found in stacks {
+        found.facts.unknown.marks = replaced_marks(world, script_facts, &programs, found);
+        let Discovered { stack, facts, .. } = found;
         let is_guessed = stack.from == Origin::Look;
         let unknown = &mut facts.unknown;
         unknown.variables = true;
         unknown.name = stack.name.is_none();
-        let is_own = |script: &String| matches!(&stack.from, Origin::Deployed { path, .. } if path == script);
-        if let Some(script) = over_budget.iter().find(|it| is_guessed || is_own(it)) {
-            let reason = format!("`{script}` is too complex to follow");
-            unknown.partial.get_or_insert(Partial::Unread(reason));
-        }
+        let missing = missing_files(world, stack, &facts.method);
         let mut created = submodules.clone();
-        created.extend(created_files(world, scripts, stack));
-        created.extend(files_beside_copy(world, scripts, stack));
+        created.extend(stack.made.iter().map(|it| tree.path(it)));
+        created.extend(files_beside_copy(world, scripts, stack, missing));
+        created.extend(
+            is_guessed.then(|| files_in_other_directory(world, stack)).into_iter().flatten(),
+        );
         created.extend(runs_elsewhere(scripts, stack).then(|| tree.root.clone()));
         unknown.files = Elsewhere { repository: Some(tree.root.clone()), created };
         if is_guessed {
             unknown.suspected_marks = suspected_marks(world, scripts, stack);
-            unknown.partial = unknown.partial.take().or_else(|| other_directory(world, stack));
         }
         if is_guessed && count > stack.files.len() {
             unknown.candidates = Some(candidates.clone());
@@ -75,20 +76,38 @@ pub(super) fn record(
                 }
             }
         }
-        // Filters that follow Compose in a pipeline are modeled separately and do not replace
-        // marks.
-        let may_have_marks = !rewriters.is_empty() && facts.method.pipeline.is_none();
-        for file in stack.files.iter().filter(|_| may_have_marks) {
-            let text = tree.text(file).unwrap_or_default();
-            for rewriter in &rewriters {
-                let marks = rewriter.marks_in(file, &text);
-                if !marks.is_empty() {
-                    unknown.partial.get_or_insert(Partial::FilledIn(rewriter.path().to_owned()));
-                    unknown.marks.extend(marks);
-                }
-            }
-        }
     }
+}
+
+/// Returns the strings in the stack's files that are replaced before Docker reads them. `programs` are the
+/// scripts in other languages that replace text.
+fn replaced_marks(
+    world: &World,
+    facts: &ScriptFacts,
+    programs: &[&&Script],
+    found: &Discovered,
+) -> Vec<String> {
+    let mut all = BTreeSet::new();
+    for file in &found.stack.files {
+        let commands = writes::rewriters(world, facts, found, file);
+        let mut code = programs.iter().filter(|it| it.text.contains(path::name(file))).peekable();
+        let is_playbook =
+            found.facts.method.inline.is_some() && !world.stack_files.contains_key(file);
+        if commands.is_empty() && code.peek().is_none() && !is_playbook {
+            continue;
+        }
+        let text = world.tree.text(file).unwrap_or_default();
+        for (words, is_in_deploy) in commands.into_iter().take(MAX_COMMANDS) {
+            // Another script may just maintain the file, for example by raising its versions.
+            let replaced = marks::replaced_by(words, &text).into_iter();
+            all.extend(replaced.filter(|it| is_in_deploy || marks::looks_like_mark(it)));
+        }
+        all.extend(code.flat_map(|it| marks::replaced_in_code(&it.text, &text)));
+        all.extend(
+            marks::marks(&text).filter(|it| is_playbook && it.starts_with("{{")).map(str::to_owned),
+        );
+    }
+    all.into_iter().collect()
 }
 
 /// Returns whether the deploy downloads the stack file, and so does not run in this repository.
@@ -116,13 +135,15 @@ fn suspected_marks(world: &World, scripts: &[&Script], stack: &Deployment) -> Ve
     found
 }
 
-/// Returns evidence that another tool reads the stack: one of its paths leads nowhere from the stack
-/// file, but leads to a file from a directory above it.
-fn other_directory(world: &World, stack: &Deployment) -> Option<Partial> {
+/// Returns the absolute paths of the missing files that exist if their paths start in a directory above the
+/// stack file, as they do for some tools.
+fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
     let tree = world.tree;
     let may_exist = |file: &str| tree.has(file) || tree.texts.is_ignored(&tree.path(file));
-    let directory = path::folder(stack.files.first()?);
-    named_files(world, stack).find_map(|written| {
+    let directory = stack.files.first().map_or("", |it| path::folder(it));
+    let named =
+        stack.files.iter().filter_map(|it| world.stack_files.get(it)).flat_map(|it| &it.files);
+    let found = named.filter_map(|written| {
         let own = path::join(directory, written);
         let is_relative = !written.starts_with('/') && !written.starts_with("~/");
         if !is_relative || written.contains('$') || may_exist(&own) {
@@ -134,17 +155,22 @@ fn other_directory(world: &World, stack: &Deployment) -> Option<Partial> {
         let relative = relative.map_or(written.as_str(), |it| it.1);
         let ancestors = path::ancestors(directory);
         let files = ancestors.iter().map(|it| path::join(it, relative));
-        let file = files.take_while(|it| !it.starts_with("..")).find(|it| may_exist(it))?;
-        Some(Partial::Unread(format!(
-            "no command deploys this file, and `{written}` may refer to `{file}`"
-        )))
-    })
+        files
+            .take_while(|it| !it.starts_with(".."))
+            .any(|it| may_exist(&it))
+            .then(|| tree.path(&own))
+    });
+    found.collect()
 }
 
 /// Returns the absolute paths of the missing files that may exist where a script copies the stack file.
 /// A file is left out if the script also copies one of its directories, since it should then be here.
-fn files_beside_copy(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<PathBuf> {
-    let mut missing: Vec<_> = missing_files(world, stack).collect();
+fn files_beside_copy(
+    world: &World,
+    scripts: &[&Script],
+    stack: &Deployment,
+    mut missing: BTreeSet<String>,
+) -> Vec<PathBuf> {
     let Some(first) = stack.files.first().filter(|_| !missing.is_empty()) else {
         return Vec::new();
     };
@@ -164,18 +190,6 @@ fn files_beside_copy(world: &World, scripts: &[&Script], stack: &Deployment) -> 
         !directories.iter().any(|it| world.has_folder(it) && copies(script, it))
     });
     missing.iter().map(|it| world.tree.path(it)).collect()
-}
-
-/// Returns the paths of the stack's configs, secrets and env files, as they are written.
-fn named_files<'w>(world: &'w World, stack: &'w Deployment) -> impl Iterator<Item = &'w String> {
-    stack.files.iter().filter_map(|it| world.stack_files.get(it)).flat_map(|it| &it.files)
-}
-
-/// Returns the files that the stack names and the repository lacks, relative to its root.
-fn missing_files<'w>(world: &'w World, stack: &'w Deployment) -> impl Iterator<Item = String> {
-    let directory = stack.files.first().map_or("", |it| path::folder(it));
-    let named = named_files(world, stack).map(move |it| path::join(directory, it));
-    named.filter(|it| !world.tree.has(it) && !world.has_folder(it))
 }
 
 /// Returns the anchors of the YAML files without services, each with its file.
@@ -235,36 +249,4 @@ fn submodules(world: &World) -> Vec<PathBuf> {
     let paths = entries.filter(|(key, _)| key.trim() == "path");
     let paths = paths.map(|(_, path)| path::join("", path.trim().trim_matches('"')));
     paths.filter(|it| !world.has_folder(it)).map(|it| world.tree.path(&it)).collect()
-}
-
-/// Returns the absolute paths of the stack's missing files that a script or a document creates.
-fn created_files(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<PathBuf> {
-    let created = missing_files(world, stack).filter_map(|file| {
-        let outermost = path::ancestors(&file).into_iter().rfind(|it| !world.has_folder(it))?;
-        [file, outermost].into_iter().find(|it| scripts.iter().any(|script| creates(script, it)))
-    });
-    created.map(|it| world.tree.path(&it)).collect()
-}
-
-/// Returns whether a line of the script mentions the file name of `path` after a redirection or a
-/// command that creates files.
-fn creates(script: &Script, path: &str) -> bool {
-    let name = path::name(path);
-    let is_name = |it: char| it.is_alphanumeric() || "._-".contains(it);
-    let mut lines = script.text.lines().filter(|it| !name.is_empty() && it.contains(name));
-    lines.any(|line| {
-        let is_whole = |start: &usize| {
-            let after = line[start + name.len()..].trim_start_matches(".git");
-            !line[..*start].ends_with(is_name) && !after.starts_with(is_name)
-        };
-        let mut starts = line.match_indices(name).map(|(start, _)| start).filter(is_whole);
-        starts.any(|start| {
-            let before = &line[..start];
-            let mut words = before.split(|it: char| !it.is_ascii_alphabetic());
-            // `docker secret create NAME FILE` reads the file.
-            let is_docker = before.contains("secret create") || before.contains("config create");
-            before.trim_start_matches(['>', ' ']).contains('>')
-                || !is_docker && words.any(|it| CREATORS.iter().any(|w| it.eq_ignore_ascii_case(w)))
-        })
-    })
 }

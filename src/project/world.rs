@@ -22,6 +22,8 @@ pub(super) struct World<'t> {
     pub(super) scripts: BTreeMap<String, String>,
     /// The words with which `scripts` are called.
     pub(super) commands: BTreeSet<String>,
+    /// Matches the names of the files and directories that stack files need and the tree lacks.
+    missing: OnceLock<Option<Regex>>,
     folders: OnceLock<Vec<String>>,
     /// The paths of the files, indexed by file name.
     by_name: OnceLock<HashMap<&'t str, Vec<&'t String>>>,
@@ -55,7 +57,16 @@ impl<'t> World<'t> {
     ) -> Self {
         let (folders, by_name, cache) = (OnceLock::new(), OnceLock::new(), Mutex::default());
         let commands = scripts.keys().map(|it| command_name(it).to_owned()).collect();
-        Self { tree, stack_files, scripts, commands, folders, by_name, cache }
+        Self {
+            tree,
+            stack_files,
+            scripts,
+            commands,
+            missing: OnceLock::new(),
+            folders,
+            by_name,
+            cache,
+        }
     }
 
     /// Fully reads those of `files` that only have a summary from [`StackFile::glance`].
@@ -68,6 +79,38 @@ impl<'t> World<'t> {
             let read = self.tree.text(path).and_then(|it| StackFile::read(&it));
             *stack_file = read.unwrap_or_else(StackFile::broken);
         }
+    }
+
+    /// Returns whether `text` has the name of a stack file, or a glob for YAML files.
+    pub(super) fn mentions_stack_file(&self, text: &str) -> bool {
+        let is_name = |it: char| it.is_alphanumeric() || matches!(it, '.' | '_' | '-' | '*');
+        let mut names = text.split(|it| !is_name(it)).filter(|it| it.contains(".y"));
+        names.any(|name| {
+            name.contains('*')
+                || self.named(name).iter().any(|it| self.stack_files.contains_key(*it))
+        })
+    }
+
+    /// Returns whether `text` names a file or directory that a stack file needs and the tree lacks.
+    pub(super) fn mentions_missing(&self, text: &str) -> bool {
+        let pattern = self.missing.get_or_init(|| {
+            let needed = self
+                .stack_files
+                .iter()
+                .flat_map(|(own, it)| it.files.iter().map(|it| path::join(path::folder(own), it)));
+            let mut names = BTreeSet::new();
+            for file in needed.filter(|it| !self.tree.has(it) && !it.contains('$')) {
+                let absent =
+                    path::ancestors(&file).into_iter().take_while(|it| !self.has_folder(it));
+                names.extend(absent.map(|it| regex::escape(path::name(&it))));
+                // A loop can write the files of a directory without naming them.
+                names.insert(format!("{}/[$]", regex::escape(path::name(path::folder(&file)))));
+            }
+            let names: Vec<_> =
+                names.into_iter().filter(|it| it.starts_with(|it| it != '/')).collect();
+            Regex::new(&names.join("|")).ok().filter(|_| !names.is_empty())
+        });
+        pattern.as_ref().is_some_and(|it| it.is_match(text))
     }
 
     /// Returns every directory that contains a file, sorted.
@@ -266,6 +309,17 @@ fn below_unknown(wanted: &str) -> Option<&str> {
     let names = ["dir", "path", "root", "home", "base", "folder", "prefix"];
     let rest = &wanted[at + 1..];
     (names.iter().any(|it| name.contains(it)) && placeholder::is_known(rest)).then_some(rest)
+}
+
+/// Returns whether `path` matches a path that can have unknown parts and glob characters.
+pub(super) fn is_match(wanted: &str, path: &str) -> bool {
+    if placeholder::is_known(wanted) && !has_glob(wanted) {
+        return wanted == path;
+    }
+    let (start, end) = ends(wanted);
+    path.starts_with(start)
+        && path.ends_with(end.trim_start_matches('/'))
+        && compile(wanted).is_some_and(|(pattern, names)| values(&pattern, &names, path).is_some())
 }
 
 pub(super) fn has_glob(text: &str) -> bool {

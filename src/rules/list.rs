@@ -367,6 +367,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(placement::update_start_first_blocked),
     entry!(security::user_not_set),
     entry!(variables::variable_in_default),
+    entry!(variables::variable_not_passed),
     refusal!("variable-type"),
     folder!(variables::variable_without_braces),
     entry!(compose::variable_without_name),

@@ -2,12 +2,14 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::diagnostic::Severity;
+use crate::diagnostic::{Effect, Fix, Safety, Severity};
 use crate::found::Found;
+use crate::source::Span;
 use crate::stack::Stack;
-use crate::stack::loader::Likelihood;
+use crate::stack::loader::{ComposeUse, Likelihood};
 
-/// Drops the findings and fixes that assume that Docker reads the files as they are written.
+/// Drops the findings and fixes that assume that Docker reads the files as they are written, and that
+/// nothing else reads them.
 pub(crate) fn adjust_findings(found: &mut Found, stack: &Stack) {
     let tool = &stack.tool;
     if tool.is_merged {
@@ -19,7 +21,36 @@ pub(crate) fn adjust_findings(found: &mut Found, stack: &Stack) {
             _ => it.severity != Severity::Error || !refused.contains(&it.span),
         });
     }
+    if tool.compose_use != ComposeUse::No {
+        let dependencies = dependencies(stack);
+        for finding in found.listed_mut() {
+            let Some(fix) = finding.fix.as_mut().filter(|it| changes_compose(it, &dependencies))
+            else {
+                continue;
+            };
+            fix.safety = Safety::Unsafe;
+            if tool.compose_use == ComposeUse::Known {
+                finding.fix = None;
+            }
+        }
+    }
     if tool.is_rewritten {
         found.listed_mut().iter_mut().for_each(|it| it.fix = None);
     }
+}
+
+/// Returns whether a fix removes something that Swarm ignores, or changes one of the `dependencies`.
+fn changes_compose(fix: &Fix, dependencies: &FxHashSet<Span>) -> bool {
+    let removes = !fix.changes.is_empty() && fix.edits.iter().any(|it| it.replacement.is_empty());
+    removes && fix.effect == Effect::None
+        || fix.changes.iter().any(|it| dependencies.contains(&it.span))
+}
+
+/// Returns the spans of the values of `depends_on`, whose conditions only Compose reads.
+fn dependencies(stack: &Stack) -> FxHashSet<Span> {
+    let services = stack.files.iter().filter_map(|it| it.document.root.get("services")?.as_map());
+    services
+        .flat_map(|it| &it.entries)
+        .filter_map(|it| Some(it.node.get("depends_on")?.span()))
+        .collect()
 }

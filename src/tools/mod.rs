@@ -25,7 +25,7 @@ pub(crate) use table::Tool;
 
 use crate::source::{SourceId, Sources};
 use crate::stack::environment::{Environment, Given};
-use crate::stack::loader::Loader;
+use crate::stack::loader::{ComposeUse, Loader, LostVariable};
 use crate::stack::{self, Input, Stack};
 use crate::tools::env_files::GeneratedEnvFile;
 use crate::yaml::{self, Document};
@@ -143,6 +143,12 @@ pub(crate) struct Method {
     pub(crate) keeps_names: bool,
     /// The removal of the stack that precedes every deploy.
     pub(crate) removal: Option<Removal>,
+    /// The directory in which relative paths start, if it is not that of the first stack file.
+    pub(crate) working_dir: Option<String>,
+    /// The variables that every deploy sets without passing them to Docker.
+    pub(crate) lost_variables: Vec<LostVariable>,
+    /// Whether Compose runs the stack files too.
+    pub(crate) compose_use: ComposeUse,
 }
 
 impl Method {
@@ -190,6 +196,7 @@ impl Method {
             with_registry_auth: either(own.with_registry_auth, others.with_registry_auth),
             resolve_image: own.resolve_image.or(others.resolve_image),
         };
+        self.lost_variables.retain(|own| other.lost_variables.iter().any(|it| it.name == own.name));
         self.variables.retain(|name, value| other.variables.get(name) == Some(value));
     }
 
@@ -206,7 +213,8 @@ impl Method {
         if !self.variables.is_empty() {
             environment = environment.with_defaults(&self.variables);
         }
-        if self.tool() == Tool::Docker && self.removal.is_none() {
+        let is_plain = self.lost_variables.is_empty() && self.compose_use == ComposeUse::No;
+        if self.tool() == Tool::Docker && self.removal.is_none() && is_plain {
             return environment;
         }
         if self.tool().behavior().has_own_variables {
@@ -232,6 +240,9 @@ struct ToolLoader {
 impl Loader for ToolLoader {
     fn load(&self, sources: &mut Sources, input: &Input) -> Stack {
         let behavior = self.method.tool().behavior();
+        let working_dir = self.method.working_dir.as_ref().map(|it| self.root.join(it));
+        let input =
+            &Input { working_dir: working_dir.as_deref().unwrap_or(input.working_dir), ..*input };
         let generated = match (&self.method.generated_env_file, behavior.generated_env_file) {
             (Some((path, content)), _) => Some((self.root.join(path), content.as_str())),
             (None, Some(name)) => Some((input.working_dir.join(name), "")),
@@ -244,6 +255,8 @@ impl Loader for ToolLoader {
         }
         let hasty = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = hasty.map(|it| (it.path.clone(), it.line));
+        stack.tool.lost_variables.clone_from(&self.method.lost_variables);
+        stack.tool.compose_use = self.method.compose_use;
         stack
     }
 }

@@ -306,7 +306,7 @@ fn paths_may_start_from_another_directory_unless_the_deploy_is_known() {
         assert_eq!(repository.errors(), ["missing-file"]);
         repository.write("conf/rules.yml", "a: 1\n");
         assert!(repository.errors().is_empty(), "{path}");
-        assert!(repository.rules("check", "warning").contains(&"missing-file".to_owned()));
+        assert!(repository.list("check", "not_checked").iter().any(|it| it["kind"] == "files"));
         repository.write("deploy.sh", "docker stack deploy -c shop/stack.yml shop\n");
         assert_eq!(repository.errors(), ["missing-file"]);
     }

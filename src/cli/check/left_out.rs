@@ -1,24 +1,32 @@
 //! Messages about the files that the search for stacks selected or skipped.
 
+use std::borrow::Cow;
 use std::fmt::Write as _;
 
 use crate::cli::terminal;
+use crate::not_checked::{Kind, NotChecked};
 use crate::output::{About, escaped};
 use crate::project::{LeftOut, Reason};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;
 
-/// Prints the number of skipped files, or with `verbose` each file and the reason.
-pub(super) fn report(left_out: &[LeftOut], verbose: bool) {
-    if verbose {
-        for file in left_out {
-            terminal::complain(&describe_skipped(file));
-        }
-    } else if let count @ 1.. = left_out.len() {
-        let files = if count == 1 { "file" } else { "files" };
-        terminal::complain(&format!("{count} {files} not checked; `-v` shows why"));
+/// Prints each skipped file with its reason.
+pub(super) fn report(left_out: &[LeftOut]) {
+    for file in left_out {
+        terminal::complain(&describe_skipped(file));
     }
+}
+
+/// Returns the skipped files for the `Not checked` section, except those that the settings exclude.
+pub(super) fn not_checked(left_out: &[LeftOut]) -> NotChecked {
+    let skipped = left_out.iter().filter(|it| it.reason != Reason::Excluded);
+    let mut gaps = NotChecked::default();
+    gaps.add(
+        Kind::SkippedFiles,
+        skipped.map(|it| format!("{} ({})", it.path, describe_reason(&it.reason))),
+    );
+    gaps
 }
 
 /// Returns the line that `-v` prints for a stack: its name, its files and its origin.
@@ -48,30 +56,24 @@ pub(super) fn no_stacks_message(left_out: &[LeftOut]) -> String {
 }
 
 fn describe_skipped(file: &LeftOut) -> String {
-    let reason = match &file.reason {
-        Reason::MadeBase(base) => {
-            format!(
-                "it is deployed together with {}, which is not in the repository",
-                escaped(base)
-            )
-        }
-        other => describe_reason(other).to_owned(),
-    };
-    format!("not checked: {}: {reason}", escaped(&file.path))
+    format!("not checked: {}: {}", escaped(&file.path), escaped(&describe_reason(&file.reason)))
 }
 
-fn describe_reason(reason: &Reason) -> &'static str {
-    match reason {
+fn describe_reason(reason: &Reason) -> Cow<'static, str> {
+    Cow::Borrowed(match reason {
         Reason::Development => {
-            "its name, its `build` keys or a `docker compose up` show that it is for development"
+            "a `docker compose up`, its name or its `build` keys show that it is for Compose"
         }
         Reason::NoServices => "it has no `services`",
-        Reason::NoSign => "nothing deploys it, and it has no keys for a swarm",
-        Reason::Sample => "it is a sample, a test or a copy of another project's file",
+        Reason::NoSign => "nothing deploys it, and it has no key that only Swarm reads",
+        Reason::Sample => "its path shows that it is a sample, a test or a copy",
         Reason::Template => "it is a template that another program fills in",
         Reason::Override => "it only adds to another file, and no command names both",
-        Reason::MadeBase(_) => "a file that it is deployed with is missing",
+        Reason::MadeBase(base) => {
+            return format!("it is deployed together with {base}, which only the deploy has")
+                .into();
+        }
         Reason::Excluded => "the settings exclude it",
         Reason::Unreadable => "it cannot be read as YAML",
-    }
+    })
 }

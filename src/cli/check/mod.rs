@@ -34,6 +34,7 @@ use crate::deploy::lookups;
 use crate::deploy::{self, Deploy, Workspace, neighbors};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::Disk;
+use crate::not_checked::NotChecked;
 use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
 use crate::parallel;
 use crate::project::root_of;
@@ -94,9 +95,10 @@ pub(super) fn run(
         again: (!global.quiet && fixer.is_none()).then_some(&again),
         ..CheckView::of(&stacks)
     };
+    let skipped = left_out::not_checked(&selection.left_out);
     let silent = stacks.is_empty() || (global.quiet && !fails);
     if !silent || (!failed && CheckFormat::from(args.format).is_document()) {
-        write(report, &checked, args, fixer.as_ref(), global, terminal)?;
+        write(report, &checked, &skipped, args, fixer.as_ref(), global, terminal)?;
     }
     let fails = fails || fixer.as_ref().is_some_and(Fixer::has_pending_fixes);
     if let Some(fixer) = fixer {
@@ -163,6 +165,7 @@ fn check_all(
 fn write(
     report: CheckView,
     checked: &[CheckedStack],
+    skipped: &NotChecked,
     args: &Arguments,
     fixer: Option<&Fixer>,
     global: &Global,
@@ -171,7 +174,7 @@ fn write(
     let format = CheckFormat::from(args.format);
     let tools: Vec<_> = checked.iter().map(|it| it.tool).collect();
     let is_brief = format == CheckFormat::Human && global.quiet;
-    let gaps = checked.iter().map(|it| &it.not_checked).filter(|_| !is_brief);
+    let gaps = checked.iter().map(|it| &it.not_checked).chain([skipped]).filter(|_| !is_brief);
     let extras = CheckExtras { tools: &tools, not_checked: &gaps.collect() };
     let write = |out: &mut dyn WriteColor| {
         if format.sums_up(report) {

@@ -40,7 +40,7 @@ pub(super) struct StackSelection {
     /// Whether a directory was searched, as opposed to only loading named files.
     pub has_searched: bool,
     /// The files that the search skipped, with paths relative to the current directory.
-    left_out: Vec<LeftOut>,
+    pub left_out: Vec<LeftOut>,
     /// The stacks that were already added, to avoid checking one twice.
     added: FxHashSet<StackKey>,
 }
@@ -92,8 +92,8 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     if selection.deploys.is_empty() && !args.changed {
         return Err(Error::usage(left_out::no_stacks_message(&selection.left_out)));
     }
-    if !global.quiet {
-        left_out::report(&selection.left_out, global.verbose);
+    if global.verbose {
+        left_out::report(&selection.left_out);
     }
     let (mut settings_files, mut inventories) = (BTreeSet::new(), BTreeSet::new());
     let policies: Vec<_> = selection.deploys.iter().flat_map(|it| it.levels.policy_ids()).collect();

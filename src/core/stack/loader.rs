@@ -26,6 +26,10 @@ pub struct ToolEffects {
     pub compose_output: Vec<ComposeOutput>,
     /// The script and the one-based line of a `docker stack rm` that the deploy follows without a pause.
     pub removed_just_before: Option<(String, usize)>,
+    /// The variables that the deploy sets without passing them to Docker.
+    pub lost_variables: Vec<LostVariable>,
+    /// Whether Compose runs the same files.
+    pub compose_use: ComposeUse,
 }
 
 /// A value that `docker compose config` prints in a form that `docker stack deploy` refuses.
@@ -71,4 +75,38 @@ pub enum Likelihood {
     Likely,
     /// The version of Compose or the effect of a filter is unknown.
     Unknown,
+}
+
+/// A variable that a script sets, but that its deploy command does not see.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LostVariable {
+    /// The name of the variable.
+    pub name: String,
+    /// The script with the deploy command, relative to the root of the repository.
+    pub path: String,
+    /// The one-based line of that command.
+    pub line: usize,
+    /// Why the command does not see the variable.
+    pub cause: Loss,
+}
+
+/// The reason why a variable does not reach Docker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Loss {
+    /// The shell assigns or sources it without `export`.
+    NotExported,
+    /// `sudo` starts Docker with a new environment.
+    Sudo,
+}
+
+/// Whether `docker compose` also runs the files of a stack, and so needs the keys that Swarm ignores.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ComposeUse {
+    /// Nothing suggests it.
+    #[default]
+    No,
+    /// No command deploys the files, and their names do not say that they are for a swarm.
+    Possible,
+    /// A command in the repository starts one of the files.
+    Known,
 }

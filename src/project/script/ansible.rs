@@ -1,14 +1,14 @@
-//! The tasks of Ansible that use the module `docker_stack`.
+//! The tasks of Ansible that use the module `docker_stack`, and those that write its files.
 
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::budget::Budget;
 use crate::project::script::scope::expressions;
 use crate::project::script::{flag, scalar};
-use crate::project::script_facts::Wanted;
-use crate::project::shell::State;
+use crate::project::script_facts::{Place, ScriptFacts, Wanted};
+use crate::project::shell::{FileEdit, Output, Source, State};
 use crate::tools::{Flags, InlineMapping, InlineMappings, Method, ResolveImage, Tool};
-use crate::yaml::{Node, Value};
+use crate::yaml::{Map, Node, Value};
 
 /// The stack that one task deploys.
 pub(super) struct Task {
@@ -67,19 +67,69 @@ pub(super) fn task(
         inline: Some(inline).filter(|it| !it.mappings.is_empty()),
         ..Method::with_tool(Tool::Ansible)
     };
-    let is_templated = items.iter().any(|it| it.as_map().is_some() && has_expression(it));
+    let is_templated = items.iter().any(|it| it.as_map().is_some() && has_generated_part(it));
     let partial =
-        is_templated.then(|| format!("Ansible fills in parts of the stack in `{playbook}`"));
+        is_templated.then(|| format!("Ansible generates parts of the stack in `{playbook}`"));
     Some(Task { name: argument("name"), files, method, partial })
 }
 
-fn has_expression(node: &Node) -> bool {
+/// Returns whether Jinja decides the structure of a mapping, and not only its values.
+fn has_generated_part(node: &Node) -> bool {
     match &node.value {
-        Value::Text(text) => text.contains("{{") || text.contains("{%"),
-        Value::List(items) => items.iter().any(has_expression),
+        Value::Text(text) => text.contains("{%"),
+        Value::List(items) => items.iter().any(has_generated_part),
         Value::Map(map) => {
-            map.entries.iter().any(|it| it.key.text.contains("{{") || has_expression(&it.node))
+            map.entries.iter().any(|it| it.key.text.contains("{{") || has_generated_part(&it.node))
         }
         _ => false,
+    }
+}
+
+/// Records the file that a module such as `copy`, `template`, `get_url` or `replace` writes.
+pub(super) fn record_write(
+    module: &str,
+    arguments: &Map,
+    place: &Place,
+    state: &State,
+    facts: &mut ScriptFacts,
+) {
+    let argument = |key: &str| {
+        arguments
+            .get(key)
+            .and_then(scalar)
+            .map(|it| state.resolve(&expressions(&it), &facts.budget))
+    };
+    let module = module.rsplit('.').next().unwrap_or_default();
+    let Some(mut target) = argument("dest").or_else(|| argument("path")) else { return };
+    if let Some(pattern) = argument("regexp") {
+        let script = if module == "replace" {
+            format!("s`{pattern}``")
+        } else {
+            format!("/{}/c", pattern.replace('/', "\\/"))
+        };
+        let words = vec!["sed".to_owned(), "-E".to_owned(), script];
+        facts.edits.push(FileEdit {
+            run: facts.run.clone(),
+            file: state.source(&target),
+            is_in_place: true,
+            words,
+        });
+        return;
+    }
+    let mut from = Output::default();
+    if let Some(source) = argument("src") {
+        if target.ends_with('/') {
+            target.push_str(path::name(&source));
+        }
+        // Ansible looks in these directories of the role or the playbook first.
+        let own = if module == "template" { "templates" } else { "files" };
+        let folders = state.folders.iter().flat_map(|it| [path::join(it, own), it.clone()]);
+        from.sources.push(Source { path: source, folders: folders.collect() });
+    }
+    if module == "template" {
+        from.processing.filters.push(vec![module.to_owned()]);
+    }
+    if arguments.get("dest").is_some() {
+        facts.made(place, state.source(&target), from);
     }
 }

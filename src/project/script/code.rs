@@ -156,7 +156,7 @@ fn listed(lines: &[&str]) -> (String, usize) {
 
 /// Replaces the interpolations `{name}`, `#{name}` and `${name}` with placeholders for unknown
 /// values.
-fn filled(code: &str) -> String {
+pub(super) fn filled(code: &str) -> String {
     let (mut text, mut rest) = (String::new(), code);
     while let Some(start) = rest.find('{') {
         let Some(end) = rest[start..].find('}').map(|it| start + it) else { break };

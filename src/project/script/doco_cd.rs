@@ -25,6 +25,8 @@ struct Deployment {
     files: Vec<String>,
     state: State,
     prunes: bool,
+    /// The directory in which relative paths start.
+    directory: String,
 }
 
 fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
@@ -39,17 +41,18 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     }
     // doco-cd also serves plain Compose. On a swarm, every deployment is a stack.
     let is_for_swarm =
-        |file: &String| world.stack_files.get(file).is_some_and(|it| it.signs > 1 || it.is_unread);
+        |file: &String| world.stack_files.get(file).is_some_and(|it| it.signs > 0 || it.is_unread);
     if !found.iter().any(|(_, deployment)| deployment.files.iter().any(is_for_swarm)) {
         return;
     }
     let target = script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|it| it.0);
-    for (line, Deployment { name, files, mut state, prunes }) in found {
+    for (line, Deployment { name, files, mut state, prunes, directory }) in found {
         state.trail.host = target.map(str::to_owned);
         let file = |path: String| Wanted::File(Source { path, folders: vec![String::new()] });
         let files = files.into_iter().map(file).collect();
         let mut method = Method::with_tool(Tool::DocoCd);
         method.flags.prune = Some(prunes);
+        method.working_dir = Some(directory);
         facts.deploy(&Place::line_of(&script.path, line), 0, &state, name, files, method);
     }
 }
@@ -134,5 +137,5 @@ fn deployment(
         state.export(&entry.key.text, "");
     }
     let prunes = get("remove_orphans").and_then(Node::as_bool) != Some(false);
-    Some(Deployment { name, files, state, prunes })
+    Some(Deployment { name, files, state, prunes, directory: directory.to_owned() })
 }

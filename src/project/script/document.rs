@@ -2,7 +2,7 @@
 
 use crate::project::placeholder;
 use crate::project::script::text::Dialect;
-use crate::project::script::{Script, mentions_deploy, start, starts};
+use crate::project::script::{Script, may_write, mentions_deploy, start, starts};
 use crate::project::script_facts::{Place, ScriptFacts};
 use crate::project::shell::{Runner, State};
 use crate::project::world::World;
@@ -15,6 +15,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         let lines = block.iter().map(|it| it.0).collect();
         if !mentions_deploy(&text)
             && !starts(world, &text)
+            && !may_write(world, &text)
             && !text.contains("export")
             && !text.contains("set -a")
         {

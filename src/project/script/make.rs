@@ -24,6 +24,7 @@ struct Makefile {
     specific: BTreeMap<String, Variables>,
     rules: Vec<Rule>,
     exports_all: bool,
+    /// The included files that are not Makefiles.
     env_files: Vec<String>,
 }
 
@@ -56,7 +57,8 @@ pub(in crate::project) struct Call<'c> {
 
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let budget = facts.budget.clone();
-    let (make, arguments) = (read(&script.text, &budget), Variables::default());
+    let (make, arguments) =
+        (read(world, &script.path, &script.text, &budget), Variables::default());
     let mut scope =
         Scope::new(world, &budget, &make, &script.path, &arguments, start(&script.path));
     let trail = scope.base.trail.clone();
@@ -78,7 +80,7 @@ pub(in crate::project) fn call(
     facts: &mut ScriptFacts,
 ) -> State {
     let budget = facts.budget.clone();
-    let (make, mut arguments) = (read(text, &budget), Variables::default());
+    let (make, mut arguments) = (read(world, path, text, &budget), Variables::default());
     let mut goals: Vec<String> = call.words.iter().map(|it| (*it).clone()).collect();
     goals.retain(|it| {
         !it.contains('=') || !arguments.define(&format!("export {it}"), false, None, &budget)
@@ -313,8 +315,10 @@ impl<'s, 't> Scope<'s, 't> {
             let is_global = layer.is_some_and(|it| std::ptr::eq(it, &raw const self.make.global));
             let is_included = self.included.as_ref().is_none_or(|it| it.contains(name));
             // The environment overrides a value that is set with `?=`.
-            let is_open =
-                layer.is_none_or(|it| it.conditional.contains(name) || it.defaulted.contains(name));
+            let is_open = match layer {
+                Some(it) => it.conditional.contains(name) || it.defaulted.contains(name),
+                None => self.make.exports_all || !is_included || self.included.is_none(),
+            };
             if is_open || is_included && is_global {
                 self.state.given.insert(name.clone());
                 continue;
@@ -397,12 +401,13 @@ impl<'s, 't> Scope<'s, 't> {
         }
         let layer = self.layer_of(name);
         self.is_exact &= layer.is_none_or(|it| !it.conditional.contains(name))
-            && self.included.as_ref().is_some_and(|it| !it.contains(name));
+            && self.included.as_ref().is_some_and(|it| layer.is_none() || !it.contains(name));
         if let Some(it) = layer.and_then(|it| it.values.get(name)) {
             return if depth > DEPTH { placeholder::unknown() } else { self.expand(it, depth + 1) };
         }
         if let Some(it) = self.state.variables.get(name) {
             self.budget.spend(it.len());
+            self.is_exact &= !it.contains(['$', '#']);
             return it.clone();
         }
         match name {
@@ -528,8 +533,27 @@ fn closing(text: &str, open: char, close: char) -> usize {
     text.len()
 }
 
-fn read(text: &str, budget: &Budget) -> Makefile {
+fn read(world: &World, path: &str, text: &str, budget: &Budget) -> Makefile {
     let mut make = Makefile::default();
+    let included = |file: &str| {
+        let file = path::join(path::folder(path), file);
+        let is_known = world.tree.has(&file) && !path::name(&file).contains("env");
+        is_known
+            .then(|| read_script(world.tree, &file))?
+            .filter(|it| budget.spend(SEARCH + 8 * it.len()))
+    };
+    read_into(&mut make, text, 0, &included, budget);
+    make
+}
+
+/// Reads a Makefile that is included `depth` times. `included` returns the text of another one.
+fn read_into(
+    make: &mut Makefile,
+    text: &str,
+    depth: usize,
+    included: &dyn Fn(&str) -> Option<String>,
+    budget: &Budget,
+) {
     let (mut is_defining, mut conditionals) = (false, 0_usize);
     for (line, text) in joined(text) {
         if let Some(command) = text.strip_prefix('\t') {
@@ -548,8 +572,19 @@ fn read(text: &str, budget: &Budget) -> Makefile {
         }
         match word {
             "include" | "-include" | "sinclude" => {
-                let files = text.split_whitespace().skip(1).filter(|it| it.contains("env"));
-                make.env_files.extend(files.map(str::to_owned));
+                for file in text.split_whitespace().skip(1) {
+                    match included(file).filter(|_| depth < 4 && conditionals == 0) {
+                        Some(text) => {
+                            // Its rules are followed when the file itself is read.
+                            let rules = std::mem::take(&mut make.rules);
+                            read_into(make, &text, depth + 1, included, budget);
+                            make.rules = rules;
+                        }
+                        None => {
+                            make.env_files.extend(file.contains("env").then(|| file.to_owned()))
+                        }
+                    }
+                }
             }
             "ifeq" | "ifneq" | "ifdef" | "ifndef" => conditionals += 1,
             "endif" => conditionals = conditionals.saturating_sub(1),
@@ -564,10 +599,9 @@ fn read(text: &str, budget: &Budget) -> Makefile {
                 make.exports_all = true;
             }
             _ if make.global.define(text, conditionals > 0, None, budget) => {}
-            _ => rule(line, text, conditionals > 0, &mut make, budget),
+            _ => rule(line, text, conditionals > 0, make, budget),
         }
     }
-    make
 }
 
 impl Variables {

@@ -23,7 +23,7 @@ pub(super) use text::read_script;
 
 use crate::project::kind::{Kind, kind};
 use crate::project::path;
-use crate::project::script_facts::{Place, ScriptFacts};
+use crate::project::script_facts::{Deploy, Place, ScriptFacts};
 use crate::project::shell::{Runner, State};
 use crate::project::world::World;
 use crate::yaml::{Node, Value};
@@ -81,11 +81,17 @@ pub(super) fn starts(world: &World, text: &str) -> bool {
     world.commands.iter().any(|it| calls(text, it))
 }
 
+/// Returns whether `text` can have a command that writes a stack file or a file that a stack needs.
+pub(super) fn may_write(world: &World, text: &str) -> bool {
+    text.contains("sed -i") || world.mentions_stack_file(text) || world.mentions_missing(text)
+}
+
 /// Returns whether a file can name stack files without a command, as those of tools and actions do.
 pub(super) fn lists(path: &str, kind: Kind, text: &str) -> bool {
     let has = |word: &&str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
     let has_action = || has(&"uses:") && yaml::ACTIONS.iter().any(has);
-    kind == Kind::Yaml && (yaml::KEYS.iter().any(has) || has_action())
+    kind == Kind::Terraform && has(&terraform::STACK)
+        || kind == Kind::Yaml && (yaml::KEYS.iter().any(has) || has_action())
         || tool_reader(path, kind, text).is_some()
 }
 
@@ -98,6 +104,7 @@ fn tool_reader(path: &str, kind: Kind, text: &str) -> Option<&'static ToolReader
 /// Adds the deploys of one file to `facts`, within the budget of one script.
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     facts.budget.renew();
+    let first = facts.deploys.len();
     facts.begin_run(script.path.clone());
     facts.is_example = script.kind == Kind::Document;
     if script.text.len() > budget::MAX_SCRIPT {
@@ -120,13 +127,37 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         }
     }
     facts.logins.clear();
-    let can_deploy = || {
-        let text = &script.text;
-        mentions_deploy(text) || starts(world, text) || lists(&script.path, script.kind, text)
-    };
-    if facts.budget.is_exceeded() && can_deploy() {
-        facts.over_budget.push(script.path.clone());
+    if facts.budget.is_exceeded() {
+        facts.deploys[first..].iter_mut().for_each(|it| it.others = true);
+        find_plain_deploys(world, script, facts);
     }
+}
+
+/// Reads the lines of a script that is too long to follow one by one, and adds the deploys that they spell out.
+/// The rest of the script may export any variable.
+fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    facts.budget.renew();
+    let (first, mut state) = (facts.deploys.len(), start(&script.path));
+    state.others = true;
+    let lines = script.text.lines().zip(1..).filter(|it| it.0.len() < 4000);
+    let commands = lines.filter(|(it, _)| {
+        mentions_deploy(it) && !it.contains(['$', '`', '{']) || it.contains("sed -i")
+    });
+    for (line, number) in commands.take(100) {
+        facts.begin_run(format!("{}:{number}", script.path));
+        let place = Place {
+            text: line.to_owned(),
+            is_document: facts.is_example,
+            ..Place::line_of(&script.path, number)
+        };
+        Runner::new(world, &place, facts).script(state.clone(), line);
+    }
+    let (found, more) = facts.deploys.split_at(first);
+    let is_new = |new: &&Deploy| {
+        new.name.is_some() && !found.iter().any(|it| it.line == new.line && it.path == new.path)
+    };
+    let more: Vec<Deploy> = more.iter().filter(is_new).cloned().collect();
+    facts.deploys.splice(first.., more);
 }
 
 /// Returns the state in which a script starts: in its own directory, or in one above it.

@@ -1,11 +1,17 @@
-//! Terraform: the commands of its provisioners, with the values of its variables.
+//! Terraform: the commands of its provisioners and the stacks of Portainer's provider, with the values of its variables.
 
 use std::collections::BTreeMap;
 
 use crate::project::path;
-use crate::project::script::{Script, code, read_script};
-use crate::project::script_facts::ScriptFacts;
+use crate::project::placeholder;
+use crate::project::script::{Script, code, flag, portainer, read_script, start};
+use crate::project::script_facts::{Place, ScriptFacts, Wanted};
+use crate::project::shell::Output;
 use crate::project::world::World;
+use crate::tools::{Method, Tool};
+
+/// The start of a stack in Portainer's provider.
+pub(super) const STACK: &str = "resource \"portainer_stack\"";
 
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let folder = path::folder(&script.path);
@@ -26,7 +32,60 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
             }
         }
     }
+    for (at, _) in
+        text.match_indices(STACK).filter(|(at, _)| *at == 0 || text[..*at].ends_with('\n'))
+    {
+        let block = text[at..].split("\n}").next().unwrap_or_default();
+        if !facts.budget.spend(at / 16 + 16 * block.len()) {
+            return;
+        }
+        let place = Place::line_of(&script.path, text[..at].matches('\n').count() + 1);
+        portainer_stack(block, &values, &place, facts);
+    }
     code::find_deploys(world, &Script { text, ..script.clone() }, facts);
+}
+
+/// Reads one `portainer_stack`. `values` has the variables of its module.
+fn portainer_stack(
+    block: &str,
+    values: &BTreeMap<String, String>,
+    place: &Place,
+    facts: &mut ScriptFacts,
+) {
+    let (mut arguments, mut depth) = (BTreeMap::new(), 0_usize);
+    for line in block.lines().skip(1) {
+        if let Some((name, value)) = line.split_once('=').filter(|_| depth == 0) {
+            arguments.insert(name.trim(), value.trim());
+        }
+        depth = (depth + line.matches('{').count()).saturating_sub(line.matches('}').count());
+    }
+    // The value is the first string of the expression, as in `file("stack.yml")`.
+    let text = |name: &str| {
+        let value = arguments.get(name)?;
+        let variable = value.split_once('.').and_then(|it| values.get(it.1)).cloned();
+        let string = value.split('"').nth(1).map(code::filled);
+        Some(string.or(variable).unwrap_or_else(|| placeholder::variable(value, None)))
+    };
+    let keys = ["stack_file_path", "file_path_in_repository", "stack_file_content"];
+    let is_swarm = text("deployment_type").is_some_and(|it| it == "swarm");
+    let Some(file) = keys.into_iter().find_map(text).filter(|_| is_swarm) else { return };
+    let mut state = start(&place.path);
+    state.others = true;
+    state.trail.host = text("endpoint_id").map(|it| format!("portainer/{it}"));
+    let mut method = Method::with_tool(Tool::Portainer);
+    method.flags.prune = arguments.get("prune").and_then(|it| flag(it));
+    let name = text("name")
+        .map(|it| if placeholder::is_known(&it) { portainer::stack_name(&it) } else { it });
+    let mut output = Output { sources: vec![state.source(&file)], ..Output::default() };
+    let wanted = if arguments.get(keys[2]).is_some_and(|it| it.starts_with("templatefile")) {
+        output.processing.filters.push(vec!["templatefile".to_owned()]);
+        Wanted::Printed(output)
+    } else {
+        Wanted::File(state.source(&file))
+    };
+    // Terraform applies all files of a module together.
+    facts.run = format!("{}/", path::folder(&place.path));
+    facts.deploy(place, 0, &state, name, vec![wanted], method);
 }
 
 /// Adds the assignments `name = "value"` and the defaults of `variable` blocks to `values`.

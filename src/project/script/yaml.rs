@@ -8,11 +8,11 @@ use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::scope::{Scope, expressions, turns};
 use crate::project::script::{
-    Script, ansible, flag, mentions_deploy, mentions_removal, portainer, read_script, scalar,
-    start, starts,
+    Script, ansible, flag, may_write, mentions_deploy, mentions_removal, portainer, read_script,
+    scalar, start, starts,
 };
 use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::shell::{Runner, State, Trail};
+use crate::project::shell::{FileEdit, Output, Runner, State, Trail};
 use crate::project::world::World;
 use crate::source::SourceId;
 use crate::tools::{Flags, Login, Method, ResolveImage, Tool};
@@ -53,6 +53,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         route: Vec::new(),
         trail: Trail::default(),
         steps: 0,
+        mentions_missing: world.mentions_missing(&script.text),
         facts,
     };
     let mut state = start(&script.path);
@@ -81,6 +82,8 @@ struct Reader<'r, 't> {
     trail: Trail,
     /// The number of scripts and modules that were interpreted.
     steps: usize,
+    /// Whether the file names a file that a stack needs and the repository lacks.
+    mentions_missing: bool,
     facts: &'r mut ScriptFacts,
 }
 
@@ -164,9 +167,7 @@ impl Reader<'_, '_> {
             return;
         }
         match &node.value {
-            Value::Text(text)
-                if mentions_deploy(text) || prepares_deploy(text) || self.starts(text) =>
-            {
+            Value::Text(text) if self.matters(text) => {
                 self.script(&[node], scope);
             }
             Value::List(items) => {
@@ -212,6 +213,11 @@ impl Reader<'_, '_> {
         {
             return;
         }
+        if map.get("dest").or_else(|| map.get("regexp")).is_some() {
+            for state in self.turns(&scope) {
+                ansible::record_write(name, map, &Place::line_of(self.path, 1), &state, self.facts);
+            }
+        }
         self.listed(map, &scope, name);
         // GitLab runs `before_script` and `script` in the same shell.
         let parts = ["before_script", "script"].map(|it| map.get(it).and_then(Node::as_list));
@@ -241,12 +247,7 @@ impl Reader<'_, '_> {
         for it in nodes {
             flat(it, &mut all);
         }
-        if !all.iter().any(|it| {
-            mentions_deploy(it.1)
-                || it.1.contains("docker")
-                || prepares_deploy(it.1)
-                || self.starts(it.1)
-        }) {
+        if !all.iter().any(|it| it.1.contains("docker") || self.matters(it.1)) {
             return;
         }
         for (node, it) in all {
@@ -267,9 +268,14 @@ impl Reader<'_, '_> {
         self.run(&place, scope);
     }
 
-    /// Returns whether `text` names one of the repository's deploy scripts.
-    fn starts(&self, text: &str) -> bool {
-        starts(self.world, text)
+    /// Returns whether `text` can be a command that deploys, or prepares a deploy.
+    fn matters(&self, text: &str) -> bool {
+        mentions_deploy(text)
+            || prepares_deploy(text)
+            || starts(self.world, text)
+            || text.contains(' ') && may_write(self.world, text)
+            // The path can be in a variable.
+            || self.mentions_missing && text.contains(['>', '|']) && text.contains('$')
     }
 
     /// Interprets a command that is written as a list of words.
@@ -311,6 +317,25 @@ impl Reader<'_, '_> {
         }
     }
 
+    /// Records the files that an action fills in, or that its inputs name as its output.
+    fn record_writes(&mut self, action: &str, inputs: &Node, state: &State) {
+        let place = Place::line_of(self.path, 1);
+        for input in inputs.as_map().into_iter().flat_map(|it| &it.entries) {
+            let value = expressions(input.node.as_text().unwrap_or_default());
+            if input.key.text.contains("output") {
+                self.facts.made(&place, state.source(&value), Output::default());
+            }
+            let fills_in = |it: &&str| {
+                it.contains(".y") && (action.contains("replace") || action.contains("jinja"))
+            };
+            for file in value.split([',', '\n', ' ', '"', '[', ']']).filter(fills_in) {
+                let (run, file, words) =
+                    (self.facts.run.clone(), state.source(file), vec![action.to_owned()]);
+                self.facts.edits.push(FileEdit { run, file, is_in_place: true, words });
+            }
+        }
+    }
+
     /// Reads the inputs of an action. Returns whether the action deploys a stack.
     fn action(&mut self, action: &str, inputs: &Node, scope: &Scope) -> bool {
         let node = |names: &[&str]| names.iter().find_map(|it| inputs.get(it));
@@ -320,6 +345,7 @@ impl Reader<'_, '_> {
             let registry = input(&["registry"]).map_or_else(|| Some("docker.io".to_owned()), known);
             self.facts.logins.push(Login { registry, user: input(&["username"]).and_then(known) });
         }
+        self.record_writes(action, inputs, &scope.state);
         let is_portainer = action.contains("portainer");
         if !is_portainer && !["stack", "swarm"].iter().any(|it| action.contains(it)) {
             return false;
@@ -407,7 +433,7 @@ impl Reader<'_, '_> {
 /// Returns whether a command can log in, choose a context, remove a stack, or render or edit a stack file, for
 /// a deploy in a later step.
 fn prepares_deploy(text: &str) -> bool {
-    ["docker login", "context use", "sed -i", "yq -i"].iter().any(|it| text.contains(it))
+    ["docker login", "context use", "yq -i"].iter().any(|it| text.contains(it))
         || mentions_removal(text)
         || text.contains("compose ") && text.contains(" config")
 }

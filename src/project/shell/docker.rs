@@ -4,19 +4,15 @@ use crate::project::path;
 use crate::project::placeholder::{self, Part};
 use crate::project::script::budget::SEARCH;
 use crate::project::script_facts::Wanted;
-use crate::project::shell::FileEdit;
-use crate::project::shell::filter::filtered;
 use crate::project::shell::run::Runner;
 use crate::project::shell::state::{Output, Source, State};
+use crate::stack::loader::{Loss, LostVariable};
 use crate::tools::compose::Pipeline;
 use crate::tools::{Flags, Login, Method, ResolveImage, Tool};
 
 /// The file names that Compose looks for by default. It uses the first that exists.
 const DEFAULTS: [&str; 4] =
     ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
-
-/// Interpreters that are commonly used to edit a stack file.
-const EDITORS: [&str; 5] = ["python", "perl", "ruby", "node", "awk"];
 
 impl Runner<'_, '_> {
     /// Interprets a Docker command, even behind a wrapper such as `sudo`. Returns `None` for other
@@ -86,10 +82,36 @@ impl Runner<'_, '_> {
             }
             // A command in documentation does not rule out that a tool does the real deploy.
             let tool = (!self.place.is_document).then_some(Tool::Docker);
-            let method = Method { tool, flags, ..Method::default() };
+            let lost_variables =
+                if self.facts.is_example { Vec::new() } else { self.lost_variables(state, before) };
+            let method = Method { tool, flags, lost_variables, ..Method::default() };
             self.facts.deploy(self.place, self.at, &aimed(state, before), name, files, method);
         }
         state.clone()
+    }
+
+    /// Returns the variables that are set but do not reach a Docker command, which starts with `words`.
+    fn lost_variables(&self, state: &State, words: &[String]) -> Vec<LostVariable> {
+        let keeps = |it: &String| {
+            it.starts_with("--preserve-env") || it.starts_with('-') && it.contains('E')
+        };
+        let (names, cause) =
+            if words.first().is_some_and(|it| it == "sudo") && !words.iter().any(keeps) {
+                (&state.given, Loss::Sudo)
+            } else {
+                (&state.unexported, Loss::NotExported)
+            };
+        let is_passed = |name: &str| {
+            words.iter().any(|it| {
+                it.split_once('=').is_some_and(|it| it.0 == name) || !placeholder::is_known(it)
+            })
+        };
+        if names.is_empty() || !self.facts.budget.spend(self.at / 16 + 128 * names.len()) {
+            return Vec::new();
+        }
+        let (path, line) = (&self.place.path, self.place.line(self.at));
+        let lost = names.iter().filter(|it| !is_passed(it));
+        lost.map(|it| LostVariable { name: it.clone(), path: path.clone(), line, cause }).collect()
     }
 
     /// Interprets a Compose command. `config` prints a stack, while `up`, `run` and `start` run one
@@ -125,8 +147,7 @@ impl Runner<'_, '_> {
         let sources: Vec<Source> = files.iter().map(|it| state.source(it)).collect();
         if !matches!(command, "config" | "convert") {
             if matches!(command, "up" | "run" | "start") {
-                let all = sources.into_iter().map(|it| (self.place.path.clone(), it));
-                self.facts.started.extend(all);
+                self.facts.started.extend(sources);
             }
             return state;
         }
@@ -185,27 +206,6 @@ impl Runner<'_, '_> {
         pipeline
     }
 
-    /// Records a command that can edit the YAML files among its arguments.
-    fn record_edits(&mut self, program: &str, words: &[String]) {
-        let is_in_place = |it: &String| it.starts_with("-i") || it.starts_with("--in");
-        let is_yaml = |it: &String| matches!(it.rsplit_once('.'), Some((_, "yml" | "yaml")));
-        let edits = match program {
-            "sed" | "yq" => words.iter().any(is_in_place),
-            _ => program.contains('.') || EDITORS.iter().any(|it| program.starts_with(it)),
-        };
-        if !edits {
-            return;
-        }
-        let arguments = words.iter().filter(|it| !is_yaml(it) && !is_in_place(it)).cloned();
-        let command: Vec<String> = [program.to_owned()].into_iter().chain(arguments).collect();
-        for file in words.iter().filter(|it| is_yaml(it)) {
-            if self.facts.budget.spend(command.iter().map(|it| SEARCH / 4 + it.len()).sum()) {
-                let file_name = path::name(file).to_owned();
-                self.facts.edits.push(FileEdit { file_name, words: command.clone() });
-            }
-        }
-    }
-
     /// Returns the files that Compose uses if there is no `-f` option.
     fn defaults(&self, state: &State) -> Vec<String> {
         if let Some(files) = state.variables.get("COMPOSE_FILE") {
@@ -228,78 +228,6 @@ impl Runner<'_, '_> {
             let name = format!("{path}.{ending}");
             state.folders.iter().any(|it| self.world.tree.has(&path::join(it, &name)))
         })
-    }
-
-    /// Interprets any other program as one that copies files, or transforms its input into its
-    /// output.
-    pub(super) fn filter(&mut self, state: &mut State, program: &str, words: &[String]) {
-        let files: Vec<&String> = words.iter().filter(|it| !it.starts_with('-')).collect();
-        if matches!(program, "cp" | "mv" | "scp" | "rsync" | "install" | "ln") {
-            let Some((target, sources)) = files.split_last() else { return };
-            // Strip the `host:` prefix of a remote target.
-            let target = target.split_once(':').map_or(target.as_str(), |it| it.1);
-            for it in sources {
-                let from = Output { sources: vec![state.source(it)], ..Output::default() };
-                let is_folder = target.ends_with('/') || sources.len() > 1 || target.is_empty();
-                let name =
-                    if is_folder { path::join(target, path::name(it)) } else { target.to_owned() };
-                self.facts.made(self.place, state.source(&name), from);
-            }
-            return;
-        }
-        let mut printed = std::mem::take(&mut state.input);
-        self.record_edits(program, words);
-        if printed.text.is_some() && matches!(program, "sed" | "grep" | "egrep") {
-            self.facts.budget.spend(words.iter().map(|it| SEARCH / 2 + 256 * it.len()).sum());
-        }
-        let text = printed.text.as_ref().filter(|it| self.facts.budget.spend(16 * it.len()));
-        let known = text.and_then(|it| filtered(program, words, it));
-        if let Some(text) = known.filter(|_| program != "tee") {
-            state.output = Output { text: Some(text), ..printed };
-            return;
-        }
-        let leaves_out = program == "grep" && words.iter().any(|it| it.starts_with("-v"));
-        let is_plain =
-            leaves_out || matches!(program, "cat" | "sort" | "tee" | "tac" | "uniq" | "xargs");
-        if !is_plain {
-            printed.text = None;
-            printed.is_changed = true;
-        }
-        let is_file = |it: &&&String| {
-            !has_blank(it)
-                && (it.contains('.') || it.contains('/') || program == "cat")
-                && !it.starts_with("s/")
-        };
-        let target = options(words, &["-o", "--output", "--out", "-out"]).pop();
-        let named = files.iter().filter(is_file).filter(|it| Some(**it) != target.as_ref());
-        let sources: Vec<Source> = named.map(|it| state.source(it)).collect();
-        if !matches!(program, "cat" | "tee") {
-            let arguments =
-                words.iter().filter(|it| !matches!(it.rsplit_once('.'), Some((_, "yml" | "yaml"))));
-            printed
-                .processing
-                .filters
-                .push([program.to_owned()].into_iter().chain(arguments.cloned()).collect());
-        }
-        if program == "tee" || target.is_some() {
-            let targets = if program == "tee" {
-                files.iter().map(|it| (*it).clone()).collect()
-            } else {
-                vec![target.unwrap_or_default()]
-            };
-            for it in targets {
-                let from = if program == "tee" {
-                    printed.clone()
-                } else {
-                    Output { sources: sources.clone(), ..printed.clone() }
-                };
-                self.facts.made(self.place, state.source(&it), from);
-            }
-        } else if !sources.is_empty() {
-            printed.text = None;
-            printed.sources.extend(sources);
-        }
-        state.output = printed;
     }
 }
 
@@ -345,10 +273,6 @@ pub(super) fn ssh_destination(words: &[String]) -> Option<String> {
         [first, ..] => (*first).clone(),
         [] => placeholder::unknown(),
     })
-}
-
-fn has_blank(word: &str) -> bool {
-    word.contains([' ', '\n'])
 }
 
 /// Returns the index of the first argument after a two-word command such as `stack deploy`.

@@ -3,6 +3,7 @@
 use crate::project::placeholder;
 use crate::project::script::budget::{Budget, SEARCH};
 use crate::project::script::read_script;
+use crate::project::shell::relevant::used;
 use crate::project::shell::run::{Runner, distinct};
 use crate::project::shell::state::{Flow, State};
 use crate::project::world::{Among, Match, World};
@@ -23,6 +24,10 @@ impl Runner<'_, '_> {
         };
         if !is_name(name) {
             return None;
+        }
+        // `NAME=${NAME:-value}` expects the variable to be exported already.
+        if !used(right).any(|it| it == name) {
+            state.declare(name);
         }
         let literal = literal(right).filter(|_| !adds && key.is_none());
         if !self.relevant.contains(name) {
@@ -214,6 +219,7 @@ impl State {
             if exports || is_exported {
                 self.give(name);
             }
+            self.declare(name);
         }
         if exports && !is_encrypted && self.env_files.iter().all(|it| it != path) {
             self.env_files.push(path.to_owned());

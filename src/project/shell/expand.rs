@@ -283,7 +283,9 @@ impl Runner<'_, '_> {
             return Output::default();
         }
         let inner = State { output: Output::default(), ..state.clone() };
+        self.captures += 1;
         let states = self.nested(vec![inner], script);
+        self.captures -= 1;
         states.into_iter().next().map(|it| it.output).unwrap_or_default()
     }
 }

@@ -2,6 +2,7 @@
 
 use regex::{Regex, RegexBuilder};
 
+use crate::project::placeholder::{self, Part};
 use crate::project::script::budget::MAX_VALUE;
 
 /// The maximum number of commands in one `sed` script.
@@ -154,6 +155,74 @@ fn substitute<'s>(
     Some((result.join("\n"), &rest[usize::from(is_global)..]))
 }
 
+/// An `s` command of `sed` or Perl.
+pub(in crate::project) struct Substitution {
+    /// The lines to which it applies, or `None` for all.
+    pub(in crate::project) address: Option<Regex>,
+    /// An unknown part of the pattern matches any word.
+    pub(in crate::project) pattern: Regex,
+}
+
+/// Returns the substitutions of a command, or `None` if they are not known. A `c` command replaces whole lines.
+pub(in crate::project) fn substitutions(
+    program: &str,
+    words: &[String],
+) -> Option<Vec<Substitution>> {
+    let (options, scripts): (Vec<&String>, Vec<&String>) =
+        words.iter().partition(|it| it.starts_with('-'));
+    let is_extended = program == "perl" || options.iter().any(|it| it.contains(['E', 'r']));
+    let compile = |pattern: &str| {
+        let parts = placeholder::parts(pattern);
+        parts.iter().find(|it| matches!(it, Part::Known(_)))?;
+        let pieces = parts.into_iter().map(|it| match it {
+            Part::Known(text) if is_extended => text.to_owned(),
+            Part::Known(text) => extended(text),
+            _ => r"\w+".to_owned(),
+        });
+        regex(&pieces.collect::<String>(), true)
+    };
+    let mut found = Vec::new();
+    let commands = scripts.iter().flat_map(|it| it.lines()).take(MAX_COMMANDS);
+    for mut rest in commands.filter(|_| matches!(program, "sed" | "perl")) {
+        while !rest.is_empty() && found.len() < 8 * MAX_COMMANDS {
+            rest = rest.trim_start_matches(|it: char| it.is_ascii_digit() || "; ,{}".contains(it));
+            if let Some((_, after)) =
+                rest.strip_prefix('/').and_then(|it| split_at_delimiter(it, '/'))
+                && after.starts_with(',')
+            {
+                // The end of a range says nothing about the lines in it.
+                rest = after[1..]
+                    .strip_prefix('/')
+                    .and_then(|it| split_at_delimiter(it, '/'))
+                    .map_or("", |it| it.1);
+                continue;
+            }
+            let addressed = rest.strip_prefix('/').and_then(|it| split_at_delimiter(it, '/'));
+            let address = addressed.and_then(|it| compile(it.0));
+            let mut command = addressed.map_or(rest, |it| it.1).trim_start().chars();
+            match (command.next(), command.next()) {
+                (Some('s'), Some(delimiter)) if delimiter.is_ascii_punctuation() => {
+                    let Some((from, after)) = split_at_delimiter(command.as_str(), delimiter)
+                    else {
+                        break;
+                    };
+                    let Some((_, after)) = split_at_delimiter(after, delimiter) else { break };
+                    let from =
+                        if delimiter == '|' { from.replace("\\|", "[|]") } else { from.to_owned() };
+                    found.push(Substitution { address, pattern: compile(&from)? });
+                    rest = after.split_once(';').map_or("", |it| it.1);
+                }
+                (Some('c'), _) if address.is_some() => {
+                    found.push(Substitution { address, pattern: regex(".+", true)? });
+                    break;
+                }
+                _ => rest = rest.split_once(';').map_or("", |it| it.1),
+            }
+        }
+    }
+    Some(found).filter(|it| !it.is_empty())
+}
+
 /// Converts a basic regular expression to an extended one, in which brackets need no backslash.
 fn extended(pattern: &str) -> String {
     let (mut done, mut rest) = (String::new(), pattern.chars());
@@ -165,6 +234,8 @@ fn extended(pattern: &str) -> String {
                 None => {}
             },
             '(' | ')' | '{' | '}' | '|' | '+' | '?' => done.extend(['\\', it]),
+            // This is an anchor only at the end of a pattern or a group.
+            '$' if rest.as_str().starts_with(|it| it != '\\') => done.extend(['\\', it]),
             _ => done.push(it),
         }
     }

@@ -8,6 +8,7 @@ mod condition;
 mod docker;
 mod environment;
 mod expand;
+mod files;
 mod filter;
 mod find;
 mod parse;
@@ -22,6 +23,7 @@ mod turns;
 
 pub(super) use docker::deploy_flags;
 pub(super) use environment::is_name;
+pub(super) use filter::{Substitution, substitutions};
 pub(super) use processing::{FileEdit, Processing};
 pub(super) use relevant::used;
 pub(super) use run::Runner;

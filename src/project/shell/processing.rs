@@ -1,5 +1,7 @@
 //! The programs that a stack passes through on its way to Docker.
 
+use crate::project::path;
+use crate::project::shell::Source;
 use crate::project::shell::filter::filtered;
 use crate::tools::compose::Pipeline;
 use crate::tools::{Method, Tool};
@@ -18,8 +20,11 @@ pub(in crate::project) struct Processing {
 /// A command that can edit a file in place.
 #[derive(Clone, Debug)]
 pub(in crate::project) struct FileEdit {
-    /// The name of the file, without its directory.
-    pub(in crate::project) file_name: String,
+    /// The run that has the command.
+    pub(in crate::project) run: String,
+    pub(in crate::project) file: Source,
+    /// Whether the command certainly writes the file. A program that only gets its name may just read it.
+    pub(in crate::project) is_in_place: bool,
     /// The command as it would be written in a pipeline, without the file to edit.
     pub(in crate::project) words: Vec<String>,
 }
@@ -36,7 +41,9 @@ impl Processing {
     pub(in crate::project) fn apply(&self, method: &Method, edits: &[FileEdit]) -> Method {
         let Some(mut pipeline) = self.compose.as_deref().cloned() else { return method.clone() };
         pipeline.is_saved = !self.saved_as.is_empty();
-        let edits = edits.iter().filter(|it| self.saved_as.contains(&it.file_name));
+        let edits = edits
+            .iter()
+            .filter(|it| self.saved_as.iter().any(|name| name == path::name(&it.file.path)));
         for words in self.filters.iter().chain(edits.map(|it| &it.words)) {
             pipeline.add_filter(words, |sample| match words.split_first()? {
                 (program, _) if program == "envsubst" => Some(sample.to_owned()),

@@ -71,7 +71,9 @@ impl Runner<'_, '_> {
         }
         let saved = std::mem::take(&mut inner.output);
         let has_own = assigned > 0;
+        self.captures += usize::from(made.is_some());
         let after = self.program(inner, &words);
+        self.captures -= usize::from(made.is_some());
         let all = after.into_iter().map(|mut outcome| {
             let printed = std::mem::replace(&mut outcome.output, saved.clone());
             let printed = if printed.is_empty() && made.is_some() {
@@ -84,6 +86,7 @@ impl Runner<'_, '_> {
                 outcome.given.clone_from(&state.given);
                 outcome.variables.clone_from(&state.variables);
                 outcome.literals.clone_from(&state.literals);
+                outcome.unexported.clone_from(&state.unexported);
             }
             outcome.input.clone_from(&state.input);
             outcome
@@ -160,6 +163,7 @@ impl Runner<'_, '_> {
         if let Some(host) = ssh_destination(words) {
             let remote = &mut ways[0];
             remote.given = Shared::default();
+            remote.unexported = Shared::default();
             remote.env_files.clear();
             remote.others = false;
             remote.trail.host = Some(host);

@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 
 /// Substrings that mark a line whose variables are relevant.
-const MARKS: [&str; 16] = [
+const MARKS: [&str; 17] = [
     "stack", "docker", "compose", "deploy", "cd ", "pushd", "source ", ". ", "envsubst", "cp ",
-    "mv ", "for ", "case ", "eval", "find ", "> ",
+    "mv ", "for ", "case ", "eval", "find ", "sed -i", "> ",
 ];
 
 /// The maximum number of assignments that are considered in one line.

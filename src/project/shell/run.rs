@@ -38,6 +38,8 @@ pub(in crate::project) struct Runner<'w, 't> {
     /// The number of command lists and expansions that are running.
     pub(in crate::project) nesting: usize,
     depth: usize,
+    /// The number of pipes, redirections and substitutions that receive the current output.
+    pub(super) captures: usize,
     /// The variables that can affect a deploy.
     pub(super) relevant: BTreeSet<String>,
     /// The variables that the script reads but never sets, and so expects from its environment.
@@ -63,6 +65,7 @@ impl<'w, 't> Runner<'w, 't> {
             inner: 0,
             nesting: 0,
             depth: 0,
+            captures: 0,
             relevant: ["DOCKER_HOST", "DOCKER_CONTEXT"].map(str::to_owned).into(),
             inputs: BTreeSet::new(),
             has_more: false,
@@ -177,7 +180,9 @@ impl<'w, 't> Runner<'w, 't> {
             Command::Redirected(inner, redirects) => {
                 let (mut state, made) = self.redirected(state, redirects);
                 let before = std::mem::take(&mut state.output);
+                self.captures += usize::from(made.is_some());
                 let mut states = self.command(state, inner);
+                self.captures -= usize::from(made.is_some());
                 for it in &mut states {
                     let printed = std::mem::replace(&mut it.output, before.clone());
                     self.deliver(it, printed, made.as_deref());
@@ -221,7 +226,9 @@ impl<'w, 't> Runner<'w, 't> {
     pub(super) fn deliver(&mut self, state: &mut State, printed: Output, made: Option<&str>) {
         match made {
             Some(path) => self.facts.made(self.place, state.source(path), printed),
-            None => state.output.add(printed),
+            None if self.captures > 0 => state.output.add(printed),
+            // Messages would keep states apart that are otherwise the same.
+            None => {}
         }
     }
 
@@ -233,7 +240,10 @@ impl<'w, 't> Runner<'w, 't> {
                     it.input = std::mem::take(&mut it.output);
                 }
             }
+            let is_piped = usize::from(at + 1 < stages.len());
+            self.captures += is_piped;
             ways = self.list(ways, std::slice::from_ref(stage));
+            self.captures -= is_piped;
         }
         // Each stage runs in a subshell, so its variables do not survive.
         let mut state = state.clone();

@@ -15,6 +15,9 @@ const MAX_LITERAL: usize = 4096;
 /// The longest value that replaces an unknown one after a condition or a match, in bytes.
 const MAX_BOUND: usize = 256;
 
+/// The maximum number of variables that are remembered as not exported.
+const MAX_UNEXPORTED: usize = 100;
+
 /// The memory that an entry of a collection takes in addition to its text, in bytes.
 const ENTRY: usize = 48;
 
@@ -25,6 +28,8 @@ pub(in crate::project) struct State {
     pub(in crate::project) variables: Shared<BTreeMap<String, String>>,
     /// The variables that programs see, because they are exported or come from outside.
     pub(in crate::project) given: Shared<BTreeSet<String>>,
+    /// The variables that the shell has assigned. Those that are not in `given` reach no program.
+    pub(super) unexported: Shared<BTreeSet<String>>,
     /// The variables whose exact values are written in the script.
     pub(super) literals: Shared<BTreeMap<String, Rc<str>>>,
     /// Whether the environment may have variables other than those in `given`.
@@ -124,6 +129,16 @@ impl State {
         self.variables.insert(name.to_owned(), value);
     }
 
+    /// Records that the shell assigns a variable.
+    pub(super) fn declare(&mut self, name: &str) {
+        if self.unexported.len() < MAX_UNEXPORTED
+            && !self.unexported.contains(name)
+            && !self.given.contains(name)
+        {
+            self.unexported.insert(name.to_owned());
+        }
+    }
+
     /// Makes a variable visible to programs.
     pub(super) fn give(&mut self, name: &str) {
         if !self.given.contains(name) {
@@ -151,9 +166,10 @@ impl State {
         }
     }
 
-    /// Forgets all exact values, after a command that can set any variable.
+    /// Forgets all exact values, after a command that can set or export any variable.
     pub(super) fn forget_literals(&mut self) {
         self.literals = Shared::default();
+        self.unexported = Shared::default();
     }
 
     /// Returns the exact value that programs see for a variable.
@@ -179,6 +195,9 @@ impl State {
 
     /// Keeps only the literals and the past that another state has too.
     pub(super) fn intersect(&mut self, other: &Self) {
+        if self.unexported != other.unexported {
+            self.unexported.retain(|it| other.unexported.contains(it));
+        }
         if self.trail != other.trail {
             self.trail.intersect(&other.trail);
         }
@@ -228,7 +247,7 @@ impl State {
         let now = self.addresses();
         let copied: usize = (0..3).filter(|it| now[*it] != before[*it]).map(|it| sizes[it]()).sum();
         copied
-            + ENTRY * self.trail.branches.len()
+            + 8 * self.trail.branches.len()
             + list_size(&self.folders)
             + list_size(&self.env_files)
             + self.input.size()

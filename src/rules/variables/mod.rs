@@ -7,4 +7,5 @@ pub(super) mod required_variable_forgotten;
 pub(super) mod unescaped_dollar;
 pub(super) mod unset_variable;
 pub(super) mod variable_in_default;
+pub(super) mod variable_not_passed;
 pub(super) mod variable_without_braces;

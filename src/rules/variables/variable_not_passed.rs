@@ -1,0 +1,72 @@
+//! Variable is set, but does not reach Docker.
+//!
+//! ## Why
+//!
+//! Docker sees only exported variables. An assignment or `source` does not export them, and `sudo`
+//! drops them unless it is configured otherwise. Docker then uses the default or an empty string,
+//! and prints no error.
+//!
+//! ## Example
+//!
+//! ```sh deploy.sh
+//! TAG=1.28
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: "nginx:${TAG:-1.27}"
+//! ```
+//!
+//! ## Fix
+//!
+//! Export the variable. Run `set -a` before `source`, and use `sudo -E` instead of `sudo`:
+//!
+//! ```sh deploy.sh good
+//! export TAG=1.28
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! ## Source
+//!
+//! Docker CLI 28.2.2, `cli/command/stack/loader/loader.go`, and `env_reset` in sudoers(5).
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::words::code;
+use crate::source::Place;
+use crate::stack::Stack;
+use crate::stack::loader::Loss;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "variable-not-passed",
+    summary: "variable is set, but does not reach Docker",
+    group: Group::Variables,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+fn check(stack: &Stack, found: &mut Findings) {
+    for lost in &stack.tool.lost_variables {
+        let Some(used) = stack.variables.iter().find(|it| it.name == lost.name) else { continue };
+        let (name, command) = (code(&lost.name), code(&format!("{}:{}", lost.path, lost.line)));
+        let (message, help) = match lost.cause {
+            Loss::NotExported => (
+                format!("variable {name} is set but not exported, so Docker does not see it"),
+                "export it, or run `set -a` before it is assigned or sourced",
+            ),
+            Loss::Sudo => (
+                format!("`sudo` does not pass variable {name} to Docker"),
+                "use `sudo -E`, or name the variable in `--preserve-env`",
+            ),
+        };
+        let instead = if used.has_default { "the default" } else { "an empty string" };
+        found
+            .report(Place { span: used.span, ..used.place }, message)
+            .note(format!("The deploy at {command} gets {instead} instead."))
+            .help(help);
+    }
+}
