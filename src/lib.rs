@@ -161,6 +161,9 @@ pub mod rules;
 /// Explanations of Docker's error messages.
 pub mod explain;
 
+/// The values that the author of a stack must not learn.
+mod confidential;
+
 /// A team's own rules, as JSON Schemas.
 mod policy;
 

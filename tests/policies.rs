@@ -138,3 +138,72 @@ fn policy_findings_work_in_every_format_and_in_baselines() {
     std::fs::write(dir.path().join("base.json"), report).unwrap();
     assert_eq!(code(&run(dir.path(), &["check", "--baseline", "base.json"])), 0);
 }
+
+#[test]
+fn an_unknown_keyword_is_refused_with_a_suggestion() {
+    for (schema, advice) in [
+        (r#"{"requierd": ["user"]}"#, "did you mean `required`?"),
+        (
+            r#"{"properties": {"image": {"anyOf": [{"patern": "a"}]}}}"#,
+            "`/properties/image/anyOf/0`",
+        ),
+        (r#"{"image": {"pattern": "a"}}"#, "under `properties`"),
+        (
+            r#"{"$schema": "http://json-schema.org/draft-07/schema#", "prefixItems": []}"#,
+            "`$schema`",
+        ),
+    ] {
+        let folder =
+            folder(&[("swarm-plan.toml", SETTINGS), ("own.json", schema), ("stack.yml", STACK)]);
+        let output = run(folder.path(), &["check", "stack.yml"]);
+        assert!(code(&output) == 2 && err(&output).contains(advice), "{}", err(&output));
+    }
+}
+
+#[test]
+fn annotations_names_and_references_are_no_unknown_keywords() {
+    let schema = r##"{
+        "$id": "https://example.org/own.json", "title": "a", "x-owner": {"team": 1}, "default": {"b": 1},
+        "$defs": {"a b": {"$anchor": "named", "required": ["user"]}},
+        "properties": {"requierd": {"const": {"c": 1}}},
+        "allOf": [{"$ref": "#/$defs/a%20b"}, {"$ref": "#named"}, {"$ref": "own.json#/$defs/a%20b"}]
+    }"##;
+    assert_eq!(places(SETTINGS, schema, STACK, &[]), ["stack.yml:2 error"]);
+}
+
+#[test]
+fn only_violations_that_hold_for_every_value_of_an_unknown_variable_are_reported() {
+    let settings = format!("given = [\"X\"]\n{SETTINGS}");
+    let stack = "services:
+  web:
+    image: example/web:${X}
+    user: ${X}
+    ports: ['${X}:80', '22:22']
+    deploy: {replicas: '${X}'}
+";
+    let root = r#"{"properties": {"user": {"const": "root"}}}"#;
+    for (schema, count) in [
+        (root.to_owned(), 0),
+        (format!(r#"{{"anyOf": [{root}, {{"required": ["init"]}}]}}"#), 0),
+        (format!(r#"{{"if": {root}, "else": {{"required": ["init"]}}}}"#), 0),
+        (format!(r##"{{"$defs": {{"a": {{"oneOf": [{root}]}}}}, "$ref": "#/$defs/a"}}"##), 0),
+        (
+            r#"{"properties": {"deploy": {"properties": {"replicas": {"minimum": 2}}}}}"#
+                .to_owned(),
+            0,
+        ),
+        (r#"{"properties": {"image": {"pattern": ":[0-9]"}}}"#.to_owned(), 0),
+        (r#"{"properties": {"ports": {"contains": {"required": ["a"]}}}}"#.to_owned(), 0),
+        (r#"{"required": ["user", "ports"]}"#.to_owned(), 0),
+        (r#"{"properties": {"image": {"pattern": "^(own|ours)/"}}}"#.to_owned(), 1),
+        (
+            r#"{"properties": {"ports": {"items": {"properties": {"target": {"minimum": 99}}}}}}"#
+                .to_owned(),
+            1,
+        ),
+        (r#"{"anyOf": [{"required": ["init"]}, {"required": ["tty"]}]}"#.to_owned(), 1),
+        (r#"{"not": {"required": ["user"]}}"#.to_owned(), 1),
+    ] {
+        assert_eq!(places(&settings, &schema, stack, &[]).len(), count, "{schema}");
+    }
+}

@@ -169,7 +169,13 @@ impl<'a> Trial<'a, '_> {
         uncertainty.apply(&mut found);
         explain_invisible(&mut found, sources);
         if !scope.is_verdict_only {
-            policy::check(&levels.active_policies(), stack, &mut found);
+            policy::check(
+                &levels.active_policies(),
+                stack,
+                sources,
+                prepared.context.request.environment,
+                &mut found,
+            );
         }
         found.listed_mut().retain_mut(|it| apply_severity(it.rule, &mut it.severity, levels));
         found.unlisted_mut().retain_mut(|it| apply_severity(it.rule, &mut it.severity, levels));

@@ -42,8 +42,9 @@ pub(super) fn run(
     if snapshot.services.is_none() {
         return Err(engine::Error::forbids("/services", source).into());
     }
-    let exporter = Exporter::new(&snapshot);
-    let running: Vec<&str> = exporter.stacks().into_iter().collect();
+    let mut exporter = Exporter::new(&snapshot);
+    let names: Vec<String> = exporter.stacks().into_iter().map(str::to_owned).collect();
+    let running: Vec<&str> = names.iter().map(String::as_str).collect();
     let stacks = match (args.stack.as_deref(), &args.output) {
         _ if running.is_empty() => return Err(Error::usage(format!("{source} shows no stack"))),
         (Some(name), _) if running.contains(&name) => vec![name],
@@ -57,6 +58,14 @@ pub(super) fn run(
             return Err(Error::usage(text));
         }
     };
+    let unfinished = exporter.use_running_versions(&stacks);
+    if !unfinished.is_empty() && !global.quiet {
+        let names: Vec<&str> = unfinished.iter().map(String::as_str).collect();
+        terminal::complain(&format!(
+            "the last update of {} is unfinished; a comment says which version is exported",
+            few(&names)
+        ));
+    }
     let Some(directory) = &args.output else {
         terminal.out().write_all(exporter.export(stacks[0], args.show_secrets).as_bytes())?;
         return Ok(Outcome::Clean);
@@ -65,7 +74,7 @@ pub(super) fn run(
     std::fs::create_dir_all(directory)
         .map_err(|source| Error::Create { path: directory.clone(), source })?;
     for (stack, path) in stacks.iter().zip(paths) {
-        write::private(&path, &exporter.export(stack, args.show_secrets))?;
+        write::private_verbatim(&path, &exporter.export(stack, args.show_secrets))?;
         if !global.quiet {
             terminal::tell(&format!("wrote {}", shown(&path)));
         }

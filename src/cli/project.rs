@@ -20,7 +20,7 @@ use crate::project::{
     is_repository,
 };
 use crate::settings::Mistake;
-use crate::source::{Sources, Spanned};
+use crate::source::{SourceId, Sources, Spanned};
 
 /// The number of named files in one batch of a thread. A batch lists each directory only once.
 const BATCH_SIZE: usize = 128;
@@ -215,7 +215,8 @@ fn unreadable_settings(failure: Failure) -> Error {
 
 fn report_mistakes(sources: &Sources, mistakes: &[Mistake], global: &Global) -> Result<(), Error> {
     let diagnostics: Vec<_> = mistakes.iter().map(|it| diagnostic(it, sources)).collect();
-    let stacks = &[Checked::new(sources, &diagnostics)];
+    let hidden = &crate::output::hidden_in_settings(&sources.get(SourceId::default()).text);
+    let stacks = &[Checked { hidden, ..Checked::new(sources, &diagnostics) }];
     let mut out = terminal::errors(global.color);
     CheckFormat::Human.write(CheckView::of(stacks), &mut *out)?;
     Ok(())

@@ -28,6 +28,8 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
         Command::Config(_) | Command::Specs(_) if !io::stdout().is_terminal() => {
             Terminal::verbatim(color)
         }
+        // It replaces secrets with variables, and escapes workflow commands without changing a value.
+        Command::Export(_) => Terminal::verbatim(color),
         _ => Terminal::new(color),
     };
     let text = |it: OsString| it.to_string_lossy().into_owned();

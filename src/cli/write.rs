@@ -46,7 +46,12 @@ pub(super) fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
 /// Writes a report that only its owner can read, without the values of secret variables. Replaces an
 /// existing file.
 pub(super) fn private(path: &Path, text: &str) -> Result<(), Error> {
-    overwrite(path, redact::without_secrets(text).as_bytes(), Readers::Owner)
+    private_verbatim(path, &redact::without_secrets(text))
+}
+
+/// Like [`private`], but nothing is hidden. For a file that is deployed, which stars would corrupt.
+pub(super) fn private_verbatim(path: &Path, text: &str) -> Result<(), Error> {
+    overwrite(path, text.as_bytes(), Readers::Owner)
         .map_err(|source| Error::Create { path: path.to_owned(), source })
 }
 

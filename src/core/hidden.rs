@@ -13,7 +13,7 @@ use crate::source::{SourceId, Sources, Span};
 use crate::stack::environment::Environment;
 use crate::stack::exposure::{self, Section};
 use crate::stack::{Fact, Stack};
-use crate::yaml::{Node, Value};
+use crate::yaml::{Document, Node, Value};
 
 /// The locations and values to mask in output.
 #[derive(Clone, Debug, Default)]
@@ -33,6 +33,9 @@ const MAX_SEARCH_LENGTH: usize = 256;
 
 /// The maximum number of secrets to search for elsewhere.
 const MAX_SEARCHED_SECRETS: usize = 10_000;
+
+/// The number of bytes on each side of an error that are searched, in a file of which nothing was read.
+const AROUND_ERROR: usize = 64 << 10;
 
 /// Finds everything to mask. [`Stack::exposures`] must already be filled in.
 pub fn hidden(sources: &Sources, stack: &Stack, environment: &Environment) -> Hidden {
@@ -58,6 +61,8 @@ struct ScannedFile {
     is_misread: bool,
     /// Whether the file may contain commands that could not be parsed.
     is_unread: bool,
+    /// The bytes that a report can show, if that is not the whole file.
+    shown: Option<Range<usize>>,
 }
 
 impl Clues {
@@ -75,6 +80,7 @@ impl Clues {
                 source: file.source,
                 is_misread: misread || has_errors,
                 is_unread: unread || has_errors,
+                shown: around_only_error(&file.document),
             });
         }
         let (env_files, values) = (stack.env_files.clone(), environment.credentials().to_vec());
@@ -88,17 +94,20 @@ impl Clues {
             spans.extend(ranges.into_iter().map(|it| Span::new(source, it.start, it.end)));
         };
         for file in &self.files {
-            let text = &sources.get(file.source).text;
-            add(file.source, secret::suspects(text));
-            add(file.source, secret::shapes(text));
+            let whole = &sources.get(file.source).text;
+            let shown = file.shown.as_ref().map_or(0..whole.len(), |it| within(whole, it));
+            let (start, text) = (shown.start, &whole[shown]);
+            let mut found = secret::suspects(text);
+            found.extend(secret::shapes(text));
             if file.is_misread {
-                add(file.source, inline_secrets_by_line(text));
+                found.extend(inline_secrets_by_line(text));
                 let leaks = exposure::in_file(file.source, text, Section::Config);
-                add(file.source, leaks.iter().map(|it| it.span.range()).collect());
+                found.extend(leaks.iter().map(|it| it.span.range()));
             }
             if file.is_unread {
-                add(file.source, secret::in_commands(text));
+                found.extend(secret::in_commands(text));
             }
+            add(file.source, found.iter().map(|it| start + it.start..start + it.end).collect());
         }
         for &file in &self.env_files {
             add(file, secret::suspects(&sources.get(file).text));
@@ -106,6 +115,24 @@ impl Clues {
         spans.extend(other_occurrences(sources, &spans, &self.values));
         Hidden { spans: merge_spans(spans), values: self.values.clone() }
     }
+}
+
+/// Returns the bytes around the error of a document that has nothing else to report, as one that is above
+/// a limit of the parser.
+fn around_only_error(document: &Document) -> Option<Range<usize>> {
+    let [error] = document.errors.as_slice() else { return None };
+    let at = error.span.start();
+    let range = at.saturating_sub(AROUND_ERROR)..at + AROUND_ERROR;
+    let is_near = error.related().is_none_or(|(it, _)| range.contains(&it.start()));
+    (document.root.is_null() && document.comments.is_empty() && is_near).then_some(range)
+}
+
+/// Narrows a range to the characters of `text` that it contains.
+fn within(text: &str, range: &Range<usize>) -> Range<usize> {
+    let mut boundaries =
+        (range.start..=range.end.min(text.len())).filter(|it| text.is_char_boundary(*it));
+    let start = boundaries.next().unwrap_or(text.len());
+    start..boundaries.next_back().unwrap_or(start)
 }
 
 /// Whether `key` is a property of a secret definition, rather than a possible holder of its
@@ -229,7 +256,8 @@ pub fn is_odd(text: &str) -> bool {
 }
 
 /// Sorts spans and merges those that overlap or touch.
-fn merge_spans(mut spans: Vec<Span>) -> Vec<Span> {
+#[doc(hidden)]
+pub fn merge_spans(mut spans: Vec<Span>) -> Vec<Span> {
     spans.sort_unstable();
     spans.dedup_by(|next, last| {
         let overlap = next.source == last.source && next.start() <= last.end();

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::cluster::running::Running;
+use crate::confidential::Confidential;
 use crate::deploy::{Deploy, Inputs, Workspace, is_stdin};
 use crate::disk;
 use crate::engine::Target;
@@ -54,7 +55,9 @@ fn read_together(deploys: &[Deploy], quiet: bool) {
     let mut names = BTreeSet::new();
     for deploy in deploys.iter().filter(|it| it.lookups.reads_registries).filter(is_repeatable) {
         if let Ok(mut inputs) = deploy.without_nodes().read_from(&workspace) {
-            names.extend(images::names(&inputs.load()).map(str::to_owned));
+            let stack = inputs.load();
+            let confidential = Confidential::new(&stack, &inputs.sources, &inputs.environment);
+            names.extend(images::names(&stack, &confidential).map(str::to_owned));
         }
     }
     images::read_registries(names, quiet);
@@ -73,13 +76,17 @@ impl Inputs {
         let is_flag_absent = lookups.manager.is_some() && self.deploy.script().is_none();
         let mut known = DeployImages {
             never_resolves: flags.resolve_image == Some(ResolveImage::Never),
+            resolves_only_changed: flags.resolve_image == Some(ResolveImage::Changed),
             with_registry_auth: flags.with_registry_auth.or(is_flag_absent.then_some(false)),
             logins: logins.collect(),
             ..DeployImages::default()
         };
         if lookups.reads_registries || lookups.manager.is_some() {
+            let mut inputs = self.clone();
+            let stack = &inputs.load();
             known.images = images::look_up(Request {
-                stack: &self.clone().load(),
+                stack,
+                confidential: &Confidential::new(stack, &inputs.sources, &inputs.environment),
                 name: &self.name,
                 flags,
                 reads_registries: lookups.reads_registries,

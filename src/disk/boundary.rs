@@ -57,7 +57,7 @@ pub(crate) fn is_outside(path: &Path) -> bool {
 pub(super) fn observe(path: &Path, content: &[u8]) {
     if is_outside(path) {
         let lossy = |_| String::from_utf8_lossy(content).into_owned();
-        redact::add_outside_file(path, decode(content.to_vec()).unwrap_or_else(lossy));
+        redact::add_outside_file(path, &decode(content.to_vec()).unwrap_or_else(lossy));
     }
 }
 

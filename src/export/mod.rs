@@ -5,6 +5,7 @@
 
 mod container;
 mod deploy;
+mod notes;
 mod objects;
 mod service;
 mod value;
@@ -21,7 +22,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::export::objects::{AddressPool, Keys, Objects};
 use crate::export::service::ServiceWriter;
 use crate::export::variables::Variables;
-use crate::output::escaped;
+use crate::output::{escaped, redact};
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::release::Release;
@@ -40,6 +41,8 @@ pub(crate) struct Exporter {
     pool: AddressPool,
     /// The release of the Docker CLI that presumably deploys the file.
     release: Release,
+    /// The comments that do not follow from the file itself, by the name of the service in the swarm.
+    notes: BTreeMap<String, Vec<String>>,
 }
 
 /// The sections of a stack file before they are printed.
@@ -52,9 +55,17 @@ struct Draft {
 impl Exporter {
     pub(crate) fn new(snapshot: &Snapshot) -> Self {
         let version = snapshot.info.get("ServerVersion").and_then(Value::as_str);
+        // The services contain only fields that their Engine knows.
+        let running = Running { api: None, ..Running::of_snapshot(snapshot) };
+        let notes = snapshot.services.iter().flatten().filter_map(|raw| {
+            let spec = &running.services.get(raw["Spec"]["Name"].as_str()?)?.spec;
+            let notes = notes::unknown_fields(&raw["Spec"], spec).into_iter();
+            let notes = notes.chain(notes::platform_filter(spec, snapshot.nodes.as_deref()));
+            Some((spec.name.clone(), notes.collect()))
+        });
         Self {
-            // The services contain only fields that their Engine knows.
-            running: Running { api: None, ..Running::of_snapshot(snapshot) },
+            notes: notes.collect(),
+            running,
             pool: AddressPool::from_info(&snapshot.info),
             release: version.and_then(Release::of_version).unwrap_or_default(),
         }
@@ -66,7 +77,23 @@ impl Exporter {
             running: Running { api: None, ..running },
             pool: AddressPool::from_info(&Snapshot::default().info),
             release: Release::default(),
+            notes: BTreeMap::new(),
         }
+    }
+
+    /// Makes the exports describe the version that most tasks run, where an update is unfinished. Returns
+    /// the names of these services in `stacks`.
+    pub(crate) fn use_running_versions(&mut self, stacks: &[&str]) -> Vec<String> {
+        let mut unfinished = Vec::new();
+        for (name, service) in &mut self.running.services {
+            if stack_of(&service.spec).is_some_and(|it| stacks.contains(&it))
+                && let Some(note) = notes::use_running_version(service)
+            {
+                self.notes.entry(name.clone()).or_default().insert(0, note);
+                unfinished.push(name.clone());
+            }
+        }
+        unfinished
     }
 
     /// Returns the names of the running stacks.
@@ -100,7 +127,12 @@ impl Exporter {
                 &mut text,
             );
         }
-        text + &draft.print(&differences.unwrap_or_default())
+        let mut comments = differences.unwrap_or_default();
+        for name in draft.services.keys() {
+            let notes = self.notes.get(name).into_iter().flatten().cloned();
+            comments.entry(name.clone()).or_default().splice(..0, notes);
+        }
+        text + &draft.print(&comments)
     }
 
     fn specs(&self) -> impl Iterator<Item = &ServiceSpec> {
@@ -126,6 +158,7 @@ impl Exporter {
 
     fn header(&self, stack: &str, variables: &Variables) -> String {
         let name = escaped(&shell::argument(stack)).replace(['\n', '\u{2028}', '\u{2029}'], " ");
+        let name = redact::for_log(&name);
         let mut text = format!(
             "{HEADER}. To deploy it and keep the images that run now:\n\
              #   docker stack deploy --resolve-image changed -c FILE {name}\n"
@@ -155,8 +188,9 @@ impl Exporter {
 impl Draft {
     /// Prints the file, with the comments of each service above it. `comments` are by name in the swarm.
     fn print(&self, comments: &BTreeMap<String, Vec<String>>) -> String {
-        let section =
-            |name: &str, item: Item| emit::document(&Item::Map(vec![(name.to_owned(), item)]));
+        let section = |name: &str, item: Item| {
+            emit::document(&Item::Map(vec![(name.to_owned(), value::defused(item))]))
+        };
         let mut text = String::from("services:");
         for (name, entry) in &self.services {
             text.push('\n');
@@ -181,6 +215,7 @@ fn stack_of(spec: &ServiceSpec) -> Option<&str> {
 /// Appends a wrapped comment that is indented by `indent` spaces.
 fn comment(text: &str, indent: usize, out: &mut String) {
     let mut lines: Vec<String> = Vec::new();
+    let text = redact::for_log(text);
     for word in text.split_whitespace().map(escaped) {
         match lines.last_mut() {
             Some(line) if indent + line.len() + word.len() + 3 <= COMMENT_WIDTH => {

@@ -2,8 +2,9 @@
 
 use std::fmt::Write;
 
+use crate::output::redact;
 use crate::value::duration;
-use crate::yaml::emit::Item;
+use crate::yaml::emit::{self, Item};
 
 /// The maximum width of a list that is printed on one line, in bytes.
 const MAX_INLINE: usize = 72;
@@ -92,12 +93,15 @@ pub(super) fn command(words: Vec<String>) -> Item {
 /// Returns a double-quoted YAML string.
 pub(super) fn quoted(text: &str) -> String {
     let mut out = String::from('"');
+    let has_command = redact::has_command(text);
     for c in text.chars() {
         match c {
             '"' | '\\' => out.extend(['\\', c]),
             '\n' => out.push_str("\\n"),
             '\r' => out.push_str("\\r"),
             '\t' => out.push_str("\\t"),
+            // A CI runner would obey `##[name]`.
+            '#' if has_command && out.ends_with('#') => out.push_str("\\x23"),
             ' '..='~' => out.push(c),
             _ if c.is_alphanumeric() => out.push(c),
             // Writing to a string cannot fail.
@@ -106,6 +110,37 @@ pub(super) fn quoted(text: &str) -> String {
         }
     }
     out + "\""
+}
+
+/// Rewrites the strings that a CI runner would obey if the file is printed to a log. Their values stay the
+/// same.
+pub(super) fn defused(item: Item) -> Item {
+    // A key can begin a command that its value ends.
+    let is_command = |key: &str| redact::has_command(&format!("{key} ::"));
+    match item {
+        Item::Text(text) if redact::has_command(&text) => Item::Raw(quoted(&text)),
+        Item::Map(ref entries) if entries.iter().any(|(key, _)| is_command(key)) => {
+            Item::Raw(flow(&item))
+        }
+        Item::Map(entries) => {
+            Item::Map(entries.into_iter().map(|(key, it)| (key, defused(it))).collect())
+        }
+        Item::List(items) => Item::List(items.into_iter().map(defused).collect()),
+        other => other,
+    }
+}
+
+/// Formats a value on one line, with all strings in double quotes.
+fn flow(item: &Item) -> String {
+    match item {
+        Item::Text(text) => quoted(text),
+        Item::List(items) => format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", ")),
+        Item::Map(entries) => {
+            let entries = entries.iter().map(|(key, it)| format!("{}: {}", quoted(key), flow(it)));
+            format!("{{{}}}", entries.collect::<Vec<_>>().join(", "))
+        }
+        other => emit::document(other).trim_end().to_owned(),
+    }
 }
 
 /// `90s` as `1m30s`, and `120s` as `2m`.

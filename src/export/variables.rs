@@ -6,6 +6,7 @@ use std::ops::Range;
 use aho_corasick::{AhoCorasick, MatchKind};
 
 use crate::export::value::{self, escape};
+use crate::output::redact;
 use crate::secret::{self, Context, Text};
 use crate::stack::environment::Environment;
 use crate::swarm::spec::{Map, ServiceSpec};
@@ -49,14 +50,16 @@ impl Variables {
         key.clone_into(&mut self.service);
     }
 
-    /// From now on, also replaces the passwords found so far wherever else they appear. Returns whether
+    /// From now on, also replaces the passwords found so far, and the secrets of this process, wherever
+    /// they appear. Returns whether
     /// there are any to search for.
     pub(super) fn search_everywhere(&mut self) -> bool {
         // A plain word such as `postgres` is also a name.
         let is_word =
             |value: &str| value.chars().all(|c| c.is_ascii_lowercase() || "_-".contains(c));
-        let known: Vec<&String> =
-            self.names.keys().filter(|it| it.len() >= MIN_SEARCHED && !is_word(it)).collect();
+        let found = self.names.keys().filter(|it| it.len() >= MIN_SEARCHED && !is_word(it));
+        let of_process = if self.is_enabled { redact::secrets_of_process() } else { Vec::new() };
+        let known: Vec<&String> = found.chain(&of_process).collect();
         if !known.is_empty() {
             self.finder =
                 AhoCorasick::builder().match_kind(MatchKind::LeftmostLongest).build(known).ok();
@@ -81,9 +84,7 @@ impl Variables {
         if !self.is_enabled {
             return value::literal(value);
         }
-        let escaped = escape(value);
-        let leaks = secret::find(&Text { name: Some(name), value: &escaped, context });
-        let mut ranges: Vec<_> = leaks.iter().map(|it| unescaped(value, &it.range)).collect();
+        let mut ranges = secret::in_deployed(&Text { name: Some(name), value, context });
         if matches!(context, Context::Environment | Context::Label | Context::Option) {
             ranges.extend(secret::in_variable(name, value));
         }
@@ -101,13 +102,9 @@ impl Variables {
     pub(super) fn command(&mut self, before: &[String], words: &[String]) -> Item {
         let mut ranges = vec![Vec::new(); words.len()];
         for before in [&[], before].into_iter().filter(|_| self.is_enabled) {
-            let escaped: Vec<String> = before.iter().chain(words).map(|it| escape(it)).collect();
-            let escaped: Vec<&str> = escaped.iter().map(String::as_str).collect();
-            for (at, leak) in secret::find_in_words(&escaped) {
-                if let Some(at) = at.checked_sub(before.len()) {
-                    ranges[at].push(unescaped(&words[at], &leak.range));
-                }
-            }
+            let all: Vec<&str> = before.iter().chain(words).map(String::as_str).collect();
+            let found = secret::in_deployed_words(&all).into_iter().skip(before.len());
+            ranges.iter_mut().zip(found).for_each(|(ranges, found)| ranges.extend(found));
         }
         let words = words.iter().zip(ranges).map(|(word, mut ranges)| {
             if !self.is_enabled {
@@ -115,8 +112,8 @@ impl Variables {
             }
             // An argument with spaces is probably a script.
             if word.contains(char::is_whitespace) {
-                let text = Text { name: None, value: &escape(word), context: Context::Command };
-                ranges.extend(secret::find(&text).iter().map(|it| unescaped(word, &it.range)));
+                let text = Text { name: None, value: word, context: Context::Command };
+                ranges.extend(secret::in_deployed(&text));
             }
             self.replace("", word, ranges)
         });
@@ -171,13 +168,4 @@ fn identifier(name: &str) -> String {
     let convert = |c: char| if c.is_ascii_alphanumeric() { c.to_ascii_uppercase() } else { '_' };
     let prefix = name.starts_with(|c: char| c.is_ascii_digit()).then_some('_');
     prefix.into_iter().chain(name.chars().map(convert)).collect()
-}
-
-/// Converts a range in `escape(value)` to the range in `value`.
-fn unescaped(value: &str, range: &Range<usize>) -> Range<usize> {
-    let offset = |escaped: usize| {
-        let dollars = value.match_indices('$').enumerate();
-        escaped - dollars.take_while(|(before, (at, _))| at + before + 1 < escaped).count()
-    };
-    offset(range.start)..offset(range.end)
 }

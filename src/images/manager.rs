@@ -7,7 +7,7 @@ use crate::cluster::running::Running;
 use crate::engine::{Resolution, Resolver, Target};
 use crate::image::facts::{Access, ImageFacts};
 use crate::images::batch::Results;
-use crate::images::{CLIENT, Request, is_resolved, name};
+use crate::images::{CLIENT, Request, is_resolved, public_name};
 use crate::registry::real_platforms;
 use crate::swarm::images::with_tag;
 use crate::value::image::{self, Image};
@@ -27,7 +27,8 @@ pub(super) fn ask(
 ) -> BTreeMap<String, ImageFacts> {
     let services = request.stack.services.iter();
     let selected = services.filter(|it| is_resolved(it, request.name, request.flags, running));
-    let names = selected.filter_map(|it| name(it)).map(str::to_owned).collect();
+    let names = selected.filter_map(|it| public_name(it, request.confidential));
+    let names = names.map(str::to_owned).collect();
     let sends_login = request.flags.with_registry_auth == Some(true);
     let results = if sends_login { &WITH_LOGIN } else { &WITHOUT_LOGIN };
     let workers = Resolver::max_connections(target);

@@ -10,11 +10,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use crate::cluster::running::Running;
+use crate::confidential::Confidential;
 use crate::engine::{Surroundings, Target};
 use crate::image::facts::{Access, ImageFacts};
 use crate::images::batch::Results;
+use crate::output::redact;
 use crate::registry::Client;
 use crate::source::Named;
+use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 use crate::swarm::convert::IMAGE_LABEL;
 use crate::tools::Flags;
@@ -22,6 +25,9 @@ use crate::value::image;
 
 /// The number of images that are read from registries at the same time.
 const REGISTRY_WORKERS: usize = 20;
+
+/// The reason why an image with a confidential name is not checked.
+const WITHHELD: &str = "its name contains a hidden value, which is never sent";
 
 static CLIENT: LazyLock<Client> =
     LazyLock::new(|| Client::new(&Surroundings::of_the_process().folder));
@@ -32,6 +38,8 @@ static FROM_REGISTRIES: Results = Results::new();
 #[derive(Clone, Copy)]
 pub(crate) struct Request<'a> {
     pub stack: &'a Stack,
+    /// The values that must not be sent.
+    pub confidential: &'a Confidential<'a>,
     /// The name of the stack.
     pub name: &'a str,
     pub flags: Flags,
@@ -47,7 +55,8 @@ pub(crate) struct Request<'a> {
 pub(crate) fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
     let mut images = BTreeMap::new();
     if request.reads_registries {
-        images = read_registries(names(request.stack).map(str::to_owned).collect(), request.quiet);
+        let names = names(request.stack, request.confidential);
+        images = read_registries(names.map(str::to_owned).collect(), request.quiet);
     }
     if let Some((target, running)) = request.manager {
         for (name, answer) in manager::ask(target, running, request) {
@@ -58,6 +67,13 @@ pub(crate) fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
             images.insert(name, facts);
         }
         exempt_local_images(&mut images, running);
+    }
+    let is_asked = |service: &&Named<Service>| {
+        let resolves = |(_, running)| is_resolved(service, request.name, request.flags, running);
+        request.reads_registries || request.manager.is_some_and(resolves)
+    };
+    for name in request.stack.services.iter().filter(is_asked).filter_map(|it| name(it)) {
+        images.entry(name.to_owned()).or_insert_with(|| ImageFacts::unknown(WITHHELD));
     }
     images
 }
@@ -88,14 +104,24 @@ pub(crate) fn read_registries(
 }
 
 /// Returns the names of the images of a stack that can be looked up.
-pub(crate) fn names(stack: &Stack) -> impl Iterator<Item = &str> {
-    stack.services.iter().filter_map(|it| name(it))
+pub(crate) fn names<'a>(
+    stack: &'a Stack,
+    confidential: &Confidential,
+) -> impl Iterator<Item = &'a str> {
+    stack.services.iter().filter_map(|it| public_name(it, confidential))
+}
+
+/// Like [`name`], but returns `None` if a request would reveal a confidential value.
+fn public_name<'a>(service: &'a Service, confidential: &Confidential) -> Option<&'a str> {
+    let image = service.image.as_ref()?;
+    name(service).filter(|it| !confidential.has_text(image) && !redact::would_hide(it))
 }
 
 /// Returns the image of a service, unless it is invalid, a bare identifier, or partly unknown.
 fn name(service: &Service) -> Option<&str> {
     service.reference.as_ref().filter(|it| !it.domain.is_empty())?;
-    service.image.as_ref().filter(|it| !it.place.is_unset()).map(|it| it.value.as_str())
+    let is_known = |it: &&Text| !it.place.is_unset() && !it.value.contains("${");
+    service.image.as_ref().filter(is_known).map(|it| it.value.as_str())
 }
 
 /// Returns whether the deploy looks up the image of a service, given its `--resolve-image`.

@@ -7,9 +7,13 @@ use aho_corasick::{AhoCorasick, MatchKind};
 use rustc_hash::FxHashSet;
 
 use crate::diagnostic::Diagnostic;
+use crate::hidden::{Hidden, is_odd};
 use crate::output::{Checked, redact};
+use crate::rules;
+use crate::secret;
 use crate::source::{SourceId, Span};
 use crate::suppression::Silenced;
+use crate::value::interpolation;
 use crate::value::quote::quote;
 use crate::yaml::{self, Value};
 
@@ -58,6 +62,21 @@ pub fn masked(stack: &Checked, text: &str) -> String {
         mask.text(&mut text);
     }
     text
+}
+
+/// Finds what to mask in the `text` of a settings file, which is the first of its sources.
+pub(crate) fn hidden_in_settings(text: &str) -> Hidden {
+    // The ids of some rules sound like the name of a secret.
+    let is_level = |value: &Range<usize>| {
+        let before = text[..value.start].trim_end_matches([' ', '=', '"', '\'']);
+        let key = before.rsplit(|c: char| !c.is_ascii_lowercase() && c != '-').next();
+        key.is_some_and(|it| rules::find(it).is_some())
+    };
+    let mut ranges = secret::suspects(text);
+    ranges.retain(|it| !is_level(it));
+    ranges.extend(secret::shapes(text));
+    let spans = ranges.iter().map(|it| Span::new(SourceId::default(), it.start, it.end));
+    Hidden { spans: crate::hidden::merge_spans(spans.collect()), values: Vec::new() }
 }
 
 /// Like [`masked`], but for many values. Also hides the values of env files outside the repository, which
@@ -201,6 +220,8 @@ fn variants(text: &str, found: &mut BTreeSet<String>) {
             values.push(value);
         }
     }
+    let interpolated = values.iter().filter(|it| it.contains('$'));
+    values.extend(interpolated.flat_map(|it| interpolated_forms(it)).collect::<Vec<_>>());
     for value in values {
         for line in value.lines() {
             let is_syntax = |c: char| c.is_whitespace() || "\"'*&@%!".contains(c);
@@ -216,6 +237,26 @@ fn variants(text: &str, found: &mut BTreeSet<String>) {
             }
         }
     }
+}
+
+/// Returns what Docker makes of a secret with `$`, and the pieces that a message can name, for example as
+/// a variable. A real variable in the secret, and the scheme of a hash, are no pieces.
+fn interpolated_forms(secret: &str) -> Vec<String> {
+    let substitution = interpolation::substitute(secret, &|_| None);
+    let stray: FxHashSet<usize> =
+        secret::stray_variables(secret, 0..secret.len()).map(|it| it.start).collect();
+    let real = substitution.uses.iter().filter(|it| !stray.contains(&it.range.start));
+    let mut public: FxHashSet<&str> =
+        real.map(|it| it.written.as_str()).filter(|it| !is_odd(it)).collect();
+    let is_separator = |c: char| !c.is_alphanumeric() && c != '_';
+    let hashes = secret::HASH_PREFIXES.iter().filter_map(|it| secret.find(it));
+    public.extend(hashes.filter_map(|at| secret[at + 1..].split(is_separator).next()));
+    let is_distinct = |it: &&str| it.len() >= BEGINNING || !it.bytes().all(is_plain);
+    let pieces = secret.split(is_separator).filter(is_distinct).filter(|it| !public.contains(it));
+    let mut forms: Vec<String> = pieces.map(str::to_owned).collect();
+    forms.push(secret.replace("$$", "$"));
+    forms.extend(substitution.result);
+    forms
 }
 
 fn is_plain(byte: u8) -> bool {

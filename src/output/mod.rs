@@ -59,6 +59,7 @@ pub(crate) use drift::DriftExtras;
 pub use drift::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 pub use escape::escaped;
 pub use fingerprint::Prints;
+pub(crate) use mask::hidden_in_settings;
 pub use mask::masked;
 pub(crate) use plan::PlanExtras;
 pub use plan::{PlanFormat, PlanSection, PlanView, write_nodes};

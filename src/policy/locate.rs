@@ -2,6 +2,7 @@
 
 use serde_json::Value as Json;
 
+use crate::policy::view::View;
 use crate::source::{Named, Place};
 use crate::stack::{Service, Stack};
 use crate::yaml::{Node, Value};
@@ -15,23 +16,23 @@ pub(super) struct Located {
     pub value: Place,
 }
 
-/// Returns the place of the value at `path` in `config`, the merged service. If the files do not have
+/// Returns the place of the value at `path` in the view of a service. If the files do not have
 /// the whole path, as with a short syntax, returns the nearest value above. Of several files, the last
 /// one wins, as in the merge.
 pub(super) fn locate(
     service: &Named<Service>,
     path: &[String],
-    config: &Json,
+    view: &View,
     stack: &Stack,
 ) -> Located {
-    let item = item_place(service, path);
+    let item = item_place(service, view, path);
     let mut best = (0, Located { key: service.name.place, value: service.name.place });
     for file in &stack.files {
         let Some(mut node) = file.tree().get("services").and_then(|it| it.get(&service.name.value))
         else {
             continue;
         };
-        let mut merged = Some(config);
+        let mut merged = Some(&view.config);
         for (depth, segment) in (1..).zip(path) {
             merged = merged
                 .and_then(|it| it.get(segment).or_else(|| it.get(segment.parse::<usize>().ok()?)));
@@ -52,18 +53,14 @@ pub(super) fn locate(
 
 /// The place of the variable, port, mount, secret or config that a path leads into. The merge
 /// reorders these, and one range of ports becomes several items.
-fn item_place(service: &Service, path: &[String]) -> Option<Place> {
+fn item_place(service: &Service, view: &View, path: &[String]) -> Option<Place> {
     let [key, item, ..] = path else { return None };
     let index = item.parse::<usize>().ok();
     match key.as_str() {
         "environment" => {
             service.environment.iter().find(|it| it.name.value == *item).map(|it| it.place)
         }
-        "ports" => service.ports.get(index?).map(|it| it.place),
-        "volumes" => service.volumes.get(index?).map(|it| it.place),
-        "secrets" => service.secrets.get(index?).map(|it| it.place),
-        "configs" => service.configs.get(index?).map(|it| it.place),
-        _ => None,
+        key => view.items.get(key)?.get(index?).copied(),
     }
 }
 

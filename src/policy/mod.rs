@@ -2,28 +2,49 @@
 
 mod declaration;
 mod locate;
+mod schema;
+mod survey;
+mod view;
 
 use std::path::Path;
 use std::sync::Arc;
 
 use indexmap::IndexMap;
 use jsonschema::error::ValidationErrorKind;
-use jsonschema::{ValidationError, Validator};
+use jsonschema::{PatternOptions, ValidationError, Validator};
 use serde_json::Value as Json;
 
+use crate::confidential::Confidential;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::found::Found;
 use crate::source::{self, Files, Named, SourceId, Sources, Span, Unreadable};
+use crate::stack::environment::Environment;
 use crate::stack::{self, Service, Stack};
 use crate::yaml::{self, Node, Value};
 
 use declaration::Declaration;
 pub(crate) use declaration::{PolicyError, declarations};
+use schema::{Schema, Unusable};
+use survey::{Budget, TooMuchWork};
+use view::{Knowledge, View};
+
+/// The maximum number of times that a pattern may backtrack in one value.
+const MAX_BACKTRACKS: usize = 20_000;
+
+/// The maximum size of a compiled pattern, in bytes.
+const MAX_PATTERN_SIZE: usize = 1 << 20;
+
+/// The maximum size of a schema, in bytes.
+const MAX_SCHEMA_SIZE: usize = 1 << 20;
+
+/// The maximum number of violations that one finding describes.
+const MAX_NOTES: usize = 20;
 
 /// A rule of the settings, with its compiled schema.
 #[derive(Clone, Debug)]
 pub(crate) struct Policy {
     pub declaration: Declaration,
+    schema: Arc<Schema>,
     validator: Arc<Validator>,
 }
 
@@ -73,12 +94,20 @@ impl Policy {
     /// Compiles a schema. References to other files and to URLs are errors, and are never followed.
     fn compile(declaration: &Declaration, text: &str) -> Result<Self, PolicyError> {
         let error = |reason: String, help: Option<&str>| declaration.error(&reason, help);
-        let schema: Json = serde_json::from_str(text.trim_start_matches('\u{feff}'))
+        let unusable = |it: Unusable| error(it.reason, Some(&it.help));
+        if text.len() > MAX_SCHEMA_SIZE {
+            return Err(error(format!("is larger than {} MiB", MAX_SCHEMA_SIZE >> 20), None));
+        }
+        let root: Json = serde_json::from_str(text.trim_start_matches('\u{feff}'))
             .map_err(|it| error(format!("is not valid JSON: {it}"), None))?;
-        let validator = jsonschema::validator_for(&schema).map_err(|it| {
+        let schema = Schema::new(root).map_err(unusable)?;
+        let patterns = PatternOptions::fancy_regex()
+            .backtrack_limit(MAX_BACKTRACKS)
+            .size_limit(MAX_PATTERN_SIZE);
+        let options = jsonschema::options().with_pattern_options(patterns);
+        let validator = options.build(&schema.root).map_err(|it| {
             if matches!(it.kind(), ValidationErrorKind::Referencing(_)) {
-                let help = "refer only to parts of the same file, as in `#/$defs/NAME`";
-                return error("has a reference that cannot be resolved".to_owned(), Some(help));
+                return unusable(Unusable::unresolved());
             }
             let at = Some(it.instance_path().as_str()).filter(|it| !it.is_empty()).unwrap_or("/");
             error(
@@ -86,26 +115,33 @@ impl Policy {
                 None,
             )
         })?;
-        Ok(Self { declaration: declaration.clone(), validator: Arc::new(validator) })
+        Ok(Self {
+            declaration: declaration.clone(),
+            schema: Arc::new(schema),
+            validator: Arc::new(validator),
+        })
     }
 
-    /// Returns one finding for each place at which a service breaks the policy. `config` is the
-    /// service as `swarm-plan config` prints it.
-    fn check(&self, service: &Named<Service>, config: &Json, stack: &Stack) -> Vec<Diagnostic> {
+    /// Returns one finding for each place at which a service certainly breaks the policy.
+    fn check(
+        &self,
+        service: &Named<Service>,
+        view: &View,
+        stack: &Stack,
+        budget: &mut Budget,
+    ) -> Result<Vec<Diagnostic>, TooMuchWork> {
         let Declaration { id, schema, message, level, .. } = &self.declaration;
-        let mut findings: IndexMap<Span, Diagnostic> = IndexMap::new();
-        for error in self.validator.iter_errors(config) {
-            let path = path_of(&error);
+        let doubts = survey::survey(&self.schema, view, budget)?;
+        let mut findings: IndexMap<Span, (Diagnostic, usize)> = IndexMap::new();
+        for error in self.validator.iter_errors(&view.config).filter(|it| !doubts.cover(it)) {
             let is_missing = matches!(error.kind(), ValidationErrorKind::Required { .. });
-            let located = locate::locate(service, &path, config, stack);
-            // Only the deploy knows the value, or a file that is not here can have the key.
-            if !is_missing && located.value.is_unset()
-                || is_missing && stack.unknown.partial.is_some()
-            {
+            // A file that is not here can have the key.
+            if is_missing && stack.unknown.partial.is_some() {
                 continue;
             }
+            let located = locate::locate(service, &path_of(&error), view, stack);
             let place = if is_missing { located.key } else { located.value };
-            let finding = findings.entry(place.span).or_insert_with(|| {
+            let (finding, notes) = findings.entry(place.span).or_insert_with(|| {
                 let name = &service.name.value;
                 let message = message
                     .clone()
@@ -117,22 +153,45 @@ impl Policy {
                 if let Some(via) = place.via {
                     finding.related(via, "used here");
                 }
-                finding
+                (finding, 0)
             });
-            finding.note(describe(&error));
+            *notes += 1;
+            if *notes <= MAX_NOTES {
+                finding.note(describe(&error));
+            }
         }
-        findings.into_values().collect()
+        Ok(findings.into_values().map(|(finding, _)| finding).collect())
+    }
+
+    /// The finding for the service at which the policy ran out of steps.
+    fn too_much_work(&self, service: &Named<Service>) -> Diagnostic {
+        let Declaration { id, schema, level, .. } = &self.declaration;
+        let name = &service.name.value;
+        let message = format!("the policy takes too many steps to check `{name}`");
+        let mut finding =
+            Diagnostic::new(id, level.unwrap_or(Severity::Error), service.name.span(), message);
+        finding.service = Some(name.clone());
+        finding
+            .note("It did not check this service or the later ones.")
+            .help(format!("simplify `{schema}`"));
+        finding
     }
 }
 
 /// Checks every service of the stack against the policies. Skips services that Docker refuses, since
 /// their refused values would count as missing.
-pub(crate) fn check(policies: &[&Policy], stack: &Stack, found: &mut Found) {
+pub(crate) fn check(
+    policies: &[&Policy],
+    stack: &Stack,
+    sources: &Sources,
+    environment: &Environment,
+    found: &mut Found,
+) {
     if policies.is_empty() || stack.is_broken() {
         return;
     }
     let document = yaml::parse(SourceId::default(), &stack::show(stack));
-    let configs = document.root.get("services").map(to_json).unwrap_or_default();
+    let mut configs = document.root.get("services").map(to_json).unwrap_or_default();
     let refusals = stack
         .problems
         .iter()
@@ -140,13 +199,21 @@ pub(crate) fn check(policies: &[&Policy], stack: &Stack, found: &mut Found) {
         .filter(|it| it.refusal.is_some() && !it.lacks_variable);
     let refused: rustc_hash::FxHashSet<_> =
         refusals.filter_map(|it| it.service.as_deref()).collect();
+    let confidential = Confidential::new(stack, sources, environment);
+    let knowledge = Knowledge { stack, sources, confidential };
+    let services = stack.services.iter().filter(|it| !refused.contains(it.name.value.as_str()));
+    let views: Vec<_> = services
+        .filter_map(|it| Some((it, knowledge.view(it, configs.get_mut(&it.name.value)?.take())?)))
+        .collect();
+    let mut budget = Budget::default();
     for policy in policies {
         let first = found.listed().len();
-        for service in stack.services.iter().filter(|it| !refused.contains(it.name.value.as_str()))
-        {
-            if let Some(config) = configs.get(&service.name.value) {
-                found.listed_mut().extend(policy.check(service, config, stack));
-            }
+        for (service, view) in &views {
+            let Ok(findings) = policy.check(service, view, stack, &mut budget) else {
+                found.listed_mut().push(policy.too_much_work(service));
+                break;
+            };
+            found.listed_mut().extend(findings);
         }
         found.settle(first);
     }

@@ -4,14 +4,10 @@
 use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::words::code;
+use crate::secret::HASH_PREFIXES;
 use crate::source::Span;
 use crate::stack::model::{Text, Variable};
 use crate::stack::{Stack, VariableUse};
-
-/// The prefixes of password hashes.
-const HASHES: &[&str] = &[
-    "$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$", "$apr1$", "$argon2", "$pbkdf2", "$scrypt$", "$y$",
-];
 
 /// The minimum length in bytes of a hash whose prefix starts with a digit.
 const SHORTEST: usize = 20;
@@ -32,7 +28,8 @@ impl Hash {
         let start = text[..at.start()].rfind(is_end).map_or(0, |it| it + 1);
         let end = text[at.start()..].find(is_end).map_or(text.len(), |it| at.start() + it);
         let word = text.get(start..end)?;
-        let (from, scheme) = HASHES.iter().filter_map(|it| Some((word.find(it)?, *it))).min()?;
+        let (from, scheme) =
+            HASH_PREFIXES.iter().filter_map(|it| Some((word.find(it)?, *it))).min()?;
         let span = Span::new(at.source, start + from, end);
         // `$1` may be an argument of a script.
         let is_short = scheme.as_bytes()[1].is_ascii_digit() && end - span.start() < SHORTEST;
@@ -44,17 +41,16 @@ impl Hash {
     pub(super) fn help(&self) -> String {
         format!("double each dollar sign of the hash: {}", code(&format!("{}…", self.scheme)))
     }
+}
 
-    /// Returns a patch that doubles each single dollar sign.
-    pub(super) fn doubled(&self, found: &Findings) -> Option<Patch> {
-        let bytes = found.text(self.span).as_bytes();
-        let is_dollar = |at: usize| bytes.get(at) == Some(&b'$');
-        let alone = (0..bytes.len()).filter(|&at| {
-            is_dollar(at) && !is_dollar(at + 1) && !at.checked_sub(1).is_some_and(is_dollar)
-        });
-        let insert = |at: usize| Patch::raw(self.span.part(at, at), "$");
-        alone.map(insert).map(Some).reduce(|all, it| all?.and(it?)).flatten()
-    }
+/// Returns a patch that doubles each dollar sign in `span` that is not escaped.
+pub(super) fn doubled(span: Span, found: &Findings) -> Option<Patch> {
+    let bytes = found.whole_text(span).as_bytes();
+    let is_odd =
+        |at: usize| bytes[..=at].iter().rev().take_while(|it| **it == b'$').count() % 2 == 1;
+    let alone = span.range().filter(|&at| bytes.get(at + 1) != Some(&b'$') && is_odd(at));
+    let insert = |at: usize| Patch::raw(Span::new(span.source, at, at), "$");
+    alone.map(insert).map(Some).reduce(|all, it| all?.and(it?)).flatten()
 }
 
 /// Returns whether an unset variable is really part of a password hash, or a variable of the

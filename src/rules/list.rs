@@ -235,6 +235,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(secrets::password_as_name),
     entry!(placement::placement_order_dependent),
     entry!(security::plain_http_router),
+    entry!(rollout::platform_filter_removed),
     refusal!("port-conflict"),
     refusal!("port-duplicate-in-service"),
     folder!(swarm::port_held_by_another_service),

@@ -62,7 +62,7 @@ pub(super) fn is_any(stack: &Stack, found: &Findings, is_so: impl Fn(&str) -> bo
 pub(super) fn each_variable(
     stack: &Stack,
     found: &mut Findings,
-    each: fn(&VariableUse, &str, Place, &mut Findings),
+    each: impl Fn(&VariableUse, &str, Place, &mut Findings),
 ) {
     if !hold(stack, b'$', found) {
         return;

@@ -5,7 +5,7 @@ mod manager;
 mod portainer;
 mod proxy;
 mod registry;
-mod server;
+pub mod server;
 
 use std::fs;
 use std::process::{Command, Stdio};

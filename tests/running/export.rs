@@ -173,3 +173,87 @@ fn writes_all_stacks_and_keeps_other_files() {
     manager.state().forbidden.push("services");
     expect(&manager.run("export shop"), 2, &["GET /services"]);
 }
+
+#[test]
+fn values_that_a_log_would_obey_stay_exact() {
+    let manager = Manager::with(
+        r####"services:
+  web:
+    image: web:1
+    command: [echo, "##[group]a"]
+    environment: {A: "##[section]Build", B: "one\n::error::two", C: "###vso[task]"}
+    labels: {"::warning": "a::b", "##[key]": "c"}
+"####,
+    );
+    let text = manager.run("export shop").out;
+    let is_command =
+        |it: &str| it.contains("##[") || it.contains("##vso[") || it.trim().starts_with("::");
+    assert!(!text.lines().any(is_command), "{text}");
+    manager.folder.write("out.yml", &text);
+    let specs = |file: &str| manager.folder.run(&format!("specs -s shop -c {file}")).out;
+    assert_eq!(specs("out.yml"), specs("stack.yml"));
+}
+
+#[test]
+fn a_secret_of_the_process_becomes_a_variable_and_never_stars() {
+    let token = "Qbcdfghj2Kmnpqrs3";
+    let manager =
+        Manager::with(&format!("services:\n  web: {{image: web, environment: [A={token}]}}\n"));
+    let export = |options: &[&str]| {
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        command.args(["export", "shop", "-H", &manager.host()]).args(options);
+        command.current_dir(manager.folder.path()).env_clear().env("API_TOKEN", token);
+        String::from_utf8(command.output().unwrap().stdout).unwrap()
+    };
+    let text = export(&[]);
+    assert!(text.contains("A: ${A:?}"), "{text}");
+    export(&["-o", "out"]);
+    assert_eq!(read(&manager.folder.path().join("out/shop.yml")), text);
+    assert!(export(&["--show-secrets"]).contains(token));
+}
+
+#[test]
+fn an_unfinished_update_gives_the_version_that_runs() {
+    let manager = Manager::with("services:\n  web: {image: \"web:1\", deploy: {replicas: 3}}\n");
+    for task in ["shop_web.1 n1 running running", "shop_web.2 n2 running running"] {
+        manager.state().task(task);
+    }
+    manager.state().service("shop_web")["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] =
+        "web:2".into();
+    manager.state().service("shop_web")["UpdateStatus"] = json!({ "State": "paused" });
+    manager.state().task("shop_web.3 n3 running running");
+    let texts = ["image: web:1", "unfinished (paused)", "an earlier version", "update of shop_web"];
+    expect(&manager.run("export shop"), 0, &texts);
+    manager.state().tasks.remove(0);
+    expect(&manager.run("export shop"), 0, &["image: web:2", "the newest version"]);
+    manager.state().service("shop_web")["UpdateStatus"] = json!({ "State": "completed" });
+    expect(&manager.run("export shop"), 0, &["image: web:2", "not: unfinished"]);
+}
+
+#[test]
+fn the_loss_of_a_platform_filter_is_named_if_the_nodes_differ() {
+    let manager = Manager::with("services:\n  web: {image: \"web:1\"}\n");
+    manager.state().service("shop_web")["Spec"]["TaskTemplate"]["Placement"]["Platforms"] =
+        json!([{ "Architecture": "amd64", "OS": "linux" }]);
+    let set = |node: usize, architecture: &str| {
+        manager.state().nodes[node]["Description"]["Platform"] =
+            json!({ "Architecture": architecture, "OS": "linux" });
+    };
+    (0..3).for_each(|it| set(it, "x86_64"));
+    expect(&manager.run("export shop"), 0, &["not: platform"]);
+    set(2, "aarch64");
+    expect(&manager.run("export shop"), 0, &["removes the platform filter", "n3"]);
+}
+
+#[test]
+fn fields_without_a_key_are_named() {
+    let manager = Manager::with("services:\n  web: {image: \"web:1\"}\n");
+    let set = |key: &str, value: Value| {
+        manager.state().service("shop_web")["Spec"]["TaskTemplate"]["ContainerSpec"][key] = value;
+    };
+    set("Privileges", json!({ "SELinuxContext": { "Disable": true } }));
+    set("Future", json!({ "Level": 2 }));
+    set("Unset", json!({ "Level": 0 }));
+    let texts = ["privileges.selinux_context", "TaskTemplate.ContainerSpec.Future", "not: Unset"];
+    expect(&manager.run("export shop"), 0, &texts);
+}

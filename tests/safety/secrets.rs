@@ -7,7 +7,7 @@ use swarm_plan::cluster::snapshot::Snapshot;
 use swarm_plan::source::SourceId;
 use swarm_plan::yaml::{self, Node};
 
-use super::{NODES, Repository, STACK, both, finish};
+use super::{NODES, Repository, STACK, Servers, both, finish};
 use crate::engine::{Server, engine};
 use crate::support::{CommandOutput, Dice, formats_of, number};
 
@@ -79,9 +79,9 @@ fn scalars(node: &Node) -> Vec<Range<usize>> {
     }
 }
 
-/// Returns `FULL` with the given replacements, which are in the order of the text.
-fn replaced(edits: &[(Range<usize>, String)]) -> String {
-    let mut text = FULL.to_owned();
+/// Returns `full` with the given replacements, which are in the order of the text.
+fn replaced(full: &str, edits: &[(Range<usize>, String)]) -> String {
+    let mut text = full.to_owned();
     for (range, value) in edits.iter().rev() {
         text.replace_range(range.clone(), value);
     }
@@ -102,12 +102,15 @@ fn run_with_token(repository: &Repository, arguments: &str, token: &str) -> Comm
 }
 
 /// Each position is tried with one random format of each command, and groups of positions with all formats.
+/// The requests to a registry and a manager must not contain the secret either.
 /// `ALL_FORMATS=1` tries every position with every format, and `SEED` picks other secrets.
 #[test]
 fn a_secret_in_any_position_appears_in_no_format() {
-    let repository = Repository::new();
+    let (repository, servers) = (Repository::new(), Servers::start());
+    let registry = &servers.registry.address;
+    let full = &FULL.replace("image: \"", &format!("image: \"{registry}/"));
     for (name, text) in
-        [("nodes.yml", NODES), ("app.env", "A=1\n"), ("app.ini", "a"), ("stack.yml", FULL)]
+        [("nodes.yml", NODES), ("app.env", "A=1\n"), ("app.ini", "a"), ("stack.yml", full.as_str())]
     {
         repository.write(name, text);
     }
@@ -116,10 +119,11 @@ fn a_secret_in_any_position_appears_in_no_format() {
         let formats = formats_of(command.split(' ').next().unwrap());
         formats.iter().map(|it| format!("{command} --format {it}")).collect::<Vec<_>>()
     });
+    let live = format!("diff --live -H {} -c stack.yml shop", servers.manager.socket());
     let mut starred = 0;
     let mut assert_hidden = |arguments: &str, (token, parts): &(String, Vec<String>)| {
         let said = run_with_token(&repository, arguments, token);
-        let text = both(&said).to_lowercase();
+        let text = both(&said).to_lowercase() + &servers.received().concat();
         let context =
             format!("{arguments}, {token}:\n{}\n{}", repository.read("stack.yml"), both(&said));
         assert!(said.code <= 2 && !parts.iter().any(|it| text.contains(it)), "{context}");
@@ -130,14 +134,17 @@ fn a_secret_in_any_position_appears_in_no_format() {
     };
 
     let mut dice = Dice::new(number("SEED").unwrap_or(1) as u64);
-    let positions = scalars(&yaml::parse(SourceId::default(), FULL).root);
+    let positions = scalars(&yaml::parse(SourceId::default(), full).root);
     assert!(positions.len() > 70);
     let (mut all, mut accepted) = (Vec::new(), Vec::new());
     for range in positions {
-        let old = FULL[range.clone()].trim_matches('"');
+        let old = full[range.clone()].trim_matches('"');
         let form = dice.of(&["${TOKEN}", "${TOKEN}", "OLD${TOKEN}", "${TOKEN}OLD"]);
+        // Any other form would name a registry that is not ours.
+        let is_image = old.starts_with(registry);
+        let form = if is_image { "OLD${TOKEN}" } else { form };
         let edit = (range, format!("\"{}\"", form.replace("OLD", old)));
-        repository.write("stack.yml", replaced(std::slice::from_ref(&edit)));
+        repository.write("stack.yml", replaced(full, std::slice::from_ref(&edit)));
         let separator = dice.of(&["", "", "-", "_", " ", ":", "/", "\"", "&", "=", "\n", "é"]);
         let token = secret(&mut dice, separator);
         for formats in &commands {
@@ -148,8 +155,11 @@ fn a_secret_in_any_position_appears_in_no_format() {
                 assert_hidden(arguments, &token);
             }
         }
+        let token = if is_image { secret(&mut dice, "") } else { token };
+        assert_hidden("check --images", &token);
+        assert_hidden(&live, &token);
         accepted.push(edit.clone());
-        repository.write("stack.yml", replaced(&accepted));
+        repository.write("stack.yml", replaced(full, &accepted));
         if run_with_token(&repository, "specs", "Qbcdfghj2").code != 0 {
             accepted.pop();
         }
@@ -157,10 +167,11 @@ fn a_secret_in_any_position_appears_in_no_format() {
     }
     assert!(accepted.len() > 25, "{accepted:?}");
     for edits in [all, accepted] {
-        repository.write("stack.yml", replaced(&edits));
+        repository.write("stack.yml", replaced(full, &edits));
         let token = secret(&mut dice, "");
         commands.iter().flatten().for_each(|it| assert_hidden(it, &token));
     }
+    assert!(servers.received().iter().all(|it| it.contains("nginx")), "no image was looked up");
     assert!(starred > 80, "only {starred} outputs had something to hide");
 }
 
@@ -253,4 +264,24 @@ fn task_errors_in_a_snapshot_lose_the_secrets_of_their_service() {
     let error = tasks[0]["Status"]["Err"].as_str().unwrap();
     assert!(error.starts_with("postgres:16: unknown capability CAP_sha256:"), "{error}");
     assert!(error.ends_with(": not found") && !error.contains("vts9Rq"), "{error}");
+}
+
+#[test]
+fn errors_about_the_settings_hide_secrets() {
+    let repository = Repository::new();
+    for settings in [
+        "password = \"Kx9vTq27LmWz4\"",
+        "DB_PASSWORD=Kx9vTq27LmWz4",
+        "fail-on = \"postgres://shop:Kx9vTq27LmWz4@db\"",
+        "given = [\"API_TOKEN=Kx9vTq27LmWz4\", 3]",
+    ] {
+        repository.write("swarm-plan.toml", settings);
+        let said = repository.run("check stack.yml");
+        assert!(
+            said.code == 2 && said.err.contains("*****") && !said.err.contains("vTq2"),
+            "{said:?}"
+        );
+    }
+    repository.write("swarm-plan.toml", "[rules]\nsecret-in-command = \"warnign\"\n");
+    assert!(repository.run("check stack.yml").err.contains("`warnign`"));
 }

@@ -1,6 +1,7 @@
 //! Removes possible secrets from Engine API responses. Each is replaced by its SHA-256 hash, so
 //! that values can still be compared.
 
+use crate::hidden::is_odd;
 use crate::secret::{self, Context, Text};
 use crate::value::quote::quote;
 use crate::value::sha256::{digits, hashed, sha256};
@@ -20,6 +21,9 @@ const COMMANDS: [&str; 3] = ["Args", "Command", "Test"];
 /// match by chance.
 const MIN_SECRET: usize = 4;
 
+/// The minimum length of a secret to search for in the other fields of its service, in bytes.
+const MIN_REPEATED: usize = 8;
+
 /// Returns a copy of an Engine API object or `Spec` with its secrets hashed. Existing hashes are
 /// kept.
 pub fn hidden(value: &Value) -> Value {
@@ -33,7 +37,24 @@ pub fn hide(value: &mut Value) {
     if let Value::Object(entries) = value {
         content(entries);
     }
-    walk(value, "", "", MAX_DEPTH);
+    let known = secret_variables(value);
+    walk(value, "", "", MAX_DEPTH, &known);
+}
+
+/// Returns the distinctive secrets in the environment of a spec, which its other fields can repeat.
+fn secret_variables(spec: &Value) -> Vec<String> {
+    let task = spec.get("TaskTemplate").unwrap_or(spec);
+    let entries = task["ContainerSpec"]["Env"].as_array().into_iter().flatten();
+    let variables = entries.filter_map(|it| it.as_str()?.split_once('='));
+    let secrets = variables.flat_map(|(name, value)| {
+        secret::in_variable(name, value).into_iter().map(|it| &value[it])
+    });
+    secrets.filter(|it| it.len() >= MIN_REPEATED && is_odd(it)).map(str::to_owned).collect()
+}
+
+/// Returns the ranges of the `known` secrets in a string.
+fn occurrences(text: &str, known: &[String]) -> impl Iterator<Item = Range<usize>> {
+    known.iter().flat_map(|it| text.match_indices(it.as_str())).map(|(at, it)| at..at + it.len())
 }
 
 /// Removes secrets from the error messages of tasks. A task that fails to start often repeats a
@@ -55,7 +76,7 @@ pub fn in_task_errors(services: &[Value], tasks: &mut [Value], replacement: fn(&
         // A password such as `postgres` must not remove the name of the image from the error.
         let image = service.map(|(_, it)| &it["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"]);
         let image = image.and_then(Value::as_str).unwrap_or_default();
-        secrets.retain(|it| crate::hidden::is_odd(it) || !image.contains(it.as_str()));
+        secrets.retain(|it| is_odd(it) || !image.contains(it.as_str()));
 
         let mut found = secret::shapes(error);
         found.extend(secret::suspects(error));
@@ -105,23 +126,27 @@ fn collect(value: &Value, key: &str, parent: &str, depth: usize, found: &mut Vec
     }
 }
 
-/// Hides the secrets in the value of `key`, which is a field of `parent`.
-fn walk(value: &mut Value, key: &str, parent: &str, depth: usize) {
+/// Hides the secrets in the value of `key`, which is a field of `parent`. `known` are the secret
+/// variables of the enclosing spec.
+fn walk(value: &mut Value, key: &str, parent: &str, depth: usize, known: &[String]) {
     let Some(depth) = depth.checked_sub(1) else { return *value = Value::Null };
+    let is_spec = ["Spec", "PreviousSpec"].contains(&key);
+    let own = is_spec.then(|| secret_variables(value));
+    let known = own.as_deref().unwrap_or(known);
     match value {
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
-        Value::String(text) => scalar(text, key, parent),
+        Value::String(text) => scalar(text, key, parent, known),
         Value::Array(items) if key == "Env" => {
             items.iter_mut().filter_map(as_text).for_each(variable);
         }
-        Value::Array(items) if COMMANDS.contains(&key) => words(items),
-        Value::Array(items) => items.iter_mut().for_each(|it| walk(it, key, parent, depth)),
+        Value::Array(items) if COMMANDS.contains(&key) => words(items, known),
+        Value::Array(items) => items.iter_mut().for_each(|it| walk(it, key, parent, depth, known)),
         Value::Object(entries) => {
-            if ["Spec", "PreviousSpec"].contains(&key) {
+            if is_spec {
                 content(entries);
             }
             for (name, it) in entries {
-                walk(it, name, key, depth);
+                walk(it, name, key, depth, known);
             }
         }
     }
@@ -154,23 +179,31 @@ fn variable(text: &mut String) {
 fn in_words(items: &[Value]) -> Vec<Vec<Range<usize>>> {
     let texts: Vec<&str> = items.iter().map(|it| it.as_str().unwrap_or_default()).collect();
     let mut found: Vec<Vec<Range<usize>>> = texts.iter().map(|it| secret::shapes(it)).collect();
-    for (at, leak) in secret::find_in_words(&texts) {
-        found[at].push(leak.range);
+    for (found, more) in found.iter_mut().zip(secret::in_deployed_words(&texts)) {
+        found.extend(more);
+    }
+    // An argument with spaces is probably a script.
+    for (found, value) in found.iter_mut().zip(texts).filter(|it| it.1.contains(' ')) {
+        found.extend(secret::in_deployed(&Text { name: None, value, context: Context::Command }));
     }
     found
 }
 
-fn words(items: &mut [Value]) {
+fn words(items: &mut [Value], known: &[String]) {
     let found = in_words(items);
-    for (item, ranges) in items.iter_mut().zip(found) {
+    for (item, mut ranges) in items.iter_mut().zip(found) {
         if let Some(text) = as_text(item) {
+            ranges.extend(occurrences(text, known));
             replace(text, ranges);
         }
     }
 }
 
-fn scalar(text: &mut String, key: &str, parent: &str) {
-    let found = in_scalar(text, key, parent);
+fn scalar(text: &mut String, key: &str, parent: &str, known: &[String]) {
+    let mut found = in_scalar(text, key, parent);
+    if matches!(parent, "Labels" | "Options" | "DriverOpts") {
+        found.extend(occurrences(text, known));
+    }
     replace(text, found);
 }
 
@@ -185,8 +218,7 @@ fn in_scalar(text: &str, key: &str, parent: &str) -> Vec<Range<usize>> {
         (_, "Options" | "DriverOpts" | "Sysctls") => (Some(key), Context::Option),
         _ => (None, Context::Other),
     };
-    let leaks = secret::find(&Text { name, value: text, context });
-    let mut found: Vec<_> = leaks.into_iter().map(|it| it.range).collect();
+    let mut found = secret::in_deployed(&Text { name, value: text, context });
     found.extend(secret::shapes(text));
     if let Some(name) = name {
         found.extend(secret::in_variable(name, text));
@@ -271,6 +303,23 @@ mod tests {
             assert_eq!(once, wrap(expected));
             assert_eq!(hidden(&once), once);
         }
+    }
+
+    #[test]
+    fn passwords_with_dollar_signs_and_repeated_variables_become_hashes() {
+        let service = json!({ "Spec": {
+            "Labels": { "db": "host=db password=k7$ABC9_tail", "note": PASSWORD },
+            "TaskTemplate": { "ContainerSpec": {
+                "Env": [format!("API_TOKEN={PASSWORD}")],
+                "Args": ["serve", "--password=k7$tail", PASSWORD],
+                "Command": ["run", "redis-cli -a k7$tail ping"],
+            } },
+        } });
+        let once = hidden(&service);
+        let text = once.to_string();
+        assert!(!text.contains("tail") && !text.contains(PASSWORD), "{text}");
+        assert_eq!(hidden(&service["Spec"]), once["Spec"]);
+        assert_eq!(hidden(&once), once);
     }
 
     #[test]

@@ -14,6 +14,8 @@ pub struct DeployImages {
     pub images: BTreeMap<String, ImageFacts>,
     /// Whether the deploy has `--resolve-image never`.
     pub never_resolves: bool,
+    /// Whether the deploy has `--resolve-image changed`.
+    pub resolves_only_changed: bool,
     /// Whether the deploy has `--with-registry-auth`, or `None` if its command is unknown.
     pub with_registry_auth: Option<bool>,
     /// The `docker login` commands that run before the deploy.

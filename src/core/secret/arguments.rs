@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use crate::secret::command::{Hit, hit};
 use crate::secret::name::{Level, level};
+use crate::secret::purpose;
 use crate::secret::reference::has_shell_variable;
 use crate::secret::shell::Word;
 use crate::secret::strength::looks_random;
@@ -34,7 +35,9 @@ fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit
     }
     if let Some((name, value)) = name.split_once('=') {
         let name = name.strip_prefix('D').filter(|_| dashes == 1).unwrap_or(name);
-        with_value(name, word, text.len() - value.len(), hits);
+        if !names_secret(program, name, value) {
+            with_value(name, word, text.len() - value.len(), hits);
+        }
         return true;
     }
     let level = level(name);
@@ -47,9 +50,10 @@ fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit
         }
         // Matches `-password x`, but not `-px`.
         _ if level >= Level::Secret && (dashes == 2 || name.len() > 3) => {
-            let names_secret = program == "docker" && name == "secret";
             let is_value = |it: &&Word| !it.text.starts_with('-') && !it.text.contains("id=");
-            if let Some(next) = next.filter(is_value).filter(|_| !names_secret) {
+            if let Some(next) =
+                next.filter(is_value).filter(|it| !names_secret(program, name, &it.text))
+            {
                 report(text, next, 0..next.text.len(), level, hits);
             }
             true
@@ -58,14 +62,20 @@ fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit
     }
 }
 
+/// Whether the value of an option names a secret, as in `--secret db` of Docker or `--secret id=npm`.
+fn names_secret(program: &str, option: &str, value: &str) -> bool {
+    let has_fields = value.trim_end_matches('=').contains('=');
+    option == "secret" && (program == "docker" || has_fields)
+        || purpose::names_secret(option, value)
+}
+
 /// Checks a `--name=value` option whose value starts at byte `from` of `word`.
 fn with_value(name: &str, word: &Word, from: usize, hits: &mut Vec<Hit>) {
     let value = &word.text[from..];
     let end = word.text.len();
     if let Some(password) = after_user(name, value) {
         report(name, word, end - password.len()..end, Level::Password, hits);
-    } else if name != "secret" || !value.contains('=') {
-        // `--secret=id=npm` only names a secret, so it is excluded above.
+    } else {
         let known = OPTIONS.iter().find(|it| it.0 == name).map(|it| it.1);
         report(name, word, from..end, known.unwrap_or_else(|| level(name)), hits);
     }

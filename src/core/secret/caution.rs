@@ -4,8 +4,11 @@
 use std::ops::Range;
 
 use crate::secret::collector::LeakCollector;
+use crate::secret::dollar::is_random;
 use crate::secret::find_shapes;
 use crate::secret::name::{Level, each_keyword, level};
+use crate::secret::path::is_path;
+use crate::secret::reference::is_variable_name;
 use crate::secret::text::{Context, Text};
 use crate::secret::written::Written;
 
@@ -62,9 +65,15 @@ pub fn shapes(text: &str) -> Vec<Range<usize>> {
     found.leaks().into_iter().map(|it| it.range).collect()
 }
 
+/// Whether the name of a variable says that its value is secret.
+#[doc(hidden)]
+pub fn is_secret_name(name: &str) -> bool {
+    level(name) >= Level::Secret
+}
+
 /// Returns the byte ranges of credentials in the value of the variable `name`.
 pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
-    if level(name) >= Level::Secret && !is_reference(value) {
+    if is_secret_name(name) && !is_reference(value) {
         return std::iter::once(0..value.len()).filter(|it| it.len() >= SHORTEST).collect();
     }
     shapes(value)
@@ -115,7 +124,15 @@ fn value_after(text: &str, end: usize, is_option: bool) -> Option<Range<usize>> 
         // Skip a YAML tag.
         start = gap(start + line[start..].find([' ', '\t', '\n'])?)?;
     }
-    let is_end = |c: char| c.is_whitespace() || matches!(c, ',' | '}' | ']' | '"' | '\'');
+    // The text around a variable belongs to the value, unless the variable comes first.
+    let (mut last, mut is_in_variable) = (None, false);
+    let is_end = |c: char| {
+        is_in_variable |= c == '{' && last == Some('$') && !line[start..].starts_with("${");
+        last = Some(c);
+        c == '}' && !std::mem::take(&mut is_in_variable)
+            || c.is_whitespace()
+            || matches!(c, ',' | ']' | '"' | '\'')
+    };
     let length = line[start..].find(is_end).unwrap_or(line.len() - start);
     let value = &line[start..start + length];
     // A word that ends in `:` is another key, as in `db_password: {external: true}`.
@@ -143,8 +160,9 @@ fn suspicious_word(text: &str, start: usize, end: usize) -> Range<usize> {
 /// Whether the value is a path or a variable reference.
 fn is_reference(value: &str) -> bool {
     let name = value.strip_prefix('$').map(|it| it.strip_prefix('{').unwrap_or(it));
-    value.starts_with(['/', '.'])
-        || name.is_some_and(|it| it.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_'))
+    value.starts_with('/') && is_path(value)
+        || value.starts_with('.') && (value.contains('/') || !is_random(value))
+        || name.is_some_and(is_variable_name)
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use crate::secret::arguments;
 use crate::secret::collector::{LeakCollector, RawLeak};
+use crate::secret::dollar::is_stray;
 use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::name::Level;
 use crate::secret::programs::{self, WordMeaning};
@@ -119,7 +120,7 @@ fn is_script(program: &str, command: &[Word], at: usize) -> bool {
 /// Returns a hit for an argument that can only be a password, unless it is a variable or a path.
 fn password(option: &str, word: &Word, part: &Range<usize>) -> Option<Hit> {
     let value = word.text.get(part.clone())?.trim_start();
-    if value.starts_with(['$', '/']) {
+    if value.starts_with('/') || value.starts_with('$') && !is_stray(value, 0) {
         return None;
     }
     Some(hit(option, word, part, Level::Password, judge_password(value)?))

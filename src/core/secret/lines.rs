@@ -11,6 +11,7 @@ use crate::secret::name::{Level, level};
 use crate::secret::named;
 use crate::secret::strength::looks_random;
 use crate::secret::text::Context;
+use crate::secret::words::words;
 use crate::secret::written::Written;
 use std::ops::Range;
 
@@ -56,7 +57,10 @@ pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollecto
             formats::find(trimmed(text, range.clone(), &[]), written, found);
         }
         for (name, value) in settings(text, range.clone(), context) {
-            if written.is_script && is_empty_in_script(name, text, &value) {
+            // The options of a command were checked above.
+            if written.is_script && (name.contains(" -") || is_empty_in_script(name, text, &value))
+                || is_switch_in_command(name, &text[value.clone()])
+            {
                 continue;
             }
             let name = match name {
@@ -175,6 +179,13 @@ fn is_empty_in_script(name: &str, text: &str, value: &Range<usize>) -> bool {
         |quote| text[..value.start].ends_with(quote) && name.matches(quote).count() == 1;
     text[..value.start].ends_with('=') && text[value.start..].starts_with(';')
         || ['"', '\''].into_iter().any(closes_name)
+}
+
+/// Whether an apparent setting is a command with a switch among its arguments, as in
+/// `ssh -o UsePassword=no host`.
+fn is_switch_in_command(name: &str, value: &str) -> bool {
+    let first = value.split([' ', '/', '"', '\'']).next().unwrap_or_default();
+    name.contains(' ') && words().booleans.contains(first.to_ascii_lowercase().as_str())
 }
 
 /// Parses an inline map such as `{ user: x, password: y }`.

@@ -6,7 +6,10 @@ mod caution;
 mod checksum;
 mod collector;
 mod command;
+mod deployed;
+mod dollar;
 mod encoded;
+mod encrypted;
 mod formats;
 mod header;
 mod json;
@@ -19,6 +22,7 @@ mod path;
 mod placeholder;
 mod prefilter;
 mod programs;
+mod purpose;
 mod reference;
 mod segments;
 mod shell;
@@ -32,8 +36,18 @@ mod value;
 mod words;
 mod written;
 
+#[doc(hidden)]
+pub use caution::is_secret_name;
 pub use caution::{in_commands, in_variable, shapes, suspects};
+#[doc(hidden)]
+pub use deployed::{in_deployed, in_deployed_words};
+#[doc(hidden)]
+pub use dollar::{HASH_PREFIXES, stray_variables};
+pub(crate) use encrypted::is_encrypted;
 pub use leak::{Confidence, Gravity, Leak, LeakKind};
+pub(crate) use purpose::looks_like_name;
+#[doc(hidden)]
+pub use purpose::takes_value;
 pub use text::{Context, Text};
 
 use std::collections::BTreeMap;

@@ -9,6 +9,7 @@ use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::name::{Level, is_amount, is_file, level};
 use crate::secret::pairs;
 use crate::secret::placeholder::is_placeholder;
+use crate::secret::purpose::names_secret;
 use crate::secret::strength::looks_random;
 use crate::secret::text::Context;
 use crate::secret::token;
@@ -90,6 +91,7 @@ fn credential_at_level(
             (judge(value, Level::Evidence), Confidence::Low)
         }
         Level::None => return,
+        Level::Secret if names_secret(name, value) => return,
         Level::Secret if is_number(value.trim()) && is_amount(name) => return,
         Level::Evidence => (judge(value, level), Confidence::Low),
         Level::Secret => (judge(value, level), Confidence::Medium),

@@ -1,5 +1,7 @@
 //! Values that refer to a credential stored elsewhere.
 
+use crate::secret::dollar::{is_random, is_stray};
+use crate::secret::name::{Level, level};
 use crate::secret::reference::Mark::{Begins, Holds, Within};
 use crate::secret::strength::looks_random;
 use crate::secret::written::UNKNOWN;
@@ -35,9 +37,11 @@ const MARKS: &[Mark] = &[
     Begins("sops:"),
     Begins("ssm:"),
     Begins("vault:"),
-    // Encrypted by SOPS, Jasypt and Spring.
+    // Encrypted by SOPS, Jasypt, Ansible Vault, dotenvx and Spring.
     Begins("ENC["),
     Begins("ENC("),
+    Begins("$ANSIBLE_VAULT;"),
+    Begins("encrypted:"),
     Begins("{cipher}"),
     // Template syntax and program code.
     Holds("{{"),
@@ -79,7 +83,8 @@ fn is_format(value: &str) -> bool {
 
 /// Whether a word of a script contains a shell variable, such as `$TOKEN` or `${token}`.
 pub(super) fn has_shell_variable(word: &str) -> bool {
-    word.split('$').skip(1).any(|rest| {
+    word.match_indices('$').filter(|(at, _)| !is_stray(word, *at)).any(|(at, _)| {
+        let rest = word[at + 1..].split('$').next().unwrap_or_default();
         let name = rest.split(|it: char| !it.is_ascii_alphanumeric() && it != '_').next();
         let is_constant = name.is_some_and(|name| {
             name.len() > 2
@@ -136,5 +141,11 @@ fn is_variable(value: &str) -> bool {
         return true;
     }
     name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_')
-        && (braced || name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_'))
+        && (braced || is_variable_name(name))
+}
+
+/// Whether a word after `$` is the name of a variable, and not the rest of a password.
+pub(super) fn is_variable_name(word: &str) -> bool {
+    word.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_')
+        && !(is_random(word) && level(word) == Level::None)
 }

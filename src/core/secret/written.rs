@@ -1,8 +1,11 @@
 //! Interpolates a text for the credential search, and maps offsets in the result back to the
 //! source. `$$` is unescaped, defaults are substituted, and other variables become a marker.
+//! A `$name` that looks like a part of a password is kept as text.
 
 use std::borrow::Cow;
 use std::ops::Range;
+
+use crate::secret::dollar::is_stray;
 
 /// The marker that replaces a variable without a default.
 pub(super) const UNKNOWN: char = '\u{fffc}';
@@ -134,7 +137,7 @@ impl Builder {
                     self.literal(&text[dollar + 1..dollar + 2], base + dollar + 1, depth);
                     dollar + 2
                 }
-                Reference::Variable { end, default } => {
+                Reference::Variable { end, default } if !is_stray(text, dollar) => {
                     match default {
                         Some((at, default)) if depth < NESTING => {
                             self.add(default, base + dollar + at, depth + 1);
@@ -143,7 +146,7 @@ impl Builder {
                     }
                     dollar + end
                 }
-                Reference::None => {
+                Reference::Variable { .. } | Reference::None => {
                     self.literal("$", base + dollar, depth);
                     dollar + 1
                 }
@@ -250,7 +253,8 @@ fn default_of(text: &str, from: usize, end: usize) -> Option<(usize, &str)> {
     (operator > 0).then(|| (from + operator, &rest[operator..]))
 }
 
-fn name_length(bytes: &[u8]) -> usize {
+/// Returns the length of the variable name at the start of `bytes`, or zero if there is none.
+pub(super) fn name_length(bytes: &[u8]) -> usize {
     match bytes.first() {
         Some(first) if first.is_ascii_alphabetic() || *first == b'_' => {
             bytes.iter().take_while(|it| it.is_ascii_alphanumeric() || **it == b'_').count()

@@ -7,6 +7,7 @@ use indexmap::IndexSet;
 
 use crate::image::quirks::keeps_newline;
 use crate::image::repository;
+use crate::secret::is_encrypted;
 use crate::source::{Files, Named};
 use crate::stack::Stack;
 use crate::stack::model::{FileObject, is_true, text};
@@ -27,7 +28,7 @@ pub struct Beside {
     pub with_windows_lines: IndexSet<String>,
     /// The UDP port of overlay networks, if the inventory overrides Docker's default.
     pub data_path_port: Option<u16>,
-    /// The paths of secret files that are tracked in Git.
+    /// The paths of secret files that are tracked in Git and not encrypted.
     pub tracked: IndexSet<String>,
 }
 
@@ -137,7 +138,8 @@ pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
     }
     let secrets = stack.secrets.iter().filter(|it| !is_true(&it.external));
     for file in secrets.filter_map(|it| it.file.as_ref()).filter(|it| !it.value.is_empty()) {
-        if disk.is_tracked(Path::new(&file.value)) {
+        let path = Path::new(&file.value);
+        if disk.is_tracked(path) && !text(path).is_some_and(|it| is_encrypted(&it)) {
             found.tracked.insert(file.value.clone());
         }
     }

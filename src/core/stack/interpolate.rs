@@ -36,6 +36,8 @@ pub(super) struct Interpolation<'a> {
     /// The text of the file.
     pub source: &'a str,
     pub environment: &'a Environment,
+    /// The names that are parts of a password. They count neither as uses nor as unknown.
+    pub stray: BTreeSet<String>,
     pub problems: &'a mut Vec<Problem>,
     pub uses: &'a mut Vec<VariableUse>,
     /// The spans of the strings that contain an unknown value.
@@ -81,7 +83,9 @@ impl Interpolation<'_> {
     fn text(&mut self, text: &str, place: Place, path: &[&str]) -> Node {
         let (substitution, unknown) = self.substitute(text);
         let mut search = Search::default();
-        for it in &substitution.uses {
+        for it in
+            substitution.uses.iter().filter(|it| it.braced || !self.stray.contains(&it.written))
+        {
             let span = search.place(text, &it.range, place, self.source);
             self.uses.push(VariableUse {
                 name: it.name.clone(),
@@ -149,6 +153,7 @@ impl Interpolation<'_> {
             Some(value) if !(is_open && (value.contains("$(") || value.contains("${"))) => {
                 Some(value.clone())
             }
+            None if self.stray.contains(name) => None,
             None if !is_lacking && !environment.given().names.contains(name) => None,
             _ => {
                 unknown.borrow_mut().insert(name.to_owned());

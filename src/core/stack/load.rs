@@ -13,7 +13,7 @@ use crate::stack::interpolate::{Interpolation, VariableUse};
 use crate::stack::model::is_true;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::unknown::{Elsewhere, Partial};
-use crate::stack::{File, Stack, check, image, merge, support, version};
+use crate::stack::{File, Stack, check, exposure, image, merge, support, version};
 use crate::value::release::Release;
 use crate::value::{duration, port};
 use crate::yaml::{self, Document, Node, Value};
@@ -197,6 +197,11 @@ fn interpolate(
         file: at,
         source: &sources.get(file.source).text,
         environment: input.environment,
+        stray: exposure::stray_names(
+            &file.document,
+            &sources.get(file.source).text,
+            input.environment,
+        ),
         problems,
         uses: &mut uses,
         given: &mut given,

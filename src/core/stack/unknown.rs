@@ -120,6 +120,11 @@ impl Candidates {
         self.paths.get(*index?).map(String::as_str)
     }
 
+    /// Returns whether one of the files declares `name` in a top-level section.
+    pub(super) fn declares(&self, section: &'static str, name: &str, disk: &dyn Files) -> bool {
+        self.declarations.get_or_init(|| self.read(disk)).contains_key(&(section, name.to_owned()))
+    }
+
     fn read(&self, disk: &dyn Files) -> FxHashMap<(&'static str, String), usize> {
         let mut declarations = FxHashMap::default();
         for (index, path) in self.paths.iter().enumerate() {

@@ -21,6 +21,12 @@ pub(super) fn document(
     known: usize,
 ) -> Document {
     let span = |start: u32, end: u32| Span::new(source, start as usize, end as usize);
+    if let Some((start, end)) = graph.beyond {
+        let message = "the file has more than a million keys, values or comments";
+        let help = "split the file; swarm-plan does not read it, but Docker has no such limit";
+        let errors = vec![Error::parser_limit(span(start, end), message, help)];
+        return Document { errors, guessed: vec![span(0, graph.end)], ..Document::default() };
+    }
     let decoded = decode(graph, source);
     let unknown = graph.unknown.iter().map(|anchor| {
         let problem = format!("unknown anchor '{}' referenced", anchor.name);
@@ -32,12 +38,6 @@ pub(super) fn document(
         Error::from_go_yaml(span(anchor.start, anchor.end), problem, Some(help))
     });
     let mut unknown: Vec<Error> = unknown.collect();
-    let beyond = graph.beyond.map(|(start, end)| {
-        let message = "the file has more than 10 million keys and values";
-        let help = "split the file; swarm-plan reads nothing after this place, but Docker has no \
-                    such limit";
-        Error::parser_limit(span(start, end), message, help)
-    });
     let (count, (start, end)) = graph.more_unknown;
     let more = (count > 0).then(|| (span(start, end), count));
     let more_errors = match (decoded.more, more) {
@@ -68,7 +68,7 @@ pub(super) fn document(
     duplicates.sort_by_key(|it| it.again);
     Document {
         root: decoded.root,
-        errors: in_order([unknown, syntax, later, typing, beyond.into_iter().collect()]),
+        errors: in_order([unknown, syntax, later, typing]),
         more_errors,
         guessed: Vec::new(),
         duplicates,
@@ -83,7 +83,7 @@ pub(super) fn document(
 /// Keeps Docker's error first and sorts the others by position. `groups` must be in the order in
 /// which go-yaml would report them: it stops at the first parse error, and resolves types only
 /// after parsing.
-fn in_order(groups: [Vec<Error>; 5]) -> Vec<Error> {
+fn in_order(groups: [Vec<Error>; 4]) -> Vec<Error> {
     let mut errors: Vec<Error> = groups.into_iter().flatten().collect();
     if let Some(rest) = errors.get_mut(1..) {
         rest.sort_by_key(|it| it.span);

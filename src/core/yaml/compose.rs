@@ -14,8 +14,8 @@ pub(super) type Id = u32;
 /// The ID that means "no node".
 pub(super) const NONE: Id = u32::MAX;
 
-/// The maximum number of nodes in a document. A tree of this size needs about 2 GB.
-pub(super) const MAX_NODES: usize = if cfg!(test) { 1_000_000 } else { 10_000_000 };
+/// The maximum number of nodes in a document, and of comments. A tree of this size needs about 150 MB.
+pub(super) const MAX_NODES: usize = 1_000_000;
 
 /// The maximum number of aliases with an unknown anchor that are recorded.
 const MAX_UNKNOWN: usize = 1000;
@@ -76,7 +76,7 @@ pub(super) struct Graph<'t> {
     pub(super) comments: Vec<CommentRange>,
     /// The byte offset at which the document ends.
     pub(super) end: u32,
-    /// The location of the first node beyond [`MAX_NODES`], if any.
+    /// The location of the first node or comment beyond [`MAX_NODES`], if any.
     pub(super) beyond: Option<(u32, u32)>,
     names: HashMap<&'t str, usize>,
 }
@@ -117,6 +117,7 @@ fn compose_by<'t>(mut parser: Parser<'t>, text: &'t str) -> (Graph<'t>, ParseEnd
     }
     let long_quote = parser.long_quote();
     graph.comments = parser.into_comments();
+    graph.beyond = graph.beyond.or(graph.comments.get(MAX_NODES).map(|it| (it.start, it.end)));
     (graph, ParseEnd { failure, long_quote })
 }
 

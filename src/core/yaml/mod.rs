@@ -33,6 +33,9 @@ use crate::source::{SourceId, Span};
 use crate::yaml::compose::{Graph, ParseEnd, UnknownAlias};
 use crate::yaml::recover::Repair;
 
+/// The size in bytes above which only the first syntax error of a file is reported, without a tree.
+const MAX_RECOVERED: usize = 4 << 20;
+
 /// A parsed YAML file. As in Docker, only the first document is read.
 #[derive(Debug, Default)]
 pub struct Document {
@@ -181,6 +184,12 @@ pub fn parse(source: SourceId, text: &str) -> Document {
     let known = graph.unknown;
     let mut repair = Repair::new(text);
     repair.fix_failure(&end);
+    if text.len() > MAX_RECOVERED {
+        let mut nothing = Graph::default();
+        nothing.end = text.len() as u32;
+        let guessed = vec![Span::new(source, 0, text.len())];
+        return Document { guessed, ..repaired(source, text, &repair, &end, nothing, known) };
+    }
     loop {
         let (graph, end) = compose::compose(&repair.patch.text);
         // Build the graph in every round, so that the last round does not have to parse twice.

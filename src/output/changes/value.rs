@@ -86,8 +86,8 @@ fn is_command(path: &str) -> bool {
 fn words(items: &[Value]) -> Value {
     let texts: Vec<&str> = items.iter().map(|it| it.as_str().unwrap_or_default()).collect();
     let mut ranges: Vec<Vec<Range<usize>>> = texts.iter().map(|it| secret::suspects(it)).collect();
-    for (at, leak) in secret::find_in_words(&texts) {
-        ranges[at].push(leak.range);
+    for (ranges, more) in ranges.iter_mut().zip(secret::in_deployed_words(&texts)) {
+        ranges.extend(more);
     }
     texts.iter().zip(ranges).map(|(text, ranges)| Value::from(stars(text, &ranges))).collect()
 }
@@ -119,7 +119,7 @@ fn leaks(path: &str, name: &str, text: &str) -> Vec<Range<usize>> {
     }
     if context != Context::Other {
         let text = Text { name: Some(name), value: text, context };
-        ranges.extend(secret::find(&text).into_iter().map(|it| it.range));
+        ranges.extend(secret::in_deployed(&text));
     }
     ranges.extend(secret::suspects(text));
     ranges

@@ -11,13 +11,13 @@ mod filter;
 mod words;
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::confidential;
 use crate::output::redact::filter::Filter;
 use crate::secret;
 use crate::source::Sources;
@@ -31,8 +31,8 @@ struct State {
     filter: Filter,
     /// The values of each variable that were already examined.
     variables: FxHashMap<String, FxHashSet<String>>,
-    /// The content of files outside the repository, and the path of each.
-    outside: BTreeMap<String, PathBuf>,
+    /// The unmistakable secrets among the variables of the process.
+    of_process: Vec<String>,
     /// The workflow commands that the program itself prints.
     commands: FxHashSet<String>,
     /// Whether any output was hidden so far.
@@ -63,6 +63,7 @@ pub(crate) fn enable(
     for (name, value) in variables {
         for secret in secrets(&name, &value).filter(|it| filter::is_unique(it)) {
             state.filter.add_value(secret, true);
+            state.of_process.push(secret.to_owned());
         }
     }
     state.filter.add_public(arguments);
@@ -97,7 +98,7 @@ pub(crate) fn add_stack(name: &str, environment: &Environment, sources: &Sources
         state.filter.add_public(name);
         for (_, source) in sources.all() {
             state.filter.add_public(&source.name);
-            if !state.outside.contains_key(&source.text) {
+            if !confidential::is_outside(&source.text) {
                 state.filter.add_public(&source.text);
             }
         }
@@ -105,15 +106,15 @@ pub(crate) fn add_stack(name: &str, environment: &Environment, sources: &Sources
 }
 
 /// Hides the content of a file outside the repository.
-pub(crate) fn add_outside_file(path: &Path, text: String) {
+pub(crate) fn add_outside_file(path: &Path, text: &str) {
     with_state(|state| {
-        if text.is_empty() || state.outside.contains_key(&text) {
+        if text.is_empty() || confidential::is_outside(text) {
             return;
         }
-        state.filter.add_words(&text);
-        assigned_values(&text).for_each(|it| state.filter.add_value(it, false));
+        state.filter.add_words(text);
+        assigned_values(text).for_each(|it| state.filter.add_value(it, false));
         state.filter.add_public(&path.to_string_lossy());
-        state.outside.insert(text, path.to_owned());
+        confidential::add_outside_file(path, text);
     });
 }
 
@@ -124,7 +125,7 @@ pub(super) fn assigned_values(text: &str) -> impl Iterator<Item = &str> {
 
 /// Returns whether `text` is the content of a file outside the repository, which must not be quoted.
 pub(super) fn is_outside(text: &str) -> bool {
-    with_state(|it| it.outside.contains_key(text)) == Some(true) && !shows_secrets()
+    confidential::is_outside(text) && !shows_secrets()
 }
 
 /// Records that a format left out content for which [`is_outside`] is true.
@@ -134,8 +135,26 @@ pub(super) fn note_hidden() {
 
 /// Returns the files outside the repository that were read, or nothing if no output was hidden.
 pub(crate) fn hidden_files() -> Vec<PathBuf> {
-    let paths = with_state(|it| it.outside.values().filter(|_| it.has_hidden).cloned().collect());
-    paths.unwrap_or_default()
+    if with_state(|it| it.has_hidden) == Some(true) {
+        confidential::outside_files()
+    } else {
+        Vec::new()
+    }
+}
+
+/// Returns the secrets in the variables of the process that are hidden from the start.
+pub(crate) fn secrets_of_process() -> Vec<String> {
+    with_state(|it| it.of_process.clone()).unwrap_or_default()
+}
+
+/// Returns whether a CI runner could take a part of `text` for a workflow command.
+pub(crate) fn has_command(text: &str) -> bool {
+    text.split_inclusive(['\n', '\r']).any(|it| commands::defused(it, |_| false) != it)
+}
+
+/// Returns whether a report would show stars in `text`, without `--show-secrets`.
+pub(crate) fn would_hide(text: &str) -> bool {
+    with_state(|it| it.filter.apply(text) != text) == Some(true)
 }
 
 /// Lets one line through as a workflow command.

@@ -2,14 +2,14 @@
 
 use crate::edit::Patch;
 use crate::rule::Findings;
-use crate::rules::dollars::Hash;
+use crate::rules::dollars::{Hash, doubled};
 use crate::rules::refusals::{Words, words};
 use crate::rules::words::{advice, code};
 use crate::source::Span;
 
 pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Words {
     if let Some(hash) = Hash::around(span, found) {
-        let patch = hash.doubled(found);
+        let patch = doubled(hash.span, found);
         let message = "Docker reads `$` in a password hash as a variable, and refuses the result";
         return words(message, hash.help())
             .at(hash.span)

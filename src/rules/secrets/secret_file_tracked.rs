@@ -40,7 +40,8 @@
 //!
 //! ## Source
 //!
-//! Git's manual, "index format". Files that a filter of `.gitattributes` encrypts are not reported.
+//! Git's manual, "index format". Files that are encrypted with SOPS, Ansible Vault, age, git-crypt, PGP,
+//! OpenSSL or a filter of `.gitattributes` are not reported.
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};

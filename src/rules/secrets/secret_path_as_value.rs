@@ -5,6 +5,9 @@
 //! The image reads a file only if the name of the variable ends in `_FILE`. Otherwise the path
 //! itself is the password, and an attacker can guess it.
 //!
+//! For an image that swarm-plan does not know, this is only a warning, and a name that asks for a path,
+//! such as `TLS_KEY`, is accepted.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -45,10 +48,13 @@ use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::image::file_variable;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::files::secret_path;
 use crate::rules::fixes::rename_variable;
 use crate::rules::services::{image, known};
 use crate::rules::words::code;
+use crate::secret::takes_value;
 use crate::source::Named;
+use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,32 +68,54 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(image) = image(service) else { return };
+    let image = image(service).map_or("", |it| it.value.as_str());
     for variable in service.environment.iter().filter(|it| !it.from_shell) {
         let name = variable.name.value.as_str();
-        if name.to_uppercase().contains("FILE") {
+        let is_secret = |path: &&Text| {
+            path.starts_with("/run/secrets/")
+                || path.starts_with('/')
+                    && service.secrets.iter().any(|it| secret_path(it) == path.value)
+        };
+        let Some(value) = variable.value.as_ref().filter(is_secret) else { continue };
+        let row = file_variable(image, name);
+        let is_verified = row.as_ref().is_some_and(|it| it.verified);
+        let reads = row.and_then(|it| it.name);
+        if reads.as_deref() == Some(name) {
             continue;
         }
-        let Some(value) =
-            variable.value.as_ref().filter(|it| it.value.starts_with("/run/secrets/"))
-        else {
-            continue;
-        };
-        let row = file_variable(&image.value, name).filter(|it| it.verified);
-        let Some(reads) = row.and_then(|it| it.name).filter(|it| it != name) else { continue };
-        let what = if name.contains("PASSWORD") { "password" } else { "value" };
-        let product = known(service).map_or("", |it| it.product.speaks);
-        let product = if product.is_empty() { "the image" } else { product };
-        let patch = rename_variable(found, service, name, &reads);
-        found
-            .report(
-                value,
-                format!(
+        let what = if name.to_uppercase().contains("PASS") { "password" } else { "value" };
+        match reads {
+            Some(reads) if is_verified && !name.to_uppercase().contains("FILE") => {
+                let product = known(service).map_or("", |it| it.product.speaks);
+                let product = if product.is_empty() { "the image" } else { product };
+                let patch = rename_variable(found, service, name, &reads);
+                let message = format!(
                     "{} is set to a path, and {product} uses the path as the {what}",
                     code(name)
-                ),
-            )
-            .help(format!("rename the variable to {}", code(&reads)))
-            .fix(Patch::risky(patch, "rename the variable"));
+                );
+                found
+                    .report(value, message)
+                    .help(format!("rename the variable to {}", code(&reads)))
+                    .fix(Patch::risky(patch, "rename the variable"));
+            }
+            _ if takes_value(name) && !is_read_by_command(name, service) => {
+                let file = code(&reads.unwrap_or_else(|| format!("{name}_FILE")));
+                let message = format!(
+                    "{} is set to a path, which most programs use as the {what}",
+                    code(name)
+                );
+                found.report(value, message).at_most(Severity::Warning).help(format!(
+                    "use {file} if the image supports it, or read the file in an entrypoint script"
+                ));
+            }
+            _ => {}
+        }
     }
+}
+
+/// Whether the command of a service reads the file that a variable names, as in `cat "$NAME"`.
+fn is_read_by_command(name: &str, service: &Service) -> bool {
+    let words = service.entrypoint.iter().chain(&service.command).flatten();
+    let script = words.map(|it| it.value.replace(['"', '{'], "")).collect::<Vec<_>>().join(" ");
+    ["cat $", "< $", "<$"].iter().any(|it| script.contains(&format!("{it}{name}")))
 }

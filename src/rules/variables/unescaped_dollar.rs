@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! Docker replaces each `$NAME` with a variable of the shell that runs the deploy. If a variable is
-//! for the container, or `$` is a part of a password hash such as `$apr1$…`, write `$$`.
+//! for the container, or `$` is a part of a password or of a hash such as `$apr1$…`, write `$$`.
+//! Otherwise the password `k7$Vq9tLm2Xw4` becomes `k7`.
 //!
 //! ## Example
 //!
@@ -37,10 +38,11 @@ use rustc_hash::FxHashSet;
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::dollars::{Hash, is_meant_for_container};
+use crate::rules::dollars::{Hash, doubled, is_meant_for_container};
 use crate::rules::words::code;
 use crate::source::Span;
 use crate::stack::{Fact, Stack};
+use crate::value::interpolation::substitute;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unescaped-dollar",
@@ -53,19 +55,23 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let mut hashes = FxHashSet::default();
+    let mut reported = FxHashSet::default();
+    for exposure in &stack.exposures {
+        let stray = exposure.stray_variables(found.whole_text(exposure.span));
+        let Some(first) = stray.first() else { continue };
+        let hash = Hash::around(*first, found);
+        let span = hash.as_ref().map_or(exposure.span, |it| it.span);
+        if reported.insert(span) {
+            report_secret(span, hash, stack, found);
+        }
+    }
     for it in &stack.variables {
         if !is_meant_for_container(it, stack, found) {
             continue;
         }
         if let Some(hash) = Hash::around(it.span, found) {
-            // `invalid-interpolation` reports hashes that Docker refuses.
-            if !refused(stack, hash.span) && hashes.insert(hash.span) {
-                let patch = hash.doubled(found);
-                found
-                    .report(hash.span, "Docker reads parts of a password hash as variables")
-                    .help(hash.help())
-                    .fix(Patch::risky(patch, "double the dollar signs"));
+            if reported.insert(hash.span) {
+                report_secret(hash.span, Some(hash), stack, found);
             }
             continue;
         }
@@ -83,6 +89,36 @@ fn check(stack: &Stack, found: &mut Findings) {
             .help(format!("double the dollar sign: {}", code(&format!("$${}", it.name))))
             .fix(Patch::risky(patch, "double the dollar sign"));
     }
+}
+
+/// Reports a password or a hash with dollar signs, without showing any part of it.
+fn report_secret(span: Span, hash: Option<Hash>, stack: &Stack, found: &mut Findings) {
+    // `invalid-interpolation` reports those that Docker refuses.
+    if refused(stack, span) {
+        return;
+    }
+    let written = found.text(span);
+    let length = written.replace("$$", "$").chars().count();
+    let note = match substitute(written, &|_| None).result {
+        Ok(rest) => format!(
+            "Docker replaces them with empty strings, so the service gets {} of the {length} characters.",
+            rest.chars().count()
+        ),
+        Err(_) => {
+            "Docker takes `?` to mean that a variable is required, and refuses the file.".to_owned()
+        }
+    };
+    let message = match hash {
+        Some(_) => "Docker reads parts of a password hash as variables",
+        None => "Docker reads parts of a password as variables, and deploys it without them",
+    };
+    let help = hash.map_or_else(|| "write `$$` for each dollar sign".to_owned(), |it| it.help());
+    let patch = doubled(span, found);
+    found
+        .report(span, message)
+        .note(note)
+        .help(help)
+        .fix(Patch::risky(patch, "double the dollar signs"));
 }
 
 /// Returns whether Docker refuses an expression that starts within the span.

@@ -254,6 +254,7 @@ fn snake(name: &str) -> String {
         ("DNSConfig", "dns"),
         ("ReadOnly", "read_only"),
         ("Groups", "group_add"),
+        ("SELinuxContext", "selinux_context"),
         ("IPAM", "ipam"),
         ("EnableIPv6", "enable_ipv6"),
     ];

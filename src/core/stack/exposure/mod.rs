@@ -1,16 +1,20 @@
 //! Searches a stack's files for secrets in plain text. Values shared through an alias or a merge
 //! key are reported once, at their anchor.
 
+mod references;
+
 use std::path::Path;
 
 use indexmap::IndexSet;
 
-use crate::secret::{self, Confidence, Context, Leak, LeakKind, Text, find_in_words};
+use crate::secret::{self, Context, Leak, LeakKind, Text, find_in_words};
 use crate::source::{Files, Place, SourceId, Sources, Span, Written};
 use crate::stack::Stack;
 use crate::stack::model::is_true;
 use crate::stack::search::Search;
 use crate::yaml::{Document, Entry, Node, Value};
+
+pub(super) use references::stray_names;
 
 /// The maximum nesting depth that is searched.
 const DEPTH: usize = 64;
@@ -24,6 +28,18 @@ pub struct Exposure {
     /// The span of the secret, or of the whole value if escapes hide its exact position.
     pub span: Span,
     pub leak: Leak,
+}
+
+impl Exposure {
+    /// Returns the parts of the secret that Docker reads as variables. `source` is the text of its file.
+    #[doc(hidden)]
+    pub fn stray_variables(&self, source: &str) -> Vec<Span> {
+        let is_literal = self.leak.in_default
+            || matches!(self.section, Section::Comment | Section::Config | Section::EnvFile);
+        let range = if is_literal { 0..0 } else { self.span.range() };
+        let found = secret::stray_variables(source, range);
+        found.map(|it| Span::new(self.span.source, it.start, it.end)).collect()
+    }
 }
 
 /// The part of a stack that a text belongs to.
@@ -93,13 +109,7 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
             found.append(&mut leaks);
         }
     }
-    // The name of a Docker secret is more likely a reference to it than a password.
-    for exposure in &mut found {
-        let value = sources.get(exposure.span.source).text.get(exposure.span.range());
-        if stack.secrets.iter().any(|it| Some(it.name.value.as_str()) == value) {
-            exposure.leak.confidence = Confidence::Low;
-        }
-    }
+    references::remove(&mut found, stack, sources, disk);
     found
 }
 

@@ -82,6 +82,22 @@ pub struct Platform {
     pub os: String,
 }
 
+impl Platform {
+    /// Whether a node with this system and architecture can run an image of this platform.
+    #[doc(hidden)]
+    pub fn admits(&self, os: &str, architecture: &str) -> bool {
+        // Swarm knows an alias for two architectures.
+        let normal = |it| match it {
+            "x86_64" => "amd64",
+            "aarch64" => "arm64",
+            other => other,
+        };
+        (self.os.is_empty() || self.os == os)
+            && (self.architecture.is_empty()
+                || normal(self.architecture.as_str()) == normal(architecture))
+    }
+}
+
 /// A network that every task joins.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]

@@ -1,6 +1,7 @@
 //! Skips the whitespace and comments between tokens.
 
 use super::{CommentRange, Scanner};
+use crate::yaml::compose::MAX_NODES;
 use crate::yaml::cursor::{break_width, is_blank};
 
 /// The number of bytes that go-yaml looks ahead for another comment.
@@ -65,6 +66,8 @@ impl Scanner<'_> {
     pub(super) fn skip_comment(&mut self) {
         let start = self.input.at as u32;
         self.input.skip_line_rest();
-        self.comments.push(CommentRange { start, end: self.input.at as u32 });
+        if self.comments.len() <= MAX_NODES {
+            self.comments.push(CommentRange { start, end: self.input.at as u32 });
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! Reports text after a variable without braces that Docker reads as a default or an error message.
 
+use rustc_hash::FxHashSet;
+
 use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::texts;
@@ -9,10 +11,18 @@ use crate::stack::Stack;
 use crate::value::interpolation::VariableUse;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
-    texts::each_variable(stack, found, check_variable);
+    // `unescaped-dollar` reports the dollar signs in a password.
+    let stray = stack.exposures.iter().flat_map(|it| it.stray_variables(found.whole_text(it.span)));
+    let stray: FxHashSet<_> = stray.map(|it| (it.source, it.start())).collect();
+    texts::each_variable(stack, found, |it, _, place, found| {
+        let span = place.part(it.range.start, it.range.end);
+        if !stray.contains(&(span.source, span.start())) {
+            check_variable(it, place, found);
+        }
+    });
 }
 
-fn check_variable(it: &VariableUse, _: &str, place: Place, found: &mut Findings) {
+fn check_variable(it: &VariableUse, place: Place, found: &mut Findings) {
     // If the text has spaces, it is probably an intended default or message.
     let is_command = it.argument.contains(char::is_whitespace);
     if is_command

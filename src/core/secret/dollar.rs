@@ -1,0 +1,93 @@
+//! Dollar signs inside passwords and hashes, which Docker mistakes for variables.
+
+use std::ops::Range;
+
+use crate::secret::name::{Level, level};
+use crate::secret::segments::segments;
+use crate::secret::written::name_length;
+
+/// The prefixes of password hashes.
+#[doc(hidden)]
+pub const HASH_PREFIXES: &[&str] = &[
+    "$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$", "$apr1$", "$argon2", "$pbkdf2", "$scrypt$", "$y$",
+];
+
+/// The number of bytes before a dollar sign that are examined.
+const CONTEXT: usize = 128;
+
+/// Returns the ranges of the `$name`s in `range` that look like a part of a password. The text around
+/// the range is their context. Escaped dollar signs are skipped.
+#[doc(hidden)]
+pub fn stray_variables(text: &str, range: Range<usize>) -> impl Iterator<Item = Range<usize>> {
+    let bytes = text.as_bytes();
+    let signs = memchr::memchr_iter(b'$', bytes.get(range.clone()).unwrap_or_default());
+    signs.filter_map(move |offset| {
+        let at = range.start + offset;
+        let length = name_length(&bytes[at + 1..]);
+        let is_escaped = || bytes[..at].iter().rev().take_while(|it| **it == b'$').count() % 2 == 1;
+        (length > 0 && !is_escaped() && is_stray(text, at)).then(|| at..at + 1 + length)
+    })
+}
+
+/// Whether the `$name` at the offset `at` is more likely a part of a password than a variable, provided
+/// that a password belongs there.
+pub(super) fn is_stray(text: &str, at: usize) -> bool {
+    let name = &text[at + 1..][..name_length(&text.as_bytes()[at + 1..])];
+    let has_lower = name.bytes().any(|it| it.is_ascii_lowercase());
+    let has_upper = name.bytes().any(|it| it.is_ascii_uppercase());
+    if name.is_empty() || name.contains('_') && !(has_lower && has_upper) {
+        return false;
+    }
+    let before =
+        (at.saturating_sub(CONTEXT)..at).find_map(|it| text.get(it..at)).unwrap_or_default();
+    let is_separator = |c: char| c.is_whitespace() || "\"'`:=/,([{}".contains(c);
+    let before = before.rsplit(is_separator).next().unwrap_or_default();
+    let with_sign = &text[at - before.len()..=at];
+    if HASH_PREFIXES.iter().any(|it| text[at..].starts_with(it) || with_sign.contains(it)) {
+        return true;
+    }
+    // Not an option as in `-p$word`, and not a name that is put together as in `shop-$stage`.
+    let follows_text = before.contains(char::is_alphanumeric) && !before.starts_with('-');
+    if is_random(name) {
+        return follows_text || level(name) == Level::None;
+    }
+    let is_joined = before.ends_with(['-', '_', '.', '@']);
+    let follows_variable =
+        before.strip_prefix('$').is_some_and(|it| !is_random(&it[..name_length(it.as_bytes())]));
+    let is_plain = !has_lower && before.bytes().all(|it| it.is_ascii_lowercase());
+    follows_text && !is_joined && !follows_variable && !is_plain && level(name) == Level::None
+}
+
+/// Whether a name is too jumbled for a person to have chosen it.
+pub(super) fn is_random(name: &str) -> bool {
+    let has = |class: fn(&u8) -> bool| name.as_bytes().iter().any(class);
+    if name.len() < 8 || !has(u8::is_ascii_lowercase) || !has(u8::is_ascii_uppercase) {
+        return false;
+    }
+    let words = segments(name).iter().count();
+    words >= 4 && name.len() <= 3 * words
+}
+
+#[cfg(test)]
+mod tests {
+    use super::stray_variables;
+
+    #[test]
+    fn distinguishes_parts_of_passwords_from_variables() {
+        for (text, expected) in [
+            ("k7$Vq9tLm2Xw4", "$Vq9tLm2Xw4"),
+            ("$Vq9tLm2Xw4", "$Vq9tLm2Xw4"),
+            ("$Vq9tLm2Xw4$tail", "$Vq9tLm2Xw4 $tail"),
+            ("pa$word", "$word"),
+            ("P4ss$WORD", "$WORD"),
+            ("k7$$$tail", "$tail"),
+            ("admin:$apr1$SALT$rest", "$apr1 $SALT $rest"),
+            ("k7$$Vq9tLm2Xw4", ""),
+            ("$PASSWORD $password $dbPassword2 $s3AccessKey $SHOP_DB_PASSWORD", ""),
+            ("-p$word shop-$stage shop$STAGE $a$b ${A}$b u:$word x1$DB_PASS", ""),
+        ] {
+            let found: Vec<_> = stray_variables(text, 0..text.len()).map(|it| &text[it]).collect();
+            assert_eq!(found.join(" "), expected, "{text}");
+        }
+    }
+}

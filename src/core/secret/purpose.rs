@@ -1,0 +1,80 @@
+//! Names and values that point to a Docker secret instead of holding it.
+
+use crate::secret::name::{Level, level};
+use crate::secret::segments::segments;
+use crate::secret::strength::is_weak;
+
+/// Words of a name that ask for a file.
+const PATHS: &[&str] =
+    &["dir", "directory", "filename", "filepath", "folder", "htpasswd", "location", "path"];
+
+/// Words that make a key a file, as in `TLS_KEY`.
+const KEY_FILES: &[&str] = &[
+    "account", "ca", "cert", "client", "deploy", "dkim", "gpg", "host", "https", "pem", "pgp",
+    "priv", "private", "pub", "public", "rsa", "server", "ssh", "ssl", "tls",
+];
+
+/// Last words of names that take a short text which people keep in a secret.
+const SETTINGS: &[&str] =
+    &["database", "db", "dsn", "email", "id", "login", "string", "uri", "url", "user", "username"];
+
+/// Whether the name of a variable asks for a value, such as a password, and not for a file.
+#[doc(hidden)]
+pub fn takes_value(name: &str) -> bool {
+    let segments = segments(name);
+    let words: Vec<&str> = segments.iter().collect();
+    let is_path = |it: &&str| PATHS.contains(it) || it.ends_with("file") && *it != "profile";
+    match words.as_slice() {
+        _ if words.iter().any(is_path) => false,
+        []
+        | [.., "credential" | "credentials" | "creds" | "privatekey" | "privkey" | "secrets"] => {
+            false
+        }
+        [before @ .., "key"] => {
+            level(name) >= Level::Secret && !before.iter().any(|it| KEY_FILES.contains(it))
+        }
+        [.., last] => SETTINGS.contains(last) || level(name) >= Level::Secret && !takes_name(name),
+    }
+}
+
+/// Whether the name asks for a Docker secret, as `DB_PASSWORD_SECRET` and `DOCKER_SECRET` do.
+fn takes_name(name: &str) -> bool {
+    let segments = segments(name);
+    let words: Vec<&str> = segments.iter().collect();
+    matches!(words.as_slice(), [.., before, "secret"]
+        if matches!(*before, "docker" | "swarm") || level(before) == Level::Password)
+}
+
+/// Whether a value is written like the name of a Docker secret, such as `wiki_db_password_v2`.
+pub(crate) fn looks_like_name(value: &str) -> bool {
+    let is_word = |it: &str| {
+        let letters = it.trim_end_matches(|c: char| c.is_ascii_digit());
+        it.len() - letters.len() <= 2 && letters.bytes().all(|it| it.is_ascii_lowercase())
+    };
+    let words: Vec<&str> = value.split(['_', '-', '.']).collect();
+    words.len() > 1
+        && words.iter().all(|it| is_word(it))
+        && words.iter().any(|it| level(it) > Level::None)
+}
+
+/// Whether `name` asks for a secret and `value` names one, even if no stack declares it.
+pub(super) fn names_secret(name: &str, value: &str) -> bool {
+    let is_of_password =
+        || segments(name).iter().next_back() == Some("secret") && level(value) == Level::Password;
+    looks_like_name(value) && (takes_name(name) || is_of_password() && !is_weak(value))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::takes_value;
+
+    #[test]
+    fn distinguishes_values_from_files() {
+        let values = "DB_PASSWORD API_KEY JWT_SECRET KEYSTORE_PASSWORD DATABASE_URL SMTP_USER \
+                      PROFILE_TOKEN SECRET_KEY_BASE";
+        let files = "DB_PASSWORD_FILE PGPASSFILE TOKEN_PATH TLS_KEY SSH_PRIVATE_KEY SSL_CERT \
+                     KUBECONFIG GOOGLE_APPLICATION_CREDENTIALS DB_PASSWORD_SECRET AUTH_HTPASSWD";
+        values.split_whitespace().for_each(|it| assert!(takes_value(it), "{it}"));
+        files.split_whitespace().for_each(|it| assert!(!takes_value(it), "{it}"));
+    }
+}

@@ -1,0 +1,85 @@
+//! Values that look like credentials, but that the rest of the stack shows to be references.
+
+use std::collections::BTreeSet;
+
+use rustc_hash::FxHashSet;
+
+use super::{Exposure, Section, in_document};
+use crate::image::file_variable;
+use crate::secret::{self, Confidence, LeakKind};
+use crate::source::{Files, Sources};
+use crate::stack::Stack;
+use crate::stack::environment::Environment;
+use crate::stack::model::text;
+use crate::yaml::Document;
+
+/// Returns the names that Docker looks up because a secret in a stack file contains `$`. They are parts
+/// of the secret, unless the deploy has such a variable.
+pub(in crate::stack) fn stray_names(
+    document: &Document,
+    source: &str,
+    environment: &Environment,
+) -> BTreeSet<String> {
+    if secret::stray_variables(source, 0..source.len()).next().is_none() {
+        return BTreeSet::new();
+    }
+    let exposures = in_document(document, source);
+    let ranges = exposures.iter().flat_map(|it| it.stray_variables(source));
+    let names = ranges.map(|it| &source[it.start() + 1..it.end()]);
+    let is_set =
+        |it: &&str| environment.contains_key(*it) || environment.given().names.contains(*it);
+    names.filter(|it| !is_set(it)).map(str::to_owned).collect()
+}
+
+/// Removes the exposures that are variables of the deploy or names of Docker secrets.
+pub(super) fn remove(
+    found: &mut Vec<Exposure>,
+    stack: &Stack,
+    sources: &Sources,
+    disk: &dyn Files,
+) {
+    if found.is_empty() {
+        return;
+    }
+    let variables: FxHashSet<&str> = stack.variables.iter().map(|it| it.name.as_str()).collect();
+    let names = secret_names(stack);
+    let is_declared_elsewhere = |value: &str| {
+        let candidates = stack.unknown.candidates.as_ref();
+        candidates.is_some_and(|it| it.declares("secrets", value, disk))
+    };
+    found.retain_mut(|exposure| {
+        let source = &sources.get(exposure.span.source).text;
+        let has_shape = matches!(
+            exposure.leak.kind,
+            LeakKind::Token { .. } | LeakKind::Hash { .. } | LeakKind::PrivateKey
+        );
+        let mut stray = exposure.stray_variables(source).into_iter();
+        if !has_shape && stray.any(|it| variables.contains(&source[it.start() + 1..it.end()])) {
+            return false;
+        }
+        let value = source.get(exposure.span.range()).unwrap_or_default();
+        let is_like_name = secret::looks_like_name(value);
+        if !(names.contains(value) || is_like_name && is_declared_elsewhere(value)) {
+            return true;
+        }
+        exposure.leak.confidence = Confidence::Low;
+        !is_like_name || is_used_as_password(exposure, stack)
+    });
+}
+
+/// Returns the names of the secrets of a stack, and of those that its neighbors use.
+fn secret_names(stack: &Stack) -> FxHashSet<&str> {
+    let own = stack.secrets.iter().flat_map(|it| [&it.name.value, text(it.value.name.as_ref())]);
+    let used = stack.neighbors.services().flat_map(|it| &it.service.secrets);
+    own.chain(used.map(|it| text(it.source.as_ref()))).collect()
+}
+
+/// Whether the value itself is known to become the password, even if it names a secret.
+fn is_used_as_password(exposure: &Exposure, stack: &Stack) -> bool {
+    let service = exposure.service.as_ref().and_then(|it| stack.service(it));
+    let image = service.map_or("", |it| text(it.image.as_ref()));
+    let is_read = |name: &String| file_variable(image, name).is_some_and(|it| it.verified);
+    exposure.leak.kind == LeakKind::UrlPassword
+        || exposure.section == Section::Environment
+            && exposure.leak.name.as_ref().is_some_and(is_read)
+}

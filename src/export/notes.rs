@@ -1,0 +1,110 @@
+//! Comments about what a deploy of an exported file does beyond the settings in it.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use crate::cluster::running::RunningService;
+use crate::output::few;
+use crate::swarm::spec::{Platform, ServiceSpec, TaskSpec};
+
+/// Gives a service whose last update is unfinished the version that most of its tasks run. Returns the
+/// comment for it, or `None` if the update is finished.
+pub(super) fn use_running_version(service: &mut RunningService) -> Option<String> {
+    if !service.is_half_updated() {
+        return None;
+    }
+    let state = service.update.replace('_', " ");
+    let start = format!("The last update is unfinished ({state}).");
+    let tasks = service.tasks.iter().filter(|it| it.has_templates).flat_map(|it| &it.all);
+    let up = tasks.filter(|it| it.is_up()).map(|it| it.template.as_deref());
+    // The service's own version comes last, so that it wins a tie.
+    let mut counts: Vec<(Option<&TaskSpec>, usize)> = vec![(None, 0)];
+    for template in up {
+        match counts.iter_mut().find(|it| it.0 == template) {
+            Some((_, count)) => *count += 1,
+            None => counts.insert(0, (template, 1)),
+        }
+    }
+    let total: usize = counts.iter().map(|it| it.1).sum();
+    let (template, count) = counts.into_iter().max_by_key(|it| it.1)?;
+    let version = if template.is_some() { "an earlier" } else { "the newest" };
+    let running =
+        if total == 0 { String::new() } else { format!(" (running tasks: {count} of {total})") };
+    if let Some(template) = template {
+        service.spec = service.made_from(template);
+    }
+    Some(format!(
+        "{start} This is {version} version{running}. A deploy replaces the tasks of other versions."
+    ))
+}
+
+/// Returns a comment if a service has a platform filter that keeps its tasks off some of the `nodes`.
+/// The deploy that the file recommends removes the filter. `nodes` is `None` if they are unknown.
+pub(super) fn platform_filter(spec: &ServiceSpec, nodes: Option<&[Value]>) -> Option<String> {
+    let platforms = &spec.task_template.placement.as_ref()?.platforms;
+    let foreign =
+        nodes.into_iter().flatten().filter(|it| !platforms.iter().any(|own| admits(own, it)));
+    let names: Vec<&str> =
+        foreign.filter_map(|it| it["Description"]["Hostname"].as_str()).collect();
+    if platforms.is_empty() || nodes.is_some() && names.is_empty() {
+        return None;
+    }
+    let names = if names.is_empty() { "any node".to_owned() } else { few(&names) };
+    Some(format!(
+        "`--resolve-image changed` removes the platform filter of this image, so new tasks can go to \
+         {names}. Add a constraint on `node.platform`, or omit the flag, which updates the image if its \
+         tag has moved."
+    ))
+}
+
+/// Whether a node of the Engine API has a platform, or has not reported one.
+fn admits(platform: &Platform, node: &Value) -> bool {
+    let field = |key: &str| node["Description"]["Platform"][key].as_str();
+    field("OS")
+        .zip(field("Architecture"))
+        .is_none_or(|(os, architecture)| platform.admits(os, architecture))
+}
+
+/// Returns a comment if the Engine's `raw` spec has fields that were lost when it was read as `spec`.
+pub(super) fn unknown_fields(raw: &Value, spec: &ServiceSpec) -> Option<String> {
+    let mut found = BTreeSet::new();
+    collect_lost(raw, &serde_json::to_value(spec).ok()?, "", &mut found);
+    let list = found.into_iter().collect::<Vec<_>>().join(", ");
+    (!list.is_empty()).then(|| {
+        format!(
+            "swarm-plan does not know: {list}. A deploy removes this and may restart the tasks."
+        )
+    })
+}
+
+fn collect_lost(raw: &Value, read: &Value, path: &str, found: &mut BTreeSet<String>) {
+    match raw {
+        Value::Object(fields) => {
+            for (key, value) in fields.iter().filter(|it| !is_empty(it.1)) {
+                let path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
+                match read.get(key) {
+                    Some(read) => collect_lost(value, read, &path, found),
+                    None => _ = found.insert(path),
+                }
+            }
+        }
+        Value::Array(items) => {
+            let pairs = items.iter().zip(read.as_array().into_iter().flatten());
+            pairs.for_each(|(raw, read)| collect_lost(raw, read, path, found));
+        }
+        _ => {}
+    }
+}
+
+/// Whether a value is what Go writes for a field that is not set.
+fn is_empty(value: &Value) -> bool {
+    match value {
+        Value::Null => true,
+        Value::Bool(it) => !it,
+        Value::Number(it) => it.as_i64() == Some(0),
+        Value::String(it) => it.is_empty(),
+        Value::Array(items) => items.is_empty(),
+        Value::Object(fields) => fields.values().all(is_empty),
+    }
+}

@@ -1,0 +1,282 @@
+//! The structure of a JSON Schema: its keywords, its parts, and the targets of its references.
+
+use jsonschema::Draft;
+use rustc_hash::{FxHashMap, FxHashSet};
+use serde_json::Value as Json;
+
+use crate::rules;
+
+/// The maximum number of parts of a schema, with each reference replaced by its target.
+const MAX_PARTS: usize = 10_000;
+
+/// The maximum depth of a schema, with each reference replaced by its target.
+pub(super) const MAX_DEPTH: usize = 200;
+
+/// The maximum number of regular expressions in a schema.
+const MAX_PATTERNS: usize = 500;
+
+/// The keywords that refer to another schema.
+pub(super) const REFERENCES: &[&str] = &["$dynamicRef", "$recursiveRef", "$ref"];
+
+/// The keywords whose value is a schema or a list of schemas.
+const APPLICATORS: &[&str] = &[
+    "additionalItems",
+    "additionalProperties",
+    "allOf",
+    "anyOf",
+    "contains",
+    "else",
+    "if",
+    "items",
+    "not",
+    "oneOf",
+    "prefixItems",
+    "propertyNames",
+    "then",
+    "unevaluatedItems",
+    "unevaluatedProperties",
+];
+
+/// The keywords whose value maps names to schemas.
+const MAPPINGS: &[&str] = &["dependencies", "dependentSchemas", "patternProperties", "properties"];
+
+/// The keywords that hold schemas for references.
+const DEFINITIONS: &[&str] = &["$defs", "definitions"];
+
+/// The keywords that test a value directly.
+pub(super) const ASSERTIONS: &[&str] = &[
+    "const",
+    "contentEncoding",
+    "contentMediaType",
+    "dependentRequired",
+    "enum",
+    "exclusiveMaximum",
+    "exclusiveMinimum",
+    "format",
+    "maxContains",
+    "maxItems",
+    "maxLength",
+    "maxProperties",
+    "maximum",
+    "minContains",
+    "minItems",
+    "minLength",
+    "minProperties",
+    "minimum",
+    "multipleOf",
+    "pattern",
+    "required",
+    "type",
+    "uniqueItems",
+];
+
+/// The keywords that are not meant to test anything.
+const ANNOTATIONS: &[&str] = &[
+    "$anchor",
+    "$comment",
+    "$defs",
+    "$dynamicAnchor",
+    "$id",
+    "$recursiveAnchor",
+    "$schema",
+    "$vocabulary",
+    "contentSchema",
+    "default",
+    "definitions",
+    "deprecated",
+    "description",
+    "examples",
+    "id",
+    "markdownDescription",
+    "readOnly",
+    "title",
+    "writeOnly",
+];
+
+/// The reason why a schema cannot be used. `reason` completes "the schema `PATH` …".
+pub(super) struct Unusable {
+    pub reason: String,
+    pub help: String,
+}
+
+impl Unusable {
+    fn too_large(reason: String) -> Self {
+        Self { reason, help: "simplify it, or split it into several policies".to_owned() }
+    }
+}
+
+/// Whether a keyword can make a value invalid.
+pub(super) fn is_test(keyword: &str) -> bool {
+    !ANNOTATIONS.contains(&keyword) && !keyword.starts_with("x-")
+}
+
+/// A schema whose keywords are all known, and whose size is within the limits.
+#[derive(Debug)]
+pub(super) struct Schema {
+    pub root: Json,
+    /// The JSON pointers of the parts that each reference can stand for.
+    targets: FxHashMap<String, Vec<String>>,
+}
+
+impl Schema {
+    /// Checks the keywords and the size of a schema. The validator checks the values of the keywords.
+    pub(super) fn new(root: Json) -> Result<Self, Unusable> {
+        let mut parts = Vec::new();
+        collect(&root, String::new(), &mut parts)?;
+        let count = |(_, part): &(String, &Json)| {
+            usize::from(part.get("pattern").is_some())
+                + part["patternProperties"].as_object().map_or(0, serde_json::Map::len)
+        };
+        if parts.iter().map(count).sum::<usize>() > MAX_PATTERNS {
+            return Err(Unusable::too_large(format!("has more than {MAX_PATTERNS} patterns")));
+        }
+        let draft = Draft::default().detect(&root);
+        parts.iter().try_for_each(|(pointer, part)| check_keywords(part, pointer, draft))?;
+        let targets = targets(&parts);
+        let schema = Self { root, targets };
+        schema.expand(&schema.root, &mut Vec::new(), &mut 0)?;
+        Ok(schema)
+    }
+
+    /// Returns the parts that a reference can stand for. There are none if it leaves the file.
+    pub(super) fn resolve(&self, reference: &Json) -> impl Iterator<Item = &Json> {
+        let pointers = reference.as_str().and_then(|it| self.targets.get(it));
+        pointers.into_iter().flatten().filter_map(|it| self.root.pointer(it))
+    }
+
+    /// Counts the parts below `part` and below its references. `open` are the enclosing parts.
+    fn expand<'s>(
+        &'s self,
+        part: &'s Json,
+        open: &mut Vec<&'s Json>,
+        count: &mut usize,
+    ) -> Result<(), Unusable> {
+        *count += 1;
+        if *count > MAX_PARTS || open.len() > MAX_DEPTH {
+            let reason = "is too large once its references are replaced by their targets";
+            return Err(Unusable::too_large(reason.to_owned()));
+        }
+        if open.iter().any(|it| std::ptr::eq(*it, part)) {
+            return Ok(());
+        }
+        open.push(part);
+        for (keyword, value) in part.as_object().into_iter().flatten() {
+            if REFERENCES.contains(&keyword.as_str()) {
+                if self.leaves_parts(value) {
+                    return Err(Unusable::unresolved());
+                }
+                self.resolve(value).try_for_each(|it| self.expand(it, open, count))?;
+            } else if !DEFINITIONS.contains(&keyword.as_str()) {
+                children(keyword, value)
+                    .iter()
+                    .try_for_each(|it| self.expand(it.1, open, count))?;
+            }
+        }
+        open.pop();
+        Ok(())
+    }
+
+    fn leaves_parts(&self, reference: &Json) -> bool {
+        reference.is_string() && self.resolve(reference).next().is_none()
+    }
+}
+
+impl Unusable {
+    /// The reason for a reference to something that is not a part of the schema.
+    pub(super) fn unresolved() -> Self {
+        Self {
+            reason: "has a reference that cannot be resolved".to_owned(),
+            help: "refer only to parts of the same file, as in `#/$defs/NAME`".to_owned(),
+        }
+    }
+}
+
+/// Returns the schemas in the value of a keyword, each with its JSON pointer from that value.
+pub(super) fn children<'s>(keyword: &str, value: &'s Json) -> Vec<(String, &'s Json)> {
+    match value {
+        Json::Object(map) if MAPPINGS.contains(&keyword) || DEFINITIONS.contains(&keyword) => {
+            map.iter().map(|(name, it)| (segment(name), it)).collect()
+        }
+        _ if !APPLICATORS.contains(&keyword) => Vec::new(),
+        Json::Array(items) => {
+            items.iter().enumerate().map(|(at, it)| (format!("/{at}"), it)).collect()
+        }
+        _ => vec![(String::new(), value)],
+    }
+}
+
+/// Returns a key as the segment of a JSON pointer, with its leading slash.
+pub(super) fn segment(key: &str) -> String {
+    format!("/{}", key.replace('~', "~0").replace('/', "~1"))
+}
+
+/// Adds a part and all parts below it to `parts`, each with its JSON pointer.
+fn collect<'s>(
+    part: &'s Json,
+    pointer: String,
+    parts: &mut Vec<(String, &'s Json)>,
+) -> Result<(), Unusable> {
+    if parts.len() >= MAX_PARTS {
+        return Err(Unusable::too_large(format!("has more than {MAX_PARTS} parts")));
+    }
+    for (keyword, value) in part.as_object().into_iter().flatten() {
+        for (rest, child) in children(keyword, value) {
+            collect(child, format!("{pointer}/{keyword}{rest}"), parts)?;
+        }
+    }
+    parts.push((pointer, part));
+    Ok(())
+}
+
+fn check_keywords(part: &Json, pointer: &str, draft: Draft) -> Result<(), Unusable> {
+    let mut keywords = part.as_object().into_iter().flatten().map(|(it, _)| it.as_str());
+    let Some(keyword) = keywords.find(|it| is_test(it) && !draft.is_known_keyword(it)) else {
+        return Ok(());
+    };
+    let known = [REFERENCES, APPLICATORS, MAPPINGS, ASSERTIONS, ANNOTATIONS].concat();
+    let help = if known.contains(&keyword) {
+        "the version in `$schema` does not have this keyword; remove `$schema`".to_owned()
+    } else if let Some(meant) = rules::near(keyword, known) {
+        format!("did you mean `{meant}`?")
+    } else {
+        "write the keys of a service under `properties`, and notes under `$comment`".to_owned()
+    };
+    let at = if pointer.is_empty() { String::new() } else { format!(" at `{pointer}`") };
+    let reason = format!("has the unknown keyword `{keyword}`{at}, which would check nothing");
+    Err(Unusable { reason, help })
+}
+
+/// Resolves the references in `parts`. If several parts have an `$id`, the result can have too many
+/// targets, which only makes the estimates of [`super::survey`] more careful.
+fn targets(parts: &[(String, &Json)]) -> FxHashMap<String, Vec<String>> {
+    let pointers: FxHashSet<&str> = parts.iter().map(|(it, _)| it.as_str()).collect();
+    // The parts from which a JSON pointer can start, each with its `$id`.
+    let mut resources = Vec::new();
+    let mut anchors: FxHashMap<&str, Vec<String>> = FxHashMap::default();
+    for (pointer, part) in parts {
+        let id = part["$id"].as_str().or(part["id"].as_str()).unwrap_or_default();
+        let (id, anchor) = id.split_once('#').map_or((id, None), |(id, it)| (id, Some(it)));
+        if pointer.is_empty() || !id.is_empty() {
+            resources.push((pointer.as_str(), id));
+        }
+        let names = [anchor, part["$anchor"].as_str(), part["$dynamicAnchor"].as_str()];
+        for name in names.into_iter().flatten() {
+            anchors.entry(name).or_default().push(pointer.clone());
+        }
+    }
+    let file_name = |uri: &str| uri.rsplit('/').next().unwrap_or_default().to_owned();
+    let resolve = |reference: &str| {
+        let (uri, fragment) = reference.split_once('#').unwrap_or((reference, ""));
+        if !fragment.is_empty() && !fragment.starts_with('/') {
+            return anchors.get(fragment).cloned().unwrap_or_default();
+        }
+        let fragment = percent_encoding::percent_decode_str(fragment).decode_utf8_lossy();
+        let named =
+            resources.iter().filter(|it| uri.is_empty() || file_name(it.1) == file_name(uri));
+        let found = named.map(|(start, _)| format!("{start}{fragment}"));
+        found.filter(|it| pointers.contains(it.as_str())).collect()
+    };
+    let references = parts.iter().flat_map(|(_, part)| REFERENCES.iter().map(|it| &part[*it]));
+    let references: FxHashSet<&str> = references.filter_map(Json::as_str).collect();
+    references.into_iter().map(|it| (it.to_owned(), resolve(it))).collect()
+}

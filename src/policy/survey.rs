@@ -1,0 +1,288 @@
+//! Follows a schema through a service before the validator runs. This limits the work, which the
+//! validator cannot do, and finds the keywords whose result depends on an unknown value.
+//!
+//! The survey takes every branch, so it never does less than the validator.
+
+use jsonschema::ValidationError;
+use rustc_hash::FxHashSet;
+use serde_json::Value as Json;
+
+use crate::policy::schema::{MAX_DEPTH, REFERENCES, Schema, children, is_test, segment};
+use crate::policy::view::{Gap, View};
+
+/// The steps that the policies may take for any stack.
+const STEPS: usize = 100_000;
+
+/// The further steps for each value of a service, for each policy.
+const STEPS_PER_VALUE: usize = 50;
+
+/// The steps that a pattern counts if it can backtrack.
+const STEPS_PER_LOOKAROUND: usize = 20;
+
+/// The number of steps that are left for one stack. A step applies a keyword to a value.
+pub(super) struct Budget(usize);
+
+/// The budget is used up.
+pub(super) struct TooMuchWork;
+
+impl Default for Budget {
+    fn default() -> Self {
+        Self(STEPS)
+    }
+}
+
+impl Budget {
+    fn spend(&mut self, steps: usize) -> Result<(), TooMuchWork> {
+        let left = self.0.checked_sub(steps);
+        self.0 = left.unwrap_or(0);
+        left.map(drop).ok_or(TooMuchWork)
+    }
+}
+
+/// The keywords that may pass for another value of the unknown inputs. Each is the JSON pointer of a
+/// value and the evaluation path of the keyword.
+#[derive(Default)]
+pub(super) struct Doubts(FxHashSet<(String, String)>);
+
+impl Doubts {
+    /// Whether a violation comes from such a keyword, or from a schema below it.
+    pub(super) fn cover(&self, error: &ValidationError) -> bool {
+        fn prefixes(pointer: &str) -> impl Iterator<Item = &str> {
+            pointer.match_indices('/').map(|(at, _)| &pointer[..at]).chain([pointer])
+        }
+        !self.0.is_empty()
+            && prefixes(error.instance_path().as_str()).any(|value| {
+                let mut keywords = prefixes(error.evaluation_path().as_str());
+                keywords.any(|it| self.0.contains(&(value.to_owned(), it.to_owned())))
+            })
+    }
+}
+
+/// Surveys one service.
+///
+/// # Errors
+///
+/// If the validator could need more steps than `budget` has.
+pub(super) fn survey(
+    schema: &Schema,
+    view: &View,
+    budget: &mut Budget,
+) -> Result<Doubts, TooMuchWork> {
+    // What a service leaves unused is not saved, so that memory stays bounded.
+    let before = budget.0;
+    budget.0 += STEPS_PER_VALUE * size(&view.config);
+    let mut survey = Survey { schema, view, budget, doubts: Doubts::default(), depth: 0 };
+    survey.part(&schema.root, "", &view.config, "")?;
+    survey.budget.0 = survey.budget.0.min(before);
+    Ok(survey.doubts)
+}
+
+struct Survey<'a> {
+    schema: &'a Schema,
+    view: &'a View,
+    budget: &'a mut Budget,
+    doubts: Doubts,
+    depth: usize,
+}
+
+impl Survey<'_> {
+    /// Applies the `part` at the evaluation `path` to the `value` at the JSON pointer `at`. Returns whether
+    /// the result can depend on an unknown value.
+    fn part(
+        &mut self,
+        part: &Json,
+        path: &str,
+        value: &Json,
+        at: &str,
+    ) -> Result<bool, TooMuchWork> {
+        self.budget.spend(if self.depth > MAX_DEPTH { usize::MAX } else { 1 })?;
+        self.depth += 1;
+        // These keywords apply the rest of their schema a second time.
+        let repeats =
+            ["unevaluatedItems", "unevaluatedProperties"].iter().any(|it| part.get(it).is_some());
+        let mut doubtful = Vec::new();
+        let mut depends = false;
+        for _ in 0..=u8::from(repeats) {
+            for (keyword, argument) in
+                part.as_object().into_iter().flatten().filter(|it| is_test(it.0))
+            {
+                let keyword = keyword.as_str();
+                self.budget.spend(cost(keyword, argument, value))?;
+                if self.tests_gap(keyword, argument, value, at) {
+                    doubtful.push(keyword);
+                }
+                if self.below(part, keyword, &format!("{path}/{keyword}"), value, at)? {
+                    depends = true;
+                    match keyword {
+                        "anyOf" | "not" | "oneOf" => doubtful.push(keyword),
+                        "contains" => doubtful.extend(["contains", "maxContains", "minContains"]),
+                        "if" => doubtful.extend(["else", "then"]),
+                        _ => {}
+                    }
+                }
+            }
+        }
+        depends |= !doubtful.is_empty();
+        if depends && repeats {
+            doubtful.extend(["unevaluatedItems", "unevaluatedProperties"]);
+        }
+        self.doubts.0.extend(doubtful.iter().map(|it| (at.to_owned(), format!("{path}/{it}"))));
+        self.depth -= 1;
+        Ok(depends)
+    }
+
+    /// Whether a keyword itself, and not a schema below it, reads something that is unknown.
+    fn tests_gap(&self, keyword: &str, argument: &Json, value: &Json, at: &str) -> bool {
+        let is_in_place = REFERENCES.contains(&keyword)
+            || matches!(keyword, "allOf" | "anyOf" | "else" | "if" | "not" | "oneOf" | "then");
+        match (self.view.gap(at), keyword) {
+            _ if is_in_place => false,
+            (Some(Gap::Tag), "pattern") => !argument.as_str().is_some_and(ends_before_tag),
+            (Some(Gap::Tag | Gap::Members), "type") => false,
+            (Some(Gap::Members), "required") => {
+                let mut names = argument.as_array().into_iter().flatten().filter_map(Json::as_str);
+                names.any(|it| value.get(it).is_none())
+            }
+            // The known members can violate these whatever the others are.
+            (Some(Gap::Members), _) if is_for_members(keyword) => false,
+            (Some(_), _) => true,
+            (None, _) => {
+                matches!(keyword, "const" | "enum" | "uniqueItems") && self.view.has_gap_below(at)
+            }
+        }
+    }
+
+    /// Applies the schemas of one keyword of `part`. `path` ends with the keyword.
+    fn below(
+        &mut self,
+        part: &Json,
+        keyword: &str,
+        path: &str,
+        value: &Json,
+        at: &str,
+    ) -> Result<bool, TooMuchWork> {
+        let argument = &part[keyword];
+        let mut depends = self.view.gap(at) == Some(Gap::Members) && is_for_members(keyword);
+        if REFERENCES.contains(&keyword) {
+            for target in self.schema.resolve(argument) {
+                depends |= self.part(target, path, value, at)?;
+            }
+        }
+        for (rest, child) in children(keyword, argument) {
+            let path = format!("{path}{rest}");
+            if !is_for_members(keyword) {
+                depends |= self.part(child, &path, value, at)?;
+                continue;
+            }
+            for (key, member) in members(part, keyword, &rest, value) {
+                depends |= if keyword == "propertyNames" {
+                    // A key is always known, so it gets a pointer that no value has.
+                    self.part(child, &path, &key.into(), "key")?
+                } else {
+                    self.part(child, &path, member, &format!("{at}{}", segment(&key)))?
+                };
+            }
+        }
+        Ok(depends)
+    }
+}
+
+/// Whether a keyword applies its schemas to the entries of a mapping or the items of a list.
+fn is_for_members(keyword: &str) -> bool {
+    is_for_entries(keyword)
+        || matches!(
+            keyword,
+            "additionalItems" | "contains" | "items" | "prefixItems" | "unevaluatedItems"
+        )
+}
+
+fn is_for_entries(keyword: &str) -> bool {
+    matches!(
+        keyword,
+        "additionalProperties"
+            | "patternProperties"
+            | "properties"
+            | "propertyNames"
+            | "unevaluatedProperties"
+    )
+}
+
+/// Returns the keys and members of `value` to which a schema of a keyword can apply. `rest` is the JSON
+/// pointer of that schema from the keyword.
+fn members<'v>(part: &Json, keyword: &str, rest: &str, value: &'v Json) -> Vec<(String, &'v Json)> {
+    let named = || {
+        let key = rest.get(1..).unwrap_or_default().replace("~1", "/").replace("~0", "~");
+        value.pointer(rest).map(|it| (key, it)).into_iter().collect()
+    };
+    match value {
+        Json::Object(_) if keyword == "properties" => named(),
+        Json::Object(entries) if is_for_entries(keyword) => {
+            let is_listed = |key: &str| {
+                keyword == "additionalProperties" && part["properties"].get(key).is_some()
+            };
+            entries
+                .iter()
+                .filter(|it| !is_listed(it.0))
+                .map(|(key, it)| (key.clone(), it))
+                .collect()
+        }
+        Json::Array(_) if is_for_entries(keyword) => Vec::new(),
+        Json::Array(_) if !rest.is_empty() => named(),
+        Json::Array(items) => {
+            items.iter().enumerate().map(|(at, it)| (at.to_string(), it)).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the steps for applying one keyword, without the schemas below it.
+fn cost(keyword: &str, argument: &Json, value: &Json) -> usize {
+    let pattern = |it: &str| {
+        let has_reference =
+            it.as_bytes().windows(2).any(|it| matches!(it, [b'\\', b'1'..=b'9' | b'k']));
+        let backtracks = has_reference || it.replace("(?:", "").contains("(?");
+        if backtracks { STEPS_PER_LOOKAROUND } else { 1 }
+    };
+    let length =
+        |it: &Json| it.as_array().map(Vec::len).or(it.as_object().map(serde_json::Map::len));
+    match (keyword, argument) {
+        ("pattern", Json::String(it)) => {
+            pattern(it) * (1 + value.as_str().map_or(0, str::len) / 1024)
+        }
+        ("patternProperties", Json::Object(all)) => {
+            all.keys().map(|it| pattern(it)).sum::<usize>() * length(value).unwrap_or(1)
+        }
+        // A violation of these holds a copy of the value or of the schema.
+        ("anyOf" | "oneOf" | "uniqueItems", _) => {
+            1 + size(value) * length(argument).unwrap_or(1) / 16
+        }
+        ("not", _) => 1 + size(argument) / 16,
+        ("dependencies" | "dependentRequired" | "required", _) => size(argument),
+        _ => 1 + length(argument).unwrap_or(0) / 16,
+    }
+}
+
+/// Counts the values in a document. A long string counts several times.
+fn size(value: &Json) -> usize {
+    1 + match value {
+        Json::Array(items) => items.iter().map(size).sum(),
+        Json::Object(entries) => entries.values().map(size).sum(),
+        Json::String(text) => text.len() / 1024,
+        _ => 0,
+    }
+}
+
+/// Whether a pattern is decided by the part of an image before its tag, because each of its alternatives
+/// ends with a slash.
+fn ends_before_tag(pattern: &str) -> bool {
+    let (mut depth, mut is_escaped) = (0, false);
+    let mut alternatives = pattern.split(|c| {
+        let is_syntax = !std::mem::take(&mut is_escaped);
+        is_escaped = is_syntax && c == '\\';
+        depth += i32::from(is_syntax && c == '(') - i32::from(is_syntax && c == ')');
+        is_syntax && c == '|' && depth == 0
+    });
+    !pattern.replace("(?:", "").contains("(?")
+        && alternatives
+            .all(|it| ["/", "/.*", "/.+", "/.*$", "/.+$"].iter().any(|end| it.ends_with(end)))
+}

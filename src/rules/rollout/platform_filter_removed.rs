@@ -1,0 +1,120 @@
+//! Deploy removes the platform filter of a service.
+//!
+//! ## Why
+//!
+//! When Docker looks up an image, it restricts the service to the platforms of that image. A deploy that
+//! skips the lookup removes this filter: with `--resolve-image never`, and with `--resolve-image changed`
+//! if the image is the same. No task restarts, but a new task can go to a node that cannot run the image.
+//!
+//! ## Example
+//!
+//! The deploy has `--resolve-image changed`:
+//!
+//! ```json registry.json
+//! {"resolves_only_changed": true}
+//! ```
+//!
+//! ```json nodes.yml
+//! {
+//!   "schema": "swarm-plan/snapshot/1",
+//!   "nodes": [{
+//!     "ID": "n1",
+//!     "Spec": {"Role": "manager", "Availability": "active"},
+//!     "Status": {"State": "ready"},
+//!     "Description": {"Hostname": "m1", "Platform": {"Architecture": "x86_64", "OS": "linux"}}
+//!   }, {
+//!     "ID": "n2",
+//!     "Spec": {"Role": "worker", "Availability": "active"},
+//!     "Status": {"State": "ready"},
+//!     "Description": {"Hostname": "pi", "Platform": {"Architecture": "aarch64", "OS": "linux"}}
+//!   }],
+//!   "services": [{
+//!     "ID": "s1",
+//!     "Spec": {
+//!       "Name": "shop_web",
+//!       "Labels": {"com.docker.stack.namespace": "shop", "com.docker.stack.image": "example/web:1"},
+//!       "TaskTemplate": {
+//!         "ContainerSpec": {"Image": "example/web:1"},
+//!         "Placement": {"Platforms": [{"Architecture": "amd64", "OS": "linux"}]}
+//!       },
+//!       "Mode": {"Replicated": {"Replicas": 1}}
+//!     }
+//!   }]
+//! }
+//! ```
+//!
+//! ```yaml bad also single-manager
+//! services:
+//!   web:
+//!     image: example/web:1
+//! ```
+//!
+//! ## Fix
+//!
+//! Deploy without the flag, or add a constraint:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/web:1
+//!     deploy: {placement: {constraints: [node.platform.arch == x86_64]}}
+//! ```
+//!
+//! ## Source
+//!
+//! docker/cli, `cli/command/stack/swarm/deploy_composefile.go`. Seen with Docker Engine 28.5.2.
+
+use crate::diagnostic::Severity;
+use crate::plan::diff::Diff;
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::words::{code, together};
+use crate::swarm::convert::IMAGE_LABEL;
+use crate::value::constraint;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "platform-filter-removed",
+    summary: "deploy removes the platform filter of a service",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let deploy = &deployment.stack.images.deploy;
+    if !deploy.never_resolves && !deploy.resolves_only_changed {
+        return;
+    }
+    for service in &deployment.stack.services {
+        let (Some(new), Some(image)) = (deployment.spec(service), &service.image) else { continue };
+        let Some(old) = diff.running.services.get(&new.name).map(|it| &it.spec) else { continue };
+        let Some(placement) = &old.task_template.placement else { continue };
+        // The filter says nothing about another image.
+        if placement.platforms.is_empty() || old.labels.get(IMAGE_LABEL) != Some(&image.value) {
+            continue;
+        }
+        let written = new.task_template.placement.iter().flat_map(|it| &it.constraints);
+        let constraints: Vec<_> = written.filter_map(|it| constraint::read(it).ok()).collect();
+        let foreign = deployment.cluster.nodes.iter().filter(|node| {
+            let Some(own) = &node.platform else { return false };
+            !placement.platforms.iter().any(|it| it.admits(&own.os, &own.arch))
+                && constraints.iter().all(|it| it.matches(&node.facts()))
+        });
+        let names: Vec<&str> = foreign.map(|it| it.name.value.as_str()).collect();
+        if names.is_empty() {
+            continue;
+        }
+        let flag = if deploy.never_resolves { "never" } else { "changed" };
+        let message = format!(
+            "this deploy removes the platform filter of {}, so its tasks can go to {}",
+            code(&new.name),
+            together(names)
+        );
+        let finding = found.report(image, message);
+        finding.service = Some(service.name.value.clone());
+        finding.note("The image is not built for the platform of these nodes.").help(format!(
+            "add a constraint on `node.platform.arch`, or omit `--resolve-image {flag}`"
+        ));
+    }
+}

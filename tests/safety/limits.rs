@@ -1,0 +1,45 @@
+//! Input above a limit is refused within 1 GiB of memory.
+
+use serde_json::{Map, Value, json};
+
+use super::{Repository, STACK, both};
+
+fn check(repository: &Repository) -> String {
+    let said = repository.shell("ulimit -v 1048576; exec swarm-plan check stack.yml");
+    assert_ne!(said.code, 0, "{said:?}");
+    both(&said)
+}
+
+#[test]
+fn a_huge_file_gets_one_error() {
+    let repository = Repository::new();
+    for (rest, message) in [
+        (format!("x-a: [{}]", "1,".repeat(11_000_000)), "more than a million"),
+        ("#\n".repeat(1_100_000), "more than a million"),
+        (format!("    imaeg: a\nx-a: {}", "[".repeat(5 << 20)), "max depth"),
+    ] {
+        repository.write("stack.yml", format!("{STACK}{rest}"));
+        let said = check(&repository);
+        assert!(said.contains(message) && said.contains("1 error in"), "{said}");
+    }
+}
+
+#[test]
+fn a_policy_has_a_limit_of_work() {
+    let repository = Repository::new();
+    repository.write("swarm-plan.toml", "[[policies]]\nid = \"own\"\nschema = \"own.json\"\n");
+    let twice = |at: usize| json!({ "allOf": vec![json!({ "$ref": format!("#/$defs/{at}") }); 2] });
+    let mut doubling: Map<String, Value> =
+        (0..40).map(|at| (at.to_string(), twice(at + 1))).collect();
+    doubling.insert("40".to_owned(), json!({ "required": ["user"] }));
+    let recursive = json!({ "allOf": vec![json!({ "$ref": "#" }); 1000] });
+    for (schema, message) in [
+        (json!({ "$ref": "#/$defs/0", "$defs": doubling }), "too large"),
+        (json!({ "additionalProperties": recursive }), "too many steps"),
+        (json!({ "$ref": "#" }), "too many steps"),
+    ] {
+        repository.write("own.json", schema.to_string());
+        let said = check(&repository);
+        assert!(said.contains(message), "{said}");
+    }
+}
