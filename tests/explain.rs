@@ -4,11 +4,13 @@
 use std::collections::BTreeSet;
 
 use serde_json::Value;
+use swarm_plan::diagnostic::Severity;
 use swarm_plan::explain::{ENTRIES, Explanation, explain};
 use swarm_plan::rules;
 
 use crate::cli::{code, err, folder, out, run, with_input};
 use crate::conformance;
+use crate::support::Case;
 
 #[test]
 fn every_recorded_example_is_explained_by_its_entry() {
@@ -47,6 +49,17 @@ fn every_explanation_has_a_meaning_a_cause_and_advice() {
 }
 
 #[test]
+fn the_other_rules_exist() {
+    for file in crate::support::files("src/explain") {
+        let text = crate::support::read(&file);
+        let lists = text.lines().filter(|it| it.starts_with("other_rules"));
+        for rule in lists.flat_map(|it| it.split('"').skip(1).step_by(2)) {
+            assert!(rules::find(rule).is_some(), "no rule is named `{rule}`");
+        }
+    }
+}
+
+#[test]
 fn suggested_commands_quote_names_for_the_shell() {
     let found = explain("service web: secret not found: a$(ls)");
     assert_eq!(found[0].todo, "Run `docker secret create 'a$(ls)' FILE`.");
@@ -72,6 +85,90 @@ fn every_error_of_the_conformance_cases_is_explained() {
     }
     assert!(count > 300, "{count} errors");
     assert!(unknown.is_empty(), "{unknown:#?}");
+}
+
+#[test]
+fn names_the_rule_that_check_reports() {
+    let dir = folder(&[]);
+    let mut wrong = BTreeSet::new();
+    let mut count = 0;
+    for case in std::fs::read_dir(conformance::folder().join("stack")).unwrap() {
+        let read = |name: &str| std::fs::read_to_string(case.as_ref().unwrap().path().join(name));
+        let (Ok(stack), Ok(expected)) = (read("stack.yml"), read("expected.json")) else {
+            continue;
+        };
+        let expected: Value = serde_json::from_str(&expected).unwrap();
+        let Some(error) = expected["error"].as_str() else { continue };
+        let options: Value = serde_json::from_str(&read("case.json").unwrap()).unwrap();
+        // The error of a case with more files, options or recordings can depend on those.
+        let files = std::fs::read_dir(case.unwrap().path()).unwrap().flatten();
+        let inputs = files.filter(|it| it.file_name() != "expected.json");
+        if inputs.count() > 2 || options.as_object().unwrap().len() > 1 {
+            continue;
+        }
+        count += 1;
+        let diagnostics = Case::of(&stack).check().analysis.diagnostics;
+        let errors = diagnostics.iter().filter(|it| it.severity == Severity::Error);
+        let reported: Vec<_> = errors.map(|it| it.rule).collect();
+        if explain(error).iter().any(|it| it.rule.is_some_and(|it| reported.contains(&it))) {
+            continue;
+        }
+        let json = run(dir.path(), &["explain", "--format", "json", "--", error]);
+        if !reported.iter().any(|it| out(&json).contains(&format!("\"{it}\""))) {
+            wrong.insert(format!("{reported:?} {error}"));
+        }
+    }
+    assert!(count > 200, "{count} errors");
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn messages_of_other_programs_get_no_single_cause() {
+    for text in [
+        "write /dev/shm/cache: no space left on device",
+        "inotify_add_watch: No space left on device",
+        r#"Get "http://api:8080/": context deadline exceeded"#,
+        "dial tcp: lookup db on 127.0.0.11:53: no such host",
+        "dial tcp 10.0.1.5:5432: connect: connection refused",
+        r#"Post "https://pay.example.org": x509: certificate signed by unknown authority"#,
+        "chown /data/db: operation not permitted",
+        "open /etc/app/settings.yml: no such file or directory",
+    ] {
+        assert!(explain_one(text).why.starts_with("There are several possible"), "{text}");
+    }
+    for text in [
+        "Error: variable DATABASE_URL is required",
+        "config error: port must be a number",
+        "panic: assignment to entry in nil map",
+        r#"level=error msg="login failed: unauthorized: wrong password""#,
+        "loading rules: yaml: invalid map key",
+        "cannot load template: open /app/index.html: no such file or directory",
+        r#"parse TIMEOUT: invalid duration "soon""#,
+        "docker stack deploy --resolve-image changed -c stack.yml shop",
+    ] {
+        assert_eq!(explain(text), [], "{text}");
+    }
+}
+
+#[test]
+fn a_whole_message_has_its_own_cause() {
+    let memory = explain_one(
+        r#"could not resize shared memory segment "/PostgreSQL.7" to 16 bytes: No space left on device"#,
+    );
+    assert!(memory.todo.contains("/dev/shm") && !memory.todo.contains("prune"), "{memory:?}");
+    let disk = explain_one("failed to register layer: write /usr/a: no space left on device");
+    assert_eq!(disk.means, "The disk of the node is full.");
+    let exit = explain_one("task: non-zero exit (1)");
+    assert!(!format!("{exit:?}").contains("137"), "{exit:?}");
+    assert!(explain_one("task: non-zero exit (127)").means.contains("did not find a command"));
+    assert_eq!(explain("task: non-zero exit (1)\nread: connection refused").len(), 2);
+}
+
+#[test]
+fn lists_the_possible_causes() {
+    let dir = folder(&[]);
+    let output = run(dir.path(), &["explain", "no space left on device"]);
+    assert_eq!(out(&output).matches("\n        - ").count(), 3, "{}", out(&output));
 }
 
 fn explain_one(text: &str) -> Explanation {

@@ -13,7 +13,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::rules as listing;
 use crate::cli::terminal::{self, Terminal};
 use crate::disk;
-use crate::explain::{Explanation, explain_with_conditions};
+use crate::explain::{Explanation, Match, matches};
 use crate::output::{escaped, wrap_to};
 use crate::rules;
 use crate::source;
@@ -35,6 +35,8 @@ struct Row<'a> {
     why: &'a str,
     r#do: &'a str,
     rule: Option<&'a str>,
+    causes: &'a [String],
+    other_rules: &'a [String],
 }
 
 pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
@@ -47,7 +49,7 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
         );
     }
     let text = if args.text == ["-"] { standard_input()? } else { args.text.join(" ") };
-    let found = explain_with_conditions(&text);
+    let found = matches(&text);
     if found.is_empty() {
         return Err(Error::usage(
             "no explanation found; paste the whole message, such as one from `docker service ps \
@@ -59,11 +61,11 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
     match args.format {
         ListFormat::Json => json(&found, out)?,
         ListFormat::Human => {
-            for (at, (explanation, condition)) in found.iter().enumerate() {
+            for (at, it) in found.iter().enumerate() {
                 if at > 0 {
                     writeln!(out)?;
                 }
-                print(explanation, *condition, width, out)?;
+                print(it, width, out)?;
             }
         }
     }
@@ -77,31 +79,28 @@ fn standard_input() -> Result<String, Error> {
     Ok(source::decode(bytes).unwrap_or_default())
 }
 
-/// Prints one explanation. If `condition` is given, its rule finds the fault only under that
-/// condition.
-fn print(
-    explanation: &Explanation,
-    condition: Option<&str>,
-    width: usize,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    let Explanation { text, means, why, todo, rule } = explanation;
+fn print(found: &Match, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+    let Explanation { text, means, why, todo, rule } = &found.explanation;
     terminal::bold(out, &escaped(text))?;
     writeln!(out, "\n")?;
-    for (lead, text) in [("What", means), ("Why", why), ("Do", todo)] {
-        paragraph(lead, &escaped(text), width, out)?;
+    paragraph("What", &escaped(means), width, out)?;
+    if found.causes.is_empty() {
+        paragraph("Why", &escaped(why), width, out)?;
+    } else {
+        paragraph("Why", "The message does not show which of these is the cause:", width, out)?;
+        for cause in &found.causes {
+            writeln!(out, "        - {}", wrap_to(&escaped(cause), 10, 10, width))?;
+        }
     }
+    paragraph("Do", &escaped(todo), width, out)?;
     let Some(rule) = rule else { return Ok(()) };
-    let finds = match condition {
+    let finds = match found.condition {
         Some(condition) => format!("reports this only {condition}"),
         None => "finds this before a deploy".to_owned(),
     };
-    paragraph(
-        "Rule",
-        &format!("`swarm-plan check` {finds}. See `swarm-plan rules {rule}`."),
-        width,
-        out,
-    )
+    let others: Vec<_> = found.other_rules.iter().map(|it| format!(", or `{it}`")).collect();
+    let see = format!("See `swarm-plan rules {rule}`{}.", others.concat());
+    paragraph("Rule", &format!("`swarm-plan check` {finds}. {see}"), width, out)
 }
 
 /// Prints a labelled paragraph, wrapped to `width` columns.
@@ -109,13 +108,15 @@ fn paragraph(lead: &str, text: &str, width: usize, out: &mut dyn WriteColor) -> 
     writeln!(out, "  {lead:<6}{}", wrap_to(text, 8, 8, width))
 }
 
-fn json(found: &[(Explanation, Option<&str>)], out: &mut dyn WriteColor) -> io::Result<()> {
-    let rows = found.iter().map(|(explanation, _)| Row {
+fn json(found: &[Match], out: &mut dyn WriteColor) -> io::Result<()> {
+    let rows = found.iter().map(|Match { explanation, causes, other_rules, .. }| Row {
         text: &explanation.text,
         means: &explanation.means,
         why: &explanation.why,
         r#do: &explanation.todo,
         rule: explanation.rule,
+        causes,
+        other_rules,
     });
     let rows: Vec<_> = rows.collect();
     let list = serde_json::json!({ "schema": "swarm-plan/explain/1", "errors": rows });

@@ -1,7 +1,10 @@
 //! Explains Docker's error messages: their meaning, their cause and the remedy.
 //!
 //! The known messages are listed in TOML files and are searched for in text that the user supplies.
+//! Other programs print some of the same words, so such an entry has a [`Context`]. Without that
+//! context, a later entry lists the possible causes, or there is no explanation.
 
+mod context;
 mod pattern;
 
 use std::ops::Range;
@@ -9,16 +12,18 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
-use crate::explain::pattern::Pattern;
+use crate::explain::context::{Context, Input};
+use crate::explain::pattern::{Captures, Pattern};
 
 /// The tables of known messages, with more specific messages first.
-const FILES: [&str; 6] = [
+const FILES: [&str; 7] = [
     include_str!("schema.toml"),
     include_str!("engine.toml"),
     include_str!("container.toml"),
     include_str!("connection.toml"),
     include_str!("swarm.toml"),
     include_str!("values.toml"),
+    include_str!("fragments.toml"),
 ];
 
 /// A known error message and its explanation.
@@ -27,17 +32,27 @@ pub struct Entry {
     /// The message, with `{name}` placeholders for its variable parts.
     says: String,
     means: String,
+    /// The cause, if the message has only one.
+    #[serde(default)]
     why: String,
+    /// The possible causes, if the message does not show which one applies.
+    #[serde(default)]
+    causes: Vec<String>,
     #[serde(rename = "do")]
     todo: String,
     /// The rule that detects this error in the stack file before a deploy.
     pub rule: Option<String>,
+    /// The rules that `check` reports instead for some stack files with this message.
+    #[serde(default)]
+    other_rules: Vec<String>,
     /// The condition under which the rule finds the fault, such as "with an inventory of the nodes".
     /// `None` if it always does.
     only: Option<String>,
-    /// Whether the entry is a fallback that applies only if no earlier entry has matched.
+    /// Whether the entry is a fallback that applies only if no earlier entry has matched in the line.
     #[serde(default)]
     alone: bool,
+    #[serde(flatten)]
+    context: Context,
     /// Examples of the message, exactly as Docker prints it.
     pub examples: Vec<String>,
     #[serde(skip)]
@@ -74,39 +89,66 @@ pub static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
     entries
 });
 
-/// Explains every known error message in `text`, in order of appearance.
-pub fn explain(text: &str) -> Vec<Explanation> {
-    explain_with_conditions(text).into_iter().map(|(explanation, _)| explanation).collect()
+/// An explanation, and the details that [`Explanation`] has no field for.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Match {
+    pub(crate) explanation: Explanation,
+    /// The possible causes. Empty if the message has only one.
+    pub(crate) causes: Vec<String>,
+    /// The rules that `check` reports instead of the first one for some stack files.
+    pub(crate) other_rules: &'static [String],
+    /// The condition under which the rules find the fault. `None` if they always do.
+    pub(crate) condition: Option<&'static str>,
 }
 
-/// Like [`explain`], but also returns the condition under which each rule finds its fault.
-pub(crate) fn explain_with_conditions(text: &str) -> Vec<(Explanation, Option<&'static str>)> {
-    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let mut found: Vec<(Range<usize>, _)> = Vec::new();
+impl Entry {
+    fn explain(&'static self, text: &str, words: &Captures) -> Match {
+        let fill = |text: &String| pattern::fill(text, words);
+        let causes: Vec<_> = self.causes.iter().map(fill).collect();
+        let why = if causes.is_empty() {
+            fill(&self.why)
+        } else {
+            format!("There are several possible causes. {}", causes.join(" "))
+        };
+        let explanation = Explanation {
+            text: pattern::unquoted(text).to_owned(),
+            means: fill(&self.means),
+            why,
+            todo: fill(&self.todo),
+            rule: self.rule.as_deref(),
+        };
+        let condition = self.only.as_deref();
+        Match { explanation, causes, other_rules: &self.other_rules, condition }
+    }
+}
+
+/// Explains every known error message in `text`, in order of appearance.
+pub fn explain(text: &str) -> Vec<Explanation> {
+    matches(text).into_iter().map(|it| it.explanation).collect()
+}
+
+/// Like [`explain`], with all details.
+pub(crate) fn matches(text: &str) -> Vec<Match> {
+    let input = Input::new(text);
+    let text = input.text.as_str();
+    let mut found: Vec<(Range<usize>, Match)> = Vec::new();
     for entry in ENTRIES.iter() {
-        if entry.alone && !found.is_empty() {
-            continue;
-        }
-        for (range, words) in entry.pattern.find(&text) {
+        for (range, words) in entry.pattern.find(text) {
             // Skip text that a more specific entry has already matched.
-            if found.iter().any(|(it, _)| it.start < range.end && range.start < it.end) {
+            let claimed = if entry.alone { input.lines(&range) } else { range.clone() };
+            if found.iter().any(|(it, _)| it.start < claimed.end && claimed.start < it.end)
+                || !entry.context.fits(&input, &range, &words)
+            {
                 continue;
             }
-            let fill = |text: &str| pattern::fill(text, &words);
             // A pattern with `node` also matches `nodes`.
             let end = range.end
                 + usize::from(
                     text[range.clone()].ends_with(char::is_alphabetic)
                         && text[range.end..].starts_with('s'),
                 );
-            let explanation = Explanation {
-                text: pattern::unquoted(&text[range.start..end]).to_owned(),
-                means: fill(&entry.means),
-                why: fill(&entry.why),
-                todo: fill(&entry.todo),
-                rule: entry.rule.as_deref(),
-            };
-            found.push((range, (explanation, entry.only.as_deref())));
+            let explained = entry.explain(&text[range.start..end], &words);
+            found.push((range, explained));
         }
     }
     found.sort_by_key(|(range, _)| range.start);

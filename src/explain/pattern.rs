@@ -12,6 +12,11 @@ const MULTI_WORD_PLACEHOLDERS: [&str; 11] = [
     "words",
 ];
 
+/// The expression for `{place}`, a path in a stack file. Other programs word their errors like Docker's
+/// schema, but about other paths.
+const PLACE: &str =
+    r"(\(root\)|\b(?:services|networks|volumes|secrets|configs|version)(?:\.\S*?)??)";
+
 /// The maximum number of characters of a captured value that an explanation repeats.
 const MAX_VALUE_CHARS: usize = 200;
 
@@ -42,6 +47,7 @@ impl Pattern {
         while let Some((before, name, after)) = placeholder(rest) {
             regex.push_str(&regex::escape(before));
             regex.push_str(match (MULTI_WORD_PLACEHOLDERS.contains(&name), after.is_empty()) {
+                _ if name == "place" => PLACE,
                 (true, true) => "(.+)",
                 (true, false) => "(.*?)",
                 (false, true) => r"(\S+)",

@@ -77,6 +77,7 @@ pub use entry::Entry;
 pub use former::{GONE, current, is_gone};
 pub use list::ALL;
 pub use part::{is_of_absence, is_part};
+pub(crate) use refusals::is_compose_key;
 pub use refusals::is_refusal;
 
 /// Returns the rules that check any of the given kinds of input, sorted by ID.

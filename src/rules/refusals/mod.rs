@@ -17,6 +17,8 @@ mod schema;
 mod specification;
 mod types;
 
+pub(crate) use specification::is_compose_key;
+
 use crate::diagnostic::{Fix, Severity};
 use crate::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};

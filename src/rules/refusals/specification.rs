@@ -140,6 +140,13 @@ pub(super) fn advice(path: &[Segment], key: &str) -> Option<Instead> {
     KEYS.iter().find(|it| it.0 == level && it.1.contains(&key)).map(|it| it.2)
 }
 
+/// Returns whether only the Compose Specification has `key` at a path such as `["services", "web"]`.
+pub(crate) fn is_compose_key(path: &[&str], key: &str) -> bool {
+    let segment =
+        |it: &&str| it.parse().map_or_else(|_| Segment::Key((*it).to_owned()), Segment::Index);
+    advice(&path.iter().map(segment).collect::<Vec<_>>(), key).is_some()
+}
+
 fn level(path: &[Segment]) -> Option<KeyContext> {
     let keys: Vec<_> = path
         .iter()

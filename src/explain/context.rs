@@ -1,0 +1,91 @@
+//! Decides whether matching words are Docker's whole message, or only resemble a part of it.
+
+use std::ops::Range;
+use std::sync::LazyLock;
+
+use regex::Regex;
+use serde::Deserialize;
+
+use crate::explain::pattern::Captures;
+use crate::rules::is_compose_key;
+use crate::stack::keys;
+
+/// The text that Docker, or the log of a CI job, prints before a message in the same line.
+static PREFIX: LazyLock<Option<Regex>> = LazyLock::new(|| {
+    let wrappers = r"Error response from daemon|docker|service \S+|desc =|failed to \w+ \w+ \S+";
+    Regex::new(&format!(r#"(^(\d\S*Z )?(err: )?|\b({wrappers}):? )["']?$"#)).ok()
+});
+
+/// The text to explain, with each run of whitespace replaced by one space.
+pub(super) struct Input {
+    pub(super) text: String,
+    /// The offsets in `text` at which the original lines start.
+    starts: Vec<usize>,
+}
+
+impl Input {
+    pub(super) fn new(original: &str) -> Self {
+        let (mut text, mut starts) = (String::new(), Vec::new());
+        for line in original.lines().filter(|it| !it.trim().is_empty()) {
+            starts.push(text.len());
+            text.extend(line.split_whitespace().flat_map(|word| [word, " "]));
+        }
+        text.pop();
+        Self { text, starts }
+    }
+
+    /// Extends a range to whole lines.
+    pub(super) fn lines(&self, range: &Range<usize>) -> Range<usize> {
+        let before = self.starts.iter().rev().find(|it| **it <= range.start);
+        let after = self.starts.iter().find(|it| **it >= range.end);
+        before.copied().unwrap_or(0)..after.copied().unwrap_or(self.text.len())
+    }
+}
+
+/// The conditions of an entry whose words have other meanings elsewhere.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Context {
+    /// Whether the words count if they begin a message.
+    begins: bool,
+    /// The words count if their line contains one of these phrases.
+    with: Vec<String>,
+    /// The kind of key that `{place}` and `{key}` must name.
+    key: Option<KeyKind>,
+}
+
+/// The reason why Docker does not know a key.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum KeyKind {
+    /// Only the Compose Specification has it.
+    Compose,
+    /// It needs a newer `version`.
+    Newer,
+}
+
+impl Context {
+    /// Returns whether the match at `range` meets the conditions.
+    pub(super) fn fits(&self, input: &Input, range: &Range<usize>, words: &Captures) -> bool {
+        let lines = input.lines(range);
+        let before = &input.text[lines.start..range.start];
+        let is_whole = (!self.begins && self.with.is_empty())
+            || (self.begins && PREFIX.as_ref().is_some_and(|it| it.is_match(before)))
+            || self.with.iter().any(|it| input.text[lines.clone()].contains(it));
+        is_whole && self.key.is_none_or(|it| it.fits(words))
+    }
+}
+
+impl KeyKind {
+    fn fits(self, words: &Captures) -> bool {
+        let word = |name: &str| words.iter().find(|it| it.0 == name).map_or("", |it| it.1);
+        let mut path: Vec<_> = word("place").split('.').filter(|it| *it != "(root)").collect();
+        match self {
+            Self::Compose => is_compose_key(&path, word("key")),
+            Self::Newer => {
+                path.push(word("key"));
+                keys::lookup(&path).is_some_and(|it| it.since > 0)
+            }
+        }
+    }
+}
