@@ -48,7 +48,7 @@ impl Kind {
             | Self::Placement => "use --live, or run `swarm-plan nodes export -o nodes.yml`",
             Self::RunningState => "use --live",
             Self::HiddenObjects => "use the key of an administrator",
-            Self::ImageLookups => "try again, or use --images=false",
+            Self::ImageLookups => "remove the cause, or use --images=false",
             Self::Images => "add --images",
             Self::PartialStack => "list all its files under `[[stacks]]`",
             Self::Files => "run the check where you deploy, with --strict",

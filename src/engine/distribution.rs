@@ -12,6 +12,11 @@ use crate::value::digest;
 /// Messages with which a registry states that an image does not exist.
 const MISSING: &[&str] = &["manifest unknown", "name unknown", "manifest_unknown", "name_unknown"];
 
+/// The beginnings of Harbor's messages for a missing image, which end in "not found". Docker does not
+/// know their code, so the manager answers with status 500.
+const MISSING_IN_HARBOR: &[&str] =
+    &["unknown: artifact ", "unknown: repository ", "unknown: resource not found"];
+
 /// Messages with which a registry refuses a client. They distinguish this from a proxy that denies
 /// access to the manager.
 const DENIED: &[&str] = &[
@@ -98,6 +103,9 @@ impl<'a> Resolver<'a> {
         Ok(match answer.status {
             _ if contains_any(DENIED) => Resolution::Denied,
             404 if contains_any(MISSING) => Resolution::Missing,
+            404 | 500 if contains_any(MISSING_IN_HARBOR) && message.contains("not found") => {
+                Resolution::Missing
+            }
             status => Resolution::Failed(status),
         })
     }

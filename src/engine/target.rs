@@ -113,8 +113,8 @@ impl Target {
     ) -> Result<Self, Error> {
         let path = around.folder.join("config.json");
         let config = match std::fs::read(&path) {
-            Ok(bytes) => serde_json::from_slice::<ClientConfig>(&bytes),
-            Err(_) => Ok(ClientConfig::default()),
+            Ok(bytes) if !bytes.trim_ascii().is_empty() => serde_json::from_slice(&bytes),
+            _ => Ok(ClientConfig::default()),
         };
         let target = match (context, host.or(around.host.as_deref()), &around.context, &config) {
             (Some(name), ..) => Self::of_context(name, around),

@@ -17,6 +17,7 @@ pub(super) enum Challenge {
         /// The address of the token service, or the reason why it must not be used.
         realm: Result<Uri, Failure>,
         service: Option<String>,
+        scope: Option<String>,
     },
 }
 
@@ -32,7 +33,14 @@ impl Challenge {
         Some(Self::Bearer {
             realm: resolve(registry, &realm),
             service: parameters.remove("service"),
+            scope: parameters.remove("scope"),
         })
+    }
+
+    /// Returns the repository that the registry names in its challenge.
+    pub(super) fn repository(&self) -> Option<&str> {
+        let Self::Bearer { scope, .. } = self else { return None };
+        Some(scope.as_ref()?.strip_prefix("repository:")?.rsplit_once(':')?.0)
     }
 
     /// Returns the value of the header `Authorization` for pulling from a repository.
@@ -42,7 +50,7 @@ impl Challenge {
         repository: &str,
         login: Option<&Login>,
     ) -> Result<String, Failure> {
-        let Self::Bearer { realm, service } = self else {
+        let Self::Bearer { realm, service, .. } = self else {
             return login.map(Login::basic).ok_or(Failure::LoginRequired);
         };
         let realm = realm.clone()?;
@@ -64,6 +72,7 @@ impl Challenge {
         };
         match response.status {
             200 => {}
+            status if response.is_foreign => return Err(Failure::Status(status)),
             400 | 401 | 403 if login.is_some() => return Err(Failure::LoginRefused),
             401 | 403 => return Err(Failure::LoginRequired),
             status => return Err(Failure::Status(status)),

@@ -7,11 +7,13 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
 use ureq::http::{self, Uri};
-use ureq::tls::TlsConfig;
+use ureq::unversioned::resolver::DefaultResolver;
+use ureq::unversioned::transport::{ConnectProxyConnector, Connector, TcpConnector};
 use ureq::{Agent, Proxy};
 
 use crate::registry::insecure::InsecureRegistries;
-use crate::registry::{Failure, proxy, tls};
+use crate::registry::tls::TlsConnector;
+use crate::registry::{Failure, proxy};
 
 /// The time limit for one request, including the connection and the body.
 const REQUEST_TIME: Duration = Duration::from_secs(8);
@@ -38,6 +40,8 @@ pub(super) struct Request<'a> {
 pub(super) struct Response {
     /// The address that answered.
     pub(super) url: Uri,
+    /// Whether a redirect led to another scheme, host or port. Its challenge must not get the login.
+    pub(super) is_foreign: bool,
     pub(super) status: u16,
     /// `Docker-Content-Digest`.
     pub(super) digest: Option<String>,
@@ -49,17 +53,17 @@ pub(super) struct Response {
 
 /// The connections to all hosts.
 pub(super) struct Transport {
-    docker_directory: PathBuf,
+    /// The directories that can have `certs.d` and `daemon.json`.
+    directories: Vec<PathBuf>,
     insecure: InsecureRegistries,
     hosts: Mutex<BTreeMap<String, Arc<Host>>>,
 }
 
 /// The state of one host and port.
 struct Host {
-    /// One agent for each set of trusted certificates, in the order in which they are tried.
-    https_agents: Result<Vec<Agent>, Failure>,
+    https_agent: Result<Agent, Failure>,
     /// Plain HTTP can have a different proxy.
-    http_agents: Result<Vec<Agent>, Failure>,
+    http_agent: Result<Agent, Failure>,
     /// The scheme that works for a registry that can use plain HTTP.
     scheme: OnceLock<&'static str>,
     /// A failure that ends all requests to the host, so that its time limit is spent only once.
@@ -68,9 +72,15 @@ struct Host {
 
 impl Transport {
     pub(super) fn new(docker_directory: &Path) -> Self {
+        let config_home = std::env::var_os("XDG_CONFIG_HOME").filter(|it| !it.is_empty());
+        let config_home =
+            config_home.map(PathBuf::from).or_else(|| Some(std::env::home_dir()?.join(".config")));
+        let mut directories = vec![docker_directory.to_owned(), PathBuf::from("/etc/docker")];
+        // Rootless Docker has its own directory.
+        directories.extend(config_home.map(|it| it.join("docker")));
         Self {
-            docker_directory: docker_directory.to_owned(),
-            insecure: InsecureRegistries::new(docker_directory),
+            insecure: InsecureRegistries::new(&directories),
+            directories,
             hosts: Mutex::default(),
         }
     }
@@ -118,11 +128,7 @@ impl Transport {
             let response = self.host(&url).send(&url, request)?;
             match (response.status, &response.location) {
                 (301..=303 | 307 | 308, Some(location)) => url = resolve(&url, location)?,
-                // The challenge of another host must not be answered with the registry's login.
-                (status @ (401 | 403), _) if has_left_origin => {
-                    return Err(Failure::Status(status));
-                }
-                _ => return Ok(response),
+                _ => return Ok(Response { is_foreign: has_left_origin, ..response }),
             }
             if (url.scheme().cloned(), url.authority().cloned()) != origin {
                 (request.authorization, request.form, has_left_origin) = (None, None, true);
@@ -135,14 +141,14 @@ impl Transport {
         let authority = url.authority().map_or("", http::uri::Authority::as_str);
         let mut hosts = self.hosts.lock().unwrap_or_else(PoisonError::into_inner);
         let host = hosts.entry(authority.to_owned()).or_insert_with(|| {
-            let configs = tls::configs(&self.docker_directory, authority);
-            let agents = |scheme| -> Result<Vec<Agent>, Failure> {
+            let tls = TlsConnector::new(&self.directories, authority);
+            let agent = |scheme| {
                 let proxy = if is_loopback(url) { None } else { proxy::select(scheme, authority)? };
-                Ok(configs.iter().map(|it| agent(it.clone(), proxy.clone())).collect())
+                Ok(agent(tls.clone()?, proxy))
             };
             Arc::new(Host {
-                https_agents: agents("https"),
-                http_agents: agents("http"),
+                https_agent: agent("https"),
+                http_agent: agent("http"),
                 scheme: OnceLock::new(),
                 outage: OnceLock::new(),
             })
@@ -157,20 +163,17 @@ impl Host {
             return Err(failure.clone());
         }
         let is_plain = url.scheme_str() == Some("http");
-        let agents = if is_plain { &self.http_agents } else { &self.https_agents };
-        let agents = agents.as_ref().map_err(Failure::clone)?;
-        let mut results = agents.iter().map(|agent| exchange(agent, url, request));
-        let result = results.find(|it| !matches!(it, Err(Failure::Certificate)));
-        let result = result.unwrap_or(Err(Failure::Certificate));
-        if let Err(failure @ (Failure::Timeout | Failure::Limited)) = &result {
+        let agent = if is_plain { &self.http_agent } else { &self.https_agent };
+        let result = exchange(agent.as_ref().map_err(Failure::clone)?, url, request);
+        if let Err(failure @ Failure::Timeout) = &result {
             self.outage.get_or_init(|| failure.clone());
         }
         result
     }
 }
 
-fn agent(tls: TlsConfig, proxy: Option<Proxy>) -> Agent {
-    Agent::config_builder()
+fn agent(tls: TlsConnector, proxy: Option<Proxy>) -> Agent {
+    let config = Agent::config_builder()
         .user_agent(concat!("swarm-plan/", env!("CARGO_PKG_VERSION")))
         .http_status_as_error(false)
         .max_redirects(0)
@@ -178,9 +181,10 @@ fn agent(tls: TlsConfig, proxy: Option<Proxy>) -> Agent {
         .max_idle_connections(MAX_IDLE)
         .max_idle_connections_per_host(MAX_IDLE)
         .proxy(proxy)
-        .tls_config(tls)
-        .build()
-        .new_agent()
+        .build();
+    let connector = ConnectProxyConnector::default();
+    let connector = Connector::<()>::chain(connector, TcpConnector::default()).chain(tls);
+    Agent::with_parts(config, connector, DefaultResolver::default())
 }
 
 fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Failure> {
@@ -209,7 +213,7 @@ fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Fail
     let challenges = values("WWW-Authenticate");
     let body = response.body_mut().with_config().limit(MAX_BODY).read_to_vec();
     let body = body.map_err(|it| failure(&it))?;
-    Ok(Response { url: url.clone(), status, digest, challenges, location, body })
+    Ok(Response { url: url.clone(), is_foreign: false, status, digest, challenges, location, body })
 }
 
 fn failure(error: &ureq::Error) -> Failure {

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::net::Ipv4Addr;
-use std::path::Path;
+use std::path::PathBuf;
 
 use serde_json::Value;
 
@@ -10,15 +10,14 @@ use serde_json::Value;
 pub(super) struct InsecureRegistries(Vec<String>);
 
 impl InsecureRegistries {
-    /// Reads `daemon.json` in the user's Docker directory and in `/etc/docker`.
-    pub(super) fn new(docker_directory: &Path) -> Self {
-        let entries = |directory: &Path| -> Option<Vec<String>> {
+    /// Reads `daemon.json` in each of Docker's directories.
+    pub(super) fn new(directories: &[PathBuf]) -> Self {
+        let entries = |directory: &PathBuf| -> Option<Vec<String>> {
             let json = fs::read(directory.join("daemon.json")).ok()?;
             let config: Value = serde_json::from_slice(&json).ok()?;
             serde_json::from_value(config.get("insecure-registries")?.clone()).ok()
         };
-        let directories = [docker_directory, Path::new("/etc/docker")];
-        Self(directories.into_iter().filter_map(entries).flatten().collect())
+        Self(directories.iter().filter_map(entries).flatten().collect())
     }
 
     /// Returns whether a registry, such as `10.0.0.5:5000`, is listed.

@@ -9,11 +9,14 @@ mod manifest;
 mod proxy;
 mod repository;
 mod tls;
+mod trust;
 
 pub(crate) use login::Logins;
 pub(crate) use manifest::real_platforms;
 
+use std::collections::BTreeSet;
 use std::path::Path;
+use std::sync::{Mutex, PoisonError};
 
 use thiserror::Error;
 
@@ -28,6 +31,8 @@ pub(crate) struct Client {
     transport: Transport,
     cache: Cache,
     pub(crate) logins: Logins,
+    /// The registries that limit requests even with the login, if there is one. They are not asked again.
+    limited: Mutex<BTreeSet<String>>,
 }
 
 /// The reason why an image could not be read. No message contains text from a server.
@@ -35,13 +40,15 @@ pub(crate) struct Client {
 enum Failure {
     #[error("the registry does not have the image")]
     Missing,
+    #[error("the repository does not exist or is private; run `docker login`")]
+    NoRepository,
     #[error("the registry requires a login; run `docker login`")]
     LoginRequired,
-    #[error("the registry refuses your login for this image")]
+    #[error("the registry refuses your login for this image; run `docker login`")]
     LoginRefused,
     #[error("the credential helper `docker-credential-{0}` failed")]
     Helper(String),
-    #[error("the registry limits the number of requests (status 429)")]
+    #[error("the registry limits the number of requests (status 429); log in, or try again later")]
     Limited,
     #[error("the registry did not answer in time")]
     Timeout,
@@ -51,7 +58,7 @@ enum Failure {
     Proxy,
     #[error("the configured proxy is not an HTTP proxy")]
     UnsupportedProxy,
-    #[error("the certificate of the registry is not trusted")]
+    #[error("the certificate of the registry is not trusted; add it to Docker's `certs.d`")]
     Certificate,
     #[error("the TLS connection to the registry failed")]
     Tls,
@@ -70,11 +77,16 @@ impl Client {
             transport: Transport::new(docker_directory),
             cache: Cache::for_user(),
             logins: Logins::new(docker_directory),
+            limited: Mutex::default(),
         }
     }
 
     /// Reads an image. A failure is recorded in the result.
     pub(crate) fn read(&self, image: &Image) -> ImageFacts {
+        let limited = || self.limited.lock().unwrap_or_else(PoisonError::into_inner);
+        if limited().contains(&image.domain) {
+            return ImageFacts::unknown(Failure::Limited.to_string());
+        }
         let mut repository = Repository::new(self, image);
         let digest = match repository.find(image) {
             Ok(digest) => digest,
@@ -84,6 +96,10 @@ impl Client {
             Err(failure @ Failure::LoginRequired) => {
                 let unknown = ImageFacts::unknown(failure.to_string());
                 return ImageFacts { access: Access::Denied, ..unknown };
+            }
+            Err(failure @ Failure::Limited) => {
+                limited().insert(image.domain.clone());
+                return ImageFacts::unknown(failure.to_string());
             }
             Err(failure) => return ImageFacts::unknown(failure.to_string()),
         };

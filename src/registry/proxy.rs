@@ -11,7 +11,7 @@ use crate::registry::insecure::in_range;
 ///
 /// Fails if the proxy is not an HTTP proxy, so that no request bypasses it.
 pub(super) fn select(scheme: &str, authority: &str) -> Result<Option<Proxy>, Failure> {
-    let address = variable(&format!("{scheme}_proxy")).or_else(|| variable("all_proxy"));
+    let address = variable(&format!("{scheme}_proxy"));
     let no_proxy = variable("no_proxy").unwrap_or_default();
     let Some(address) = address.filter(|_| !is_excluded(&no_proxy, scheme, authority)) else {
         return Ok(None);

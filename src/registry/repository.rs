@@ -9,9 +9,6 @@ use crate::registry::{Client, Failure};
 use crate::value::image::Image;
 use crate::value::sha256::{digits, hashed};
 
-/// The error codes with which a registry states that an image does not exist.
-const MISSING_CODES: &[&str] = &["MANIFEST_UNKNOWN", "NAME_UNKNOWN", "NOT_FOUND"];
-
 /// A kind of content that has a digest.
 #[derive(Clone, Copy)]
 pub(super) enum Content {
@@ -52,15 +49,33 @@ impl<'a> Repository<'a> {
         let reference = image.digest.as_ref().or(image.tag.as_ref());
         let path = format!("manifests/{}", reference.map_or("latest", |it| &it.text));
         let anonymous = self.find_anonymously(&path);
-        if !matches!(anonymous, Err(Failure::LoginRequired | Failure::Missing)) {
+        // Some registries answer 404 for a private image, and an account has a higher limit.
+        let Err(
+            refusal @ (Failure::LoginRequired
+            | Failure::Missing
+            | Failure::NoRepository
+            | Failure::Limited),
+        ) = anonymous
+        else {
             return anonymous;
+        };
+        if refusal == Failure::Limited && self.challenge.is_none() {
+            // Docker starts with this request. If it fails too, there is no challenge to answer.
+            let _ = self.send_to("/v2/", false);
         }
-        // Some registries answer 404 for a private image.
-        if !self.log_in()? {
-            return anonymous;
-        }
-        self.is_private = true;
-        self.digest(&path).map_err(|failure| match failure {
+        let with_login = match self.log_in() {
+            Ok(true) => self.digest(&path),
+            Ok(false) if refusal == Failure::NoRepository && self.challenge.is_none() => {
+                return Err(Failure::Missing);
+            }
+            Ok(false) => return Err(refusal),
+            Err(failure) => Err(failure),
+        };
+        self.is_private = refusal != Failure::Limited;
+        with_login.map_err(|failure| match failure {
+            Failure::NoRepository => Failure::Missing,
+            // The repository is public, so a login that does not work changes nothing.
+            _ if refusal == Failure::Missing => Failure::Missing,
             Failure::LoginRequired => Failure::LoginRefused,
             other => other,
         })
@@ -106,7 +121,7 @@ impl<'a> Repository<'a> {
                 Ok(digest)
             }
             200 => Err(Failure::Invalid),
-            404 if states_missing(&response.body) => Err(Failure::Missing),
+            404 => Err(not_found(&response.body)),
             status => Err(self.failure(status)),
         }
     }
@@ -137,16 +152,37 @@ impl<'a> Repository<'a> {
     }
 
     fn send(&mut self, path: &str, is_head: bool) -> Result<Response, Failure> {
+        self.send_to(&format!("/v2/{}/{path}", self.path), is_head)
+    }
+
+    fn send_to(&mut self, path: &str, is_head: bool) -> Result<Response, Failure> {
         let host = if self.domain == "docker.io" { "registry-1.docker.io" } else { self.domain };
         let authorization = self.authorization.as_deref();
         let request = Request { is_head, accept: ACCEPT, authorization, form: None };
-        let path = format!("/v2/{}/{path}", self.path);
-        let response = self.client.transport.send_to_registry(host, &path, request)?;
-        if response.status == 401 && self.challenge.is_none() {
-            let mut challenges = response.challenges.iter();
-            self.challenge = challenges.find_map(|it| Challenge::parse(it, &response.url));
+        let response = self.client.transport.send_to_registry(host, path, request)?;
+        if response.is_foreign {
+            return self.follow(response, request);
+        }
+        if self.challenge.is_none() {
+            self.challenge = challenge(&response);
         }
         Ok(response)
+    }
+
+    /// Repeats a request that was redirected to another registry, with an anonymous token of that one.
+    fn follow(&self, mut response: Response, request: Request) -> Result<Response, Failure> {
+        let transport = &self.client.transport;
+        if let Some(challenge) = challenge(&response)
+            && let Ok(token) =
+                challenge.answer(transport, challenge.repository().unwrap_or(self.path), None)
+        {
+            let request = Request { authorization: Some(&token), ..request };
+            response = transport.send(response.url, request)?;
+        }
+        match response.status {
+            status @ (401 | 403) => Err(Failure::Status(status)),
+            _ => Ok(response),
+        }
     }
 
     /// A refusal without a challenge can come from a firewall, and says nothing about the image.
@@ -158,9 +194,19 @@ impl<'a> Repository<'a> {
     }
 }
 
-/// Returns whether a 404 comes from a registry, and not from a web server or a proxy.
-fn states_missing(body: &[u8]) -> bool {
+fn challenge(response: &Response) -> Option<Challenge> {
+    let mut headers = response.challenges.iter().filter(|_| response.status == 401);
+    headers.find_map(|it| Challenge::parse(it, &response.url))
+}
+
+/// Returns the meaning of a 404. Without the code of a registry, it comes from a web server or a proxy.
+fn not_found(body: &[u8]) -> Failure {
     let json: Value = serde_json::from_slice(body).unwrap_or_default();
-    let errors = json["errors"].as_array().into_iter().flatten();
-    errors.filter_map(|it| it["code"].as_str()).any(|it| MISSING_CODES.contains(&it))
+    let mut errors = json["errors"].as_array().into_iter().flatten();
+    let failure = errors.find_map(|it| match it["code"].as_str()? {
+        "MANIFEST_UNKNOWN" | "NOT_FOUND" => Some(Failure::Missing),
+        "NAME_UNKNOWN" => Some(Failure::NoRepository),
+        _ => None,
+    });
+    failure.unwrap_or(Failure::Status(404))
 }

@@ -17,7 +17,7 @@ use crate::images::server::{Request, Response, Server};
 
 const PASSWORD: &str = "Hn3kQ9vz";
 /// `ci:` and the password, in Base64.
-const AUTH: &str = "Y2k6SG4za1E5dno=";
+pub const AUTH: &str = "Y2k6SG4za1E5dno=";
 
 /// A finding that shows that the config of the image was read.
 pub const READ: &str = "empty `/srv/data`";
@@ -54,11 +54,11 @@ fn with_tokens() -> Server {
     })
 }
 
-fn project(registry: &Server, image: &str) -> Project {
+pub fn project(registry: &Server, image: &str) -> Project {
     Project::new(&format!("services:\n  web:\n    image: {}/{image}\n", registry.address))
 }
 
-fn auths(registry: &Server) -> String {
+pub fn auths(registry: &Server) -> String {
     json!({ "auths": { &registry.address: { "auth": AUTH } } }).to_string()
 }
 

@@ -150,3 +150,13 @@ fn no_task_starts_with_a_missing_tag() {
         .says("does not have its image");
     project.run(DIFF).exits(1).says("no task of shop_web can start").lacks("down for");
 }
+
+#[test]
+fn harbor_reports_a_missing_image_with_status_500() {
+    let tag = |_: &Request| error(500, "unknown: artifact shop/web:1 not found");
+    deployed(Some("old"), tag).1.run(PLAN).exits(1).lacks("status 500");
+    let repository = |_: &Request| error(500, "unknown: repository shop/web not found");
+    deployed(Some("old"), repository).1.run(PLAN).exits(1).lacks("status 500");
+    let proxy = |_: &Request| error(500, "error parsing HTTP 404 response body: page not found");
+    deployed(Some("old"), proxy).1.run(PLAN).exits(0).says("status 500");
+}

@@ -1,11 +1,13 @@
 //! Images, registries and gateways, against servers on loopback.
 
 mod client;
+mod logins;
 mod manager;
 mod portainer;
 mod proxy;
 mod registry;
 pub mod server;
+mod trust;
 
 use std::fs;
 use std::process::{Command, Stdio};

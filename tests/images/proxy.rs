@@ -72,7 +72,7 @@ fn https_uses_the_https_proxy_unless_no_proxy_matches() {
         (&[("HTTPS_PROXY", url)], true),
         (&[("HTTPS_PROXY", ""), ("https_proxy", url)], true),
         (&[("HTTPS_PROXY", url.trim_start_matches("http://"))], true),
-        (&[("ALL_PROXY", url)], true),
+        (&[("ALL_PROXY", url)], false),
         (&[("HTTPS_PROXY", url), ("ALL_PROXY", &url.replace("http", "socks5h"))], true),
         (&[("HTTP_PROXY", url)], false),
         (&[("HTTPS_PROXY", url), ("NO_PROXY", "*")], false),
