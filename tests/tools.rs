@@ -4,6 +4,7 @@ use std::fs;
 use std::process::Command;
 
 use serde_json::{Value, json};
+use swarm_plan::stack::keys::{self, NEWEST, Shape, Type};
 
 use crate::support::{Folder, read, root};
 
@@ -257,7 +258,7 @@ fn templates_and_inline_mappings_are_part_of_the_stack() {
 
 /// Test cases of a filter command, a line for the service `web`, top-level entries, and whether
 /// Docker accepts the filtered output of Compose.
-const PIPELINE_ROWS: [(&str, &str, &str, bool); 21] = [
+const PIPELINE_ROWS: [(&str, &str, &str, bool); 27] = [
     ("cat", "", "", false),
     ("sed '/^name:/d'", "ports: ['8080:80']", "", false),
     (FILTER, "ports: ['8080:80']", "name: shop", true),
@@ -270,6 +271,12 @@ const PIPELINE_ROWS: [(&str, &str, &str, bool); 21] = [
     (FILTER, "profiles: [on]", "", false),
     (FILTER, "configs: [app]", "configs: {app: {content: a}}", false),
     (FILTER, "devices: ['/dev/fuse:/dev/fuse']", "", false),
+    (FILTER, "ports: ['8000-8010:80']", "", false),
+    (FILTER, "ports: [{published: 8000-8010, target: 80}]", "", false),
+    (FILTER, "ports: ['8000-8001:80-81']", "", true),
+    (FILTER, "init: yes\n    ulimits: {nofile: '1024'}", "", true),
+    (FILTER, "networks: [a]", "networks: {a: {attachable: 'on'}}", true),
+    (FILTER, "stop_grace_period: 1w1.5d2h", "", true),
     (FILTER, "volumes: ['/srv:/srv:z']", "", true),
     (FILTER, "profiles: [off]", "", true),
     (FILTER, "", "include: [other.yaml]", true),
@@ -328,6 +335,150 @@ fn the_pipeline_agrees_with_real_compose() {
             "{line} {top}: {docker:?}"
         );
     }
+}
+
+#[test]
+fn a_raw_env_file_keeps_its_quotes() {
+    let folder = pipeline(FILTER, "env_file: [{path: ./raw.env, format: raw}, web.env]", "");
+    folder.write("raw.env", "B=\"d\"\n");
+    let specs = folder.run("specs").out;
+    assert!(specs.contains(r#""B=\"d\"""#) && specs.contains(r#""A=b c""#), "{specs}");
+}
+
+#[test]
+fn compose_checks_every_required_variable() {
+    let folder = pipeline(FILTER, "hostname: ${ZONE:?}-${RACK:-a}", "");
+    assert!(!folder.run("check").out.contains("required-variable-forgotten"));
+    assert!(folder.run("check --strict").out.contains("required-variable-missing"));
+}
+
+#[test]
+fn dokploy_reads_no_octal_numbers_and_can_add_networks() {
+    let folder = repository(&[(
+        "compose.yaml",
+        "services:\n  db: {image: 'example/db:1'}\n  web:\n    image: example/web:1\n    \
+         deploy: {replicas: 2, placement: {}}\n    networks: [dokploy-network]\n    \
+         environment: {UMASK: 022, DB: 'db:5432'}\n",
+    )]);
+    assert!(folder.run("specs").out.contains("UMASK=22"));
+    assert!(findings(&folder, "info").contains(&"no-common-network".to_owned()));
+}
+
+/// Returns the path of each scalar that the schema has, with its shape. `*` is a name, `[]` an item.
+fn scalar_keys(
+    shape: &'static Shape,
+    path: &[&'static str],
+) -> Vec<(Vec<&'static str>, &'static Shape)> {
+    let below = |segment, shape| scalar_keys(shape, &[path, &[segment]].concat());
+    match shape {
+        Shape::Any => Vec::new(),
+        Shape::List { item, .. } => below("[]", item),
+        Shape::Map(map) => below("*", map.value),
+        Shape::OneOf(shapes) => shapes.iter().flat_map(|it| scalar_keys(it, path)).collect(),
+        Shape::Changed { after, .. } => scalar_keys(after, path),
+        Shape::Record(record) => {
+            let own = record.types.contains(&Type::Bool).then(|| (path.to_vec(), shape));
+            record.known(NEWEST).flat_map(|it| below(it.name, it.shape)).chain(own).collect()
+        }
+        _ => vec![(path.to_vec(), shape)],
+    }
+}
+
+/// Returns a stack with `value` at `path`, and the keys that its neighbors require.
+fn stack_with(path: &[&str], value: &Value) -> Value {
+    let mut stack = json!({
+        "services": { "a": {
+            "image": "example/web:1",
+            "networks": { "a": null },
+            "volumes": [{ "type": "volume", "source": "a", "target": "/a" }],
+            "secrets": [{ "source": "a" }],
+            "configs": [{ "source": "a" }],
+        } },
+        "networks": { "a": {} },
+        "volumes": { "a": {} },
+        "secrets": { "a": { "file": "web.env" } },
+        "configs": { "a": { "file": "web.env" } },
+    });
+    let mut node = &mut stack;
+    for segment in path {
+        let fresh = match *segment {
+            "[]" if !node.is_array() => Some(json!([null])),
+            "[]" => None,
+            "published" | "protocol" | "mode" if node.is_null() && path[2] == "ports" => {
+                Some(json!({ "target": 80 }))
+            }
+            "soft" | "hard" => Some(json!({ "soft": 2, "hard": 2 })),
+            "tmpfs" if path.len() > 4 => Some(json!({ "type": "tmpfs", "target": "/a" })),
+            "external" => Some(json!({})),
+            _ => (!node.is_object()).then(|| json!({})),
+        };
+        if let Some(fresh) = fresh {
+            *node = fresh;
+        }
+        node = match *segment {
+            "[]" => &mut node[0],
+            "*" if path.get(2) == Some(&"ulimits") && node.get("a").is_none() => {
+                &mut node["nofile"]
+            }
+            "*" => &mut node["a"],
+            key => &mut node[key],
+        };
+    }
+    *node = value.clone();
+    stack
+}
+
+/// Returns how swarm-plan differs from Compose and Docker for a stack, if it does.
+fn difference_from_compose(stack: &Value) -> Option<String> {
+    let folder = Folder::with(&[("web.env", "A=b\n")]);
+    folder.write("compose.yaml", stack.to_string());
+    let deploy =
+        format!("docker compose -p shop config | {FILTER} | docker stack deploy -c - shop\n");
+    folder.write("deploy.sh", deploy);
+    let succeeds = |script: &str| {
+        let mut command = Command::new("sh");
+        command.args(["-c", script]).current_dir(folder.path()).output().unwrap().status.success()
+    };
+    let ours = folder.run("specs");
+    if !succeeds("docker-compose -p shop config > printed.txt") {
+        // The checks that only Compose makes are not modeled.
+        let is_missed = ours.code == 0 && !succeeds("docker stack config -c compose.yaml");
+        return is_missed.then(|| "Compose refuses the file".to_owned());
+    }
+    if !succeeds(&format!("{FILTER} < printed.txt > real.txt && docker stack config -c real.txt")) {
+        return (ours.code == 0).then(|| "Docker refuses the output".to_owned());
+    }
+    let real = folder.run("specs -c real.txt -s shop");
+    let differs = ours.code != real.code || (real.code == 0 && ours.out != real.out);
+    let changed = ours.out.lines().zip(real.out.lines()).find(|(ours, real)| ours != real);
+    differs.then(|| format!("{changed:?} {} {}", ours.err, real.err))
+}
+
+#[test]
+#[ignore = "needs docker-compose and docker"]
+fn every_scalar_key_agrees_with_real_compose() {
+    let mut cases = Vec::new();
+    for (path, shape) in scalar_keys(&keys::TOP, &[]) {
+        let takes = |it| shape.types().contains(&it);
+        let values = match shape {
+            Shape::Duration { .. } => json!(["1d", "90s"]),
+            _ if takes(Type::Text) && takes(Type::Number) => json!([2, true]),
+            _ if takes(Type::Text) => json!([2]),
+            _ if takes(Type::Bool) => json!(["yes", "false"]),
+            _ if takes(Type::Number) => json!(["0.3", "1"]),
+            _ => json!(["2"]),
+        };
+        for value in values.as_array().unwrap() {
+            cases.push((format!("{}: {value}", path.join(".")), stack_with(&path, value)));
+        }
+    }
+    cases.dedup();
+    assert!(cases.len() > 150, "{} cases", cases.len());
+    let differences: Vec<_> = cases
+        .iter()
+        .filter_map(|(name, stack)| Some(format!("{name}: {}", difference_from_compose(stack)?)))
+        .collect();
+    assert!(differences.is_empty(), "{differences:#?}");
 }
 
 #[test]

@@ -1,26 +1,30 @@
 //! The changes that Dokploy makes to a stack file.
 
 use crate::source::{Named, Sources, Spanned};
-use crate::stack::{Input, Network, Stack};
-use crate::tools::{ToolLoader, load_unchanged};
+use crate::stack::{self, Input, Network, Stack};
+use crate::tools::{ToolLoader, parse_files, tree};
+use crate::yaml::Value;
 
 /// The network through which the Traefik of Dokploy reaches services.
 pub(crate) const NETWORK: &str = "dokploy-network";
 
-pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
-    let mut stack = load_unchanged(loader, sources, input);
-    declare_network(&mut stack);
-    // In YAML 1.2, a leading zero does not make a number octal.
-    for service in &mut stack.services {
-        let service = &mut service.value;
-        for reference in service.secrets.iter_mut().chain(&mut service.configs) {
-            let Some(mode) = &mut reference.mode else { continue };
-            let written = sources.get(mode.span().source).text.get(mode.span().range());
-            if let Some(decimal) = written.and_then(|it| it.parse().ok()) {
-                mode.value = decimal;
+pub(super) fn load(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
+    let mut documents = parse_files(sources, input.files);
+    for (source, document) in &mut documents {
+        let text = &sources.get(*source).text;
+        // In YAML 1.2, a leading zero does not make a number octal.
+        tree::for_each_scalar(&mut document.root, &mut |node| {
+            let written = text.get(node.span().range());
+            if let (Value::Int(number), Some(Ok(decimal))) =
+                (&mut node.value, written.map(str::parse))
+            {
+                *number = decimal;
             }
-        }
+        });
     }
+    let mut stack = stack::load_documents(sources, input, documents, None);
+    declare_network(&mut stack);
+    stack.tool.adds_networks = true;
     stack
 }
 

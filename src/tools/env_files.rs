@@ -1,6 +1,7 @@
 //! Env files that a tool writes, or reads in a different syntax than Docker.
 
-use std::collections::BTreeMap;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -46,11 +47,14 @@ impl Files for GeneratedEnvFile<'_> {
 pub(super) struct ComposeEnvFiles<'a> {
     pub(super) disk: &'a dyn Files,
     pub(super) environment: &'a Environment,
+    /// The absolute paths of the files that already have the syntax of Docker.
+    pub(super) raw: &'a RefCell<BTreeSet<PathBuf>>,
 }
 
 impl Files for ComposeEnvFiles<'_> {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         Ok(match String::from_utf8(self.disk.read(path)?) {
+            Ok(text) if self.raw.borrow().contains(&clean(path)) => text.into_bytes(),
             Ok(text) => translate(&text, self.environment).into_bytes(),
             Err(error) => error.into_bytes(),
         })

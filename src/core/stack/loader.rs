@@ -22,6 +22,8 @@ pub struct ToolEffects {
     pub is_rewritten: bool,
     /// Whether Compose merged the files instead of Docker.
     pub is_merged: bool,
+    /// Whether the tool can attach services to networks that the files do not name.
+    pub adds_networks: bool,
     /// The values that Compose prints in a form that Docker refuses, and that no filter is known to repair.
     pub compose_output: Vec<ComposeOutput>,
     /// The script and the one-based line of a `docker stack rm` that the deploy follows without a pause.
@@ -50,6 +52,8 @@ pub enum ComposeForm {
     Name,
     /// `published` as a string.
     Published,
+    /// A range of published ports for one target port.
+    PublishedRange,
     /// The address of a port as `host_ip`.
     HostIp,
     /// `depends_on` as a mapping. Compose also derives it from `links`.

@@ -85,6 +85,9 @@ fn describe(form: ComposeForm) -> (&'static str, &'static str) {
             "`published` as a string",
             r#"add the filter `sed '/published:/s/"//g'` to the deploy"#,
         ),
+        ComposeForm::PublishedRange => {
+            ("this range as the value of `published`", "publish a single port")
+        }
         ComposeForm::HostIp => {
             ("the address of this port as `host_ip`", "remove the address, which Swarm ignores")
         }

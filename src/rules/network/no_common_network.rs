@@ -86,7 +86,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if is_alias {
             continue;
         }
-        found
+        let finding = found
             .report(
                 value,
                 format!(
@@ -97,6 +97,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             )
             .related(other.name.span(), "the other service")
             .help("add both services to the same network");
+        if stack.tool.adds_networks {
+            finding
+                .note("The deploy tool can add a network, for example to a service with a domain.")
+                .at_most(Severity::Info);
+        }
     }
 }
 

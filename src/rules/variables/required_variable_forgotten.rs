@@ -54,7 +54,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    if !texts::hold(stack, b'?', found) {
+    // Compose checks every variable.
+    if stack.tool.is_merged || !texts::hold(stack, b'?', found) {
         return;
     }
     texts::each(stack, &mut |_, item| {

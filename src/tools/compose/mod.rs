@@ -11,8 +11,10 @@ mod files;
 mod merge;
 mod output;
 mod pipeline;
+mod scalars;
 mod variables;
 
+use std::cell::RefCell;
 use std::path::Path;
 
 pub(crate) use pipeline::Pipeline;
@@ -32,7 +34,8 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     for (_, document) in &mut documents {
         is_rewritten |= variables::simplify(&mut document.root, input.environment);
     }
-    let mut printer = Printer::new(&pipeline, input);
+    let raw = RefCell::default();
+    let mut printer = Printer::new(&pipeline, input, &raw);
     let mut written_name = None;
     let mut combine = |files: &[File], sources: &Sources| {
         let mut root = project.merge(files, sources);
@@ -40,7 +43,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
         printer.print(&mut root);
         root
     };
-    let disk = ComposeEnvFiles { disk: input.disk, environment: input.environment };
+    let disk = ComposeEnvFiles { disk: input.disk, environment: input.environment, raw: &raw };
     let docker_input = Input { disk: &disk, ..*input };
     let mut stack = stack::load_documents(sources, &docker_input, documents, Some(&mut combine));
     stack.tool.is_rewritten = is_rewritten;

@@ -3,49 +3,38 @@
 //! A form that Docker refuses is recorded and then replaced with one that Docker accepts, so that the rest
 //! of the stack is still checked.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 
-use crate::source::{Place, Span};
+use crate::source::{Place, Span, clean};
 use crate::stack::check::{Violation, ViolationKind};
 use crate::stack::keys::{SERVICE, Type};
 use crate::stack::loader::{ComposeForm, ComposeOutput, Likelihood};
 use crate::stack::problem::FileStep;
 use crate::stack::{Fact, Input, Problem, Stack, Step};
 use crate::tools::compose::Pipeline;
+use crate::tools::compose::scalars::{self, to_string};
 use crate::tools::tree;
-use crate::yaml::{Node, Value};
-
-/// The paths within a service at which Compose accepts a string for an integer.
-const INTEGERS: [&[&str]; 7] = [
-    &["deploy", "replicas"],
-    &["deploy", "update_config", "parallelism"],
-    &["deploy", "rollback_config", "parallelism"],
-    &["deploy", "restart_policy", "max_attempts"],
-    &["deploy", "placement", "max_replicas_per_node"],
-    &["deploy", "resources", "limits", "pids"],
-    &["healthcheck", "retries"],
-];
-
-/// The mappings within a service whose values Compose prints as strings.
-const STRINGS: [&[&str]; 6] = [
-    &["environment"],
-    &["labels"],
-    &["sysctls"],
-    &["deploy", "labels"],
-    &["build", "args"],
-    &["logging", "options"],
-];
+use crate::value::cast::{Cast, Scalar};
+use crate::yaml::{Entry, Node, Value};
 
 pub(super) struct Printer<'a> {
     pipeline: &'a Pipeline,
     input: &'a Input<'a>,
+    /// Receives the absolute paths of the env files with `format: raw`.
+    raw_env_files: &'a RefCell<BTreeSet<PathBuf>>,
     /// The forms that Docker refuses, each with its path as Docker prints it.
     refused: Vec<(ComposeForm, Span, String)>,
 }
 
 impl<'a> Printer<'a> {
-    pub(super) fn new(pipeline: &'a Pipeline, input: &'a Input<'a>) -> Self {
-        Self { pipeline, input, refused: Vec::new() }
+    pub(super) fn new(
+        pipeline: &'a Pipeline,
+        input: &'a Input<'a>,
+        raw_env_files: &'a RefCell<BTreeSet<PathBuf>>,
+    ) -> Self {
+        Self { pipeline, input, raw_env_files, refused: Vec::new() }
     }
 
     /// Rewrites the root of the merged files.
@@ -76,11 +65,15 @@ impl<'a> Printer<'a> {
                             mode.span(),
                             format!("{path}.{section}.{index}.mode"),
                         );
-                        parse_integer(mode, 8);
+                        if let Some(Ok(bits)) = mode.as_text().map(|it| i64::from_str_radix(it, 8))
+                        {
+                            mode.value = Value::Int(bits);
+                        }
                     }
                 }
             }
         }
+        scalars::convert(root);
         // Compose leaves out unused objects, which Docker would create.
         for section in ["secrets", "configs"] {
             if let Some(objects) = tree::get_mut(root, &[section]) {
@@ -126,32 +119,24 @@ impl<'a> Printer<'a> {
                 self.refuse(ComposeForm::Cpus, cpus.span(), path);
                 to_string(cpus);
             }
-            if let Some(memory) = tree::get_mut(service, &["deploy", "resources", kind, "memory"]) {
-                to_string(memory);
-            }
-        }
-        for path in INTEGERS {
-            if let Some(number) = tree::get_mut(service, path) {
-                parse_integer(number, 10);
-            }
-        }
-        for path in STRINGS {
-            for entry in tree::get_mut(service, path).into_iter().flat_map(tree::entries_mut) {
-                to_string(&mut entry.node);
-            }
         }
     }
 
     fn ports(&mut self, service: &mut Node, path: &str) {
         for (index, port) in tree::items_mut(service, "ports").iter_mut().enumerate() {
             let path = format!("{path}.ports.{index}");
-            let (mut address, mut published) = (None, None);
+            let (mut address, mut published, mut range) = (None, None, None);
             if let Some(text) = port.as_text() {
                 let parts: Vec<&str> = text.rsplitn(3, ':').collect();
                 published = parts
                     .get(1)
                     .filter(|it| !it.is_empty() || port.place.is_unset())
                     .map(|_| port.span());
+                // Compose expands two ranges to single ports.
+                if matches!(parts[..], [target, outer, ..] if outer.contains('-') && !target.contains('-'))
+                {
+                    range = published;
+                }
                 if let [target, outer, _] = parts[..] {
                     address = Some(port.span());
                     let text = if outer.is_empty() {
@@ -162,15 +147,29 @@ impl<'a> Printer<'a> {
                     tree::set_text(port, text);
                 }
             }
+            for (key, default) in [("mode", "ingress"), ("protocol", "tcp")] {
+                let place = port.place;
+                if port.get(key).is_none()
+                    && let Value::Map(map) = &mut port.value
+                {
+                    let mut node = Node::new(Value::Null, place);
+                    tree::set_text(&mut node, default.to_owned());
+                    map.entries.push(Entry { key: tree::key(key, place), node });
+                }
+            }
             if let Some(entry) = tree::remove(port, "host_ip") {
                 address = Some(entry.key.span);
             }
             if let Some(number) = tree::get_mut(port, &["published"]) {
                 published = Some(number.span());
-                parse_integer(number, 10);
+                if let Some((first, _)) = number.as_text().and_then(|it| it.split_once('-')) {
+                    range = published;
+                    tree::set_text(number, first.to_owned());
+                }
             }
-            if let Some(number) = tree::get_mut(port, &["target"]) {
-                parse_integer(number, 10);
+            if let Some(span) = range.filter(|_| !port.place.is_unset()) {
+                self.refuse(ComposeForm::PublishedRange, span, format!("{path}.published"));
+                published = None;
             }
             if let Some(span) = published {
                 self.refuse(ComposeForm::Published, span, format!("{path}.published"));
@@ -204,9 +203,14 @@ impl<'a> Printer<'a> {
         items.retain_mut(|item| {
             let Some(path) = item.get("path").cloned() else { return true };
             let required = item.get("required").and_then(tree::scalar_text);
+            let is_raw = item.get("format").and_then(Node::as_text) == Some("raw");
             *item = path;
             let absolute = self.input.working_dir.join(item.as_text().unwrap_or_default());
-            required.as_deref() != Some("false") || self.input.disk.size(&absolute).is_ok()
+            if is_raw {
+                self.raw_env_files.borrow_mut().insert(clean(&absolute));
+            }
+            let required = required.and_then(|it| Cast::Boolean.read(&it).ok());
+            required != Some(Scalar::Boolean(false)) || self.input.disk.size(&absolute).is_ok()
         });
     }
 
@@ -239,7 +243,7 @@ fn violation(form: ComposeForm, span: Span, path: &str) -> Violation {
         ComposeForm::Name => unknown("name"),
         ComposeForm::HostIp => unknown("host_ip"),
         ComposeForm::Profiles => unknown("profiles"),
-        ComposeForm::Published | ComposeForm::TmpfsSize => {
+        ComposeForm::Published | ComposeForm::PublishedRange | ComposeForm::TmpfsSize => {
             mistyped(Type::Integer, Type::Text, "integer")
         }
         ComposeForm::Mode => mistyped(Type::Number, Type::Text, "number"),
@@ -255,19 +259,5 @@ fn violation(form: ComposeForm, span: Span, path: &str) -> Violation {
         kind,
         docker: format!("{path} {reason}"),
         depth: path.split('.').count(),
-    }
-}
-
-fn parse_integer(node: &mut Node, radix: u32) {
-    if let Some(number) = node.as_text().and_then(|it| i64::from_str_radix(it, radix).ok()) {
-        node.value = Value::Int(number);
-    }
-}
-
-fn to_string(node: &mut Node) {
-    if node.as_text().is_none()
-        && let Some(text) = tree::scalar_text(node)
-    {
-        tree::set_text(node, text);
     }
 }

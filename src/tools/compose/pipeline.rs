@@ -47,8 +47,10 @@ volumes:
 const OBJECT_NAME: &str = "    name: sample_data";
 
 /// Returns the key of a form, and the line of [`SAMPLE`] that a filter has to change to repair it.
-fn key_and_line(form: ComposeForm) -> (&'static str, &'static str) {
-    match form {
+/// `None` if no edit of a line can repair it.
+fn key_and_line(form: ComposeForm) -> Option<(&'static str, &'static str)> {
+    Some(match form {
+        ComposeForm::PublishedRange => return None,
         ComposeForm::Name => ("name", "name: sample"),
         ComposeForm::Published => ("published", r#"        published: "8080""#),
         ComposeForm::HostIp => ("host_ip", "        host_ip: 127.0.0.1"),
@@ -58,7 +60,7 @@ fn key_and_line(form: ComposeForm) -> (&'static str, &'static str) {
         ComposeForm::TmpfsSize => ("size", r#"          size: "1000""#),
         ComposeForm::Profiles => ("profiles", "    profiles:"),
         ComposeForm::Devices => ("devices", "        permissions: rwm"),
-    }
+    })
 }
 
 /// A run of `docker compose config` whose output is deployed.
@@ -113,7 +115,7 @@ impl Pipeline {
     }
 
     fn is_repaired(&self, form: ComposeForm) -> bool {
-        let (key, line) = key_and_line(form);
+        let Some((key, line)) = key_and_line(form) else { return false };
         // A filter that mentions a key is there to repair it.
         self.sample.lines().all(|it| it != line)
             || self.unknown_filters.iter().any(|it| it.contains(key))

@@ -32,6 +32,10 @@ fn simplify_text(text: &str, environment: &Environment, depth: usize) -> String 
             rest = after;
         } else if rest.starts_with('{') {
             let Some(end) = closing_brace(rest) else { return simple + "$" + rest };
+            // Docker forgets the error of a variable if another one follows it, but Compose does not.
+            if is_missing(&rest[1..end], environment) && rest[end..].contains('$') {
+                return format!("${}", &rest[..=end]);
+            }
             simple.push_str(&simplify_expression(&rest[1..end], environment, depth));
             rest = &rest[end + 1..];
         } else if rest.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
@@ -41,6 +45,17 @@ fn simplify_text(text: &str, environment: &Environment, depth: usize) -> String 
         }
     }
     simple + rest
+}
+
+/// Returns whether the text between `${` and `}` requires a variable that certainly has no value.
+fn is_missing(inner: &str, environment: &Environment) -> bool {
+    let Some((name, _)) = inner.split_once('?') else { return false };
+    let (name, needs_value) = name.strip_suffix(':').map_or((name, false), |it| (it, true));
+    let is_open = environment.unknown().variables || environment.given().holds(name);
+    name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_')
+        && environment
+            .get(name)
+            .map_or(!is_open && !environment.given().others, |it| needs_value && it.is_empty())
 }
 
 /// Simplifies the text between `${` and `}`.
