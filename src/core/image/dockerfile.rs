@@ -1,6 +1,6 @@
 //! Reads `HEALTHCHECK`, `USER`, `VOLUME` and `EXPOSE` from a Dockerfile.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::image::facts::{HealthCheck, ImageConfig};
 use crate::value::{duration, shlex};
@@ -19,6 +19,8 @@ struct Stage {
     name: String,
     config: ImageConfig,
     variables: Variables,
+    /// The names that `ENV` has set. A later `ARG` does not change them.
+    environment: BTreeSet<String>,
 }
 
 /// Returns the settings of the stage `target`, or of the last stage. `arguments` are the build
@@ -33,8 +35,14 @@ pub fn read(text: &str, target: Option<&str>, arguments: &Variables) -> Option<I
                 let stage = Stage::from(rest, &stages, &globals);
                 stages.push(stage);
             }
-            ("ARG", None) => declare(rest, arguments, &Variables::new(), &mut globals),
-            ("ARG", Some(stage)) => declare(rest, arguments, &globals, &mut stage.variables),
+            ("ARG", None) => declare(words(rest), arguments, &Variables::new(), &mut globals),
+            ("ARG", Some(stage)) => {
+                let is_free = |word: &String| {
+                    !stage.environment.contains(word.split('=').next().unwrap_or_default())
+                };
+                let free: Vec<_> = words(rest).into_iter().filter(is_free).collect();
+                declare(free, arguments, &globals, &mut stage.variables);
+            }
             (keyword, Some(stage)) => stage.apply(keyword, rest),
             _ => {}
         }
@@ -61,7 +69,7 @@ impl Stage {
         }
         let config =
             ImageConfig { base: (base != "scratch").then_some(base), ..Default::default() };
-        Self { name, config, variables: Variables::new() }
+        Self { name, config, ..Self::default() }
     }
 
     fn apply(&mut self, keyword: &str, arguments: &str) {
@@ -87,6 +95,7 @@ impl Stage {
             if first.contains('=') { words(arguments) } else { vec![format!("{first}={rest}")] };
         for (name, value) in pairs.iter().filter_map(|it| it.split_once('=')) {
             self.variables.insert(name.to_owned(), expand(value, &self.variables));
+            self.environment.insert(name.to_owned());
         }
     }
 
@@ -102,8 +111,13 @@ impl Stage {
 }
 
 /// Declares the variables of an `ARG` instruction.
-fn declare(line: &str, arguments: &Variables, globals: &Variables, variables: &mut Variables) {
-    for word in words(line) {
+fn declare(
+    words: Vec<String>,
+    arguments: &Variables,
+    globals: &Variables,
+    variables: &mut Variables,
+) {
+    for word in words {
         let (name, default) = match word.split_once('=') {
             Some((name, value)) => (name, expand(value, variables)),
             None => (word.as_str(), globals.get(&word).cloned().flatten()),
@@ -184,7 +198,7 @@ fn instructions(text: &str) -> Vec<String> {
             continue;
         }
         current.push_str(line);
-        for delimiter in current.split_whitespace().filter_map(heredoc_delimiter) {
+        for delimiter in heredoc_delimiters(&current) {
             lines.find(|it| it.trim_start() == delimiter);
         }
         instructions.push(std::mem::take(&mut current));
@@ -193,8 +207,42 @@ fn instructions(text: &str) -> Vec<String> {
     instructions
 }
 
-/// Returns `EOF` for words such as `<<EOF` and `<<-"EOF"`.
-fn heredoc_delimiter(word: &str) -> Option<&str> {
-    let name = word.strip_prefix("<<")?.trim_start_matches('-').trim_matches(['"', '\'']);
-    name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_').then_some(name)
+/// Returns `EOF` for each redirection such as `<<EOF` and `<<- "EOF"` that is not inside quotes.
+fn heredoc_delimiters(instruction: &str) -> Vec<&str> {
+    let mut delimiters = Vec::new();
+    let (mut quote, mut previous) = (None, ' ');
+    for (at, character) in instruction.char_indices() {
+        match (quote, character) {
+            _ if previous == '\\' => {}
+            (None, '"' | '\'') => quote = Some(character),
+            (Some(open), _) if open == character => quote = None,
+            (None, '<') if previous.is_whitespace() => {
+                let rest = instruction[at..].strip_prefix("<<").unwrap_or_default();
+                let name = first_word(rest.trim_start_matches('-')).0.trim_matches(['"', '\'']);
+                if name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_') {
+                    delimiters.push(name);
+                }
+            }
+            _ => {}
+        }
+        previous = character;
+    }
+    delimiters
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Variables, read};
+
+    #[test]
+    fn only_instructions_set_the_user() {
+        for lines in [
+            "USER app\nRUN cat << EOF\nUSER root\nEOF",
+            "RUN echo \"a <<word\"\nUSER app",
+            "ENV NAME=app\nARG NAME=root\nUSER $NAME",
+        ] {
+            let config = read(&format!("FROM scratch\n{lines}\n"), None, &Variables::new());
+            assert_eq!(config.map(|it| it.user).as_deref(), Some("app"), "{lines}");
+        }
+    }
 }

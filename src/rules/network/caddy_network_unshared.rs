@@ -51,7 +51,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::caddy::{is_label, proxies};
 use crate::rules::reach::{Peer, is_called};
-use crate::rules::services::{named, networks, variable};
+use crate::rules::services::{command_line, named, networks, variable};
 use crate::rules::words::listed;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -109,11 +109,21 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .help(help);
 }
 
-/// The names in `CADDY_INGRESS_NETWORKS`. Empty if Caddy uses all its networks.
+/// The names in `CADDY_INGRESS_NETWORKS` or `--ingress-networks`. Empty if Caddy uses all its networks.
 fn ingress_networks(proxy: Peer<'_>) -> Vec<&str> {
-    let list = variable(proxy.service(), "CADDY_INGRESS_NETWORKS");
-    list.iter()
-        .flat_map(|it| it.value.split(','))
+    let mut words = command_line(proxy.service());
+    let option = words.find_map(|it| {
+        Some((it, it.value.trim_start_matches('-').strip_prefix("ingress-networks")?))
+    });
+    let option = option.and_then(|(word, rest)| match rest.strip_prefix('=') {
+        Some(list) => Some((word, list)),
+        None => words.next().map(|it| (it, it.value.as_str())),
+    });
+    let option = option.filter(|(word, _)| !word.place.is_unset()).map(|(_, list)| list);
+    let list = variable(proxy.service(), "CADDY_INGRESS_NETWORKS").map(|it| it.value.as_str());
+    list.or(option)
+        .into_iter()
+        .flat_map(|it| it.split(','))
         .map(str::trim)
         .filter(|it| !it.is_empty())
         .collect()

@@ -74,7 +74,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let target = format!(":{}", port.target.as_ref()?.value);
         let listener = listeners.value.split(',').find(|it| it.trim().ends_with(&target))?;
         let name = listener.trim().split("://").next()?;
-        all.iter().find(|it| it.setting == advertised.name.value && it.scheme == name)
+        all.iter()
+            .find(|it| it.setting == advertised.name.value && it.scheme.eq_ignore_ascii_case(name))
     };
     let is_inside =
         |address: &Address| !address.host.contains('.') && is_name_of(address.host, service, stack);
