@@ -194,7 +194,7 @@ fn special_files() -> (TempDir, std::path::PathBuf) {
 fn special_files_referenced_by_a_stack_are_reported_without_blocking() {
     let (_outer, folder) = special_files();
     let env_file = "services:\n  web:\n    image: nginx:1.27\n    env_file: \"FILE\"\n";
-    let object = "OBJECTs:\n  a:\n    file: \"FILE\"\nservices:\n  web:\n    image: nginx:1.27\n    \
+    let object = "OBJECTs:\n  a:\n    file: \"FILE\"\nservices:\n  web:\n    image: example/web:1.4\n    \
                   OBJECTs: [a]\n";
     let cases: &[(&str, &str, &str)] = &[
         ("absent", "does not exist", "does not exist"),
@@ -298,7 +298,7 @@ fn special_files_on_the_command_line_fail_without_blocking() {
 
 #[test]
 fn size_limits_of_configs_and_secrets_are_exact() {
-    let text = "services:\n  web:\n    image: nginx:1.27\n    configs: [a]\n    secrets: [a]\n\
+    let text = "services:\n  web:\n    image: example/web:1.4\n    configs: [a]\n    secrets: [a]\n\
                 configs: {a: {file: config}}\nsecrets: {a: {file: secret}}\n";
     let dir = folder(&[("stack.yml", text)]);
     let cases: &[(u64, u64, &[&str])] = &[

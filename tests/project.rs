@@ -162,6 +162,7 @@ fn tables_about_images_have_a_date() {
         "official.txt",
         "file_variables.tsv",
         "traefik_options.txt",
+        "traefik_other_options.txt",
         "variables.txt",
     ]);
     let others: Vec<_> = others.map(|it| root().join("src/core/image").join(it)).collect();

@@ -29,6 +29,7 @@ pub const GUESSING: &[&str] = &[
     "preference-label-missing",
     "settings",
     "traefik-label-unknown",
+    "traefik-provider-mismatch",
     "traefik-reference-unknown",
     "traefik-rule-invalid",
     "undefined-config",

@@ -49,6 +49,7 @@ mod causes;
 mod constraints;
 mod covered;
 mod dollars;
+mod engines;
 mod entry;
 mod files;
 mod fixes;

@@ -133,7 +133,7 @@ fn is_of(option: &str, section: &str) -> bool {
 }
 
 /// Returns whether Traefik reads its settings from a configuration file.
-fn has_settings_elsewhere(service: &Service) -> bool {
+pub(super) fn has_settings_elsewhere(service: &Service) -> bool {
     let mounts = service.volumes.iter().filter_map(|it| it.target.as_ref());
     let configs = service.configs.iter().filter_map(|it| it.target.as_ref().or(it.source.as_ref()));
     let is_settings = |it: &Text| {

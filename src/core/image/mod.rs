@@ -18,6 +18,7 @@ mod products;
 pub mod quirks;
 mod settings;
 mod traefik;
+mod traefik_install;
 mod unchecked;
 mod version;
 
@@ -34,10 +35,14 @@ pub use official::is_official;
 pub use open::page_port;
 pub use open::{is_open, is_open_page};
 pub use product::{Kind, Known, Product, Tool, keeping, known, serving};
+#[doc(hidden)]
+pub use settings::config_location;
 pub use settings::{Unread, unread, wants_executable, writes_settings};
 #[doc(hidden)]
 pub use traefik::{NEWEST_TRAEFIK, option_since};
 pub use traefik::{Unknown, labels as traefik_labels, unknown_option};
+#[doc(hidden)]
+pub use traefik_install::unknown_install_option;
 pub use unchecked::accepts_any_certificate;
 pub use version::version;
 

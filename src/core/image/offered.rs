@@ -40,8 +40,12 @@ pub fn variables(image: &str) -> impl Iterator<Item = &'static str> {
 ///
 /// Checked on 2026-07-24 against Traefik's reference of install configuration.
 pub fn traefik_options() -> impl Iterator<Item = String> {
-    let lines = include_str!("traefik_options.txt").lines().filter_map(|it| it.split_once(": "));
-    lines.flat_map(|(section, options)| {
+    option_paths(include_str!("traefik_options.txt"))
+}
+
+/// Expands lines of the form `SECTION: OPTION...`.
+pub(super) fn option_paths(table: &'static str) -> impl Iterator<Item = String> {
+    table.lines().filter_map(|it| it.split_once(": ")).flat_map(|(section, options)| {
         let dot = if section.is_empty() { "" } else { "." };
         options.split(' ').map(move |it| format!("{section}{dot}{it}"))
     })

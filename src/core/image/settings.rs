@@ -91,6 +91,28 @@ pub fn unread(image: &str, path: &str) -> Option<Unread> {
     }
 }
 
+/// Returns the file or directory from which an image reads its settings, if it is known that the image
+/// reads no file in `/`. The result is empty if the command has to name the file.
+pub fn config_location(image: &str) -> Option<&'static str> {
+    let image = repository(image);
+    let file = READS.iter().find(|it| it.images.contains(&image));
+    let directory = DIRECTORIES.iter().find(|it| it.images.contains(&image));
+    let other = LOCATIONS.iter().find(|it| it.0 == image).map(|it| it.1);
+    file.map(|it| it.paths.first().copied().unwrap_or_default())
+        .or(directory.map(|it| it.path))
+        .or(other)
+}
+
+/// More images, with the usual place of their settings.
+const LOCATIONS: &[(&str, &str)] = &[
+    ("grafana/grafana", "/etc/grafana/grafana.ini"),
+    ("httpd", "/usr/local/apache2/conf/httpd.conf"),
+    ("mongo", ""),
+    ("nginxinc/nginx-unprivileged", "/etc/nginx/conf.d"),
+    ("rabbitmq", "/etc/rabbitmq/conf.d"),
+    ("telegraf", "/etc/telegraf/telegraf.conf"),
+];
+
 /// Images that run only executable startup scripts, with the directory and the suffixes of those
 /// scripts.
 const EXECUTED: &[(&[&str], &str, &[&str])] =

@@ -9,7 +9,7 @@
 //! ```yaml bad
 //! services:
 //!   web:
-//!     image: nginx:1.27
+//!     image: example/web:1.4
 //!     configs: [site]
 //! configs:
 //!   site: {external: true}
@@ -22,8 +22,8 @@
 //! ```yaml good
 //! services:
 //!   web:
-//!     image: nginx:1.27
-//!     configs: [{source: site, target: /etc/nginx/conf.d/site.conf}]
+//!     image: example/web:1.4
+//!     configs: [{source: site, target: /etc/web/site.conf}]
 //! configs:
 //!   site: {external: true}
 //! ```
@@ -47,6 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     preset: Preset::Pedantic,
     check: Check::Service(check),
+    covered_by: &["config-path-not-read"],
     ..Rule::USUAL
 };
 

@@ -30,19 +30,23 @@
 //! ```
 //!
 //! A missing option is a warning, because `/etc/docker/daemon.json` on the nodes can set it. The options
-//! of plugins are not checked.
+//! of plugins are not checked. If the inventory has the versions of Docker, the rule also reports options that
+//! a node does not have yet, or no longer has.
 //!
 //! ## Source
 //!
-//! moby/moby, `ValidateLogOpt` of each driver in `daemon/logger`, up to Docker 29.7.
+//! moby/moby, `ValidateLogOpt` of each driver in `daemon/logger`, from Docker 20.10 to 29.7.
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::engines::{described, running};
+use crate::rules::placement::placing::eligible;
 use crate::rules::words::{change_to, code, guess, listed, nearest};
 use crate::source::Named;
 use crate::stack::model::{Text, text};
 use crate::stack::{Service, Stack};
+use crate::value::release::Version;
 
 pub(crate) const RULE: Rule = Rule {
     id: "log-option-refused",
@@ -50,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Compose,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Placement(check_versions)]),
     ..Rule::USUAL
 };
 
@@ -127,13 +131,33 @@ const DRIVERS: &[Driver] = &[
     },
 ];
 
+/// A change of the options of a driver, in the first version of Docker that has it.
+enum Change {
+    Added(Version),
+    /// With the option that replaces it.
+    Removed(Version, &'static str),
+}
+
+/// The driver, its options, and their change.
+const CHANGES: &[(&str, &str, Change)] = &[
+    ("awslogs", "awslogs-create-stream awslogs-format", Change::Added(Version(23, 0, 0))),
+    ("fluentd", "fluentd-async-connect", Change::Removed(Version(28, 0, 0), "fluentd-async")),
+    ("fluentd", "fluentd-async-reconnect-interval", Change::Added(Version(23, 0, 0))),
+    ("fluentd", "fluentd-read-timeout", Change::Added(Version(29, 0, 0))),
+    ("fluentd", "fluentd-write-timeout", Change::Added(Version(28, 2, 0))),
+    ("local", ATTRIBUTES, Change::Added(Version(29, 5, 0))),
+];
+
+const FACILITIES: &str = "auth authpriv cron daemon ftp kern local0 local1 local2 local3 local4 local5 \
+                          local6 local7 lpr mail news syslog user uucp";
+
 impl Driver {
     fn all_options(&self) -> impl Iterator<Item = &'static str> {
         [self.options, self.attributes, COMMON].into_iter().flat_map(str::split_whitespace)
     }
 }
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(logging) = &service.logging else { return };
     let options = logging.options.as_deref().unwrap_or_default();
     let Some(name) = &logging.driver else {
@@ -167,6 +191,64 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
     if !has_unknown && options.iter().all(|it| !it.value.place.is_unset()) {
         check_together(name, options, driver, found);
+        check_conflicts(options, stack, found);
+    }
+}
+
+/// Reports options that the version of Docker on a node does not have.
+fn check_versions(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+    let Some(logging) = &service.logging else { return };
+    let driver = text(logging.driver.as_ref());
+    for option in logging.options.iter().flatten() {
+        let name = option.name.value.as_str();
+        let has_option =
+            |it: &&(&str, &str, Change)| it.0 == driver && it.1.split(' ').any(|it| it == name);
+        let Some((.., change)) = CHANGES.iter().find(has_option) else { continue };
+        let nodes = eligible(service, deployment.cluster);
+        let (lacking, help) = match *change {
+            Change::Added(since) => (
+                running(&nodes, |it| it < since),
+                format!("remove it, or update Docker to {since} or newer"),
+            ),
+            Change::Removed(since, instead) => {
+                (running(&nodes, |it| it >= since), format!("use `{instead}`"))
+            }
+        };
+        let Some(node) = lacking.first() else { continue };
+        let message =
+            format!("the `{driver}` driver of {} has no option {}", described(node), code(name));
+        let finding = found.report(&option.name, message).help(help);
+        if lacking.len() == nodes.len() {
+            finding.note("The nodes reject every task of the service.");
+        } else {
+            finding.note("That node rejects the tasks that it gets.").at_most(Severity::Warning);
+        }
+    }
+}
+
+/// Reports options that another option of the service rules out.
+fn check_conflicts(options: &[Named<Text>], stack: &Stack, found: &mut Findings) {
+    let option = |name: &str| options.iter().find(|it| it.name.value == name);
+    let address = option("gelf-address").filter(|it| !stack.is_unknown(it.value.span()));
+    let has_scheme = |scheme| address.is_some_and(|it| it.value.value.starts_with(scheme));
+    for it in options {
+        let other = match it.name.value.as_str() {
+            name if name.starts_with("gelf-compression-") && has_scheme("tcp://") => {
+                "a TCP address"
+            }
+            name if name.starts_with("gelf-tcp-") && has_scheme("udp://") => "a UDP address",
+            "awslogs-multiline-pattern" if option("awslogs-datetime-format").is_some() => {
+                "`awslogs-datetime-format`"
+            }
+            _ => continue,
+        };
+        found
+            .report(
+                &it.name,
+                format!("the driver refuses {} together with {other}", code(&it.name.value)),
+            )
+            .note("The nodes reject every task of the service.")
+            .help("remove the option");
     }
 }
 
@@ -195,6 +277,13 @@ fn expected_value(option: &str, value: &Text, driver: &Driver) -> Option<&'stati
         value.is_empty() || scheme.is_some_and(|scheme| schemes.split(' ').any(|it| it == scheme))
     };
     let (is_valid, expected) = match option {
+        "max-size" if driver.name == JSON_FILE.name && is_size(value) => {
+            (value.contains(|it| matches!(it, '1'..='9')), "a size above 0, or remove the option")
+        }
+        "syslog-facility" => (
+            is_one_of(FACILITIES) || value.parse::<u8>().is_ok_and(|it| it <= 23),
+            "a facility such as `daemon` or `local0`",
+        ),
         "max-size" | "max-buffer-size" => (is_size(value), "a size such as `10m`"),
         "max-file" => {
             let least = i64::from(driver.name == JSON_FILE.name);

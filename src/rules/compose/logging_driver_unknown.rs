@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! No task can start if its node does not have the driver. Plugins can have any name, but this name
-//! is almost the same as one of Docker's own drivers.
+//! is almost the same as one of Docker's own drivers. With the versions of Docker in the inventory, the rule
+//! also reports `logentries`, which Docker 25 removed.
 //!
 //! ## Example
 //!
@@ -33,10 +34,13 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::engines::{described, running};
+use crate::rules::placement::placing::eligible;
 use crate::rules::words::{change_to, code, guess, nearest};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
+use crate::value::release::Version;
 
 pub(crate) const RULE: Rule = Rule {
     id: "logging-driver-unknown",
@@ -44,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Compose,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Placement(check_removed)]),
     ..Rule::USUAL
 };
 
@@ -76,4 +80,19 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         .report(driver, format!("unknown logging driver {}", code(&driver.value)))
         .help(guess(near))
         .fix(Patch::risky(patch, change_to(Some(near))));
+}
+
+/// The former built-in drivers, each with the first version that lacks it.
+const REMOVED: &[(&str, Version)] = &[("logentries", Version(25, 0, 0))];
+
+fn check_removed(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+    let Some(driver) = service.logging.as_ref().and_then(|it| it.driver.as_ref()) else { return };
+    let Some((name, since)) = REMOVED.iter().find(|it| it.0 == driver.value) else { return };
+    let lacking = running(&eligible(service, deployment.cluster), |it| it >= *since);
+    let Some(node) = lacking.first() else { return };
+    found
+        .report(driver, format!("{} has no logging driver `{name}`", described(node)))
+        .note("No task starts on that node, unless it has a plugin of this name.")
+        .help("use another driver, such as `syslog`")
+        .at_most(Severity::Warning);
 }

@@ -3,6 +3,7 @@
 pub(super) mod constraint_pins_to_one_node;
 pub(super) mod constraint_unsatisfiable;
 pub(super) mod cpu_limit_exceeds_node;
+pub(super) mod engine_fault;
 pub(super) mod engine_too_old;
 pub(super) mod generic_resource_missing;
 pub(super) mod local_volume_on_several_nodes;

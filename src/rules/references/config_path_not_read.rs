@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! The program starts with its default settings and prints no error. Each image looks for its file at one path,
-//! or only reads a file that the command names.
+//! or only reads a file that the command names. A config without `target` is the file `/NAME`, which these images
+//! never read by themselves.
 //!
 //! ## Example
 //!
@@ -34,14 +35,14 @@
 
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::edit::{New, Patch, quoted};
-use crate::image::{Unread, unread};
+use crate::image::{Unread, config_location, unread};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::files::{config_path, secret_path};
-use crate::rules::mounts::{ending, holds};
-use crate::rules::services::{command_line, image};
+use crate::rules::mounts::{data_mount, ending, holds};
+use crate::rules::services::{command_line, image, known};
 use crate::rules::words::path;
 use crate::source::{Named, Place};
-use crate::stack::model::FileReference;
+use crate::stack::model::{FileReference, Text, text};
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -50,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::References,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_default_target)]),
     ..Rule::USUAL
 };
 
@@ -73,6 +74,45 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         };
         let finding = report(at, &target, reason, found);
         finding.fix(Patch::risky(patch, "use the path that the image reads"));
+    }
+}
+
+/// Reports configs without a `target` that nothing can lead the program to.
+fn check_default_target(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(image) = image(service).filter(|_| !service.configs.is_empty()) else { return };
+    let Some(usual) = config_location(&image.value) else { return };
+    let values = service.environment.iter().filter_map(|it| it.value.as_ref());
+    let test = service.healthcheck.iter().flat_map(|it| &it.test);
+    let mut texts = command_line(service).chain(values).chain(test);
+    let sources = service.configs.iter().filter_map(|it| it.source.as_ref());
+    let is_open = |it: &Text| it.place.is_unset() || stack.is_unknown(it.span());
+    // A file that the program does read can name the others.
+    let has_target = |it: &FileReference| {
+        it.target.as_ref().is_some_and(|it| is_open(it) || !it.value.is_empty())
+    };
+    let data = known(service).and_then(|it| data_mount(service, &it));
+    let has_other_files = service.configs.iter().any(has_target)
+        || service.secrets.iter().any(|it| text(it.target.as_ref()).starts_with('/'))
+        || service.volumes.len() > usize::from(data.is_some())
+        || stack.images.is_built(service);
+    let names_config = |it: &Text| sources.clone().any(|name| it.value.contains(&name.value));
+    if has_other_files || is_open(image) || texts.any(|it| is_open(it) || names_config(it)) {
+        return;
+    }
+    for source in sources.filter(|it| !is_open(it)) {
+        let target = format!("/{}", source.value);
+        let is_defined = stack.configs.iter().any(|it| it.name.value == source.value);
+        if !is_defined || unread(&image.value, &target).is_some() {
+            continue;
+        }
+        let help = match usual {
+            "" => format!("add the path to the command: {}", path(&target)),
+            _ => format!("add `target`; the image reads `{usual}`"),
+        };
+        found
+            .report(source, format!("the image does not read {}", path(&target)))
+            .note("A config without `target` is mounted in `/`.")
+            .help(help);
     }
 }
 

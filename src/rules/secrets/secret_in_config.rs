@@ -10,7 +10,7 @@
 //! ```yaml stack.yml
 //! services:
 //!   web:
-//!     image: nginx:1.27
+//!     image: example/web:1.4
 //!     configs: [app]
 //! configs:
 //!   app:
@@ -30,7 +30,7 @@
 //! ```yaml good
 //! services:
 //!   web:
-//!     image: nginx:1.27
+//!     image: example/web:1.4
 //!     secrets: [app]
 //! secrets:
 //!   app:

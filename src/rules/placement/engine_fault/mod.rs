@@ -1,0 +1,203 @@
+//! Docker on a node has a known fault that affects the stack.
+//!
+//! ## Why
+//!
+//! Some releases of Docker break a feature of Swarm, and nothing in a deploy shows it. A fault is reported only
+//! if the stack uses the feature, and the inventory or `--live` has the versions. The table is from 2026-12-26,
+//! and covers Docker up to 29.7.2.
+//!
+//! - 25.0.13, 25.0.14, 28.2.2 and 29.0.0 to 29.2.0 pass no traffic on an encrypted network to other versions.
+//! - 25.0.13, 25.0.14 and 29.0.0 to 29.1.4 cut open connections through the routing mesh when a task stops.
+//! - 29.6.0 to 29.6.2 can reject a task if the pull is unauthorized, although the node has the image.
+//! - 28.2.2 loses connections between nodes in some swarms. This is an info.
+//! - 29.6.2 to 29.7.2 can forget the names of services after a node was briefly unreachable. This is an info.
+//!   Earlier releases of Docker 29 were not tested.
+//!
+//! ## Example
+//!
+//! ```yaml nodes.yml
+//! nodes:
+//!   m1: {role: manager, engine: 28.5.2}
+//!   m2: {role: manager, engine: 28.5.2}
+//!   m3: {role: manager, engine: 29.1.3}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     networks: [inner]
+//!     deploy: {mode: global}
+//! networks:
+//!   inner: {driver_opts: {encrypted: ""}}
+//! ```
+//!
+//! ## Fix
+//!
+//! Update Docker on the node:
+//!
+//! ```yaml nodes.yml good
+//! nodes:
+//!   m1: {role: manager, engine: 28.5.2}
+//!   m2: {role: manager, engine: 28.5.2}
+//!   m3: {role: manager, engine: 29.2.1}
+//! ```
+//!
+//! ## Source
+//!
+//! In the order of the list: moby/moby#51798 and commit 51664a25d7; commit 9ec65542a0; commits a7cf7eac0a and
+//! 898a7d799e; moby/moby#50129 and moby/moby#50169; moby/moby#53141.
+
+mod table;
+
+use std::collections::BTreeMap;
+
+use crate::cluster::Node;
+use crate::diagnostic::Severity;
+use crate::image::facts::Access;
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::engines::{described, running};
+use crate::rules::placement::engine_fault::table::{FAULTS, Fault, Feature};
+use crate::rules::placement::placing::{eligible, ready_nodes};
+use crate::rules::services::{head, image, network, networks, published_at, replicas, start_first};
+use crate::rules::words::together;
+use crate::source::{Named, Place};
+use crate::stack::Service;
+use crate::stack::model::{Text, is_true, text};
+use crate::value::release::Version;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "engine-fault",
+    summary: "Docker on a node has a known fault that affects the stack",
+    group: Group::Placement,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Cluster(check),
+    ..Rule::USUAL
+};
+
+type Nodes<'a> = Vec<&'a Named<Node>>;
+
+/// Reports each fault once, at the first place that it affects.
+fn check(deployment: &Deployment, found: &mut Findings) {
+    let ready: Nodes = ready_nodes(deployment.cluster).collect();
+    for fault in FAULTS {
+        let is_faulty = |version: Version| fault.versions.iter().any(|it| it.contains(&version));
+        if running(&ready, is_faulty).is_empty() {
+            continue;
+        }
+        for (place, nodes) in uses(fault.feature, deployment, &ready) {
+            let (faulty, others) =
+                (running(&nodes, is_faulty), running(&nodes, |it| !is_faulty(it)));
+            let peer = match (fault.feature, others.first()) {
+                (Feature::MixedEncryption, None) => continue,
+                (Feature::MixedEncryption, Some(other)) => format!(" with {}", described(other)),
+                _ => String::new(),
+            };
+            if !faulty.is_empty() {
+                report(fault, place, &faulty, &peer, found);
+                break;
+            }
+        }
+    }
+}
+
+fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Findings) {
+    let finding = found.report(place, format!("{} {}{peer}", described(nodes[0]), fault.effect));
+    if nodes.len() > 1 {
+        let others = together(nodes[1..].iter().map(|it| it.name.value.as_str()));
+        finding.note(format!("This is also true for {others}."));
+    }
+    finding.note(format!("Source: {}.", fault.source)).help(fault.help).at_most(fault.severity);
+}
+
+/// Returns each place where the stack uses a feature, with the nodes that take part.
+fn uses<'a>(
+    feature: Feature,
+    deployment: &Deployment<'a>,
+    ready: &Nodes<'a>,
+) -> Vec<(Place, Nodes<'a>)> {
+    let Deployment { stack, cluster, .. } = deployment;
+    let is_open = |it: &Text| it.place.is_unset() || stack.is_unknown(it.span());
+    let services = stack.services.iter().filter(|it| {
+        !it.deploy.iter().flat_map(|it| &it.placement.constraints).any(is_open)
+            && replicas(it) != Some(0)
+    });
+    match feature {
+        Feature::RoutingMesh => {
+            let services =
+                services.filter(|it| replicas(it) != Some(1) || start_first(it).is_some());
+            let ports = services.flat_map(|it| &it.ports).filter(|it| !it.mode.iter().any(is_open));
+            let mut ports = ports.filter(|it| ready.len() > 1 && text(it.mode.as_ref()) != "host");
+            ports.next().map(|it| (published_at(it), ready.clone())).into_iter().collect()
+        }
+        Feature::ImageWithoutLogin => {
+            let lacks_login = |service: &&Named<Service>| {
+                let Some(name) = image(service).filter(|it| !is_open(it)) else { return false };
+                let access = stack.images.facts(service).map(|it| it.access);
+                let is_local = stack.images.is_built(service) && !name.value.contains('/');
+                let is_private = matches!(access, Some(Access::Private | Access::Denied));
+                is_local || (is_private && stack.images.deploy.with_registry_auth == Some(false))
+            };
+            services.filter(lacks_login).map(|it| (head(it), eligible(it, cluster))).collect()
+        }
+        Feature::MixedEncryption | Feature::Overlay => {
+            let mut members: BTreeMap<&str, Vec<&Named<Service>>> = BTreeMap::new();
+            for service in services {
+                for key in networks(service) {
+                    members.entry(key).or_default().push(service);
+                }
+            }
+            let uses = members
+                .iter()
+                .filter_map(|(key, members)| on_network(feature, key, members, deployment, ready));
+            uses.filter(|(_, nodes)| nodes.len() > 1).collect()
+        }
+    }
+}
+
+/// Returns the place and the nodes of an overlay network, if its `members` use `feature`.
+fn on_network<'a>(
+    feature: Feature,
+    key: &str,
+    members: &[&Named<Service>],
+    deployment: &Deployment<'a>,
+    ready: &Nodes<'a>,
+) -> Option<(Place, Nodes<'a>)> {
+    let Deployment { stack, cluster, .. } = deployment;
+    let declared = network(stack, key);
+    let texts = declared.iter().flat_map(|it| [&it.value.name, &it.driver]).flatten();
+    if key == "host" || texts.into_iter().any(|it| stack.is_unknown(it.span())) {
+        return None;
+    }
+    let name =
+        declared.map_or(format!("{}_{key}", deployment.name), |it| it.real_name(deployment.name));
+    // A deploy does not change an existing network.
+    let (driver, is_encrypted) =
+        if let Some(it) = cluster.networks.iter().flatten().find(|it| it.name.value == name) {
+            (it.driver.value.as_str(), it.encrypted)
+        } else {
+            let spec = deployment.all.networks.get(&name)?;
+            (text(declared.and_then(|it| it.driver.as_ref())), spec.is_encrypted())
+        };
+    let is_shared = declared.is_some_and(|it| is_true(&it.external));
+    let is_used = match feature {
+        Feature::MixedEncryption => {
+            is_encrypted && (is_shared || members.len() > 1 || replicas(members[0]) != Some(1))
+        }
+        _ => members.len() > 1,
+    };
+    if !is_used || !matches!(driver, "" | "overlay") {
+        return None;
+    }
+    // Other stacks can use an external network on any node.
+    let mut nodes = BTreeMap::new();
+    for member in members {
+        let own = if is_shared { ready.clone() } else { eligible(member, cluster) };
+        nodes.extend(own.into_iter().map(|it| (it.name.value.as_str(), it)));
+        if nodes.len() == ready.len() {
+            break;
+        }
+    }
+    Some((declared.map_or(head(members[0]), |it| it.name.place), nodes.into_values().collect()))
+}

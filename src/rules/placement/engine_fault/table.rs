@@ -1,0 +1,78 @@
+//! The known faults of Docker Engine. Checked on 2026-12-26 against the tags of moby/moby up to 29.7.2.
+
+use std::ops::RangeInclusive;
+
+use crate::diagnostic::Severity;
+use crate::value::release::Version;
+
+/// What a stack has to use to be affected by a fault.
+#[derive(Clone, Copy)]
+pub(super) enum Feature {
+    /// An encrypted network between a faulty Engine and one that is not.
+    MixedEncryption,
+    /// A port in the routing mesh of several nodes, for a service that stays up during an update.
+    RoutingMesh,
+    /// An image that a node can have, but cannot pull.
+    ImageWithoutLogin,
+    /// Two services on an overlay network that spans nodes.
+    Overlay,
+}
+
+pub(super) struct Fault {
+    pub(super) versions: &'static [RangeInclusive<Version>],
+    pub(super) feature: Feature,
+    /// `Info` for a fault that only some swarms have, or that no release repairs.
+    pub(super) severity: Severity,
+    /// The predicate of a sentence whose subject is the Engine.
+    pub(super) effect: &'static str,
+    pub(super) help: &'static str,
+    pub(super) source: &'static str,
+}
+
+pub(super) const FAULTS: &[Fault] = &[
+    Fault {
+        versions: &[
+            Version(25, 0, 13)..=Version(25, 0, 14),
+            Version(28, 2, 2)..=Version(28, 2, 2),
+            Version(29, 0, 0)..=Version(29, 2, 0),
+        ],
+        feature: Feature::MixedEncryption,
+        severity: Severity::Warning,
+        effect: "cannot use an encrypted network",
+        help: "update the nodes with this fault to Docker 29.2.1 or newer",
+        source: "moby/moby#51798",
+    },
+    Fault {
+        versions: &[Version(25, 0, 13)..=Version(25, 0, 14), Version(29, 0, 0)..=Version(29, 1, 4)],
+        feature: Feature::RoutingMesh,
+        severity: Severity::Warning,
+        effect: "cuts open connections to this port when a task stops",
+        help: "update Docker to 29.1.5 or newer, so that `stop_grace_period` applies again",
+        source: "moby/moby, commit 9ec65542a0",
+    },
+    Fault {
+        versions: &[Version(29, 6, 0)..=Version(29, 6, 2)],
+        feature: Feature::ImageWithoutLogin,
+        severity: Severity::Warning,
+        effect: "can reject a task whose image it has but cannot pull",
+        help: "update Docker to 29.7 or newer, or push the image and deploy with `--with-registry-auth`",
+        source: "moby/moby, commit 898a7d799e",
+    },
+    Fault {
+        versions: &[Version(28, 2, 2)..=Version(28, 2, 2)],
+        feature: Feature::Overlay,
+        severity: Severity::Info,
+        effect: "can lose the connection to services on other nodes",
+        help: "update Docker to 28.3 or newer",
+        source: "moby/moby#50129",
+    },
+    Fault {
+        // The report is about 29.6.2. Its repair was merged after 29.7.2.
+        versions: &[Version(29, 6, 2)..=Version(29, 7, 2)],
+        feature: Feature::Overlay,
+        severity: Severity::Info,
+        effect: "can forget service names after a short outage of a node",
+        help: "run `docker service update --force` for a service whose name stops resolving",
+        source: "moby/moby#53141",
+    },
+];

@@ -1,0 +1,96 @@
+//! Config or secret has the path of a mount.
+//!
+//! ## Why
+//!
+//! A config or secret is a file, and a volume or tmpfs is a directory. Docker deploys a service that has both
+//! at one path, and every task fails with "not a directory". Without `target`, a config is the file `/NAME`.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/web:1.4
+//!     volumes: [{type: tmpfs, target: /cache, tmpfs: {size: 1000000}}]
+//!     configs: [cache]
+//! configs:
+//!   cache: {external: true}
+//! ```
+//!
+//! ## Fix
+//!
+//! Add the name of the file to its `target`. It can be inside the mount:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/web:1.4
+//!     volumes: [{type: tmpfs, target: /cache, tmpfs: {size: 1000000}}]
+//!     configs: [{source: cache, target: /cache/settings.yml}]
+//! configs:
+//!   cache: {external: true}
+//! ```
+//!
+//! For a bind mount the finding is a warning: if its source is a file, one of the two only hides the other.
+//!
+//! ## Source
+//!
+//! Tasks on Docker Engine 28.5.2.
+
+use std::path::Path;
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::files::{config_path, secret_path};
+use crate::rules::services::is_on_windows;
+use crate::rules::words::path;
+use crate::source::{Named, clean};
+use crate::stack::model::{Text, text};
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "file-on-mount-target",
+    summary: "config or secret has the path of a mount",
+    group: Group::Storage,
+    severity: Severity::Error,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    if service.volumes.is_empty() || is_on_windows(service) {
+        return;
+    }
+    let is_known = |it: &&Text| !it.place.is_unset() && !stack.is_unknown(it.span());
+    let configs = service.configs.iter().map(|it| ("config", it, config_path(it)));
+    let secrets = service.secrets.iter().map(|it| ("secret", it, secret_path(it)));
+    for (object, reference, file) in configs.chain(secrets) {
+        let Some(written) =
+            reference.target.as_ref().or(reference.source.as_ref()).filter(is_known)
+        else {
+            continue;
+        };
+        let cleaned = clean(Path::new(&file));
+        let conflict = service.volumes.iter().find_map(|mount| {
+            let target = mount.target.as_ref().filter(is_known)?;
+            let directory = clean(Path::new(&target.value));
+            directory.starts_with(&cleaned).then(|| (mount, target, directory == cleaned))
+        });
+        let Some((mount, target, is_same)) = conflict else { continue };
+        let finding = found
+            .report(
+                written,
+                format!("the {object} is the file {}, where the service has a mount", path(&file)),
+            )
+            .related(target.span(), "the mount")
+            .help("set `target` to the full path of a file, which can be inside the mount");
+        if is_same && !matches!(text(mount.kind.as_ref()), "volume" | "tmpfs" | "cluster") {
+            finding
+                .note("If the source of the mount is a directory, every task fails.")
+                .at_most(Severity::Warning);
+        } else {
+            finding.note("Every task fails with \"not a directory\".");
+        }
+    }
+}
