@@ -64,6 +64,93 @@ fn a_paused_update_fails_with_its_reason_and_no_secret() {
     assert!(asked.iter().all(|it| it.starts_with("GET ")), "{asked:?}");
 }
 
+/// Starts a manager whose update is paused by a task with this error, and which has this log.
+fn failing(error: &str, log: fn() -> Vec<u8>) -> Server {
+    let mut swarm = paused();
+    let container = &mut swarm["/services"][0]["Spec"]["TaskTemplate"]["ContainerSpec"];
+    container["Env"] = json!(["DB_PASSWORD=correct horse"]);
+    let task = swarm["/tasks"].as_array_mut().unwrap().iter_mut().find(|it| it["ID"] == "t0");
+    let task = task.unwrap();
+    task["Status"]["Err"] = error.into();
+    task["CreatedAt"] = "2026-12-23T20:00:00Z".into();
+    task["Status"]["Timestamp"] = "2026-12-23T20:00:41Z".into();
+    let rest = engine(swarm);
+    Server::start(move |path| if path.contains("/tasks/t0/logs") { log() } else { rest(path) })
+}
+
+fn log() -> Vec<u8> {
+    answer("200 OK", "first\nlogin with correct horse\n::error::a ##[error]b\n\x07no table users\n")
+}
+
+/// Returns the output of a failed watch, as one line.
+fn failure(server: &Server, words: &[&str]) -> String {
+    let output = run(tempfile::tempdir().unwrap().path(), &server.socket(), words);
+    assert_eq!(output.status.code(), Some(1), "{output:?}");
+    text(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn a_long_error_is_printed_and_explained_once() {
+    let error = "starting container failed: failed to create task for container: OCI runtime create \
+                 failed: unable to start container process: exec: \"serve\": executable file not \
+                 found in $PATH";
+    let server = failing(error, log);
+    let message = failure(&server, &["shop", "--logs"]);
+    assert_eq!(message.matches("executable file not found").count(), 1, "{message}");
+    assert_eq!(message.matches("The image does not contain the program").count(), 1, "{message}");
+    assert!(message.ends_with("Next: docker service ps --no-trunc shop_api"), "{message}");
+    assert!(server.asked().iter().all(|it| !it.contains("/logs")));
+}
+
+#[test]
+fn a_task_that_was_never_healthy_gets_a_start_period() {
+    let server = failing("task: non-zero exit (137): dockerexec: unhealthy container", log);
+    let message = failure(&server, &["shop"]);
+    assert!(
+        message.contains("lived at most 41s") && message.contains("start_period: 2m"),
+        "{message}"
+    );
+}
+
+#[test]
+fn logs_are_shown_on_request_as_plain_text_without_secrets() {
+    let server = failing("task: non-zero exit (1)", log);
+    assert!(!failure(&server, &["shop"]).contains("no table"));
+    assert!(server.asked().iter().all(|it| !it.contains("/logs")));
+    let message = failure(&server, &["--logs=3", "shop"]);
+    assert!(message.contains("ends with: | login with *** | ::error::a"), "{message}");
+    assert!(message.contains("no table users") && !message.contains(['\x07']), "{message}");
+    assert!(!message.contains("##["), "{message}");
+    let folder = tempfile::tempdir().unwrap();
+    let output = run(folder.path(), &server.socket(), &["--logs", "shop", "--format", "json"]);
+    let end = events(&output).pop().unwrap();
+    assert_eq!(end["logs"][0]["lines"][1], "login with ***");
+    assert_eq!(end["explanations"][0]["services"], json!(["shop_api"]));
+    assert!(server.asked().iter().all(|it| it.starts_with("GET ")));
+}
+
+#[test]
+fn a_log_that_cannot_be_read_does_not_change_the_result() {
+    let never = || loop {
+        std::thread::park();
+    };
+    let message = failure(&failing("task: non-zero exit (1)", never), &["shop", "--logs"]);
+    assert!(message.contains("did not arrive within 2s"), "{message}");
+    let forbidden = failing("task: non-zero exit (1)", crate::engine::forbidden);
+    assert!(failure(&forbidden, &["shop", "--logs"]).contains("status 403"));
+}
+
+#[test]
+fn the_next_command_names_the_files() {
+    let (server, folder) = (Server::start(engine(swarm())), tempfile::tempdir().unwrap());
+    std::fs::write(folder.path().join("my app.yml"), "services: {api: {image: a:1}}\n").unwrap();
+    let message = text(&run(folder.path(), &server.socket(), &["shop", "-c", "my app.yml"]).stdout);
+    assert!(
+        message.ends_with("Next: swarm-plan diff --live -c 'my app.yml' -s shop\n"),
+        "{message}"
+    );
+}
+
 #[test]
 fn running_services_are_compared_with_the_files() {
     let (server, folder) = (Server::start(engine(swarm())), tempfile::tempdir().unwrap());

@@ -48,6 +48,7 @@ const EXAMPLES: &[(&str, &[Example])] = &[
         &[
             ("Deploy, and wait for the result", "watch -- docker stack deploy -c stack.yml shop"),
             ("Follow a deploy that has already started", "watch shop --timeout 10m"),
+            ("Show the log of a task that fails", "watch shop --logs"),
         ],
     ),
     ("unused", &[("List unused objects, and the commands that remove them", "unused")]),

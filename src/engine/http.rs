@@ -38,6 +38,10 @@ impl<'a> Http<'a> {
         Self { target, clock, open: None }
     }
 
+    pub(super) fn target(&self) -> &'a Target {
+        self.target
+    }
+
     /// Sets a new deadline for the following requests.
     pub(super) fn renew(&mut self, clock: Clock) {
         self.clock = clock;

@@ -12,6 +12,7 @@ mod error;
 mod headers;
 mod http;
 mod keep;
+mod logs;
 mod session;
 mod target;
 

@@ -9,6 +9,7 @@ use crate::engine::answer::Refused;
 use crate::engine::error::{Error, Kind};
 use crate::engine::http::Http;
 use crate::engine::keep::{CONFIG, Keep, NETWORK, NODE, SECRET, SERVICE, TASK_IN_FULL};
+use crate::engine::logs::{self, LogError};
 use crate::engine::{Clock, Engine, Target, negotiate};
 
 /// A connection to a manager. Nothing but `GET` is sent.
@@ -67,6 +68,11 @@ impl<'a> Session<'a> {
                 Refused::Error(error) => Err(error),
             },
         }
+    }
+
+    /// Returns the last `lines` lines of the raw log of each task. Takes 2 seconds at most.
+    pub(crate) fn logs(&mut self, ids: &[&str], lines: usize) -> Vec<Result<Vec<u8>, LogError>> {
+        logs::read(&mut self.engine, ids, lines)
     }
 
     /// Requests a list, without unused fields. Returns `None` if access is denied.

@@ -9,6 +9,7 @@ use serde_json::json;
 use termcolor::WriteColor;
 
 use crate::cluster::hide;
+use crate::output::diagnosis::{self, Diagnosis, Evidence, TaskLog, has_log, long_error};
 use crate::output::escaped;
 use crate::output::plan::{Page, time};
 #[cfg(test)]
@@ -39,6 +40,17 @@ pub enum WatchEnd {
 impl WatchEnd {
     pub fn is_good(&self) -> bool {
         matches!(self, Self::AsDeclared { .. } | Self::Converged)
+    }
+
+    /// Returns the services that did not converge.
+    pub(crate) fn unconverged(&self) -> Vec<&Progress> {
+        match self {
+            Self::Failed(all) => all.iter().filter(|it| it.state.is_bad()).collect(),
+            Self::TimedOut(all) => {
+                all.iter().filter(|it| it.state.is_bad() || !it.state.is_final()).collect()
+            }
+            _ => Vec::new(),
+        }
     }
 
     fn result(&self) -> DeployResult {
@@ -155,6 +167,12 @@ struct EndEvent<'a> {
     services: Vec<&'a str>,
     /// The keys that differ, by service. The list is empty for a service that does not exist.
     differences: &'a BTreeMap<String, Vec<String>>,
+    /// The cause and the remedy of each distinct error that is known.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    explanations: Vec<Diagnosis<'a>>,
+    /// With `--logs`, the log of one failed task for each service whose program ran.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    logs: &'a [TaskLog],
     /// Remarks on a deploy whose services all run, such as a task that moved away from its volume.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     notes: Vec<String>,
@@ -202,7 +220,8 @@ impl WatchView {
             "starting" => "has not passed its health check yet",
             "stopping" => "has not stopped yet",
             "ready" => "is waiting for its restart delay or for the old task to stop",
-            "new" | "pending" => "is waiting for a node",
+            "new" => "is waiting for an address in its network",
+            "pending" => "is waiting for a node",
             _ => "is waiting for its node to respond",
         };
         format!("no progress for {duration}: {}{} {state}", task.name, self.on_node(&task.node))
@@ -318,21 +337,22 @@ impl WatchView {
 
     /// Writes the verdict as one line of JSON.
     pub fn end_event(&self, now: u64, end: &WatchEnd, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.end_event_with(now, end, &[], out)
+        self.end_event_with(now, end, &Evidence::default(), &[], out)
     }
 
-    /// Like `end_event`, with notes.
+    /// Like `end_event`, with the evidence and notes.
     pub(crate) fn end_event_with(
         &self,
         now: u64,
         end: &WatchEnd,
+        evidence: &Evidence,
         notes: &[WatchNote],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let none = BTreeMap::new();
         let (services, differences) = match end {
             WatchEnd::Differs(them) => (them.keys().map(String::as_str).collect(), them),
-            _ => (unconverged(end).iter().map(|it| it.service.as_str()).collect(), &none),
+            _ => (end.unconverged().iter().map(|it| it.service.as_str()).collect(), &none),
         };
         let event = EndEvent {
             schema: SCHEMA,
@@ -343,9 +363,27 @@ impl WatchView {
             compared: matches!(end, WatchEnd::AsDeclared { .. } | WatchEnd::Differs(_)),
             services,
             differences,
+            explanations: diagnosis::diagnoses(&end.unconverged(), evidence),
+            logs: &evidence.logs,
             notes: notes.iter().map(|it| it.text(&self.nodes)).collect(),
         };
         writeln!(out, "{}", serde_json::to_string(&event)?)
+    }
+
+    /// Describes each service. A long error that several of them have is printed for the first.
+    fn rows(&self, services: &[&Progress], evidence: &Evidence) -> Vec<(String, String)> {
+        let mut first_with = BTreeMap::new();
+        let row = |it: &&Progress| {
+            let mut text = self.describe(it, evidence.details.get(&it.service));
+            if let Some(error) = long_error(it) {
+                let first = first_with.entry(error.clone()).or_insert_with(|| it.service.clone());
+                if *first != it.service {
+                    text = text.replace(&error, &format!("the same error as {first}"));
+                }
+            }
+            (it.service.clone(), text)
+        };
+        services.iter().map(row).collect()
     }
 
     /// Writes the verdict as text, in lines of `width` columns.
@@ -356,15 +394,15 @@ impl WatchView {
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        self.detailed_end(now, end, &BTreeMap::new(), &[], width, out)
+        self.detailed_end(now, end, &Evidence::default(), &[], width, out)
     }
 
-    /// Like `end`, with the details of each service by name.
+    /// Like `end`, with the evidence.
     pub(crate) fn detailed_end(
         &self,
         now: u64,
         end: &WatchEnd,
-        details: &BTreeMap<String, Details>,
+        evidence: &Evidence,
         notes: &[WatchNote],
         width: usize,
         out: &mut dyn WriteColor,
@@ -396,10 +434,18 @@ impl WatchView {
                 };
                 page.items(0, &them.iter().map(line).collect::<Vec<_>>(), usize::MAX)?;
                 page.blank()?;
-                page.command(0, &format!("Next: swarm-plan diff --live -s {}", shell::word(name)))
+                let mut words = evidence.file_options.clone();
+                // Without a name, `diff` compares all stacks of the repository.
+                if !name.contains(", ") {
+                    words.push(format!("-s {}", shell::word(name)));
+                }
+                page.command(
+                    0,
+                    format!("Next: swarm-plan diff --live {}", words.join(" ")).trim_end(),
+                )
             }
             WatchEnd::Failed(_) | WatchEnd::TimedOut(_) => {
-                let unconverged = unconverged(end);
+                let unconverged = end.unconverged();
                 let which = match unconverged.as_slice() {
                     [only] => only.service.clone(),
                     _ => format!("{} of {}", unconverged.len(), count(all(end), "service")),
@@ -412,10 +458,8 @@ impl WatchView {
                 };
                 page.verdict(Sign::Fails, &format!("{name}: {which} {verb}"))?;
                 page.blank()?;
-                let line = |it: &&Progress| {
-                    (it.service.clone(), self.describe(it, details.get(&it.service)))
-                };
-                page.items(0, &unconverged.iter().map(line).collect::<Vec<_>>(), usize::MAX)?;
+                page.items(0, &self.rows(&unconverged, evidence), usize::MAX)?;
+                diagnosis::write(&unconverged, evidence, page)?;
                 let Some(first) = unconverged.iter().find(|it| it.state != State::Removed) else {
                     return Ok(());
                 };
@@ -466,22 +510,10 @@ fn all(end: &WatchEnd) -> usize {
     }
 }
 
-/// The services that did not converge.
-fn unconverged(end: &WatchEnd) -> Vec<&Progress> {
-    match end {
-        WatchEnd::Failed(all) => all.iter().filter(|it| it.state.is_bad()).collect(),
-        WatchEnd::TimedOut(all) => {
-            all.iter().filter(|it| it.state.is_bad() || !it.state.is_final()).collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
 /// Returns the Docker command that shows details of a failure.
 fn next(it: &Progress) -> String {
     let name = shell::argument(&it.service);
-    let has_run = it.cause.as_ref().is_some_and(|it| it.exit_code.is_some());
-    if has_run {
+    if it.cause.as_ref().is_some_and(has_log) {
         format!("docker service logs --tail 20 {name}")
     } else {
         format!("docker service ps --no-trunc {name}")

@@ -7,6 +7,7 @@ mod case;
 mod difference;
 mod docker;
 mod edits;
+mod explained;
 mod halts;
 mod harm;
 mod hopeless;

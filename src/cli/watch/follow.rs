@@ -10,9 +10,9 @@ use crate::cli::error::Error;
 use crate::cli::terminal::Terminal;
 use crate::cli::watch::show::ProgressPrinter;
 use crate::engine::{List, Session, Target};
-use crate::output::WatchEnd;
+use crate::output::{Evidence, TaskLog, WatchEnd, has_log};
 use crate::plan::moved::{MovedTask, moved_tasks};
-use crate::watch::{Answers, Context, Details, Progress, Service, State, Task, Watch};
+use crate::watch::{Answers, Context, Details, Progress, Service, State, Task, Watch, log_lines};
 
 /// The time between two polls.
 const INTERVAL: Duration = Duration::from_millis(500);
@@ -106,13 +106,21 @@ pub(super) struct Manager<'a> {
     /// Host names by node id. Empty if access to the nodes is forbidden.
     node_names: BTreeMap<String, String>,
     nodes_read_at: Option<Instant>,
+    /// The followed services, with the secrets that their logs must not show.
+    followed: Vec<Value>,
 }
 
 impl<'a> Manager<'a> {
     /// Fails if the Engine cannot be reached or is not a manager.
     pub(super) fn connect(target: &'a Target) -> Result<Self, Error> {
         let (session, context) = (Session::open(target)?, Context::default());
-        Ok(Self { session, context, node_names: BTreeMap::new(), nodes_read_at: None })
+        Ok(Self {
+            session,
+            context,
+            node_names: BTreeMap::new(),
+            nodes_read_at: None,
+            followed: Vec::new(),
+        })
     }
 
     /// Lists all services of the swarm.
@@ -147,11 +155,36 @@ impl<'a> Manager<'a> {
         let mut tasks = self.session.need(List::TasksOf(&existing))?;
         crate::cluster::hide::in_task_errors(&values, &mut tasks, |_| "***".to_owned());
         let current = self.session.need(List::CurrentTasksOf(&existing))?;
+        self.followed = values;
         Ok(Answers {
             services,
             tasks: tasks.iter().filter_map(Task::read).collect(),
             current: current.iter().filter_map(|it| text(it, "/ID")).collect(),
         })
+    }
+
+    /// Reads the last `count` lines of one failed task for each service whose program ran.
+    pub(super) fn logs(
+        &mut self,
+        end: &WatchEnd,
+        evidence: &Evidence,
+        count: usize,
+    ) -> Vec<TaskLog> {
+        let failed = end.unconverged().into_iter().filter_map(|progress| {
+            let cause = progress.cause.as_ref().filter(|it| has_log(it))?;
+            let id = evidence.details.get(&progress.service)?.failed_task.as_deref()?;
+            let spec = self.followed.iter().find(|it| it["Spec"]["Name"] == progress.service)?;
+            Some((id, (progress, cause, spec)))
+        });
+        let (ids, failed): (Vec<_>, Vec<_>) = failed.unzip();
+        let logs = self.session.logs(&ids, count).into_iter().zip(failed);
+        let logs = logs.map(|(log, (progress, cause, spec))| TaskLog {
+            service: progress.service.clone(),
+            task: cause.task.clone(),
+            lines: log.as_ref().map(|it| log_lines(it, spec, count)).unwrap_or_default(),
+            problem: log.err().map(|it| it.to_string()),
+        });
+        logs.collect()
     }
 
     fn read_nodes(&mut self) -> Result<(), Error> {

@@ -25,7 +25,7 @@ use crate::cli::watch::follow::{Manager, follow};
 use crate::cli::watch::show::ProgressPrinter;
 use crate::engine::may_hide_objects;
 use crate::output::{WatchEnd, WatchNote};
-use crate::value::duration;
+use crate::value::{duration, shell};
 use crate::watch::{Service, State};
 
 #[derive(Debug, Args)]
@@ -47,6 +47,10 @@ pub(super) struct Arguments {
     /// Exit with code 1 if the deploy takes longer, such as `10m`
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub timeout: Option<Duration>,
+    /// Show the last N lines of the log of one failed task for each service [default: 20]
+    #[arg(long, value_name = "N", num_args = 0..=1, require_equals = true, default_missing_value = "20")]
+    #[arg(value_parser = clap::value_parser!(u16).range(1..=1000))]
+    pub logs: Option<u16>,
     /// Text for people, or JSON with one event on each line
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: ListFormat,
@@ -138,6 +142,10 @@ pub(super) fn run(
     if end.is_good() {
         notes.extend(manager.moved_data(&services).into_iter().map(WatchNote::Moved));
     }
+    if let Some(count) = args.logs {
+        printer.evidence.logs = manager.logs(&end, &printer.evidence, count.into());
+    }
+    printer.evidence.file_options = file_options(args, &deploy);
     printer.end(elapsed, &end, &notes, terminal)?;
     Ok(if end.is_good() { Outcome::Clean } else { Outcome::Findings })
 }
@@ -180,6 +188,14 @@ fn compare(
         },
         is_exact,
     ))
+}
+
+/// Returns the options that name the stack files and env files of the deploy, for another command.
+fn file_options(args: &Arguments, deploy: &DeployCommand) -> Vec<String> {
+    let files = if args.files.is_empty() { &deploy.files } else { &args.files };
+    let files = files.iter().map(|it| ("-c", it));
+    let all = files.chain(args.env_files.iter().map(|it| ("--env-file", it)));
+    all.map(|(option, path)| format!("{option} {}", shell::word(&path.to_string_lossy()))).collect()
 }
 
 /// Finds the stack files to compare with. Returns `None` if they are unknown or came from standard

@@ -9,7 +9,7 @@ use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::Error;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::{WatchEnd, WatchNote, WatchView, escaped};
+use crate::output::{Evidence, WatchEnd, WatchNote, WatchView, abbreviated, escaped};
 use crate::watch::{Details, Progress};
 
 pub(super) struct ProgressPrinter {
@@ -20,8 +20,8 @@ pub(super) struct ProgressPrinter {
     bars: Option<(MultiProgress, BTreeMap<String, ProgressBar>)>,
     /// The last printed state and text of each service.
     last: BTreeMap<String, (Progress, String)>,
-    /// The latest details of each service.
-    details: BTreeMap<String, Details>,
+    /// What the verdict shows.
+    pub(super) evidence: Evidence,
 }
 
 impl ProgressPrinter {
@@ -41,7 +41,7 @@ impl ProgressPrinter {
             is_quiet: global.quiet,
             bars: is_interactive.then(|| (MultiProgress::new(), BTreeMap::new())),
             last: BTreeMap::new(),
-            details: BTreeMap::new(),
+            evidence: Evidence::default(),
         }
     }
 
@@ -59,9 +59,9 @@ impl ProgressPrinter {
         let width = widths.max().unwrap_or_default();
         for (progress, details) in reports {
             let service = &progress.service;
-            self.details.insert(service.clone(), details.clone());
+            self.evidence.details.insert(service.clone(), details.clone());
             let text = self.view.timed_line(millis, progress, Some(details));
-            let line = format!("{service:width$}  {text}");
+            let line = format!("{service:width$}  {}", abbreviated(&text, progress));
             if let Some((all, bars)) = &mut self.bars {
                 let bar = bars.entry(service.clone()).or_insert_with(|| all.add(line_of_text()));
                 bar.set_message(escaped(&line).into_owned());
@@ -111,14 +111,16 @@ impl ProgressPrinter {
         }
         let millis = elapsed.as_millis() as u64;
         match self.format {
-            ListFormat::Json => self.view.end_event_with(millis, end, notes, terminal.out())?,
+            ListFormat::Json => {
+                self.view.end_event_with(millis, end, &self.evidence, notes, terminal.out())?
+            }
             ListFormat::Human if self.is_quiet && end.is_good() && notes.is_empty() => {}
             ListFormat::Human => {
                 let width = terminal.room();
                 self.view.detailed_end(
                     millis,
                     end,
-                    &self.details,
+                    &self.evidence,
                     notes,
                     width,
                     terminal.text(),

@@ -30,6 +30,7 @@ pub struct Context {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Delays {
     pub(super) stop_grace_period: u64,
+    pub(super) start_period: u64,
     /// The sum of all delays, grace periods and health check attempts for one task.
     pub(super) total: u64,
 }
@@ -70,16 +71,21 @@ impl Delays {
         let health_attempt = container("Healthcheck/Interval").unwrap_or(HEALTH_INTERVAL)
             + container("Healthcheck/Timeout").unwrap_or(HEALTH_INTERVAL);
         let retries = number("/Spec/TaskTemplate/ContainerSpec/Healthcheck/Retries");
+        let start_period = container("Healthcheck/StartPeriod").unwrap_or(0);
         let delays = [
             Some(stop_grace_period),
             Some(health_attempt.saturating_mul(retries.unwrap_or(HEALTH_RETRIES))),
-            container("Healthcheck/StartPeriod"),
+            Some(start_period),
             millis("/Spec/TaskTemplate/RestartPolicy/Delay"),
             millis("/Spec/UpdateConfig/Delay"),
             millis("/Spec/UpdateConfig/Monitor"),
             millis("/Spec/RollbackConfig/Delay"),
             millis("/Spec/RollbackConfig/Monitor"),
         ];
-        Self { stop_grace_period, total: delays.into_iter().flatten().fold(0, u64::saturating_add) }
+        Self {
+            stop_grace_period,
+            start_period,
+            total: delays.into_iter().flatten().fold(0, u64::saturating_add),
+        }
     }
 }

@@ -79,6 +79,7 @@ impl History {
         let culprit = tasks.iter().copied().find(|it| it.id == self.culprit);
         if let Some(task) = culprit.or_else(|| failed().max_by_key(|it| &it.created)) {
             let own_slot = slot(service, task);
+            self.failed_task = Some(task.clone());
             self.cause = Some(Cause {
                 task: name(service, task),
                 node: task.node.clone(),

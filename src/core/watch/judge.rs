@@ -63,6 +63,7 @@ pub(super) fn observe(
     let may_free_room = track_stopping(&mut watch.stopping, views.values(), now);
     for (id, history) in &mut watch.services {
         let Some(view) = views.get(id.as_str()) else { continue };
+        history.lives.record(&view.tasks, context.delays(view.service));
         history.record_failures(view.service, &view.tasks, answers, now);
         view.update_timers(history, may_free_room, now);
     }
@@ -246,7 +247,15 @@ impl<'a> ServiceView<'a> {
         let old_tasks = self.old.iter().filter(|it| it.state == TaskState::Running).count() as u64;
         let stall =
             self.stall(history, now).filter(|_| !state.is_final() && state != State::Watched);
-        (progress, Details { old_tasks, stall })
+        // The cause of these states is a task that waits.
+        let is_waiting = matches!(state, State::Pending | State::NoNetwork);
+        let failed = history.failed_task.as_ref().filter(|_| !is_waiting);
+        let health =
+            failed.and_then(|it| history.lives.failure(it, self.context.delays(self.service)));
+        (
+            progress,
+            Details { old_tasks, stall, failed_task: failed.map(|it| it.id.clone()), health },
+        )
     }
 
     fn state(&self, history: &History, now: u64) -> State {

@@ -4,11 +4,17 @@
 mod answer;
 mod context;
 mod failure;
+mod health;
 mod judge;
+mod log;
 
 pub use answer::{Kind, Restart, Service, Task};
 #[doc(hidden)]
 pub use context::Context;
+#[doc(hidden)]
+pub use health::HealthFailure;
+#[doc(hidden)]
+pub use log::log_lines;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -103,6 +109,10 @@ pub struct Details {
     pub old_tasks: u64,
     /// Set if the service is not ready and none of its tasks has changed for a while.
     pub stall: Option<Stall>,
+    /// The id of the task that failed last, or made Swarm stop the update.
+    pub failed_task: Option<String>,
+    /// Set if that task failed its health check.
+    pub health: Option<HealthFailure>,
 }
 
 /// A period without progress.
@@ -159,6 +169,9 @@ struct History {
     /// The id of the task that made Swarm stop the update.
     culprit: String,
     cause: Option<Cause>,
+    /// The task that `cause` describes.
+    failed_task: Option<Task>,
+    lives: health::Lives,
 }
 
 /// The position of a task: its slot number, or the id of its node if the service is global.

@@ -40,7 +40,7 @@
 use std::path::Path;
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::files::{config_path, secret_path};
 use crate::rules::services::is_on_windows;
 use crate::rules::words::path;
@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.volumes.is_empty() || is_on_windows(service) {

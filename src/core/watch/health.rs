@@ -1,0 +1,69 @@
+//! Records how long a task lived before it failed its health check.
+
+use std::collections::BTreeMap;
+
+use crate::cluster::TaskState;
+use crate::watch::Task;
+use crate::watch::context::Delays;
+
+/// The life of a task that failed its health check. Times are in milliseconds.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HealthFailure {
+    /// The time from its start to its end, including the time that it took to stop.
+    pub lifetime: u64,
+    /// Whether its start was seen. If not, `lifetime` counts from its creation.
+    pub is_exact: bool,
+    /// Whether it passed the check at first. A longer `start_period` then changes nothing.
+    pub was_healthy: bool,
+    /// The `start_period` of its service at the time, or 0.
+    pub start_period: u64,
+}
+
+/// What was seen of a task before it ended.
+#[derive(Clone, Copy, Debug)]
+struct Life {
+    /// Its age when it began to start.
+    started_at: Option<u64>,
+    /// Swarm reports a task as running only after it has passed its health check.
+    has_run: bool,
+    /// The delays of its own version, which a rollback replaces.
+    delays: Delays,
+}
+
+/// The lives of the tasks of one service, by task id.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Lives(BTreeMap<String, Life>);
+
+impl Lives {
+    pub(super) fn record(&mut self, tasks: &[&Task], delays: Delays) {
+        for task in tasks.iter().filter(|it| !it.has_ended()) {
+            let life = Life { started_at: None, has_run: false, delays };
+            let life = self.0.entry(task.id.clone()).or_insert(life);
+            life.has_run |= task.state == TaskState::Running;
+            if task.state == TaskState::Starting {
+                life.started_at.get_or_insert(task.age);
+            }
+        }
+    }
+
+    /// Returns `None` unless the task failed its health check. `delays` are the current ones of its service.
+    pub(super) fn failure(&self, task: &Task, delays: Delays) -> Option<HealthFailure> {
+        if !task.error.contains("unhealthy container") {
+            return None;
+        }
+        let life = self.0.get(&task.id);
+        let started_at = life.and_then(|it| it.started_at);
+        let delays = life.map_or(delays, |it| it.delays);
+        Some(HealthFailure {
+            lifetime: task.age.saturating_sub(started_at.unwrap_or(0)),
+            is_exact: started_at.is_some(),
+            // A task that is never healthy cannot outlive all its delays by much.
+            was_healthy: life.map_or(task.age > delays.total.saturating_add(PULL), |it| it.has_run),
+            start_period: delays.start_period,
+        })
+    }
+}
+
+/// The time that pulling an image can add to the age of a task.
+const PULL: u64 = 120_000;

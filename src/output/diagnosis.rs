@@ -1,0 +1,146 @@
+//! The reasons for a failed deploy in the output of `watch`: explanations and the logs of tasks.
+
+use std::collections::BTreeMap;
+use std::io;
+
+use serde::Serialize;
+
+use crate::explain::explain;
+use crate::output::plan::{Page, time};
+use crate::output::watch::without_secrets;
+use crate::watch::{Cause, Details, HealthFailure, Progress};
+
+/// An error with more characters than this is printed in full only once.
+const LONG_ERROR: usize = 100;
+
+/// The step of a suggested `start_period`, in milliseconds.
+const MINUTE: u64 = 60_000;
+
+/// What the verdict of `watch` shows in addition to the states of the services.
+#[derive(Debug, Default)]
+pub(crate) struct Evidence {
+    /// The latest details of each service, by name.
+    pub(crate) details: BTreeMap<String, Details>,
+    pub(crate) logs: Vec<TaskLog>,
+    /// The options with which `diff` finds the stack files, quoted for a shell.
+    pub(crate) file_options: Vec<String>,
+}
+
+/// The end of the log of a failed task.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct TaskLog {
+    pub(crate) service: String,
+    /// The name of the task, such as `shop_web.1`.
+    pub(crate) task: String,
+    /// The last lines, without secrets.
+    pub(crate) lines: Vec<String>,
+    /// The reason why the log could not be read, or null.
+    pub(crate) problem: Option<String>,
+}
+
+/// The cause and the remedy of one error.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(super) struct Diagnosis<'a> {
+    /// The services that have the error.
+    services: Vec<&'a str>,
+    /// The meaning of the error.
+    means: String,
+    /// Its cause, or its possible causes.
+    why: String,
+    /// The remedy.
+    #[serde(rename = "do")]
+    remedy: String,
+}
+
+/// Explains the errors of the services, each distinct one once.
+pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec<Diagnosis<'a>> {
+    let mut all: Vec<Diagnosis> = Vec::new();
+    let mut explained = BTreeMap::new();
+    for progress in failed {
+        let Some(cause) = &progress.cause else { continue };
+        let texts = match evidence.details.get(&progress.service).and_then(|it| it.health) {
+            Some(health) => vec![unhealthy(health)],
+            None => explained.entry(&cause.error).or_insert_with(|| known_texts(cause)).clone(),
+        };
+        for [means, why, remedy] in texts {
+            match all.iter_mut().find(|it| it.means == means && it.remedy == remedy) {
+                Some(same) => same.services.push(&progress.service),
+                None => {
+                    all.push(Diagnosis { services: vec![&progress.service], means, why, remedy })
+                }
+            }
+        }
+    }
+    all
+}
+
+fn known_texts(cause: &Cause) -> Vec<[String; 3]> {
+    let explanations = explain(&without_secrets(&cause.error));
+    explanations.into_iter().map(|it| [it.means, it.why, it.todo]).collect()
+}
+
+/// Returns the meaning, the cause and the remedy of a failed health check.
+fn unhealthy(health: HealthFailure) -> [String; 3] {
+    let bound = if health.is_exact { "" } else { "at most " };
+    let lived = format!("The task lived {bound}{}", time(health.lifetime.div_ceil(1000) * 1000));
+    let inspect = "`docker inspect` of the container, on its node, shows the output of the check.";
+    if health.was_healthy {
+        return [
+            format!("{lived}. It was healthy at first, and then failed its health check."),
+            "The program stopped working, or answers more slowly than `timeout` allows.".to_owned(),
+            format!("Read the log of the task. {inspect}"),
+        ];
+    }
+    let longer = health.lifetime.max(health.start_period).saturating_mul(2).div_ceil(MINUTE).max(1);
+    [
+        format!("{lived}, and never passed its health check."),
+        "The program needs longer to start, or the check cannot succeed.".to_owned(),
+        format!("If it starts slowly, set `healthcheck.start_period: {longer}m`. {inspect}"),
+    ]
+}
+
+/// Returns whether the program of a failed task ran, so that it can have a log.
+pub(crate) fn has_log(cause: &Cause) -> bool {
+    let error = cause.error.as_str();
+    let has_ended = error.is_empty() || error.starts_with("task: non-zero exit");
+    (cause.exit_code.is_some() && has_ended) || error.contains("unhealthy container")
+}
+
+/// Returns the error of a service as it is printed, if it is long.
+pub(super) fn long_error(progress: &Progress) -> Option<String> {
+    let error = without_secrets(&progress.cause.as_ref()?.error);
+    (error.chars().count() > LONG_ERROR).then_some(error)
+}
+
+/// Cuts a long error in a line of progress. The verdict has all of it.
+pub(crate) fn abbreviated(line: &str, progress: &Progress) -> String {
+    let Some(error) = long_error(progress) else { return line.to_owned() };
+    let start: String = error.chars().take(LONG_ERROR / 2).collect();
+    line.replace(&error, &format!("{}…", start.trim_end()))
+}
+
+/// Writes the explanations, and then the logs.
+pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) -> io::Result<()> {
+    for Diagnosis { services, means, why, remedy } in diagnoses(failed, evidence) {
+        page.blank()?;
+        let subject =
+            if failed.len() > 1 { format!("{}: ", services.join(", ")) } else { String::new() };
+        let rows = [("What", format!("{subject}{means}")), ("Why", why), ("Do", remedy)];
+        page.items(0, &rows.map(|(label, text)| (label.to_owned(), text)), usize::MAX)?;
+    }
+    for TaskLog { task, lines, problem, .. } in &evidence.logs {
+        page.blank()?;
+        match problem {
+            Some(problem) => {
+                page.line(0, &format!("The log of {task} was not read: {problem}."))?
+            }
+            None if lines.is_empty() => page.line(0, &format!("The log of {task} is empty."))?,
+            None => page.line(0, &format!("The log of {task} ends with:"))?,
+        }
+        // With the bar, no line can be a command for a CI system.
+        lines.iter().try_for_each(|it| page.command(2, format!("| {it}").trim_end()))?;
+    }
+    Ok(())
+}
