@@ -11,11 +11,10 @@ use crate::swarm::images::{self, with_tag};
 use crate::swarm::spec::Specs;
 use crate::tools::Flags;
 
-/// Adapts the specs, and returns the facts that they have no fields for.
-pub(super) fn adapt(specs: &mut Specs, stack: &Stack, context: &Context) -> SpecFacts {
-    let mut facts = SpecFacts::default();
-    images::apply(stack, specs, &mut facts);
-    let Some(running) = context.running() else { return facts };
+/// Adapts the specs, and adds the facts that they have no fields for.
+pub(super) fn adapt(specs: &mut Specs, facts: &mut SpecFacts, stack: &Stack, context: &Context) {
+    images::apply(stack, specs, facts);
+    let Some(running) = context.running() else { return };
     if context.is_export {
         // A stack file cannot express all that a service can have, such as the order of its variables.
         for spec in specs.services.values_mut() {
@@ -23,14 +22,13 @@ pub(super) fn adapt(specs: &mut Specs, stack: &Stack, context: &Context) -> Spec
                 spec.clone_from(&service.spec);
             }
         }
-        return facts;
+        return;
     }
     context.method.keep_additions(specs, stack, running, context.request.stack_name);
     if !context.flags.resolves_all_images() {
         keep_images(specs, running);
     }
-    resolve_images(specs, stack, context.flags, running, &mut facts);
-    facts
+    resolve_images(specs, stack, context.flags, running, facts);
 }
 
 /// Keeps the running image of each service whose image in the file is unchanged. Docker does this

@@ -1,51 +1,17 @@
-//! Drops or lowers the findings and fixes that depend on an unknown input of the deploy.
+//! Lowers or drops the findings and fixes that rest on an assumption: the default of a variable, or that
+//! the files are the whole stack.
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashMap;
 
 use crate::diagnostic::{Diagnostic, Safety, Severity};
 use crate::found::Found;
-use crate::rule::{Check, Group, Rule};
+use crate::rule::{Group, Rule};
 use crate::rules;
 use crate::source::{Sources, Span};
 use crate::stack::unknown::Partial;
-use crate::stack::{Stack, Step, VariableUse};
+use crate::stack::{Fact, Stack, Step, VariableUse};
 use crate::suppression::Directive;
-
-/// Rules that read a field without pointing at it, by the keys that lead to the field from a service.
-/// If the field is unknown, they report nothing about that service. A name that ends with `-` is a prefix.
-const READERS: &[(&[&str], &[&str])] = &[
-    (&["command"], &["traefik-without-"]),
-    (&["configs", "[]", "mode"], &["script-not-executable"]),
-    (&["credential_spec"], &["invalid-credential-spec"]),
-    (&["deploy", "placement"], &["single-writer-", "local-volume-", "host-port-"]),
-    (&["deploy", "replicas"], &["single-replica", "stop-first-gap"]),
-    (&["deploy", "resources", "reservations", "generic_resources"], &["unplaceable-task"]),
-    (&["env_file"], &["database-never-starts"]),
-    (&["healthcheck", "disable"], &["healthcheck-", "service-without-healthcheck"]),
-    (&["ports", "[]", "published"], &["random-published-port"]),
-    (&["read_only"], &["not-read-only"]),
-    (&["secrets", "[]", "mode"], &["script-not-executable"]),
-    (&["ulimits"], &["ulimit-soft-above-hard"]),
-    (&["volumes"], &["traefik-without-docker"]),
-];
-
-/// Rules that read all `driver_opts` of a volume together.
-const OPTION_READERS: &[&str] = &["volume-options-refused"];
-
-/// Rules that can judge the known part of a value, such as the directory in `${DATA}/shop`.
-const READ_KNOWN_PART: &[&str] = &["bind-mount-unpinned"];
-
-/// Rules whose fix is wrong if another deploy merges the file with other files.
-const FIXES_FOR_WHOLE_STACKS: &[&str] = &[
-    "key-needs-newer-version",
-    "unused-config",
-    "unused-network",
-    "unused-secret",
-    "unused-volume",
-    "version-mismatch",
-    "version-obsolete",
-    "version-unsupported",
-];
+use crate::yaml::Node;
 
 /// How much of a finding holds for every value of the unknown inputs.
 #[derive(Debug)]
@@ -63,10 +29,6 @@ pub(super) struct Uncertainty<'a> {
     sources: &'a Sources,
     /// The uses of variables with an unknown or assumed value, sorted by the span of their strings.
     uses: Vec<&'a VariableUse>,
-    /// For rules of [`READERS`], the services that they cannot judge.
-    blind: FxHashMap<&'static str, FxHashSet<&'a str>>,
-    /// The declarations of the volumes with an unknown value.
-    unknown_volumes: Vec<Span>,
     /// The spans of the problems from the loader and the converter, and whether each file has the
     /// problem by itself, before the files are merged.
     problems: FxHashMap<Span, bool>,
@@ -79,29 +41,12 @@ impl<'a> Uncertainty<'a> {
             .filter(|it| stack.is_unknown(it.place.span) || stack.unknown.variables && is_open(it))
             .collect();
         uses.sort_by_key(|it| it.place.span);
-        let mut blind: FxHashMap<_, FxHashSet<_>> = FxHashMap::default();
-        let mut volume_names = FxHashSet::default();
-        for variable in stack.unknown_uses() {
-            let [section, name, field @ ..] = variable.path.as_slice() else { continue };
-            for (keys, readers) in READERS {
-                if section == "services" && field.get(..keys.len()).is_some_and(|it| it == *keys) {
-                    for reader in *readers {
-                        blind.entry(*reader).or_default().insert(name.as_str());
-                    }
-                }
-            }
-            if section == "volumes" {
-                volume_names.insert(name);
-            }
-        }
-        let volumes = stack.volumes.iter().filter(|it| volume_names.contains(&it.name.value));
-        let unknown_volumes = volumes.flat_map(|it| [it.name.span(), it.place.span]).collect();
         let mut problems = FxHashMap::default();
         for problem in &stack.problems {
             let is_of_file = problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image);
             *problems.entry(problem.span).or_default() |= is_of_file;
         }
-        Self { stack, sources, uses, blind, unknown_volumes, problems }
+        Self { stack, sources, uses, problems }
     }
 
     /// Removes unfounded findings, lowers likely errors to warnings, and removes fixes that could be wrong.
@@ -110,11 +55,12 @@ impl<'a> Uncertainty<'a> {
         if self.stack.given.is_empty() && !unknown.variables && unknown.partial.is_none() {
             return;
         }
+        self.name_supplied(found);
         found.listed_mut().retain_mut(|finding| {
             let Some(rule) = rules::find(finding.rule).map(|it| it.rule) else {
                 return !self.stack.is_unknown(finding.span);
             };
-            match self.verdict(rule, finding.span, finding.service.as_deref()) {
+            match self.verdict(rule, finding.span, finding.severity) {
                 Verdict::Unfounded => return false,
                 Verdict::Likely(note) if finding.severity == Severity::Error => {
                     finding.at_most(Severity::Warning).note(note);
@@ -129,7 +75,9 @@ impl<'a> Uncertainty<'a> {
         });
         found.unlisted_mut().retain_mut(|finding| {
             let rule = rules::find(finding.rule);
-            match rule.map_or(Verdict::Certain, |it| self.verdict(it.rule, finding.span, None)) {
+            match rule.map_or(Verdict::Certain, |it| {
+                self.verdict(it.rule, finding.span, finding.severity)
+            }) {
                 Verdict::Unfounded => return false,
                 Verdict::Likely(_) => finding.severity = finding.severity.min(Severity::Warning),
                 Verdict::Certain => {}
@@ -147,20 +95,46 @@ impl<'a> Uncertainty<'a> {
                 && directive.lines.start <= source.line_of(span.end())
                 && source.line_of(span.start()) < directive.lines.end
         };
-        let names = |rule: &str| directive.names.iter().any(|it| is_named(&it.id, rule));
+        let names = |rule: &str| directive.names.iter().any(|it| it.id == rule);
+        let is_covered = |name: &str| stack.service(name).is_some_and(|it| covers(&it.place.span));
+        let is_in_covered_service = |it: &VariableUse| match it.path.as_slice() {
+            [section, name, key, ..] => section == "services" && key != "image" && is_covered(name),
+            _ => false,
+        };
         stack.unknown.partial.is_some()
             || stack.given.iter().any(covers)
-            || self.blind.keys().any(|it| names(it))
+            || stack.unknown_uses().any(is_in_covered_service)
             || !stack.files_elsewhere.is_empty()
                 && (names("missing-file") || names("env-file-missing"))
     }
 
-    fn verdict(&self, rule: &Rule, span: Span, service: Option<&str>) -> Verdict {
-        if is_about_written_text(rule) && !self.is_on_marked_line(rule, span) {
-            return Verdict::Certain;
+    /// Replaces the findings about the names that another file of the repository may declare by one.
+    fn name_supplied(&self, found: &mut Found) {
+        let Some(Partial::SuppliedBy(_)) = self.stack.unknown.partial else { return };
+        let lacking = self.stack.problems.iter().filter_map(|it| match &it.fact {
+            Fact::Undefined { name, .. } => Some((it.span, name.as_str())),
+            Fact::ImageMissing => Some((it.span, it.service.as_deref()?)),
+            _ => None,
+        });
+        let lacking: FxHashMap<Span, &str> = lacking.collect();
+        let is_lacking =
+            |it: &mut Diagnostic| it.severity == Severity::Error && lacking.contains_key(&it.span);
+        let mut findings: Vec<_> = found.listed_mut().extract_if(.., is_lacking).collect();
+        findings.sort_by_key(|it| it.span);
+        let names: indexmap::IndexSet<&str> = findings.iter().map(|it| lacking[&it.span]).collect();
+        let Some(mut first) = findings.into_iter().next() else { return };
+        if names.len() > 1 {
+            let message =
+                format!("this file lacks the definitions of {}", rules::words::listed(names));
+            first = Diagnostic::new(first.rule, first.severity, first.span, message);
+            first.help("list all files of the stack under `[[stacks]]`");
         }
-        if self.depends_on_unknown(rule, span, service) || self.is_on_marked_line(rule, span) {
-            return Verdict::Unfounded;
+        found.listed_mut().push(first);
+    }
+
+    fn verdict(&self, rule: &Rule, span: Span, severity: Severity) -> Verdict {
+        if rule.is_about_written_text() {
+            return Verdict::Certain;
         }
         if self.has_suspected_mark(rule, span) {
             let note = "This looks like a placeholder, which the deploy may replace.";
@@ -179,43 +153,14 @@ impl<'a> Uncertainty<'a> {
             return Verdict::Certain;
         }
         // Without a deploy command, the other file may just as well be a stack of its own.
-        let has_unseen_file = matches!(partial, Partial::MissingFile(_));
-        if has_unseen_file && (rules::is_of_absence(rule) || rule.id == "image-missing") {
+        let has_unseen_file = !matches!(partial, Partial::SuppliedBy(_));
+        let is_of_secret = rule.group == Group::Secrets;
+        if has_unseen_file
+            && (rules::is_of_absence(rule) || severity == Severity::Error && !is_of_secret)
+        {
             return Verdict::Unfounded;
         }
         Verdict::Likely(format!("The deployed stack may differ: {}.", partial.reason()))
-    }
-
-    fn depends_on_unknown(&self, rule: &Rule, span: Span, service: Option<&str>) -> bool {
-        let mut readers = self.blind.iter().filter(|(reader, _)| is_named(rule.id, reader));
-        if readers.any(|(_, services)| service.is_none_or(|it| services.contains(it)))
-            || OPTION_READERS.contains(&rule.id) && self.is_in_unknown_volume(span)
-        {
-            return true;
-        }
-        // Findings about a whole service point at its image.
-        let is_image = |it: &VariableUse| it.path.len() == 3 && it.path[2] == "image";
-        self.stack.is_unknown(span)
-            && !self.problems.contains_key(&span)
-            && !READ_KNOWN_PART.contains(&rule.id)
-            && self.uses_at(span).any(|it| !is_image(it))
-    }
-
-    fn is_in_unknown_volume(&self, span: Span) -> bool {
-        self.unknown_volumes.iter().any(|it| {
-            it.source == span.source && it.start() <= span.start() && span.end() <= it.end()
-        })
-    }
-
-    /// Returns whether a finding is on a line that a script rewrites. A secret there leaks all the same.
-    fn is_on_marked_line(&self, rule: &Rule, span: Span) -> bool {
-        let marks = &self.stack.unknown.marks;
-        if marks.is_empty() || rule.group == Group::Secrets {
-            return false;
-        }
-        let source = self.sources.get(span.source);
-        let line = &source.text[source.line_range(source.line_of(span.start()))];
-        marks.iter().any(|it| line.contains(it))
     }
 
     /// Returns whether a finding is about a value that a deploy outside the repository may rewrite.
@@ -241,30 +186,28 @@ impl<'a> Uncertainty<'a> {
         self.problems.get(&span).copied().unwrap_or_default()
     }
 
+    /// Returns whether a span overlaps the `version` of a stack file.
+    fn has_version(&self, span: Span) -> bool {
+        let files = self.stack.files.iter().filter(|it| it.source == span.source);
+        let mut versions = files.filter_map(|it| it.document.root.get("version")).map(Node::span);
+        versions.any(|it| it.start() < span.end() && span.start() < it.end())
+    }
+
     fn is_fix_right(&self, rule: &Rule, finding: &Diagnostic) -> bool {
         let Some(fix) = &finding.fix else { return true };
         let unknown = &self.stack.unknown;
-        if FIXES_FOR_WHOLE_STACKS.contains(&rule.id) {
+        // Another file may use what this one does not, and all files must have the same version.
+        let is_of_unused = rule.group == Group::References && rule.is_of_absence;
+        if is_of_unused || fix.edits.iter().any(|it| self.has_version(it.span)) {
             return !unknown.shared && unknown.partial.is_none();
         }
-        if is_about_written_text(rule) {
+        if rule.is_about_written_text() {
             return true;
         }
-        let edits_variable = fix.edits.iter().any(|it| self.uses_at(it.span).next().is_some());
+        let edits_variable = fix.edits.iter().any(|it| {
+            self.uses_at(it.span).next().is_some() || self.stack.unknown_values.touches(it.span)
+        });
         let needs_other_files = unknown.partial.is_some() && !self.is_fault_of_file(finding.span);
         !needs_other_files && (!edits_variable || fix.safety == Safety::Unsafe)
     }
-}
-
-/// Returns whether a rule judges what is written in a file, and not the values that Docker gets.
-fn is_about_written_text(rule: &Rule) -> bool {
-    match rule.group {
-        Group::Yaml | Group::Suppressions | Group::Inventory | Group::Style => true,
-        Group::Variables => rule.id != "variable-type",
-        _ => rule.checks().iter().any(|it| matches!(it, Check::Exposure(_))),
-    }
-}
-
-fn is_named(id: &str, name: &str) -> bool {
-    if name.ends_with('-') { id.starts_with(name) } else { id == name }
 }

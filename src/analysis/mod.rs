@@ -14,7 +14,6 @@ pub(crate) mod outcome;
 mod prepare;
 mod problems;
 mod suppressions;
-mod unknown;
 mod unparsed;
 
 pub(crate) use contents::Contents;
@@ -118,7 +117,18 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
     let method = &Method::default();
     let deploy = |Subject { sources, request, neighbors }: Subject<'a>| {
         let (flags, contents) = (Flags::DOCKER, Contents::IfCompared);
-        (sources, Context { request, neighbors, method, flags, contents, is_export: false })
+        (
+            sources,
+            Context {
+                request,
+                neighbors,
+                method,
+                flags,
+                contents,
+                earlier: crate::swarm::facts::SpecFacts::NONE,
+                is_export: false,
+            },
+        )
     };
     findings_of(subjects.into_iter().map(deploy).collect())
 }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use crate::analysis::contents::Contents;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
-use crate::analysis::{Request, adapt, clearance, unknown};
+use crate::analysis::{Request, adapt, clearance};
 use crate::cluster::Cluster;
 use crate::cluster::running::Running;
 use crate::plan::diff::{self, Circumstances, Diff};
@@ -16,7 +16,7 @@ use crate::stack::neighbors::Neighbors;
 use crate::stack::{self, Stack, Step, Verdict, beside, exposure};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
-use crate::swarm::{convert, manager, newer};
+use crate::swarm::{convert, manager, newer, unknown};
 use crate::tools::{Flags, Method};
 
 /// The inputs of a deploy.
@@ -30,6 +30,8 @@ pub(crate) struct Context<'a> {
     pub method: &'a Method,
     pub flags: Flags,
     pub contents: Contents<'a>,
+    /// The facts about the running services, if they come from earlier stack files.
+    pub earlier: &'a SpecFacts,
     /// Whether the file only describes a running stack, so that nothing is deployed.
     pub is_export: bool,
 }
@@ -41,6 +43,8 @@ pub(crate) struct Prepared<'a> {
     pub stack: Stack,
     /// The specs as the tool sends them.
     pub specs: Specs,
+    /// The specs with each unknown value taken from what runs, if there are such values.
+    assumed: Option<Specs>,
     pub facts: SpecFacts,
     /// Docker's first error, if it refuses the deploy.
     pub verdict: Option<Verdict>,
@@ -56,21 +60,44 @@ pub(crate) struct Prepared<'a> {
 pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepared<'a> {
     let request = &context.request;
     let mut stack = crate::analysis::load(sources, request, true);
-    let (mut specs, verdict) = convert(&mut stack, &context);
+    let mut facts = SpecFacts::default();
+    let (mut specs, verdict) = convert(&mut stack, &mut facts, &context);
     read_surroundings(&mut stack, sources, &context);
-    let facts = adapt::adapt(&mut specs, &stack, &context);
+    adapt::adapt(&mut specs, &mut facts, &stack, &context);
+    let names = &stack.unknown_values.names;
+    let assumed = context.running().filter(|_| !names.is_empty()).map(|running| {
+        let (mut specs, before) = (specs.clone(), (running, context.earlier));
+        unknown::assume(&mut specs, &mut facts, names, before, request.stack_name);
+        specs
+    });
     let removed = clearance::removed_services(&specs, &context);
     let swarm = request.cluster.map(|it| clearance::without(it, &removed));
-    Prepared { context, stack, specs, facts, verdict, removed, swarm, stored: OnceCell::new() }
+    Prepared {
+        context,
+        stack,
+        specs,
+        assumed,
+        facts,
+        verdict,
+        removed,
+        swarm,
+        stored: OnceCell::new(),
+    }
 }
 
 /// Converts the stack to specs, and adds the problems for which the client or the manager would refuse it.
-fn convert(stack: &mut Stack, context: &Context) -> (Specs, Option<Verdict>) {
+fn convert(
+    stack: &mut Stack,
+    facts: &mut SpecFacts,
+    context: &Context,
+) -> (Specs, Option<Verdict>) {
     let request = &context.request;
-    let (specs, problems) = context.contents.with_files(request, |disk, existing, read_data| {
-        let namespace = request.stack_name;
-        convert::convert(&convert::Input { stack, namespace, existing, disk, read_data })
-    });
+    let (mut specs, problems) =
+        context.contents.with_files(request, |disk, existing, read_data| {
+            let namespace = request.stack_name;
+            convert::convert(&convert::Input { stack, namespace, existing, disk, read_data })
+        });
+    unknown::withdraw(stack, request.stack_name, &mut specs, facts);
     let invalid_name = convert::check_name(request.stack_name);
     // An invalid stack name makes every derived name invalid, so report only the stack name.
     let refused =
@@ -108,10 +135,15 @@ impl Prepared<'_> {
         self.verdict.as_ref().filter(|it| it.step < Step::Networks)
     }
 
+    /// The specs that are compared with what runs. They invent no change for an unknown value.
+    fn compared_specs(&self) -> &Specs {
+        self.assumed.as_ref().unwrap_or(&self.specs)
+    }
+
     /// The specs as the manager stores them: without the fields that its version does not know.
     pub(crate) fn stored_specs(&self) -> &Specs {
         let api = self.context.running().and_then(|it| it.api);
-        self.stored.get_or_init(|| newer::read(&self.specs, api))
+        self.stored.get_or_init(|| newer::read(self.compared_specs(), api))
     }
 
     /// Compares the deploy with what runs. Returns `None` if that is unknown, or if Docker refuses the
@@ -126,18 +158,19 @@ impl Prepared<'_> {
         let compared = diff::Request {
             name: request.stack_name,
             stack: &self.stack,
-            specs: &self.specs,
+            specs: self.compared_specs(),
             running: self.context.running()?,
             prune: flags.prunes(),
             cluster: request.cluster.filter(|it| !it.nodes.is_empty()),
         };
         let removes_stack = method.removal.is_some();
-        let mut diff =
-            diff::diff_with(&compared, Circumstances { facts: &self.facts, removes_stack });
+        let mut diff = diff::diff_with(
+            &compared,
+            Circumstances { facts: &self.facts, earlier: self.context.earlier, removes_stack },
+        );
         if !flags.resolves_all_images() {
             diff.tags = 0;
         }
-        unknown::mark(&mut diff, &self.stack);
         Some(diff)
     }
 }

@@ -23,6 +23,7 @@ use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
 use crate::plural::plural;
 use crate::rules;
 use crate::settings;
+use crate::swarm::unknown::Unknowns;
 use crate::value::duration;
 
 #[derive(Debug, Args)]
@@ -140,7 +141,9 @@ pub(super) fn run(
     bar.finish();
     together.restore(&mut plan);
     let blockers = if is_accepted { Vec::new() } else { refusals(&requested, &together) };
+    let assumed = together.unknown(Unknowns::names_of_placement);
     let signs = together.members.iter().map(|it| it.sign);
+    let signs = signs.chain((!assumed.is_empty()).then_some(Sign::Risk));
     let sign = signs.chain((!is_accepted).then_some(Sign::Fails)).max().unwrap_or_default();
     let succeeds = outcome::sign(None, Some(&plan), [sign]) < Sign::Fails;
     let format = PlanFormat::from(args.format);
@@ -157,8 +160,14 @@ pub(super) fn run(
         let not_checked = if is_brief { NotChecked::default() } else { together.not_checked() };
         let concerns: Vec<_> = together.members.iter().flat_map(|it| it.concerns.clone()).collect();
         let (stacks, not_checked) = (&stacks, &not_checked);
-        let extras =
-            PlanExtras { stacks, not_checked, blockers: &blockers, sign, concerns: &concerns };
+        let extras = PlanExtras {
+            stacks,
+            not_checked,
+            blockers: &blockers,
+            sign,
+            assumed: &assumed,
+            concerns: &concerns,
+        };
         format.write_with(&plan, &view, Some(extras), out)?;
     }
     Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })

@@ -118,7 +118,15 @@ pub(super) fn run(
         // A firewall without the ports of one stack would cut that stack off.
         return Ok(Outcome::Findings);
     }
-    let (specs, cluster) = (&together.specs, &together.cluster);
+    let (specs, unknown) = together.published();
+    if !unknown.is_empty() {
+        let cause = format!("the ports or their nodes depend on {}", output::few(&unknown));
+        if args.rules.is_some() {
+            return Err(Error::usage(format!("{cause}; set the values, or add --env-file")));
+        }
+        terminal::complain(&format!("{cause}, so this list may be incomplete"));
+    }
+    let (specs, cluster) = (&specs, &together.cluster);
     let options = Options::of(specs, cluster);
     let services: Vec<_> = specs.services.values().collect();
     let schedule = scheduler::schedule(&services, cluster, &options);

@@ -58,7 +58,8 @@ pub(crate) fn judge_after<T>(
     work: impl FnOnce(&Prepared, &Outcome, &Sources) -> T,
 ) -> Result<T, Box<Refused>> {
     let mut sources = inputs.sources.clone();
-    let context = inputs.context_on(old.on(inputs.cluster.as_ref()));
+    let context =
+        Context { earlier: old.facts(), ..inputs.context_on(old.on(inputs.cluster.as_ref())) };
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
     let mut outcome =
         analysis::judge(&prepared, &sources, Scope { simulation, ..Scope::default() });

@@ -77,6 +77,7 @@ impl Inputs {
             method: &deploy.method,
             flags: deploy.flags(),
             contents: Contents::IfCompared,
+            earlier: crate::swarm::facts::SpecFacts::NONE,
             is_export: deploy.exported.is_some(),
         }
     }

@@ -14,6 +14,7 @@ use crate::deploy::review::Identity;
 use crate::hidden::Hidden;
 use crate::plan;
 use crate::source::{Files, Sources};
+use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
 
 /// What runs before a deploy. It belongs to one inventory.
@@ -34,6 +35,7 @@ pub(super) struct OldStack {
     /// Whether Docker refuses the files, so that they were never deployed.
     pub(super) is_refused: bool,
     specs: Specs,
+    facts: SpecFacts,
     /// `None` if the stack did not exist.
     inputs: Option<Inputs>,
     /// The findings of `inputs`, analyzed on first use.
@@ -79,8 +81,11 @@ impl OldState {
         let context = Context { contents: Contents::Earlier(shared), ..inputs.context_on(&empty) };
         let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
         let hidden = inputs.secrets(&sources, &prepared.stack);
-        let (specs, inputs) = (prepared.specs, Some(inputs.clone()));
-        Ok(Self::of_files(name, OldStack { sources, hidden, specs, inputs, ..OldStack::default() }))
+        let (specs, facts, inputs) = (prepared.specs, prepared.facts, Some(inputs.clone()));
+        Ok(Self::of_files(
+            name,
+            OldStack { sources, hidden, specs, facts, inputs, ..OldStack::default() },
+        ))
     }
 
     /// The stack files of the revision `name`. If Docker refuses them, they were never deployed.
@@ -99,6 +104,11 @@ impl OldState {
 
     fn of_files(name: &str, stack: OldStack) -> Self {
         Self { running: running(name, &stack.specs), stack: Some(stack), swarm: OnceLock::new() }
+    }
+
+    /// The facts about the running services that only their stack files have.
+    pub(super) fn facts(&self) -> &SpecFacts {
+        self.stack.as_ref().map_or(SpecFacts::NONE, |it| &it.facts)
     }
 
     /// The swarm before the deploy: the nodes, if they are known, with the tasks that run on them.

@@ -13,6 +13,7 @@ use crate::plan::{self, Plan, Policy};
 use crate::scheduler::{self, Options};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
+use crate::swarm::unknown::Unknowns;
 
 /// A stack that Docker accepts.
 #[derive(Debug)]
@@ -90,6 +91,30 @@ impl Together {
     /// Returns the checks that could not be made for any of the stacks.
     pub(crate) fn not_checked(&self) -> NotChecked {
         self.members.iter().map(|it| &it.not_checked).collect()
+    }
+
+    /// Returns the sorted names that `select` finds among the unknown values of the services.
+    pub(crate) fn unknown(&self, select: impl Fn(&Unknowns) -> Vec<String>) -> Vec<String> {
+        let facts = self.specs.services.values().map(|it| self.facts.of(it));
+        let names = facts.filter_map(|it| it.as_written()).flat_map(select);
+        names.collect::<BTreeSet<_>>().into_iter().collect()
+    }
+
+    /// Returns the specs with all ports whose published number is known, and the names of the unknown
+    /// values that decide which other ports are open, or on which nodes.
+    pub(crate) fn published(&self) -> (Specs, Vec<String>) {
+        let (mut specs, mut names) = (self.specs.clone(), BTreeSet::new());
+        for spec in specs.services.values_mut() {
+            let Some(unknown) = self.facts.of(spec).unknown.as_ref() else { continue };
+            let (known, open) = unknown.ports();
+            let ports = &mut spec.endpoint_spec.get_or_insert_default().ports;
+            ports.extend(known);
+            names.extend(open);
+            if ports.iter().any(|it| !it.is_ingress()) {
+                names.extend(unknown.names_of_placement());
+            }
+        }
+        (specs, names.into_iter().collect())
     }
 
     /// The ports of the routing mesh that a stack cannot publish because an earlier one does. Each

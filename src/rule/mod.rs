@@ -26,6 +26,7 @@ use crate::sentence::Sentence;
 use crate::source::{Named, Place, SourceId, Sources, Span};
 use crate::stack::exposure::Exposure;
 use crate::stack::problem::Problem;
+use crate::stack::unknown::UnknownValues;
 use crate::stack::{File, Search, Service, Stack};
 use crate::suppression::Directive;
 
@@ -131,6 +132,10 @@ pub struct Findings<'a> {
     before: usize,
     /// Whether the rule has reached its limit of listed findings.
     is_full: bool,
+    /// The unknown values that the rule cannot report.
+    unknown: Option<&'a UnknownValues>,
+    /// The last finding about such a value, which nobody reads.
+    discarded: Option<Diagnostic>,
 }
 
 impl<'a> Findings<'a> {
@@ -142,7 +147,19 @@ impl<'a> Findings<'a> {
     ) -> Self {
         let before = out.listed().len();
         let (files, service, problem) = (&[][..], None, None);
-        Self { rule, sources, files, options, service, problem, out, before, is_full: false }
+        Self {
+            rule,
+            sources,
+            files,
+            options,
+            service,
+            problem,
+            out,
+            before,
+            is_full: false,
+            unknown: None,
+            discarded: None,
+        }
     }
 
     /// Returns the ID of the running rule.
@@ -153,6 +170,7 @@ impl<'a> Findings<'a> {
     /// Attaches the parsed stack files, which are needed to build fixes.
     fn with_files(mut self, stack: &'a Stack) -> Self {
         self.files = &stack.files;
+        self.unknown = Some(&stack.unknown_values).filter(|_| !self.rule.is_about_written_text());
         self
     }
 
@@ -182,7 +200,30 @@ impl<'a> Findings<'a> {
     }
 
     /// Reports a finding, and returns it so that help, related locations and a fix can be added.
+    ///
+    /// A finding that points at an unknown value is discarded, because the rule saw only a stand-in.
     pub fn report(&mut self, at: impl Into<Spot>, message: impl Into<String>) -> &mut Diagnostic {
+        let (at, message) = (at.into(), Sentence::new(message));
+        // The loader keeps only the problems that no value resolves.
+        if self.problem.is_none() && self.unknown.is_some_and(|it| it.touches(at.span)) {
+            let Rule { id, severity, .. } = *self.rule;
+            return self.discarded.insert(Diagnostic::new(
+                id,
+                severity,
+                at.span,
+                message.shortened(),
+            ));
+        }
+        self.add(at, message)
+    }
+
+    /// Like [`Self::report`], for a finding that follows from the known part of a value, such as the
+    /// directory in `${DATA}/shop`.
+    pub(crate) fn report_known_part(
+        &mut self,
+        at: impl Into<Spot>,
+        message: impl Into<String>,
+    ) -> &mut Diagnostic {
         self.add(at.into(), Sentence::new(message))
     }
 
@@ -254,6 +295,15 @@ impl Rule {
         match &self.check {
             Check::Several(checks) => checks,
             one => std::slice::from_ref(one),
+        }
+    }
+
+    /// Whether the rule judges what is written in a file, and not the values that Docker gets.
+    pub(crate) fn is_about_written_text(&self) -> bool {
+        match self.group {
+            Group::Yaml | Group::Suppressions | Group::Inventory | Group::Style => true,
+            Group::Variables => self.id != "variable-type",
+            _ => self.checks().iter().any(|it| matches!(it, Check::Exposure(_))),
         }
     }
 

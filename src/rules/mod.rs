@@ -66,7 +66,7 @@ mod routing;
 mod services;
 mod texts;
 mod traefik;
-mod words;
+pub(crate) mod words;
 
 use std::sync::LazyLock;
 

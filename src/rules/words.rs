@@ -69,7 +69,7 @@ pub(super) fn second_is_refused(finding: &mut Diagnostic, is_same_swarm: bool) {
 }
 
 /// Formats up to twelve words in backticks, sorted and separated by commas, and counts the rest.
-pub(super) fn listed<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
+pub(crate) fn listed<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     const MOST: usize = 12;
     let mut words: Vec<_> = words.into_iter().map(code).collect();
     words.sort();

@@ -34,7 +34,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     });
     let Some((inline, playbook)) = found else { return load_unchanged(loader, sources, input) };
     let files: Vec<_> = input.files.iter().copied().filter(|it| *it != playbook).collect();
-    let mut documents = parse_files(sources, &files);
+    let mut documents = parse_files(sources, &files, input);
     let text = &sources.get(playbook).text;
     let Document { root: whole, mut comments, .. } = yaml::parse(playbook, text);
     let mut given = input.environment.given().clone();

@@ -28,7 +28,7 @@ use crate::stack::environment::{Environment, Given};
 use crate::stack::loader::{ComposeUse, Loader, LostVariable};
 use crate::stack::{self, Input, Stack};
 use crate::tools::env_files::GeneratedEnvFile;
-use crate::yaml::{self, Document};
+use crate::yaml::Document;
 
 /// The flags of `docker stack deploy` that change its result. A flag is `None` if it is not known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -263,10 +263,11 @@ impl Loader for ToolLoader {
 
 /// Loads the files without changing them.
 fn load_unchanged(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
-    let documents = parse_files(sources, input.files);
+    let documents = parse_files(sources, input.files, input);
     stack::load_documents(sources, input, documents, None)
 }
 
-fn parse_files(sources: &Sources, files: &[SourceId]) -> Vec<(SourceId, Document)> {
-    files.iter().map(|&file| (file, yaml::parse(file, &sources.get(file).text))).collect()
+fn parse_files(sources: &Sources, files: &[SourceId], input: &Input) -> Vec<(SourceId, Document)> {
+    let marks = &input.environment.unknown().marks;
+    files.iter().map(|&it| (it, stack::marks::parse(it, &sources.get(it).text, marks))).collect()
 }

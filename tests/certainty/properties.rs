@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
-use swarm_plan::diagnostic::{Safety, Severity};
+use swarm_plan::diagnostic::{Diagnostic, Safety, Severity};
+use swarm_plan::rules;
 use swarm_plan::source::{SourceId, Span};
 use swarm_plan::stack::unknown::{Elsewhere, Partial, Unknown};
 use swarm_plan::stack::{Stack, config_verdict};
 use swarm_plan::yaml::{self, Node, Value};
 
-use crate::support::{Case, Dice, files, number, root, rule_fixtures};
+use crate::support::{Case, Dice, examples, files, number, root, rule_fixtures};
 
 /// Returns the rules that report an error or offer a safe fix.
 fn certain(case: &Case) -> BTreeSet<(&'static str, &'static str)> {
@@ -121,4 +122,59 @@ fn a_stack_that_loads_still_loads_after_its_fixes() {
         }
     }
     assert!(count > 100, "{count}");
+}
+
+/// Returns the rule and the service of each error and warning.
+fn warnings(case: &Case) -> BTreeSet<(&'static str, Option<String>)> {
+    let findings = case.check().analysis.diagnostics.into_iter();
+    let is_about_variable = |rule| matches!(rule, "unset-variable" | "secret-from-variable");
+    let is_relevant =
+        |it: &Diagnostic| it.severity >= Severity::Warning && !is_about_variable(it.rule);
+    findings.filter(is_relevant).map(|it| (it.rule, it.service)).collect()
+}
+
+/// Returns the rule fixtures and the `good` examples that Docker loads, each with a name.
+fn valid_cases() -> Vec<(String, Case)> {
+    let name = |path: &PathBuf| path.file_name().unwrap().display().to_string();
+    let mut cases: Vec<_> =
+        rule_fixtures().iter().map(|it| (name(it), Case::fixture(it))).collect();
+    for entry in rules::ALL {
+        let good = examples(&entry.documentation()).into_iter().filter(|it| it.is_good);
+        cases.extend(good.map(|it| (format!("the example of {}", entry.rule.id), it.case)));
+    }
+    let loads = |case: &Case| config_verdict(&case.check().analysis.stack.problems).is_none();
+    cases.retain(|(_, case)| !case.files.is_empty() && loads(case));
+    cases
+}
+
+#[test]
+fn an_unknown_value_adds_no_error_or_warning() {
+    let (mut failures, mut count) = (BTreeSet::new(), 0);
+    for (name, case) in valid_cases() {
+        let case =
+            with_unknown(&case.all_rules(), Unknown { variables: true, ..Unknown::default() });
+        let before = warnings(&case);
+        // The finding of a more specific rule may have hidden that of a general one.
+        let was_covered = |rule: &str| {
+            let covering = rules::find(rule).map_or(&[][..], |it| it.rule.covered_by);
+            before.iter().any(|it| covering.contains(&it.0))
+        };
+        let text = &case.files[0].1;
+        let mut spans = BTreeSet::new();
+        scalars(&yaml::parse(SourceId::default(), text).root, &mut spans);
+        for span in
+            spans.into_iter().filter(|it| !text[it.range()].contains(['\n', '&', '*', '|', '>']))
+        {
+            let mut variant = case.clone();
+            variant.files[0].1.replace_range(span.range(), "\"${UNKNOWN}\"");
+            count += 1;
+            for (rule, _) in warnings(&variant).difference(&before).filter(|it| !was_covered(it.0))
+            {
+                let line = text[..span.start()].matches('\n').count() + 1;
+                failures.insert(format!("{rule}: {name}, line {line}, {}\n", &text[span.range()]));
+            }
+        }
+    }
+    assert!(count > 3000, "{count}");
+    assert!(failures.is_empty(), "{}", String::from_iter(failures));
 }

@@ -66,6 +66,7 @@ pub use policy::{Breach, Policy, Survive};
 pub use problem::{Cause, Problem};
 pub use quorum::Quorum;
 pub use service::{Change, Down, Service, is_pending, is_running};
+pub(crate) use stored_spec::comparable;
 pub use update::{Happens, Step, Track, Update};
 pub use what_if::{WhatIf, add_nodes};
 pub use why::{Spread, Why};

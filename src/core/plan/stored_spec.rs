@@ -40,6 +40,11 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     spec
 }
 
+/// Returns a running spec in the form in which it is compared with `new`.
+pub(crate) fn comparable(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
+    as_stored(&crate::plan::diff::revealed(spec, new), new)
+}
+
 /// Like [`as_stored`], for a running spec that a deploy with these facts replaces by `new`.
 pub(super) fn as_replaced(
     spec: &ServiceSpec,

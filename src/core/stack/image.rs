@@ -2,8 +2,8 @@
 
 use crate::stack::Stack;
 use crate::stack::fact::Fact;
+use crate::stack::placeholder;
 use crate::stack::problem::{Problem, Step};
-use crate::stack::unknown::replace_placeholders;
 use crate::value::image::{self, Image, Reason};
 
 /// Parses the images, and reports those that Docker refuses.
@@ -36,7 +36,7 @@ fn parse(text: &str, has_unknown: bool) -> Result<Image, Reason> {
     if !has_unknown {
         return image::read(text).map_err(|it| it.reason);
     }
-    let mut reference = image::read(&replace_placeholders(text, "x")).map_err(|it| it.reason)?;
+    let mut reference = image::read(&placeholder::replace(text, "x")).map_err(|it| it.reason)?;
     if let (Some(tag), Some((_, written))) = (&mut reference.tag, text.rsplit_once(':')) {
         written.clone_into(&mut tag.text);
     }

@@ -3,15 +3,18 @@
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use crate::source::{Place, Span, Written};
 use crate::stack::environment::Environment;
 use crate::stack::fact::Fact;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::search::Search;
+use crate::stack::unknown::UnknownValues;
+use crate::stack::{decode, marks};
 use crate::value::cast::{Cast, Scalar};
 use crate::value::interpolation::{self, Error, ErrorKind, Operator, Substitution};
-use crate::yaml::{Entry, Map, Node, Value};
+use crate::yaml::{Entry, Key, Map, Node, Value};
 
 /// One use of a variable in a stack file.
 #[derive(Clone, Debug)]
@@ -44,6 +47,9 @@ pub(super) struct Interpolation<'a> {
     pub given: &'a mut Vec<Span>,
     /// The variables whose values are unknown.
     pub unknown: &'a mut BTreeSet<String>,
+    pub values: &'a mut UnknownValues,
+    /// The byte ranges of the marks in the file, sorted.
+    pub marks: Vec<Range<usize>>,
 }
 
 impl Interpolation<'_> {
@@ -54,10 +60,14 @@ impl Interpolation<'_> {
 
     fn node<'n>(&mut self, node: &'n Node, path: &mut Vec<&'n str>) -> Node {
         let value = match &node.value {
-            Value::Text(text) if self.has_mark(text) => {
-                return self.unknown_value(text.clone(), node.place, path, false);
+            Value::Text(text) if text.contains('$') || self.has_mark(node.span()) => {
+                return self.text(text, node.place, path);
             }
-            Value::Text(text) if text.contains('$') => return self.text(text, node.place, path),
+            Value::Int(_) | Value::Float(_) | Value::Bool(_)
+                if self.has_mark(node.span()) && Cast::for_path(&path.join(".")).is_some() =>
+            {
+                return self.text(&decode::go_value(&node.value), node.place, path);
+            }
             Value::List(items) => {
                 path.push("[]");
                 let items = items.iter().map(|it| self.node(it, path)).collect();
@@ -68,6 +78,7 @@ impl Interpolation<'_> {
             // type in Go.
             Value::Map(map) if map.entries.iter().all(|it| it.key.is_text) => {
                 let entry = |it: &'n Entry| {
+                    self.key(&it.key);
                     path.push(&it.key.text);
                     let node = self.node(&it.node, path);
                     path.pop();
@@ -81,12 +92,23 @@ impl Interpolation<'_> {
     }
 
     fn text(&mut self, text: &str, place: Place, path: &[&str]) -> Node {
+        let marks: Vec<_> = self.marks_in(place.span).collect();
+        let mut plain = text.to_owned();
+        for mark in marks.iter().map(|it| &self.source[it.range()]) {
+            plain = plain.replace(mark, &marks::masked(mark));
+        }
+        let text = plain.as_str();
         let (substitution, unknown) = self.substitute(text);
+        // Findings about a whole service point at its image, and rules know its unknown parts.
+        let is_image = matches!(path, ["services", _, "image"]);
         let mut search = Search::default();
         for it in
             substitution.uses.iter().filter(|it| it.braced || !self.stray.contains(&it.written))
         {
             let span = search.place(text, &it.range, place, self.source);
+            if unknown.contains(&it.name) && !is_image {
+                self.values.parts.insert(span);
+            }
             self.uses.push(VariableUse {
                 name: it.name.clone(),
                 place,
@@ -105,9 +127,14 @@ impl Interpolation<'_> {
         }
         let joined = path.join(".");
         let value = match substitution.result {
-            Ok(value) if !unknown.is_empty() => {
+            Ok(mut value) if !unknown.is_empty() || !marks.is_empty() => {
+                for mark in marks {
+                    self.values.parts.extend((!is_image).then_some(mark));
+                    value = self.replace_mark(&value, mark);
+                }
+                self.values.names.extend(&unknown);
                 self.unknown.extend(unknown);
-                let is_tag = matches!(path, ["services", _, "image"]) && has_known_name(&value);
+                let is_tag = is_image && has_known_name(&value);
                 return self.unknown_value(value, place, path, is_tag);
             }
             Ok(value) => value,
@@ -180,23 +207,54 @@ impl Interpolation<'_> {
         self.environment.given().holds(name) || self.environment.contains_key(name)
     }
 
-    fn has_mark(&self, text: &str) -> bool {
-        self.environment.unknown().marks.iter().any(|it| text.contains(it))
+    fn has_mark(&self, span: Span) -> bool {
+        self.marks_in(span).next().is_some()
+    }
+
+    /// Returns the parts of marks that are inside a span.
+    fn marks_in(&self, span: Span) -> impl Iterator<Item = Span> {
+        let first = self.marks.partition_point(|it| it.end <= span.start());
+        let marks = self.marks[first..].iter().take_while(move |it| it.start < span.end());
+        marks.map(move |it| {
+            Span::new(span.source, it.start.max(span.start()), it.end.min(span.end()))
+        })
+    }
+
+    /// Writes `${NAME}` for a mark in a value, or for the whole value if the mark is not found there.
+    fn replace_mark(&mut self, value: &str, mark: Span) -> String {
+        let written = &self.source[mark.range()];
+        let (name, masked) = (marks::name(written), marks::masked(written));
+        let placeholder = format!("${{{name}}}");
+        self.values.names.extend([&name]);
+        match value {
+            _ if value.contains(&placeholder) => value.to_owned(),
+            _ if value.contains(&masked) => value.replace(&masked, &placeholder),
+            _ => placeholder,
+        }
+    }
+
+    /// Records a key that a mark changes. A mark that also has the colon is about the value.
+    fn key(&mut self, key: &Key) {
+        let after = Span::new(key.span.source, key.span.end(), key.span.end() + 1);
+        if self.has_mark(key.span) && !self.has_mark(after) {
+            self.given.push(key.span);
+            self.values.keys.insert(key.span);
+            self.values.parts.insert(key.span);
+            self.values.texts.insert(key.span, key.text.clone());
+        }
     }
 
     /// Returns the node for a string with an unknown part. Rules still judge an image if only its tag is
     /// unknown.
     fn unknown_value(&mut self, text: String, place: Place, path: &[&str], is_tag: bool) -> Node {
         self.given.push(place.span);
-        let value = match (Cast::for_path(&path.join(".")), path.last()) {
-            (None, _) => Value::Text(text),
-            // Without a node, rules would take the default of 1 for a fact.
-            (Some(Cast::Integer), Some(&"replicas")) => Value::Int(1),
-            // The schema allows no empty limit.
-            (Some(Cast::Integer), _) if path.get(2) == Some(&"ulimits") => Value::Int(1),
-            // An external object needs no further keys.
-            (Some(Cast::Boolean), Some(&"external")) => Value::Bool(true),
-            (Some(_), _) => Value::Null,
+        self.values.texts.insert(place.span, text.clone());
+        // A stand-in keeps the key present. An external object needs no further keys.
+        let value = match Cast::for_path(&path.join(".")) {
+            None => Value::Text(text),
+            Some(Cast::Integer) => Value::Int(1),
+            Some(Cast::Float) => Value::Float(0.0),
+            Some(Cast::Boolean) => Value::Bool(path.last() == Some(&"external")),
         };
         Node::new(value, Place { written: Written::Interpolated { unset: !is_tag }, ..place })
     }

@@ -13,10 +13,10 @@ use crate::stack::interpolate::{Interpolation, VariableUse};
 use crate::stack::model::is_true;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::unknown::{Elsewhere, Partial};
-use crate::stack::{File, Stack, check, exposure, image, merge, support, version};
+use crate::stack::{File, Stack, check, exposure, image, marks, merge, support, version};
 use crate::value::release::Release;
 use crate::value::{duration, port};
-use crate::yaml::{self, Document, Node, Value};
+use crate::yaml::{Document, Node, Value};
 
 /// The files and the environment from which a stack is loaded.
 pub struct Input<'a> {
@@ -37,7 +37,8 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
     if let Some(loader) = input.environment.loader() {
         return loader.load(sources, input);
     }
-    let parse = |&source: &SourceId| (source, yaml::parse(source, &sources.get(source).text));
+    let marks = &input.environment.unknown().marks;
+    let parse = |&it: &SourceId| (it, marks::parse(it, &sources.get(it).text, marks));
     let documents = input.files.iter().map(parse).collect();
     load_documents(sources, input, documents, None)
 }
@@ -64,6 +65,10 @@ pub fn load_documents(
     stack.unknown = input.environment.unknown().clone();
     for (source, document) in documents {
         read_problems(&document, release, &mut stack.problems);
+        if document.errors.is_empty() && !document.guessed.is_empty() {
+            let reason = || Partial::Unread("the deploy adds lines to the file".to_owned());
+            Arc::make_mut(&mut stack.unknown).partial.get_or_insert_with(reason);
+        }
         stack.files.push(File { source, document: Arc::new(document), interpolated: None });
     }
 
@@ -206,6 +211,8 @@ fn interpolate(
         uses: &mut uses,
         given: &mut given,
         unknown: &mut stack.unknown_variables,
+        values: &mut stack.unknown_values,
+        marks: marks::find(&sources.get(file.source).text, &stack.unknown.marks),
     };
     let tree = work.tree(&file.document.root);
     (stack.variables, stack.given) = (uses, given);
@@ -254,6 +261,7 @@ fn decode(
         sources,
         env_files: &mut stack.env_files,
         files_elsewhere: &mut stack.files_elsewhere,
+        unknown: &stack.unknown_values,
         problems,
         reported,
         step: FileStep::Services,

@@ -9,6 +9,8 @@ pub mod environment;
 pub mod exposure;
 pub mod fact;
 pub mod fault;
+#[doc(hidden)]
+pub mod field;
 mod image;
 #[doc(hidden)]
 pub mod images;
@@ -17,9 +19,13 @@ pub mod keys;
 mod load;
 #[doc(hidden)]
 pub mod loader;
+#[doc(hidden)]
+pub mod marks;
 mod merge;
 pub mod model;
 pub mod neighbors;
+#[doc(hidden)]
+pub mod placeholder;
 pub mod problem;
 pub mod refused;
 mod search;
@@ -93,6 +99,9 @@ pub struct Stack {
     /// The spans of the strings that contain an unknown value, sorted.
     #[doc(hidden)]
     pub given: Vec<Span>,
+    /// What is known about those strings.
+    #[doc(hidden)]
+    pub unknown_values: unknown::UnknownValues,
     /// The variables that are only assumed to be set: see [`environment::Environment::assumed`].
     #[doc(hidden)]
     pub assumed: Arc<BTreeSet<String>>,
@@ -138,6 +147,7 @@ impl Stack {
         if !self.given.is_empty() {
             problems.retain(|problem| match &problem.fact {
                 Fact::ExternalMissing { name, .. } if name.contains("${") => false,
+                _ if self.unknown_values.keys.contains(&problem.span) => false,
                 _ => !problem.lacks_variable || !self.is_unknown(problem.span),
             });
         }

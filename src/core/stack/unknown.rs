@@ -1,15 +1,16 @@
 //! Inputs of a deploy that cannot be seen from the repository.
 
-use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use rustc_hash::FxHashMap;
 
-use crate::source::{self, Files, Named, SourceId};
+use crate::source::{self, Files, Named, Place, SourceId, Span};
 use crate::stack::Stack;
 use crate::stack::model::{FileReference, Text, text};
+use crate::stack::placeholder::Placeholders;
 use crate::yaml::{self, Node};
 
 /// Which inputs of a deploy are unknown. With the default, all are known: a variable that is not set
@@ -32,6 +33,39 @@ pub struct Unknown {
     pub shared: bool,
     /// The files that may supply what the stack lacks. `None` if a deploy command lists its files.
     pub candidates: Option<Arc<Candidates>>,
+}
+
+/// The values of a loaded stack that only its deploy knows.
+#[derive(Clone, Debug, Default)]
+pub struct UnknownValues {
+    /// The variables and marks that supply them.
+    pub names: Placeholders,
+    /// Each string that has an unknown part, with `${NAME}` for that part.
+    pub(super) texts: BTreeMap<Span, String>,
+    /// The spans of the unknown parts themselves.
+    pub(super) parts: BTreeSet<Span>,
+    /// The spans of the keys that have a mark.
+    pub(super) keys: BTreeSet<Span>,
+}
+
+impl UnknownValues {
+    /// Returns the whole string at a place, if the value there is unknown.
+    pub fn text(&self, place: Place) -> Option<&str> {
+        self.texts.get(&place.span).filter(|_| place.is_unset()).map(String::as_str)
+    }
+
+    /// Whether a span is within one string or key, and overlaps an unknown part of it.
+    pub fn touches(&self, span: Span) -> bool {
+        let last = Span::new(span.source, span.start(), u32::MAX as usize);
+        let holds = |it: &&Span| it.source == span.source && span.end() <= it.end();
+        let Some(outer) = self.texts.range(..=last).next_back().map(|it| it.0).filter(holds) else {
+            return false;
+        };
+        let first = Span::new(span.source, outer.start(), outer.start());
+        let parts = self.parts.range(first..);
+        let mut parts = parts.take_while(|it| it.source == span.source && it.start() < span.end());
+        parts.any(|it| span.start() < it.end())
+    }
 }
 
 /// Evidence that we do not see all of a stack. Paths are relative to the root of the repository.
@@ -174,18 +208,4 @@ fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
         lacking.extend(used.filter(|it| !declared.contains(it)));
     }
     lacking
-}
-
-/// Replaces each `${NAME}` that stands for an unknown value in an interpolated string.
-pub(super) fn replace_placeholders<'t>(text: &'t str, with: &str) -> Cow<'t, str> {
-    if !text.contains("${") {
-        return Cow::Borrowed(text);
-    }
-    let (mut result, mut rest) = (String::new(), text);
-    while let Some((before, after)) = rest.split_once("${") {
-        let Some((_, after)) = after.split_once('}') else { break };
-        result.extend([before, with]);
-        rest = after;
-    }
-    Cow::Owned(result + rest)
 }

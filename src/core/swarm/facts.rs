@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::swarm::spec::{HealthConfig, ServiceSpec};
+use crate::swarm::unknown::Unknowns;
 
 /// The facts about the services of one or more deploys, by their names in the swarm.
 #[derive(Clone, Debug, Default)]
@@ -18,10 +19,26 @@ pub struct ServiceFacts {
     pub drops_digest: bool,
     /// Whether the nodes cannot pull the image, because the registry does not have it.
     pub lacks_image: bool,
+    /// What is unknown about the service. `None` if its stack has no unknown values.
+    pub unknown: Option<Unknowns>,
+    /// The service as written, if the spec assumes that unknown values are the same as those that run.
+    pub written: Option<Box<(ServiceSpec, Unknowns)>>,
 }
 
-static NO_FACTS: ServiceFacts =
-    ServiceFacts { health_check: None, drops_digest: false, lacks_image: false };
+static NO_FACTS: ServiceFacts = ServiceFacts {
+    health_check: None,
+    drops_digest: false,
+    lacks_image: false,
+    unknown: None,
+    written: None,
+};
+
+impl ServiceFacts {
+    /// What is unknown about the service before any value is assumed.
+    pub fn as_written(&self) -> Option<&Unknowns> {
+        self.written.as_ref().map(|it| &it.1).or(self.unknown.as_ref())
+    }
+}
 
 impl SpecFacts {
     /// No facts about any service.

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 
-use crate::source::{Named, Place};
+use crate::source::{Named, Place, Written};
 use crate::stack::fact::Other;
-use crate::stack::model::{Service, Text};
+use crate::stack::model::{Service, Text, text};
 use crate::stack::refused::NameFault;
 use crate::stack::{Fact, Problem, Stack, Step};
 use crate::swarm::convert::NAMESPACE_LABEL;
@@ -147,14 +147,19 @@ fn written(
                     |it: &Option<crate::source::Spanned<u32>>| it.as_ref().map_or(0, |it| it.value);
                 number(&it.target) == port.target_port
                     && number(&it.published) == port.published_port
-                    && crate::stack::model::text(it.protocol.as_ref()) == port.protocol
+                    && text(it.protocol.as_ref()) == port.protocol
             };
             // If two ports are identical, report the later one.
             service.ports.iter().rev().find(same).map(|it| it.place)
         }
         _ if starts("EndpointSpec") => Some(deploy?.endpoint_mode.as_ref()?.place),
         _ if starts("TaskTemplate.Placement") => {
-            Some(deploy?.placement.constraints.get(index)?.place)
+            let sent = spec.task_template.placement.as_ref()?.constraints.get(index)?;
+            let place = deploy?.placement.constraints.iter().find(|it| it.value == *sent)?.place;
+            // A constraint with an unknown part stays in the spec only if no value makes it valid.
+            let is_unknown = stack.unknown_values.text(place).is_some();
+            let known = Written::Interpolated { unset: false };
+            Some(Place { written: if is_unknown { known } else { place.written }, ..place })
         }
         _ if starts("TaskTemplate.Resources.Limits") => {
             Some(deploy?.resources.limits.as_ref()?.place)
@@ -172,7 +177,10 @@ fn written(
         }
         _ if starts("TaskTemplate.ContainerSpec.Mounts") => {
             let alike = service.volumes.len() == container.mounts.len();
-            let mount = service.volumes.get(index).filter(|_| alike)?;
+            let target = &container.mounts.get(index)?.target;
+            let same =
+                || service.volumes.iter().rev().find(|it| text(it.target.as_ref()) == target);
+            let mount = service.volumes.get(index).filter(|_| alike).or_else(same)?;
             if path.ends_with("Source") {
                 return mount.source.as_ref().map(|it| it.place);
             }

@@ -10,4 +10,6 @@ pub mod manager;
 pub mod newer;
 pub mod node;
 pub mod spec;
+#[doc(hidden)]
+pub mod unknown;
 pub mod validate;

@@ -104,6 +104,8 @@ pub(crate) struct PlanExtras<'a> {
     pub blockers: &'a [String],
     /// The worst sign of the stacks by themselves, without their placement.
     pub sign: outcome::Sign,
+    /// The unknown values that decide how many tasks run, or where.
+    pub assumed: &'a [String],
     /// The findings that affect the verdict.
     pub concerns: &'a [ShownConcern],
 }

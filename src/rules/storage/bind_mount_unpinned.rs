@@ -90,7 +90,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
     for (source, directory) in needed {
         found
-            .report(
+            .report_known_part(
                 source,
                 format!("every node that can run {} must have {}", named(service), path(directory)),
             )

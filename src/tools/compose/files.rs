@@ -43,7 +43,7 @@ impl Project {
         input: &Input,
         root: &Path,
     ) -> (Self, Vec<(SourceId, Document)>) {
-        let mut documents = parse_files(sources, input.files);
+        let mut documents = parse_files(sources, input.files, input);
         let own = |_| ProjectFile { path: PathBuf::new(), is_merged: true };
         let mut project = Self { files: documents.iter().map(own).collect(), unread: None };
         let first = input.files.first().map(|it| PathBuf::from(&sources.get(*it).name));

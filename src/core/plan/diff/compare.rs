@@ -225,7 +225,7 @@ fn key(item: &Value, fields: &[&str]) -> String {
 }
 
 fn port(item: &Value) -> String {
-    let number = |key| item.get(key).map(ToString::to_string).unwrap_or_default();
+    let number = |key| self::key(item, &[key]);
     let published = number("PublishedPort");
     let colon = if published.is_empty() { "" } else { ":" };
     let protocol = item.get("Protocol").and_then(Value::as_str).unwrap_or("tcp");

@@ -15,6 +15,7 @@ mod reveal;
 mod services;
 mod steps;
 mod tasks;
+mod unknown;
 mod update;
 mod users;
 
@@ -36,7 +37,7 @@ use crate::stack::Stack;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::manager::is_from_guessed_name;
 use crate::swarm::spec::Specs;
-use crate::swarm::validate::Refusal;
+use crate::swarm::validate::{Refusal, Refused};
 
 /// The input of [`diff`].
 #[derive(Clone, Copy, Debug)]
@@ -64,7 +65,9 @@ impl Request<'_> {
         labels: &BTreeMap<String, String>,
     ) -> Option<Refusal> {
         refusals.into_iter().find(|refusal| {
-            (self.stack.given.is_empty() || !refusal.to_string().contains("${"))
+            let is_of_name =
+                matches!(refusal.reason, Refused::ObjectName(..)) && name.contains("${");
+            (self.stack.given.is_empty() || !is_of_name && !refusal.to_string().contains("${"))
                 && !is_from_guessed_name(self.stack, refusal, name, labels)
         })
     }
@@ -365,7 +368,10 @@ pub struct KeptVolume {
 
 /// Compares a stack with the running swarm. The result is deterministic.
 pub fn diff<'a>(request: &Request<'a>) -> Diff<'a> {
-    diff_with(request, Circumstances { facts: SpecFacts::NONE, removes_stack: false })
+    diff_with(
+        request,
+        Circumstances { facts: SpecFacts::NONE, earlier: SpecFacts::NONE, removes_stack: false },
+    )
 }
 
 /// The inputs of a comparison for which [`Request`] has no fields.
@@ -373,6 +379,8 @@ pub fn diff<'a>(request: &Request<'a>) -> Diff<'a> {
 #[derive(Clone, Copy, Debug)]
 pub struct Circumstances<'a> {
     pub facts: &'a SpecFacts,
+    /// The facts about the running services, if they come from earlier stack files.
+    pub earlier: &'a SpecFacts,
     /// Whether `docker stack rm` runs before the deploy.
     pub removes_stack: bool,
 }
@@ -381,9 +389,9 @@ pub struct Circumstances<'a> {
 #[doc(hidden)]
 pub fn diff_with<'a>(request: &Request<'a>, circumstances: Circumstances<'a>) -> Diff<'a> {
     if circumstances.removes_stack {
-        return removal::diff(request, circumstances.facts);
+        return removal::diff(request, circumstances);
     }
-    steps::DiffContext::new(request, circumstances.facts).diff()
+    steps::DiffContext::new(request, circumstances).diff()
 }
 
 /// Returns the diff of a stack that needs no deploy, because `running` is what `specs` deploy.

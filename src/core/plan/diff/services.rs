@@ -1,5 +1,7 @@
 //! Compares the running and the new spec of a service, field by field.
 
+use std::collections::BTreeSet;
+
 use rustc_hash::FxHashMap;
 
 use serde_json::Value;
@@ -7,6 +9,7 @@ use serde_json::Value;
 use crate::cluster::running::RunningService;
 use crate::plan::diff::compare::{Difference, compare};
 use crate::plan::diff::tasks::Listed;
+use crate::plan::diff::unknown::{self, Differences};
 use crate::plan::diff::{Field, FieldNote, Keyed, Outcome, normal, place, revealed, tasks};
 use crate::plan::effect::{self, Effect, Row};
 use crate::plan::stored_spec::as_replaced;
@@ -16,6 +19,7 @@ use crate::stack::Service;
 use crate::swarm::convert::IMAGE_LABEL;
 use crate::swarm::facts::ServiceFacts;
 use crate::swarm::spec::{Mode, ServiceSpec};
+use crate::swarm::unknown::MODE;
 
 use crate::cluster::{Cluster, Node};
 
@@ -28,6 +32,8 @@ pub(super) struct Pair<'a> {
     pub(super) old: &'a RunningService,
     pub(super) new: &'a ServiceSpec,
     pub(super) facts: &'a ServiceFacts,
+    /// The facts about the running version.
+    pub(super) earlier: &'a ServiceFacts,
     /// The service's definition in the stack file.
     pub(super) written: Option<&'a Named<Service>>,
     pub(super) cluster: Option<&'a Cluster>,
@@ -44,7 +50,10 @@ impl Pair<'_> {
 
     /// Returns whether the mode changes, which the manager refuses.
     pub(super) fn changes_mode(&self) -> bool {
+        let is_known = |it: &ServiceFacts| it.unknown.as_ref().is_none_or(|it| !it.has(MODE));
         std::mem::discriminant(&self.old.spec.mode) != std::mem::discriminant(&self.new.mode)
+            && is_known(self.facts)
+            && is_known(self.earlier)
     }
 
     /// Returns whether the endpoint spec, which has the published ports, changes.
@@ -77,26 +86,34 @@ impl Pair<'_> {
         Some(Field { outcome, ..self.field(difference, rollout::Effect::Replace) })
     }
 
-    /// Returns the changed fields, each with its effect on the tasks.
-    pub(super) fn fields(&self) -> Vec<Field> {
+    /// Returns the changed fields, each with its effect on the tasks, and the names of the unknown
+    /// values that decide whether a field changes.
+    pub(super) fn fields(&self) -> (Vec<Field>, BTreeSet<String>) {
         let before = self.before();
         let after = normal::service(self.new, self.new);
-        let whole = rollout::effect(&before, &after);
-        let (mut a, mut b) = (json(&before), json(&after));
+        let mut whole = rollout::effect(&before, &after);
+        let Differences { mut certain, open, names } = unknown::differences(self, &before, &after);
         if self.changes_mode() {
-            a["Mode"] = word(&before.mode).into();
-            b["Mode"] = word(&after.mode).into();
+            certain.retain(|it| !it.path.starts_with("Mode"));
+            let [a, b] = [&before, &after].map(|it| serde_json::json!({ "Mode": word(&it.mode) }));
+            certain.splice(0..0, compare(&a, &b, &effect::keyed));
         }
-        let all = compare(&a, &b, &effect::keyed).into_iter();
-        let all = all.filter(|it| it.path != format!("Labels[{IMAGE_LABEL}]"));
-        all.map(|it| self.field(it, whole)).collect()
+        if !open.is_empty() && !certain.iter().any(|it| effect_of(it) == Effect::Restart) {
+            whole = rollout::Effect::Keep;
+        }
+        let open = open.into_iter().map(|it| Field {
+            outcome: Outcome::Unknown,
+            note: None,
+            ..self.field(it, whole)
+        });
+        let all = certain.into_iter().map(|it| self.field(it, whole)).chain(open);
+        (all.filter(|it| it.path != format!("Labels[{IMAGE_LABEL}]")).collect(), names)
     }
 
     fn field(&self, it: Difference, whole: rollout::Effect) -> Field {
         let row = effect::find(effect::SERVICE, &it.field);
         let name = row.map_or_else(|| it.path.clone(), |row| name(row, &it));
-        let effect = row.map_or(Effect::Restart, |it| it.effect);
-        let (outcome, note) = self.outcome(&it, effect, whole);
+        let (outcome, note) = self.outcome(&it, effect_of(&it), whole);
         Field {
             span: self.written.and_then(|written| place::of(written, &it, &name)),
             path: it.path,
@@ -159,6 +176,11 @@ impl Pair<'_> {
             None => (Outcome::Unknown, Some(FieldNote::MovesUnknown)),
         }
     }
+}
+
+/// Returns the effect of changing a field of a service.
+pub(super) fn effect_of(it: &Difference) -> Effect {
+    effect::find(effect::SERVICE, &it.field).map_or(Effect::Restart, |it| it.effect)
 }
 
 fn constraints(spec: &ServiceSpec) -> Vec<String> {

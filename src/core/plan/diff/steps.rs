@@ -22,6 +22,8 @@ use crate::value::image;
 pub(super) struct DiffContext<'a> {
     pub(super) request: Request<'a>,
     pub(super) facts: &'a SpecFacts,
+    /// The facts about the running services.
+    pub(super) earlier: &'a SpecFacts,
     /// Maps the full name of each service to its key in the stack file.
     pub(super) keys: FxHashMap<&'a str, &'a str>,
     /// The names of the stack's running services that are no longer in the file.
@@ -40,7 +42,8 @@ pub(super) struct DiffContext<'a> {
 }
 
 impl<'a> DiffContext<'a> {
-    pub(super) fn new(request: &Request<'a>, facts: &'a SpecFacts) -> Self {
+    pub(super) fn new(request: &Request<'a>, circumstances: super::Circumstances<'a>) -> Self {
+        let super::Circumstances { facts, earlier, .. } = circumstances;
         let request = *request;
         let services = request.specs.services.iter();
         let keys: FxHashMap<&str, &str> =
@@ -71,6 +74,7 @@ impl<'a> DiffContext<'a> {
         Self {
             request,
             facts,
+            earlier,
             keys,
             removed_services,
             renamed,

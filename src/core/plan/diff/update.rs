@@ -54,10 +54,19 @@ fn change(
     };
     let (cluster, nodes, listed) = (request.cluster, &context.nodes, &context.listed);
     let facts = context.facts.of(new);
-    let pair = own.as_deref().map(|old| Pair { old, new, facts, written, cluster, nodes, listed });
+    let pair = own.as_deref().map(|old| Pair {
+        old,
+        new,
+        facts,
+        earlier: context.earlier.of(&old.spec),
+        written,
+        cluster,
+        nodes,
+        listed,
+    });
     if let Some(pair) = &pair {
         change.tasks = tasks::count(pair);
-        change.fields = pair.fields();
+        (change.fields, change.depends_on) = pair.fields();
         add_unpinned_image(pair, &mut change);
         if facts.drops_digest && pair.old.spec.task_template.container_spec.image.contains('@') {
             change.service_notes.push(ServiceNote::WithoutDigest);
@@ -154,7 +163,10 @@ fn drop_misleading_default_notes(fields: &mut [Field]) {
 /// restart none.
 fn apply_global_constraints(pair: &Pair, change: &mut Change) {
     let counts = tasks::started_and_stopped(pair);
-    let is_constraint = |field: &&mut Field| field.path.contains("Placement.Constraints");
+    let is_constraint = |field: &&mut Field| {
+        field.path.contains("Placement.Constraints")
+            && (field.outcome != Outcome::Unknown || field.note.is_some())
+    };
     let mut has_changed = false;
     for field in change.fields.iter_mut().filter(is_constraint) {
         has_changed = true;
@@ -190,7 +202,7 @@ fn note_lost_rollback(pair: &Pair, change: &mut Change) {
         let previous = RunningService { spec: previous.clone(), ..RunningService::default() };
         let facts = &ServiceFacts::default();
         let fields =
-            Pair { old: &previous, new: &old.spec, facts, written: None, ..*pair }.fields();
+            Pair { old: &previous, new: &old.spec, facts, written: None, ..*pair }.fields().0;
         let is_real = |field: &Field| {
             field.path.starts_with("TaskTemplate") && field.note != Some(FieldNote::Default)
         };

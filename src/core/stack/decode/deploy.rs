@@ -68,6 +68,9 @@ impl Decoder<'_> {
     /// Decodes a size such as `512M` into bytes.
     pub(super) fn size(&mut self, of: &Fields, key: &str, field: &str) -> Option<Spanned<i64>> {
         let text = self.text(of, key, field)?;
+        if self.is_unknown(text.place) {
+            return Some(Spanned::new(1 << 30, text.place));
+        }
         match size::read(&text) {
             Ok(bytes) => Some(Spanned::new(bytes, text.place)),
             Err(refusal) => {

@@ -137,6 +137,9 @@ impl Decoder<'_> {
     /// Decodes a Go duration into nanoseconds.
     pub(super) fn duration(&mut self, of: &Fields, key: &str, field: &str) -> Option<Spanned<i64>> {
         let text = self.text(of, key, field)?;
+        if self.is_unknown(text.place) {
+            return Some(Spanned::new(duration::read("1m").unwrap_or_default(), text.place));
+        }
         match duration::read(&text) {
             Ok(nanoseconds) => Some(Spanned::new(nanoseconds, text.place)),
             Err(refusal) => {

@@ -16,15 +16,17 @@ pub(super) use fields::Fields;
 pub(super) use number::go_value;
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::path::Path;
 
 use rustc_hash::FxHashSet;
 
-use crate::source::{Files, Named, Place, SourceId, Sources, Spanned};
+use crate::source::{Files, Named, Place, SourceId, Sources, Spanned, Written};
 use crate::stack::environment::Environment;
 use crate::stack::fact::Fact;
 use crate::stack::model::{FileObject, Network, Service, Volume};
 use crate::stack::problem::{FileStep, Problem, Step};
+use crate::stack::unknown::UnknownValues;
 use crate::yaml::{Entry, Node};
 
 /// The sections of one file.
@@ -51,6 +53,7 @@ pub(super) struct Decoder<'a> {
     pub env_files: &'a mut Vec<SourceId>,
     /// The absolute paths of the env files that only the deploy has.
     pub files_elsewhere: &'a mut BTreeSet<String>,
+    pub unknown: &'a UnknownValues,
     pub problems: &'a mut Vec<Problem>,
     /// The start and end offsets of spans that already have an error.
     pub reported: FxHashSet<(usize, usize)>,
@@ -116,6 +119,31 @@ impl Decoder<'_> {
         let mut problem = Problem::new(fact, place);
         problem.service.clone_from(&self.service);
         self.problems.push(problem);
+    }
+
+    /// Whether the value at a place depends on a variable or mark that only the deploy sets.
+    pub(super) fn is_unknown(&self, place: Place) -> bool {
+        self.unknown.text(place).is_some()
+    }
+
+    /// Returns the place of a piece of a string, which is known even if the rest of the string is not.
+    pub(super) fn piece(&self, place: Place, piece: &str, range: &Range<usize>) -> Place {
+        let Some(whole) = self.unknown.text(place).filter(|_| !self.unknown.names.are_in(piece))
+        else {
+            return place.inner(range);
+        };
+        let span = place.span;
+        let written = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
+        // Variables change the offsets, so count the occurrences.
+        let earlier = whole.get(..range.start).map_or(0, |it| it.matches(piece).count());
+        match written.match_indices(piece).nth(earlier).filter(|_| !piece.is_empty()) {
+            Some((at, _)) => Place {
+                span: span.part(at, at + piece.len()),
+                written: Written::verbatim(span.start() + at),
+                ..place
+            },
+            None => Place { written: Written::Interpolated { unset: false }, ..place },
+        }
     }
 
     fn is_reported(&self, place: Place) -> bool {

@@ -1,6 +1,6 @@
 //! Decodes a service's `volumes`, in short and long syntax.
 
-use crate::source::{Spanned, Written};
+use crate::source::{Place, Spanned, Written};
 use crate::stack::decode::number::signed;
 use crate::stack::decode::{Decoder, Fields};
 use crate::stack::fact::Fact;
@@ -35,7 +35,6 @@ impl Decoder<'_> {
                 return None;
             }
         };
-        let part = |part: &Part| Spanned::new(part.text.clone(), item.place.inner(&part.range));
         let volume = VolumeOptions { nocopy: true, subpath: None };
         for option in &short.ignored_options {
             let place = item.place.inner(&option.range);
@@ -48,12 +47,26 @@ impl Decoder<'_> {
                 .as_ref()
                 .is_some_and(|it| it.text.starts_with('$') && it.text.contains('/'));
         let kind = if is_path { "bind" } else { short.kind.as_str() };
+        let part =
+            |it: &Part| Spanned::new(it.text.clone(), self.piece(item.place, &it.text, &it.range));
+        let source = short.source.as_ref().map(part);
+        // The source decides the type. An unknown option may be `ro`.
+        let known = source.as_ref().filter(|_| self.is_unknown(item.place)).map(|it| it.place);
+        let may_be_read_only =
+            short.ignored_options.iter().any(|it| self.unknown.names.are_in(&it.text));
+        let flag = if may_be_read_only {
+            item.place
+        } else {
+            self.piece(item.place, "", &(0..spec.len()))
+        };
+        let flag = Place { span: item.place.span, ..flag };
         Some(Mount {
             place: item.place,
-            kind: Some(Spanned::new(kind.to_owned(), item.place)),
-            source: short.source.as_ref().map(part),
+            kind: Some(Spanned::new(kind.to_owned(), known.unwrap_or(item.place))),
+            source,
             target: Some(part(&short.target)),
-            read_only: short.read_only.then(|| Spanned::new(true, item.place)),
+            read_only: (short.read_only || may_be_read_only)
+                .then(|| Spanned::new(short.read_only, flag)),
             bind: short.propagation.as_ref().map(|it| Some(part(it))),
             volume: short.nocopy.then_some(volume),
             short: true,

@@ -1,13 +1,13 @@
 //! Decodes a service's `ports`, in short and long syntax.
 
-use crate::source::Spanned;
+use crate::source::{Place, Spanned, Written};
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::number::type_name;
 use crate::stack::decode::{Decoder, Fields};
 use crate::stack::fact::Fact;
 use crate::stack::fault::Undecodable;
 use crate::stack::model::Port;
-use crate::stack::unknown::replace_placeholders;
+use crate::stack::placeholder;
 use crate::value::port;
 use crate::yaml::{Node, Value};
 
@@ -42,11 +42,38 @@ impl Decoder<'_> {
         })
     }
 
+    /// Decodes a short port with an unknown part. Its other parts are known.
+    fn unknown_port(&self, text: &str, place: Place) -> Port {
+        let names = &self.unknown.names;
+        let (numbers, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
+        let mut numbers = numbers.rsplit(':');
+        let (target, published) = (numbers.next().unwrap_or_default(), numbers.next());
+        let known = Place { written: Written::Interpolated { unset: false }, ..place };
+        let number =
+            |it: &str| it.parse().map_or(Spanned::new(1, place), |it| Spanned::new(it, known));
+        // A variable by itself can supply all parts.
+        let is_whole = names.is_whole(text);
+        let protocol_place = if is_whole || names.are_in(protocol) { place } else { known };
+        let protocol = placeholder::replace(protocol, "tcp").to_ascii_lowercase();
+        Port {
+            place,
+            mode: Some(Spanned::new("ingress".to_owned(), known)),
+            target: Some(number(target)),
+            published: Some(number(published.filter(|it| !it.is_empty()).unwrap_or(if is_whole {
+                text
+            } else {
+                "0"
+            }))),
+            protocol: Some(Spanned::new(protocol, protocol_place)),
+            short: true,
+        }
+    }
+
     fn short_port(&mut self, item: &Node, found: &mut Vec<Port>) {
         let Some(text) = scalar_text(item) else { return };
-        // An unknown published port or address leaves the target known.
-        let text =
-            if item.place.is_unset() { replace_placeholders(&text, "") } else { (&text).into() };
+        if self.is_unknown(item.place) {
+            return found.push(self.unknown_port(&text, item.place));
+        }
         // Schema validation has already reported an invalid port.
         let Ok(short) = port::read_as(&text, self.environment.release()) else { return };
         if let Some(address) = &short.ignored_address {

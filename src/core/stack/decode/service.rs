@@ -168,6 +168,9 @@ impl Decoder<'_> {
             Value::Int(single) => it.single = *single,
             Value::Map(map) => {
                 for (key, field) in [("soft", &mut it.soft), ("hard", &mut it.hard)] {
+                    if let Some(node) = map.get(key).filter(|it| self.is_unknown(it.place)) {
+                        it.place = node.place;
+                    }
                     match map.get(key).map(|node| &node.value) {
                         Some(Value::Int(value)) => *field = *value,
                         other => {

@@ -1,7 +1,7 @@
 //! The rules for merging one field of an override file into the base.
 
 use crate::source::{Named, Spanned};
-use crate::stack::model::{Flag, Labels, Text, Variable};
+use crate::stack::model::{Flag, Labels, Text, Variable, is_true};
 
 /// Replaces the base, unless the override is empty.
 pub(super) fn text(base: &mut Option<Text>, over: Option<Text>) {
@@ -12,7 +12,9 @@ pub(super) fn text(base: &mut Option<Text>, over: Option<Text>) {
 
 /// Merges a boolean. `false` in the override does not undo `true` in the base.
 pub(super) fn flag(base: &mut Flag, over: Flag) {
-    if let Some(over) = over.filter(|it| it.value || base.is_none()) {
+    if let Some(over) =
+        over.filter(|it| it.value || it.place.is_unset() && !is_true(base) || base.is_none())
+    {
         *base = Some(over);
     }
 }

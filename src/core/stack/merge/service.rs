@@ -1,6 +1,6 @@
 //! Merges a service of an override file into the base service of the same name.
 
-use crate::source::Named;
+use crate::source::{Named, Spanned};
 use crate::stack::merge::field;
 use crate::stack::model::{
     Attachment, Build, CredentialSpec, Deploy, Healthcheck, Logging, Placement, Resource,
@@ -48,7 +48,10 @@ pub(super) fn merge(base: &mut Service, over: Service) {
     networks(&mut base.networks, over.networks);
     field::text(&mut base.pid, over.pid);
     field::keyed(&mut base.ports, over.ports, true, |port| {
-        port.published.as_ref().map_or(0, |it| it.value)
+        // Unknown ports are assumed to differ from all others.
+        let unknown =
+            |it: &Spanned<u32>| (it.place.is_unset() && it.value == 1).then_some(it.span());
+        port.published.as_ref().map_or((0, None), |it| (it.value, unknown(it)))
     });
     field::flag(&mut base.privileged, over.privileged);
     field::flag(&mut base.read_only, over.read_only);

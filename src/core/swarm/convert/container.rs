@@ -4,6 +4,7 @@ use std::net::IpAddr;
 
 use crate::source::Named;
 use crate::stack::fault::CredentialFault;
+use crate::stack::field::Field;
 use crate::stack::model::{FileObject, FileReference, Healthcheck, Service, is_true, text};
 use crate::stack::{Fact, Object};
 use crate::swarm::convert::{Converter, id_of, map, owned, plain};
@@ -182,6 +183,12 @@ impl Converter<'_> {
             |it: &Named<FileObject>| !is_true(&it.external) && self.object_name(it) == name;
         let listed =
             all.is_none_or(|all| all.iter().any(|it| it == name) || own.iter().any(created));
+        let is_unknown = |it: &Named<FileObject>| {
+            Field::of(it.external.as_ref()).is_unknown() && self.object_name(it) == name
+        };
+        if self.stack.unknown_values.names.are_in(name) || !listed && own.iter().any(is_unknown) {
+            return true;
+        }
         if listed && !missing.iter().any(|it| it == name) {
             return true;
         }
@@ -277,7 +284,10 @@ fn dns(service: &Service, release: Release) -> Option<DnsConfig> {
     let servers = plain(servers.unwrap_or_default());
     let nameservers = match release {
         Release::V28 => servers,
-        Release::V29 => servers.iter().filter_map(|it| address(it)).collect(),
+        Release::V29 => {
+            let sent = |it: &String| if it.contains("${") { Some(it.clone()) } else { address(it) };
+            servers.iter().filter_map(sent).collect()
+        }
     };
     let search = plain(search.unwrap_or_default());
     is_sent.then(|| DnsConfig { nameservers, search, options: Vec::new() })

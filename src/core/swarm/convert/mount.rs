@@ -20,7 +20,9 @@ impl Converter<'_> {
                     let source = mount.source.as_ref().filter(|it| it.value.is_empty());
                     let texts = [&mount.kind, &mount.source].into_iter().flatten();
                     let unset = texts.map(|it| it.place).find(|it| it.is_unset());
-                    let place = unset.or(source.map(|it| it.place)).unwrap_or(mount.place);
+                    let known = mount.source.as_ref().filter(|_| mount.place.is_unset());
+                    let whole = known.map_or(mount.place, |it| it.place);
+                    let place = unset.or(source.map(|it| it.place)).unwrap_or(whole);
                     self.refuse(*kind, place);
                 }
             }
@@ -102,7 +104,11 @@ impl Converter<'_> {
         if spec.source.is_empty() {
             return Ok(());
         }
-        if mount.source.as_ref().is_some_and(|it| self.stack.is_unknown(it.span())) {
+        if mount
+            .source
+            .as_ref()
+            .is_some_and(|it| self.stack.unknown_values.text(it.place).is_some())
+        {
             return Ok(());
         }
         let volume = self.defined(&spec.source)?;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::source::{Named, Place};
+use crate::stack::field::Field;
 use crate::stack::model::{Network, Service, is_true, text};
 use crate::stack::{Fact, Object, Problem, Step};
 use crate::swarm::convert::{Converter, map, owned, plain};
@@ -32,7 +33,9 @@ impl Converter<'_> {
             if is_true(&network.external) {
                 let real = owned(network.name.as_ref());
                 let place = defined.map_or(place, |it| it.name.place);
-                self.look_up(&real, place);
+                if !Field::of(network.external.as_ref()).is_unknown() {
+                    self.look_up(&real, place);
+                }
                 specs.external_networks.push(real);
                 continue;
             }

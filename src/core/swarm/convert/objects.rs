@@ -61,8 +61,7 @@ impl Converter<'_> {
         let place = it.file.as_ref().map_or(it.name.place, |file| file.place);
         let place = if place == it.value.place { it.name.place } else { place };
         if self.stack.files_elsewhere.contains(&file) || self.stack.is_unknown(place.span) {
-            // The content is unavailable. Use a placeholder, because Swarm refuses empty content.
-            return Some(if self.read_data { Data::new(b"\n") } else { Data::default() });
+            return Some(if self.read_data { Data::unknown() } else { Data::default() });
         }
         let read = if self.read_data {
             self.disk.read(path(&file)).map(|bytes| Data::new(&bytes))

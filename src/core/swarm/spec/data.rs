@@ -15,6 +15,12 @@ impl Data {
         Self(STANDARD.encode(bytes))
     }
 
+    /// Content that only the deploy has. It is not valid base64, so it equals no real content.
+    #[doc(hidden)]
+    pub fn unknown() -> Self {
+        Self("(unknown)".to_owned())
+    }
+
     /// Returns the content as base64.
     pub fn base64(&self) -> &str {
         &self.0

@@ -28,7 +28,13 @@ pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtr
     let concerns = PlanExtras::shown(extras, plan).into_iter().map(|it| {
         (if it.breaks { Cause::Rejected } else { Cause::NotRunning }, it.message.clone())
     });
-    let mut causes: Vec<_> = blockers.chain(causes(plan)).chain(concerns).collect();
+    let assumed = extras.map(|it| it.assumed).filter(|it| !it.is_empty()).map(|names| {
+        (
+            Cause::NotRunning,
+            format!("this rests on an assumption about {}", crate::output::few(names)),
+        )
+    });
+    let mut causes: Vec<_> = blockers.chain(causes(plan)).chain(concerns).chain(assumed).collect();
     causes.sort_by_key(|it| !it.0.is_fatal());
     let fatal = causes.iter().filter(|it| it.0.is_fatal()).count();
     let sign = outcome::sign(None, Some(plan), extras.map(|it| it.sign));

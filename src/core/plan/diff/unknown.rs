@@ -1,0 +1,61 @@
+//! Separates the certain differences of a service from those that depend on unknown values.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use crate::plan::diff::compare::{Difference, compare};
+use crate::plan::diff::normal;
+use crate::plan::diff::services::{Pair, effect_of};
+use crate::plan::effect::{self, Effect};
+use crate::swarm::spec::ServiceSpec;
+use crate::swarm::unknown::{fill, may_equal};
+
+/// The differences between two versions of a service.
+pub(super) struct Differences {
+    /// Those that exist for every value of the unknown inputs.
+    pub(super) certain: Vec<Difference>,
+    /// Those that some values make disappear.
+    pub(super) open: Vec<Difference>,
+    /// The names of those values.
+    pub(super) names: BTreeSet<String>,
+}
+
+/// Compares the normalized specs of a pair.
+pub(super) fn differences(pair: &Pair, before: &ServiceSpec, after: &ServiceSpec) -> Differences {
+    let [old, new] = [pair.earlier, pair.facts].map(|it| it.unknown.clone().unwrap_or_default());
+    let names = old.names.and(&new.names);
+    let (as_written, after) = (old.complete(before), new.complete(after));
+    // Unknown values of the old version may have been what the new one says.
+    let mut before = as_written.clone();
+    fill(&mut before, &after, &names);
+    let mut open = compare(&as_written, &before, &effect::keyed);
+    if let Some((spec, unknown)) = pair.facts.written.as_deref() {
+        open.extend(compare(
+            &after,
+            &unknown.complete(&normal::service(spec, spec)),
+            &effect::keyed,
+        ));
+    }
+    let text = |it: &Difference| Value::from([it.old.clone(), it.new.clone()].to_vec()).to_string();
+    // An unknown item lists only some of its fields, and can change the order of the others.
+    let (items, others): (Vec<_>, _) =
+        open.into_iter().filter(|it| !it.is_order).partition(|it| names.are_in(&text(it)));
+    let has_item = |it: &Difference| {
+        let is_same_list = |item: &Difference| item.field == it.field && item.keys != it.keys;
+        it.field.ends_with("[]") && items.iter().any(is_same_list)
+    };
+    let mut open: Vec<_> = others.into_iter().filter(has_item).collect();
+    open.extend(items);
+    let is_open = |it: &Difference| match (&it.old, &it.new) {
+        _ if !names.are_in(&text(it)) => false,
+        _ if matches!(effect_of(it), Effect::WhereAllowed | Effect::Scale) => true,
+        (Some(old), Some(new)) => may_equal(old, new, &names),
+        _ => !it.field.ends_with("[]"),
+    };
+    let (more, certain): (Vec<_>, _) =
+        compare(&before, &after, &effect::keyed).into_iter().partition(is_open);
+    open.extend(more);
+    let names_in = |it| names.names_in(&text(it)).map(str::to_owned).collect::<Vec<_>>();
+    Differences { certain, names: open.iter().flat_map(names_in).collect(), open }
+}

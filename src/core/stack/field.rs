@@ -1,0 +1,136 @@
+//! How rules read the values of a stack: each is absent, unknown or known.
+//!
+//! The structs of the [model](super::model) cannot say that a value is unknown. They hold a stand-in
+//! for it, which means nothing, and only its place tells the difference.
+
+use crate::source::{Place, Spanned};
+use crate::stack::model::{Deploy, Healthcheck, Resource, Service, Text, UpdateConfig};
+
+/// A value of a stack file.
+///
+/// It has no default and no conversion to `Option`, so that each caller decides what an unknown
+/// value means for it.
+#[derive(Debug)]
+pub enum Field<'a, T> {
+    Absent,
+    /// The key is there, but its value depends on a variable or mark that only the deploy sets.
+    Unknown(Place),
+    Known(&'a Spanned<T>),
+}
+
+impl<T> Clone for Field<'_, T> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<T> Copy for Field<'_, T> {}
+
+impl<'a, T> Field<'a, T> {
+    /// Reads a value of the model.
+    pub fn of(value: impl Into<Option<&'a Spanned<T>>>) -> Self {
+        match value.into() {
+            None => Self::Absent,
+            Some(value) if value.place.is_unset() => Self::Unknown(value.place),
+            Some(value) => Self::Known(value),
+        }
+    }
+
+    pub fn is_absent(self) -> bool {
+        matches!(self, Self::Absent)
+    }
+
+    pub fn is_unknown(self) -> bool {
+        matches!(self, Self::Unknown(_))
+    }
+
+    /// Whether the value is known and passes a test.
+    pub fn is(self, test: impl FnOnce(&T) -> bool) -> bool {
+        matches!(self, Self::Known(it) if test(&it.value))
+    }
+
+    /// Whether the value is unknown, or known and passes a test.
+    pub fn may_be(self, test: impl FnOnce(&T) -> bool) -> bool {
+        self.is_unknown() || self.is(test)
+    }
+}
+
+/// Defines the methods that read the values of a service.
+macro_rules! accessors {
+    ($($(#[$doc:meta])* $name:ident: $kind:ty = |$service:ident| $value:expr;)*) => {
+        #[doc(hidden)]
+        impl Service {
+            $(
+                $(#[$doc])*
+                pub fn $name(&self) -> Field<'_, $kind> {
+                    fn read($service: &Service) -> Option<&Spanned<$kind>> {
+                        $value.as_ref()
+                    }
+                    Field::of(read(self))
+                }
+            )*
+        }
+    };
+}
+
+fn deploy(service: &Service) -> Option<&Deploy> {
+    service.deploy.as_deref()
+}
+
+fn limits(service: &Service) -> Option<&Resource> {
+    deploy(service)?.resources.limits.as_ref()
+}
+
+fn reservations(service: &Service) -> Option<&Resource> {
+    deploy(service)?.resources.reservations.as_ref()
+}
+
+fn update(service: &Service) -> Option<&UpdateConfig> {
+    deploy(service)?.update_config.as_ref()
+}
+
+fn health(service: &Service) -> Option<&Healthcheck> {
+    service.healthcheck.as_ref()
+}
+
+accessors! {
+    /// `deploy.mode`.
+    mode: String = |it| deploy(it)?.mode;
+    /// `deploy.replicas`.
+    replicas: u64 = |it| deploy(it)?.replicas;
+    /// `deploy.endpoint_mode`.
+    endpoint_mode: String = |it| deploy(it)?.endpoint_mode;
+    /// `deploy.placement.max_replicas_per_node`.
+    max_replicas_per_node: u64 = |it| deploy(it)?.placement.max_replicas_per_node;
+    /// `deploy.resources.limits.memory`, in bytes.
+    memory_limit: i64 = |it| limits(it)?.memory;
+    /// `deploy.resources.limits.cpus`, as written.
+    cpu_limit: String = |it| limits(it)?.cpus;
+    /// `deploy.resources.reservations.memory`, in bytes.
+    memory_reservation: i64 = |it| reservations(it)?.memory;
+    /// `deploy.resources.reservations.cpus`, as written.
+    cpu_reservation: String = |it| reservations(it)?.cpus;
+    /// `deploy.update_config.order`.
+    update_order: String = |it| update(it)?.order;
+    /// `deploy.update_config.parallelism`.
+    update_parallelism: u64 = |it| update(it)?.parallelism;
+    /// `deploy.update_config.monitor`, in nanoseconds.
+    update_monitor: i64 = |it| update(it)?.monitor;
+    /// `deploy.update_config.failure_action`.
+    failure_action: String = |it| update(it)?.failure_action;
+    /// `deploy.restart_policy.condition`.
+    restart_condition: String = |it| deploy(it)?.restart_policy.as_ref()?.condition;
+    /// `healthcheck.disable`.
+    disables_healthcheck: bool = |it| health(it)?.disable;
+    /// `read_only`.
+    read_only: bool = |it| it.read_only;
+    /// `stop_grace_period`, in nanoseconds.
+    stop_grace_period: i64 = |it| it.stop_grace_period;
+    /// `user`.
+    user: String = |it| it.user;
+}
+
+/// Whether an item of a list is unknown, so that the list may have any item.
+pub fn has_unknown<'a>(items: impl IntoIterator<Item = &'a Text>) -> bool {
+    items.into_iter().any(|it| Field::of(it).is_unknown())
+}

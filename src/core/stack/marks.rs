@@ -1,0 +1,59 @@
+//! Marks: strings in a stack file that a script replaces before the deploy, such as `__TAG__`.
+//!
+//! A mark is an unknown value, like a variable. Unlike a variable, it need not be valid YAML.
+
+use std::ops::Range;
+
+use crate::source::{SourceId, Span};
+use crate::yaml::{self, Document};
+
+/// Returns the byte ranges of the marks in a file, sorted and without overlaps.
+pub(super) fn find(text: &str, marks: &[String]) -> Vec<Range<usize>> {
+    let found = marks.iter().filter(|it| !it.is_empty()).flat_map(|it| text.match_indices(it));
+    let mut ranges: Vec<_> = found.map(|(at, mark)| at..at + mark.len()).collect();
+    ranges.sort_by_key(|it| (it.start, usize::MAX - it.end));
+    ranges.dedup_by(|next, kept| next.start < kept.end);
+    ranges
+}
+
+/// Returns a mark without the characters that YAML or interpolation would interpret. The length stays.
+pub(super) fn masked(mark: &str) -> String {
+    mark.replace(|it| "{}[]*&!|>%@`$,".contains(it), "_")
+}
+
+/// Returns the name under which reports refer to a mark: `TAG` for `{{ TAG }}`.
+pub(super) fn name(mark: &str) -> String {
+    let name = mark.replace(|it: char| !it.is_ascii_alphanumeric(), "_");
+    Some(name.trim_matches('_')).filter(|it| !it.is_empty()).unwrap_or("MARK").to_owned()
+}
+
+/// Parses a stack file as if its marks were plain words. A mark that stands for whole lines is left
+/// out, and its line is listed in [`Document::guessed`].
+pub fn parse(source: SourceId, text: &str, marks: &[String]) -> Document {
+    let mut ranges = find(text, marks);
+    // A mark such as `replicas: 1` is YAML as it stands.
+    ranges.retain(|it| !text[it.clone()].contains(": "));
+    if ranges.is_empty() {
+        return yaml::parse(source, text);
+    }
+    let mut plain = text.to_owned();
+    for range in &ranges {
+        plain.replace_range(range.clone(), &masked(&text[range.clone()]));
+    }
+    let document = yaml::parse(source, &plain);
+    if document.errors.is_empty() {
+        return document;
+    }
+    let mut guessed = Vec::new();
+    for range in ranges {
+        let start = text[..range.start].rfind('\n').map_or(0, |it| it + 1);
+        let end = text[range.end..].find('\n').map_or(text.len(), |it| range.end + it);
+        let before = text[start..range.start].trim();
+        if before.starts_with("<<") || before.is_empty() && text[range.end..end].trim().is_empty() {
+            plain.replace_range(start..end, &" ".repeat(end - start));
+            guessed.push(Span::new(source, start, end));
+        }
+    }
+    let without_lines = yaml::parse(source, &plain);
+    if without_lines.errors.is_empty() { Document { guessed, ..without_lines } } else { document }
+}

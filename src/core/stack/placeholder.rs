@@ -1,0 +1,140 @@
+//! Text with unknown parts. Each is written `${NAME}`, after the variable or mark that supplies it.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// The names whose values are unknown. Any other `${NAME}` is plain text, as `$${NAME}` produces it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Placeholders(BTreeSet<String>);
+
+impl Placeholders {
+    /// No unknown names.
+    pub const NONE: Self = Self(BTreeSet::new());
+
+    /// Adds names. Their case is ignored, because Docker changes the case of some values.
+    pub fn extend<'n>(&mut self, names: impl IntoIterator<Item = &'n String>) {
+        self.0.extend(names.into_iter().map(|it| it.to_ascii_lowercase()));
+    }
+
+    /// Returns the names of both sets.
+    pub fn and(&self, other: &Self) -> Self {
+        Self(&self.0 | &other.0)
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    fn ranges(&self, text: &str) -> impl Iterator<Item = Range<usize>> {
+        ranges(text).filter(|it| self.0.contains(&name(text, it).to_ascii_lowercase()))
+    }
+
+    /// Whether a text has an unknown part.
+    pub fn are_in(&self, text: &str) -> bool {
+        self.ranges(text).next().is_some()
+    }
+
+    /// Whether all of a text is one unknown value.
+    pub fn is_whole(&self, text: &str) -> bool {
+        self.ranges(text).next() == Some(0..text.len())
+    }
+
+    /// Returns the names of the unknown parts of a text, in order.
+    pub fn names_in<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
+        self.ranges(text).map(move |it| name(text, &it))
+    }
+
+    /// Returns the known pieces of a text, which its unknown parts separate.
+    fn pieces<'t>(&self, text: &'t str) -> Vec<&'t str> {
+        let (mut pieces, mut start) = (Vec::new(), 0);
+        for range in self.ranges(text) {
+            pieces.push(&text[start..range.start]);
+            start = range.end;
+        }
+        pieces.push(&text[start..]);
+        pieces
+    }
+
+    /// Whether some values of the unknown parts make two texts equal. A name has the same value in
+    /// both.
+    pub fn may_equal(&self, one: &str, other: &str) -> bool {
+        let (a, b) = (self.pieces(one), self.pieces(other));
+        match (a.as_slice(), b.as_slice()) {
+            _ if self.names_in(one).eq(self.names_in(other)) => one == other,
+            (pattern, [text]) | ([text], pattern) => matches(pattern, text),
+            ([a_start, .., a_end], [b_start, .., b_end]) => {
+                (a_start.starts_with(b_start) || b_start.starts_with(a_start))
+                    && (a_end.ends_with(b_end) || b_end.ends_with(a_end))
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns a text in which each unknown part has another value than before: `site_${new TAG}`.
+    pub fn renewed(&self, text: &str) -> String {
+        let mut renewed = text.to_owned();
+        for range in self.ranges(text).collect::<Vec<_>>().into_iter().rev() {
+            renewed.insert_str(range.start + 2, "new ");
+        }
+        renewed
+    }
+}
+
+/// Whether `text` consists of these pieces in order, with anything between them.
+fn matches(pieces: &[&str], text: &str) -> bool {
+    let [first, middle @ .., last] = pieces else { return pieces == [text] };
+    let inner = text.strip_prefix(first).and_then(|it| it.strip_suffix(last));
+    let after = |rest: &str, piece: &&str| rest.find(piece).map(|at| at + piece.len());
+    inner.is_some_and(|inner| {
+        middle.iter().try_fold(inner, |rest, piece| Some(&rest[after(rest, piece)?..])).is_some()
+    })
+}
+
+/// Returns the byte range of each `${NAME}`.
+fn ranges(text: &str) -> impl Iterator<Item = Range<usize>> {
+    let is_of_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
+    text.match_indices("${").filter_map(move |(start, _)| {
+        let rest = text[start + 2..].trim_start_matches(is_of_name);
+        rest.starts_with('}').then(|| start..text.len() - rest.len() + 1)
+    })
+}
+
+fn name<'t>(text: &'t str, range: &Range<usize>) -> &'t str {
+    &text[range.start + 2..range.end - 1]
+}
+
+/// Replaces each `${NAME}` in a string that is known to have unknown parts.
+pub(crate) fn replace<'t>(text: &'t str, with: &str) -> Cow<'t, str> {
+    let (mut result, mut start) = (String::new(), 0);
+    for range in ranges(text) {
+        result.extend([&text[start..range.start], with]);
+        start = range.end;
+    }
+    if start == 0 { Cow::Borrowed(text) } else { Cow::Owned(result + &text[start..]) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Placeholders;
+
+    #[test]
+    fn texts_may_be_equal_if_their_known_parts_agree() {
+        let mut unknown = Placeholders::default();
+        unknown.extend(&["A".to_owned(), "B".to_owned()]);
+        for (one, other, expected) in [
+            ("web:${A}", "web:1.4", true),
+            ("web:${A}", "api:1.4", false),
+            ("${A}/web:${B}", "hub/web:1", true),
+            ("${A}/web:${B}", "hub/api:1", false),
+            ("web:${A}", "web:${B}", true),
+            ("web:${A}", "api:${B}", false),
+            ("v${A}", "v${A}-slim", false),
+            ("a${A}a", "a", false),
+            ("echo ${HOME}", "echo /root", false),
+        ] {
+            assert_eq!(unknown.may_equal(one, other), expected, "{one} and {other}");
+            assert_eq!(unknown.may_equal(other, one), expected, "{other} and {one}");
+        }
+    }
+}

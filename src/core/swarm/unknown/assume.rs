@@ -1,0 +1,238 @@
+//! Gives unknown values the values that run now, so that a comparison invents no change.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use crate::cluster::running::{Content, Running, RunningObject, is_of};
+use crate::plan::comparable;
+use crate::stack::placeholder::Placeholders;
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::spec::{Data, ServiceSpec, Specs};
+use crate::swarm::unknown::Unknowns;
+
+/// Replaces each unknown value in `specs` by that of `running`, if it can have that value. The facts of
+/// a service keep what was written. `earlier` has the facts of `running`, if it comes from stack files.
+pub fn assume(
+    specs: &mut Specs,
+    facts: &mut SpecFacts,
+    names: &Placeholders,
+    (running, earlier): (&Running, &SpecFacts),
+    namespace: &str,
+) {
+    if names.is_empty() {
+        return;
+    }
+    let secrets = specs.secrets.iter_mut().map(|it| (&mut it.name, &it.data));
+    let secrets = name_versions(secrets.collect(), &running.secrets, names, namespace);
+    let configs = specs.configs.iter_mut().map(|it| (&mut it.name, &it.data));
+    let configs = name_versions(configs.collect(), &running.configs, names, namespace);
+    assume_networks(specs, names, running, namespace);
+    for spec in specs.services.values_mut() {
+        let container = &mut spec.task_template.container_spec;
+        let secrets = container.secrets.iter_mut().map(|it| (&mut it.name, &secrets));
+        for (name, new) in
+            secrets.chain(container.configs.iter_mut().map(|it| (&mut it.name, &configs)))
+        {
+            if let Some(new) = new.get(name) {
+                name.clone_from(new);
+            }
+        }
+        let Some(old) = running.services.get(&spec.name) else { continue };
+        let facts = facts.entry(spec);
+        let Some(written) = facts.unknown.clone() else { continue };
+        let old_unknown = earlier.of(&old.spec).unknown.clone().unwrap_or_default();
+        if let Some((assumed, rest)) = assume_service(spec, &written, &old.spec, &old_unknown) {
+            facts.unknown = Some(rest);
+            facts.written = Some(Box::new((std::mem::replace(spec, assumed), written)));
+        }
+    }
+}
+
+/// Names the secrets or configs whose names have unknown parts. One with the content of a running
+/// version is that version. One with other content is a new version: that is what the variable is for.
+/// Returns the names of the new versions by their written names.
+fn name_versions(
+    objects: Vec<(&mut String, &Data)>,
+    running: &BTreeMap<String, RunningObject>,
+    names: &Placeholders,
+    namespace: &str,
+) -> BTreeMap<String, String> {
+    let mut renewed = BTreeMap::new();
+    let taken: Vec<String> = objects.iter().map(|it| it.0.clone()).collect();
+    for (name, data) in objects.into_iter().filter(|it| names.are_in(it.0)) {
+        let is_version = |(other, object): &(&String, &RunningObject)| {
+            let is_free = !taken.contains(other) && !running.contains_key(name.as_str());
+            *other == name
+                || is_free && is_of(&object.labels, namespace) && names.may_equal(name, other)
+        };
+        let versions: Vec<_> = running.iter().filter(is_version).collect();
+        let content = Content::of(data);
+        let may_be_same = |object: &RunningObject| match (&object.content, &content) {
+            (Content::Hash(old, _), Content::Hash(new, _)) => old == new,
+            _ => true,
+        };
+        match versions.iter().rev().find(|it| may_be_same(it.1)) {
+            Some((same, _)) => name.clone_from(same),
+            None if versions.is_empty() => {}
+            None => {
+                let new = names.renewed(name);
+                renewed.insert(std::mem::replace(name, new.clone()), new);
+            }
+        }
+    }
+    renewed
+}
+
+fn assume_networks(specs: &mut Specs, names: &Placeholders, running: &Running, namespace: &str) {
+    let written = std::mem::take(&mut specs.networks);
+    for (name, mut spec) in written.clone() {
+        let mut own = running.networks.values().map(|it| &it.spec);
+        let old = own.find(|it| {
+            let is_free = !written.contains_key(&it.name) && !running.networks.contains_key(&name);
+            it.name == name
+                || is_free && is_of(&it.labels, namespace) && names.may_equal(&name, &it.name)
+        });
+        if let Some(old) = old {
+            let mut json = to_json(&spec);
+            fill(&mut json, &to_json(old), names);
+            spec = serde_json::from_value(json).unwrap_or(spec);
+        }
+        specs.networks.insert(spec.name.clone(), spec);
+    }
+}
+
+/// Returns the spec with the values of `old`, and what is still unknown. `None` if nothing is assumed.
+fn assume_service(
+    spec: &ServiceSpec,
+    written: &Unknowns,
+    old: &ServiceSpec,
+    old_unknown: &Unknowns,
+) -> Option<(ServiceSpec, Unknowns)> {
+    let names = written.names.and(&old_unknown.names);
+    let (before, old) = (to_json(spec), to_json(&comparable(old, spec)));
+    let mut json = before.clone();
+    fill(&mut json, &old, &names);
+    let mut rest = Vec::new();
+    for part in &written.parts {
+        let value = old.pointer(part.pointer);
+        if old_unknown.parts.contains(part) || !part.is_item && old_unknown.has(part.pointer) {
+            rest.push(part.clone());
+        } else if part.is_item {
+            let (olds, own) = (items(value), json.pointer(part.pointer));
+            let mut free =
+                olds.iter().filter(|it| !items(own).iter().any(|own| is_within(own, it)));
+            match free.find(|it| may_equal(&part.value, it, &names)).cloned() {
+                Some(item) => {
+                    part.put(item, &mut json);
+                    if let Some(Value::Array(own)) = json.pointer_mut(part.pointer) {
+                        own.sort_by_key(|own| olds.iter().position(|it| is_within(own, it)));
+                    }
+                }
+                None => rest.push(part.clone()),
+            }
+        } else if let Some(value) = value {
+            if may_equal(&part.value, value, &names) {
+                part.put(value.clone(), &mut json);
+            } else {
+                rest.push(part.clone());
+            }
+        }
+    }
+    if json == before && rest == written.parts {
+        return None;
+    }
+    Some((serde_json::from_value(json).ok()?, Unknowns { parts: rest, ..written.clone() }))
+}
+
+fn to_json(value: &impl serde::Serialize) -> Value {
+    serde_json::to_value(value).unwrap_or_default()
+}
+
+fn items(list: Option<&Value>) -> &[Value] {
+    list.and_then(Value::as_array).map_or(&[], Vec::as_slice)
+}
+
+/// Whether `stored` is `sent` with what the manager adds to it.
+fn is_within(sent: &Value, stored: &Value) -> bool {
+    may_equal(sent, stored, &Placeholders::NONE)
+}
+
+fn has_unknown(value: &Value, names: &Placeholders) -> bool {
+    match value {
+        Value::String(text) => names.are_in(text),
+        Value::Array(items) => items.iter().any(|it| has_unknown(it, names)),
+        Value::Object(fields) => fields.values().any(|it| has_unknown(it, names)),
+        _ => false,
+    }
+}
+
+/// Whether some values of the unknown parts make `pattern` equal to `value`. Fields that only `value`
+/// has do not count, and neither do IDs.
+pub(crate) fn may_equal(pattern: &Value, value: &Value, names: &Placeholders) -> bool {
+    match (pattern, value) {
+        (Value::String(one), Value::String(other)) => names.may_equal(one, other),
+        (Value::String(text), _) | (_, Value::String(text)) => names.are_in(text),
+        (Value::Object(fields), Value::Object(others)) => fields.iter().all(|(key, it)| {
+            let other = others.get(key).unwrap_or(&Value::Null);
+            key.ends_with("ID") && key.len() > 3 || may_equal(it, other, names)
+        }),
+        (Value::Array(one), Value::Array(other)) => {
+            one.len() == other.len() && one.iter().zip(other).all(|it| may_equal(it.0, it.1, names))
+        }
+        _ => pattern == value,
+    }
+}
+
+/// Replaces each unknown value in `pattern` by the known one in the same place of `known`, if it can
+/// have that value.
+pub(crate) fn fill(pattern: &mut Value, known: &Value, names: &Placeholders) {
+    if !has_unknown(pattern, names) || pattern == known {
+        return;
+    }
+    match (pattern, known) {
+        (Value::Object(fields), Value::Object(others)) => {
+            for (key, value) in fields {
+                others.get(key).into_iter().for_each(|it| fill(value, it, names));
+            }
+        }
+        (Value::Array(own), Value::Array(others)) => fill_list(own, others, names),
+        (own, _) if !has_unknown(known, names) && may_equal(own, known, names) => {
+            own.clone_from(known);
+        }
+        _ => {}
+    }
+}
+
+fn fill_list(own: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
+    let is_known = |it: &Value| !has_unknown(it, names);
+    // One variable can supply several words of a command.
+    let words = |items: &[Value]| {
+        items.iter().map(|it| it.as_str().map(str::to_owned)).collect::<Option<Vec<_>>>()
+    };
+    if let Some((one, other)) = words(own).zip(words(known))
+        && one.iter().any(|it| names.is_whole(it))
+        && known.iter().all(is_known)
+        && names.may_equal(&one.join(" "), &other.join(" "))
+    {
+        return known.clone_into(own);
+    }
+    let mut free: Vec<&Value> = known.iter().filter(|it| is_known(it)).collect();
+    free.retain(|it| !own.iter().any(|own| is_within(own, it)));
+    for item in own.iter_mut().filter(|it| !is_known(it) && !known.contains(it)) {
+        let Some(at) = free.iter().position(|it| may_equal(item, it, names)) else { continue };
+        let other = free.remove(at);
+        if item.is_object() && other.is_object() {
+            fill(item, other, names);
+        } else {
+            item.clone_from(other);
+        }
+    }
+    // Docker sorts many lists, so an unknown value can also change the position of its item.
+    let position = |own: &Value| known.iter().position(|it| is_within(own, it));
+    let mut positions: Vec<_> = own.iter().map(position).collect();
+    positions.sort_unstable();
+    if positions.into_iter().eq((0..known.len()).map(Some)) {
+        own.sort_by_key(position);
+    }
+}

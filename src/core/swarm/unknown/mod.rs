@@ -1,0 +1,104 @@
+//! The unknown values of service specs.
+//!
+//! Free text, such as an image or a label, keeps its `${NAME}` in the spec. A value that the manager or
+//! the planner interprets cannot do that: it is left out of the spec, and kept next to it as a [`Part`].
+//! Planning with such a spec is optimistic, so what fails there fails for every value.
+
+mod assume;
+mod withdraw;
+
+pub use assume::assume;
+pub(crate) use assume::{fill, may_equal};
+pub use withdraw::withdraw;
+
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use crate::stack::placeholder::Placeholders;
+use crate::swarm::spec::{PortConfig, ServiceSpec};
+
+/// An unknown value that its spec does not hold.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Part {
+    /// The JSON pointer of the field, or of the list for an item.
+    pub pointer: &'static str,
+    /// The text as written, or the fields of an item that are needed to recognize it.
+    pub value: Value,
+    pub is_item: bool,
+}
+
+/// The pointer of a service's mode.
+pub const MODE: &str = "/Mode";
+/// The pointer of a service's published ports.
+pub const PORTS: &str = "/EndpointSpec/Ports";
+/// The pointer of a service's constraints.
+pub const CONSTRAINTS: &str = "/TaskTemplate/Placement/Constraints";
+
+/// What is unknown about one version of a service.
+#[derive(Clone, Debug, Default)]
+pub struct Unknowns {
+    pub names: Arc<Placeholders>,
+    pub parts: Vec<Part>,
+}
+
+impl Unknowns {
+    /// Returns a spec as JSON with these parts in their places.
+    pub(crate) fn complete(&self, spec: &ServiceSpec) -> Value {
+        let mut json = serde_json::to_value(spec).unwrap_or_default();
+        self.parts.iter().for_each(|it| it.put(it.value.clone(), &mut json));
+        json
+    }
+
+    /// Whether a field, or an item of a list, is unknown.
+    pub fn has(&self, pointer: &str) -> bool {
+        self.parts.iter().any(|it| it.pointer == pointer)
+    }
+
+    /// Returns the names that decide the parts whose pointers pass a test.
+    fn names_of(&self, test: impl Fn(&str) -> bool) -> Vec<String> {
+        let texts = self.parts.iter().filter(|it| test(it.pointer)).map(|it| it.value.to_string());
+        let names = |it: String| self.names.names_in(&it).map(str::to_owned).collect::<Vec<_>>();
+        let mut names: Vec<_> = texts.flat_map(names).collect();
+        names.sort();
+        names.dedup();
+        names
+    }
+
+    /// Returns the ports of which only the target is unknown, and the names that decide the others.
+    pub fn ports(&self) -> (Vec<PortConfig>, Vec<String>) {
+        let (mut known, mut names) = (Vec::new(), Vec::new());
+        for part in self.parts.iter().filter(|it| it.pointer == PORTS) {
+            let mut port = part.value.clone();
+            port["TargetPort"] = 0.into();
+            let text = port.to_string();
+            names.extend(self.names.names_in(&text).map(str::to_owned));
+            known.extend(serde_json::from_value(port).ok().filter(|_| !self.names.are_in(&text)));
+        }
+        (known, names)
+    }
+
+    /// Returns the names that decide how many tasks there are, or on which nodes they can run.
+    pub fn names_of_placement(&self) -> Vec<String> {
+        let starts = [MODE, "/TaskTemplate/Placement", "/TaskTemplate/Resources/Reservations"];
+        self.names_of(|pointer| starts.iter().any(|it| pointer.starts_with(it)))
+    }
+}
+
+impl Part {
+    /// Writes a value into the place of this part.
+    fn put(&self, value: Value, spec: &mut Value) {
+        let mut place = spec;
+        for key in self.pointer.split('/').skip(1) {
+            if !place.is_object() {
+                *place = Value::Null;
+            }
+            place = &mut place[key];
+        }
+        match place {
+            Value::Array(items) if self.is_item => items.push(value),
+            _ if self.is_item => *place = Value::Array(vec![value]),
+            _ => *place = value,
+        }
+    }
+}

@@ -1,0 +1,271 @@
+//! Takes the stand-ins for unknown values out of the specs.
+
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use crate::source::{Named, Place, Spanned};
+use crate::stack::model::{FileReference, Mount, Port, Service, UpdateConfig, text};
+use crate::stack::placeholder::{self, Placeholders};
+use crate::stack::{Stack, Volume};
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::spec::{ServiceSpec, Specs};
+use crate::swarm::unknown::{CONSTRAINTS, MODE, PORTS, Part, Unknowns};
+use crate::value::constraint;
+
+/// Moves the unknown values of a converted stack from its specs to `facts`.
+pub fn withdraw(stack: &Stack, namespace: &str, specs: &mut Specs, facts: &mut SpecFacts) {
+    if stack.unknown_values.names.is_empty() {
+        return;
+    }
+    let names = Arc::new(stack.unknown_values.names.clone());
+    for network in specs.networks.values_mut().filter(|it| names.are_in(&it.driver)) {
+        "overlay".clone_into(&mut network.driver);
+    }
+    let has_unknown_driver = |it: &&Named<Volume>| names.are_in(text(it.driver.as_ref()));
+    let volumes = stack.volumes.iter().filter(has_unknown_driver);
+    let drivers = volumes.map(|it| (it.name.value.as_str(), text(it.driver.as_ref()))).collect();
+    let mut work = Withdrawal { stack, namespace, names: &names, drivers, parts: Vec::new() };
+    for service in &stack.services {
+        let Some(spec) = specs.services.get_mut(&service.name.value) else { continue };
+        work.lists(service, spec);
+        work.fields(service, spec);
+        let parts = std::mem::take(&mut work.parts);
+        facts.entry(spec).unknown = Some(Unknowns { names: Arc::clone(&names), parts });
+    }
+}
+
+struct Withdrawal<'a> {
+    stack: &'a Stack,
+    namespace: &'a str,
+    names: &'a Placeholders,
+    /// The unknown drivers, by the key of their volume.
+    drivers: rustc_hash::FxHashMap<&'a str, &'a str>,
+    parts: Vec<Part>,
+}
+
+/// Returns the place of an optional value.
+fn at<T>(value: Option<&Spanned<T>>) -> Option<Place> {
+    value.map(|it| it.place)
+}
+
+impl<'a> Withdrawal<'a> {
+    /// Returns the text at a place if its value is unknown.
+    fn unknown(&self, place: Option<Place>) -> Option<&'a str> {
+        self.stack.unknown_values.text(place?)
+    }
+
+    /// Returns a known value as JSON, and an unknown one as its text.
+    fn value<T: Clone + Into<Value>>(&self, value: Option<&Spanned<T>>) -> Value {
+        let known = || value.map(|it| it.value.clone().into()).unwrap_or_default();
+        self.unknown(at(value)).map_or_else(known, Value::from)
+    }
+
+    fn add_item(&mut self, pointer: &'static str, mut value: Value) {
+        if let Value::Object(fields) = &mut value {
+            fields.retain(|_, it| !it.is_null() && *it != false && *it != "" && *it != 0);
+        }
+        self.parts.push(Part { pointer, value, is_item: true });
+    }
+
+    /// Withdraws the numbers, flags and keywords.
+    fn fields(&mut self, service: &Service, spec: &mut ServiceSpec) {
+        let places = places(service).into_iter();
+        let unknown = places.filter_map(|(pointer, place)| Some((pointer, self.unknown(place)?)));
+        let mut unknown: Vec<_> = unknown.collect();
+        if unknown.is_empty() {
+            return;
+        }
+        let mut json = serde_json::to_value(&*spec).unwrap_or_default();
+        // Of the two places of `replicas`, keep that of the service's mode.
+        unknown.retain(|(pointer, _)| {
+            !pointer.starts_with("/Mode/") || json.pointer(pointer).is_some()
+        });
+        if unknown.iter().any(|it| it.0 == MODE) {
+            unknown.retain(|it| !it.0.starts_with("/Mode/"));
+        }
+        for (pointer, text) in unknown {
+            let (parent, key) = pointer.rsplit_once('/').unwrap_or_default();
+            // Without a parallelism, all tasks would be updated at once. Its stand-in is the default.
+            if let Some(Value::Object(fields)) = json.pointer_mut(parent)
+                && key != "Parallelism"
+            {
+                fields.remove(key);
+            }
+            self.parts.push(Part { pointer, value: text.into(), is_item: false });
+        }
+        if let Ok(rest) = serde_json::from_value(json) {
+            *spec = rest;
+        }
+    }
+
+    /// Withdraws the items of lists.
+    fn lists(&mut self, service: &Service, spec: &mut ServiceSpec) {
+        let task = &mut spec.task_template;
+        if let Some(placement) = &mut task.placement {
+            let names = self.names;
+            let is_unknown = |it: &mut String| names.are_in(it) && may_be_valid(it);
+            for constraint in placement.constraints.extract_if(.., is_unknown) {
+                self.add_item(CONSTRAINTS, constraint.into());
+            }
+        }
+        // The converter has left out the networks that it cannot look up.
+        for network in service.networks.iter().filter(|it| self.names.are_in(&it.name.value)) {
+            self.add_item("/TaskTemplate/Networks", network.name.value.as_str().into());
+        }
+        if let Some(endpoint) = &mut spec.endpoint_spec {
+            for port in &service.ports {
+                self.port(port, &mut endpoint.ports);
+            }
+        }
+        let container = &mut task.container_spec;
+        for mount in &service.volumes {
+            if self.mount(mount) {
+                container.mounts.retain(|it| it.target != text(mount.target.as_ref()));
+            }
+        }
+        for secret in &service.secrets {
+            if let Some(target) = self.reference("/TaskTemplate/ContainerSpec/Secrets", secret) {
+                container.secrets.retain(|it| it.file.as_ref().is_none_or(|it| it.name != target));
+            }
+        }
+        for config in &service.configs {
+            if let Some(target) = self.reference("/TaskTemplate/ContainerSpec/Configs", config) {
+                container.configs.retain(|it| it.file.as_ref().is_none_or(|it| it.name != target));
+            }
+        }
+        for limit in &service.ulimits {
+            let Some(written) = self.unknown(Some(limit.value.place)) else { continue };
+            container.ulimits.retain(|it| it.name != limit.name.value);
+            let item = json!({ "Name": limit.name.value, "Soft": written });
+            self.add_item("/TaskTemplate/ContainerSpec/Ulimits", item);
+        }
+    }
+
+    fn port(&mut self, port: &Port, sent: &mut Vec<crate::swarm::spec::PortConfig>) {
+        let (target, published) = (port.target.as_ref(), port.published.as_ref());
+        let (protocol, mode) = (port.protocol.as_ref(), port.mode.as_ref());
+        let places = [at(target), at(published), at(protocol), at(mode)];
+        if places.iter().all(|it| self.unknown(*it).is_none()) {
+            return;
+        }
+        let number = |it: Option<&Spanned<u32>>| it.map_or(0, |it| it.value);
+        let position = sent.iter().position(|it| {
+            (it.target_port, it.published_port) == (number(target), number(published))
+                && (it.protocol.as_str(), it.publish_mode.as_str()) == (text(protocol), text(mode))
+        });
+        sent.drain(position.map_or(0..0, |it| it..it + 1));
+        // A short port has one text, so each unknown number is named after its variables.
+        let named = |value: Value| match value.as_str().filter(|_| port.short) {
+            Some(text) if self.names.are_in(text) => self
+                .names
+                .names_in(text)
+                .map(|it| ["${", it, "}"].concat())
+                .collect::<String>()
+                .into(),
+            _ => value,
+        };
+        let item = json!({
+            "Protocol": named(self.value(protocol)),
+            "TargetPort": named(self.value(target)),
+            "PublishedPort": named(self.value(published)),
+            "PublishMode": self.value(mode),
+        });
+        self.add_item(PORTS, item);
+    }
+
+    /// Adds a part for a mount whose type, volume or flags are unknown. Returns whether it did.
+    fn mount(&mut self, mount: &Mount) -> bool {
+        let source = text(mount.source.as_ref());
+        let is_volume = matches!(text(mount.kind.as_ref()), "" | "volume");
+        let is_path = mount.short && !is_volume;
+        let target = text(mount.target.as_ref());
+        let driver = self.drivers.get(source).copied();
+        let is_unknown = self.unknown(at(mount.read_only.as_ref())).is_some()
+            || self.unknown(at(mount.kind.as_ref())).is_some() && !is_path
+            || is_volume && (self.names.are_in(source) || driver.is_some());
+        if !is_unknown {
+            return false;
+        }
+        let source = match source {
+            _ if !self.names.are_in(source) => String::new(),
+            _ if is_volume && !source.starts_with('$') => format!("{}_{source}", self.namespace),
+            _ => source.to_owned(),
+        };
+        let kind = mount.kind.as_ref().filter(|it| self.names.are_in(it));
+        let item = json!({
+            "Type": self.value(kind),
+            "Source": source,
+            "Target": target,
+            "ReadOnly": self.value(mount.read_only.as_ref()),
+            "VolumeOptions": driver.map(|it| json!({ "DriverConfig": { "Name": it } })),
+        });
+        self.add_item("/TaskTemplate/ContainerSpec/Mounts", item);
+        true
+    }
+
+    /// Adds a part for a secret or config whose source or mode is unknown, and returns its target.
+    fn reference<'r>(&mut self, pointer: &'static str, it: &'r FileReference) -> Option<&'r str> {
+        let target = text(it.target.as_ref().or(it.source.as_ref()));
+        let item = match (self.unknown(at(it.source.as_ref())), self.unknown(at(it.mode.as_ref())))
+        {
+            (Some(source), _) if it.target.is_none() => source.into(),
+            (Some(source), _) => {
+                let key = if pointer.ends_with("Secrets") { "SecretName" } else { "ConfigName" };
+                let first = self.names.names_in(source).next().unwrap_or_default();
+                json!({ "File": { "Name": target }, key: format!("${{{first}}}") })
+            }
+            (None, Some(mode)) => json!({ "File": { "Name": target, "Mode": mode } }),
+            (None, None) => return None,
+        };
+        self.add_item(pointer, item);
+        Some(target)
+    }
+}
+
+/// Whether some values make a constraint valid. An unknown part is one word, or all that follows it.
+fn may_be_valid(constraint: &str) -> bool {
+    !constraint.contains('=') || constraint::read(&placeholder::replace(constraint, "xx")).is_ok()
+}
+
+/// Returns the pointers of the values that are not free text, each with the place of its value.
+fn places(service: &Service) -> Vec<(&'static str, Option<Place>)> {
+    macro_rules! places {
+        ($section:expr, $prefix:literal: $($field:ident $name:literal),*) => {
+            [$((concat!($prefix, "/", $name), $section.and_then(|it| at(it.$field.as_ref())))),*]
+        };
+    }
+    macro_rules! update {
+        ($section:expr, $prefix:literal) => {{
+            let section: Option<&UpdateConfig> = $section;
+            places!(section, $prefix: parallelism "Parallelism", delay "Delay", monitor "Monitor",
+                failure_action "FailureAction", max_failure_ratio "MaxFailureRatio", order "Order")
+        }};
+    }
+    let deploy = service.deploy.as_deref();
+    let limits = deploy.and_then(|it| it.resources.limits.as_ref());
+    let reservations = deploy.and_then(|it| it.resources.reservations.as_ref());
+    let restart = deploy.and_then(|it| it.restart_policy.as_ref());
+    let health = service.healthcheck.as_ref();
+    [
+        &places!(deploy, "": mode "Mode", replicas "Mode/Replicated/Replicas",
+            replicas "Mode/ReplicatedJob/TotalCompletions", endpoint_mode "EndpointSpec/Mode")[..],
+        &update!(deploy.and_then(|it| it.update_config.as_ref()), "/UpdateConfig"),
+        &update!(deploy.and_then(|it| it.rollback_config.as_ref()), "/RollbackConfig"),
+        &places!(limits, "/TaskTemplate/Resources/Limits": cpus "NanoCPUs", memory "MemoryBytes"),
+        &places!(reservations, "/TaskTemplate/Resources/Reservations": cpus "NanoCPUs",
+            memory "MemoryBytes"),
+        &places!(restart, "/TaskTemplate/RestartPolicy": condition "Condition", delay "Delay",
+            max_attempts "MaxAttempts", window "Window"),
+        &places!(Some(service).filter(|_| restart.is_none()), "/TaskTemplate": restart "RestartPolicy"),
+        &places!(deploy.map(|it| &it.placement), "/TaskTemplate/Placement":
+            max_replicas_per_node "MaxReplicas"),
+        &places!(service.logging.as_ref(), "/TaskTemplate/LogDriver": driver "Name"),
+        &places!(health, "/TaskTemplate/ContainerSpec/Healthcheck": interval "Interval",
+            timeout "Timeout", retries "Retries", start_period "StartPeriod",
+            start_interval "StartInterval", disable "Test"),
+        &places!(Some(service), "/TaskTemplate/ContainerSpec": read_only "ReadOnly", tty "TTY",
+            stdin_open "OpenStdin", stop_grace_period "StopGracePeriod", isolation "Isolation"),
+    ]
+    .concat()
+}
