@@ -22,6 +22,10 @@ pub(crate) enum Kind {
     /// Whether objects that look new already exist, since Portainer can hide them. The names are
     /// those objects.
     HiddenObjects,
+    /// Whether the tool prunes. The names are the services that it would remove.
+    PruneSwitch,
+    /// Whether the tool pulls images again. The names are the services that it may then restart.
+    PullSwitch,
     /// The images whose lookup failed. The names are the images as written, each with the reason.
     ImageLookups,
     /// Whether images exist and fit the nodes. The names are the images as written.
@@ -49,6 +53,9 @@ impl Kind {
             Self::RunningState => "use --live",
             Self::HiddenObjects => "use the key of an administrator",
             Self::ImageLookups => "remove the cause, or use --images=false",
+            Self::PruneSwitch | Self::PullSwitch => {
+                "pass --prune or --resolve-image to see each choice"
+            }
             Self::Images => "add --images",
             Self::PartialStack => "list all its files under `[[stacks]]`",
             Self::Files => "run the check where you deploy, with --strict",

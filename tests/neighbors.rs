@@ -99,14 +99,15 @@ fn reports_conflicting_aliases_and_subnets_across_stacks() {
 }
 
 #[test]
-fn stacks_of_one_script_are_assumed_to_share_a_swarm() {
+fn stacks_of_one_run_share_a_swarm() {
     let port = "    ports: [\"8080:80\"]\n";
     let (shop, blog) = (service("shop", port), service("blog", port));
     let find = |files: &[(&str, &str)]| {
         let dir = folder(files);
         let done = run(dir.path(), &["check", "--format", "short", "--select", PORT]);
-        assert_eq!(code(&done), 0, "{}", err(&done));
-        out(&done).matches(PORT).count()
+        let count = out(&done).matches(PORT).count();
+        assert_eq!(code(&done), i32::from(count > 0), "{}", err(&done));
+        count
     };
     let script = "docker stack deploy -c shop.yml shop\ndocker stack deploy -c blog.yml blog\n";
     let stacks = [("shop.yml", shop.as_str()), ("blog.yml", blog.as_str())];
@@ -115,7 +116,7 @@ fn stacks_of_one_script_are_assumed_to_share_a_swarm() {
     let document = format!("```sh\n{script}```\n");
     assert_eq!(find(&[&stacks[..], &[("README.md", document.as_str())]].concat()), 0);
     let script = "docker stack deploy -c prod/stack.yml shop\n\
-                  docker stack deploy -c staging/stack.yml blog\n";
+                  docker --context staging stack deploy -c staging/stack.yml blog\n";
     let stacks = [("prod/stack.yml", shop.as_str()), ("staging/stack.yml", blog.as_str())];
     assert_eq!(find(&[&stacks[..], &[("deploy.sh", script)]].concat()), 0);
 }

@@ -168,7 +168,10 @@ fn stacks_share_their_nodes_in_the_order_of_their_deploys() {
     let files =
         [("wiki.yml", &*stack), ("blog.yml", &stack), ("deploy.sh", script), ("nodes.yml", NODES)];
     let folder = repository(&files);
-    assert_eq!(folder.run("plan blog").code, 0);
+    for (command, code) in [("plan wiki", 0), ("plan blog", 1), ("check -s blog", 1), ("check", 1)]
+    {
+        assert_eq!(folder.run(command).code, code, "{command}");
+    }
     let plan = folder.json("plan");
     assert_eq!(plan["stacks"], json!(["wiki", "blog"]));
     assert_eq!(plan["pending"][0]["service"], "blog_web");
@@ -291,4 +294,21 @@ fn plan_names_the_nodes_at_80_columns() {
     assert!(out.lines().all(|it| it.chars().count() <= 80), "{out}");
     let row = out.lines().find(|it| it.starts_with("warehouse_web")).unwrap();
     assert!(["mgr1", "app1", "app2"].iter().all(|it| row.contains(it)), "{out}");
+}
+
+#[test]
+fn the_changes_of_several_stacks_are_saved_and_shown_as_one_page() {
+    let script = "docker stack deploy -c wiki.yml wiki\ndocker stack deploy -c blog.yml blog\n";
+    let stack = web("");
+    let folder = repository(&[("wiki.yml", &*stack), ("blog.yml", &stack), ("deploy.sh", script)]);
+    folder.write("wiki.yml", web("    working_dir: /a\n"));
+    folder.write("blog.yml", web("    working_dir: /<b>\n"));
+    let page = folder.run("diff --git HEAD --format html").out;
+    assert!(page.contains("wiki_web") && page.contains("/&lt;b&gt;"), "{page}");
+    assert_eq!(page.matches("<main").count(), 1);
+    assert_eq!(folder.run("diff --git HEAD --output saved.json").code, 0);
+    assert_eq!(folder.run("diff --git HEAD --check saved.json").code, 0);
+    folder.write("wiki.yml", web("    working_dir: /c\n"));
+    let output = folder.run("diff --git HEAD --check saved.json");
+    assert!(output.code == 1 && output.err.contains("wiki: the deploy no longer"), "{output:?}");
 }

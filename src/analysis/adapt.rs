@@ -28,7 +28,10 @@ pub(super) fn adapt(specs: &mut Specs, facts: &mut SpecFacts, stack: &Stack, con
     if !context.flags.resolves_all_images() {
         keep_images(specs, running);
     }
-    resolve_images(specs, stack, context.flags, running, facts);
+    // An unknown switch must not invent a restart.
+    if context.flags.resolve_image.is_some() || !context.method.tool().has_switches() {
+        resolve_images(specs, stack, context.flags, running, facts);
+    }
 }
 
 /// Keeps the running image of each service whose image in the file is unchanged. Docker does this

@@ -84,12 +84,32 @@ pub(super) fn run(
         run(Subjects::CHANGES, Deployment { diff: Some(diff), ..deployment });
     }
     drop_passing_waits(prepared, &deployment, found);
+
+    // A real swarm shows what the other stacks reserve.
+    let is_real = context.running().is_some_and(|it| it.is_whole);
+    let reserved = context.reserved.filter(|_| schedule.is_some() && !is_real);
+    let has_pending = found.listed_mut().iter().any(is_of_pending);
+    if let Some(cluster) = &reserved.filter(|_| !has_pending).and_then(|it| it.crowd(cluster)) {
+        let schedule = scheduler::schedule(&services, cluster, &options);
+        let deployment = Deployment { cluster, schedule: Some(&schedule), ..deployment };
+        let rules = rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).is_of_pending);
+        for rule in rules.filter(|it| !levels.is_off(it)) {
+            rule.run_on(&deployment, sources, levels.options(rule.id), found);
+        }
+        drop_passing_waits(prepared, &deployment, found);
+        for finding in found.listed_mut().iter_mut().filter(|it| is_of_pending(it)) {
+            finding.note("The stacks that are deployed before this one have reserved their share.");
+        }
+    }
+}
+
+fn is_of_pending(finding: &Diagnostic) -> bool {
+    rules::traits(finding.rule).is_of_pending
 }
 
 /// Drops the findings about pending tasks that find a node once the deploy has replaced old tasks.
 fn drop_passing_waits(prepared: &Prepared, deployment: &Deployment, found: &mut Found) {
     let Deployment { cluster, specs, policy, name, .. } = *deployment;
-    let is_of_pending = |it: &Diagnostic| rules::traits(it.rule).is_of_pending;
     if cluster.tasks.is_none() || !found.listed_mut().iter().any(is_of_pending) {
         return;
     }

@@ -13,6 +13,7 @@ pub(crate) mod object_names;
 pub(crate) mod outcome;
 mod prepare;
 mod problems;
+mod reserved;
 mod suppressions;
 mod unparsed;
 
@@ -20,6 +21,7 @@ pub(crate) use contents::Contents;
 pub(crate) use judge::{Scope, Simulation, judge};
 pub(crate) use outcome::Outcome;
 pub(crate) use prepare::{Context, Prepared, prepare};
+pub(crate) use reserved::{Claims, Reserved};
 
 use std::path::Path;
 use std::sync::Arc;
@@ -126,6 +128,7 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
                 flags,
                 contents,
                 earlier: crate::swarm::facts::SpecFacts::NONE,
+                reserved: None,
                 is_export: false,
             },
         )

@@ -26,6 +26,8 @@ pub(crate) struct Context<'a> {
     pub request: Request<'a>,
     /// The other stacks of the swarm, as far as they are known.
     pub neighbors: &'a Arc<Neighbors>,
+    /// What their deploys reserve before this one.
+    pub reserved: Option<&'a super::Reserved>,
     /// The tool that deploys.
     pub method: &'a Method,
     pub flags: Flags,
@@ -67,7 +69,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     let names = &stack.unknown_values.names;
     let assumed = context.running().filter(|_| !names.is_empty()).map(|running| {
         let (mut specs, before) = (specs.clone(), (running, context.earlier));
-        unknown::assume(&mut specs, &mut facts, names, before, request.stack_name);
+        crate::plan::assume(&mut specs, &mut facts, names, before, request.stack_name);
         specs
     });
     let removed = clearance::removed_services(&specs, &context);

@@ -10,7 +10,7 @@ use crate::cli::project::{Projects, Reach};
 use crate::deploy::{self, Deploy};
 use crate::disk;
 use crate::output::shortened;
-use crate::project::{Deployment, name_of};
+use crate::project::{Deployment, Origin, name_of};
 use crate::value::shell;
 
 /// The most stacks that a message names.
@@ -35,12 +35,37 @@ pub(super) fn one(
 }
 
 /// Like [`all`], but fails if two stacks have the same name and therefore cannot run together.
-pub(super) fn one_swarm(
+fn one_swarm(
     words: &[PathBuf],
     args: &Stack,
     projects: &mut Projects,
 ) -> Result<Vec<Deploy>, Error> {
-    let deploys = all(words, args, projects)?;
+    distinct(all(words, args, projects)?)
+}
+
+/// Like [`all`], with the stacks grouped by their swarms. Stacks stay together unless their inventories,
+/// targets or conditions say otherwise. With `--live`, or a format for one swarm, there is one group.
+pub(super) fn swarms(
+    words: &[PathBuf],
+    args: &Stack,
+    may_be_several: bool,
+    projects: &mut Projects,
+) -> Result<Vec<Vec<Deploy>>, Error> {
+    let mut swarms: Vec<Vec<Deploy>> = vec![Vec::new()];
+    for deploy in all(words, args, projects)? {
+        let fits = |swarm: &&mut Vec<Deploy>| {
+            !may_be_several || !swarm.iter().any(|it| it.is_apart_from(&deploy))
+        };
+        match swarms.iter_mut().find(fits) {
+            Some(swarm) => swarm.push(deploy),
+            None => swarms.push(vec![deploy]),
+        }
+    }
+    swarms.into_iter().map(distinct).collect()
+}
+
+/// Returns the stacks, unless two have the same name.
+fn distinct(deploys: Vec<Deploy>) -> Result<Vec<Deploy>, Error> {
     let mut by_name: BTreeMap<String, Vec<&Deploy>> = BTreeMap::new();
     for deploy in &deploys {
         by_name.entry(deploy.stack_name()).or_default().push(deploy);
@@ -67,7 +92,7 @@ pub(super) fn all(
     } else {
         let (files, others): (Vec<_>, Vec<_>) = words.iter().partition(|it| is_file(it));
         for file in files {
-            push_new(&mut deploys, of_file(file, args, projects)?);
+            of_file(file, args, projects)?.into_iter().for_each(|it| push_new(&mut deploys, it));
         }
         let chosen: Vec<String> = deploys.iter().map(Deploy::stack_name).collect();
         for word in others {
@@ -167,23 +192,54 @@ pub(super) fn below<'s>(
     })
 }
 
-/// The one stack that a file belongs to. If there are none or several, the file is the stack.
-fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Deploy, Error> {
-    if !deploy::is_stdin(path) {
-        let absolute = disk::absolute(path)?;
-        let project = projects.around(absolute.parent().unwrap_or(&absolute), Reach::Near)?;
-        let root = project.root.clone();
-        let mut stacks: Vec<_> = project.stacks_with(&absolute).cloned().collect();
-        if stacks.is_empty() {
-            stacks.push(project.alone(&absolute));
-        }
-        if let [stack] = stacks.as_slice()
-            && stack.files.len() > 1
-        {
-            return Ok(projects.deploy(&root, stack)?.with_known_inputs());
-        }
+/// Returns the stacks that use a file, or only those with the name that the user gave.
+fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Vec<Deploy>, Error> {
+    if deploy::is_stdin(path) {
+        return Ok(vec![of_files(
+            &Stack { files: vec![path.to_owned()], ..args.clone() },
+            projects,
+        )?]);
     }
-    of_files(&Stack { files: vec![path.to_owned()], ..args.clone() }, projects)
+    let mut deploys = using_file(path, Reach::Near, projects)?;
+    if args.name.is_some() && deploys.iter().any(|it| it.name == args.name) {
+        deploys.retain(|it| it.name == args.name);
+    }
+    // Of the stacks with one name, the file by itself is the one that the user means.
+    let alone: Vec<_> =
+        deploys.iter().filter(|it| it.files.len() == 1).map(Deploy::stack_name).collect();
+    deploys.retain(|it| it.files.len() == 1 || !alone.contains(&it.stack_name()));
+    Ok(deploys)
+}
+
+/// Returns the stacks that use a file. If there are none, the file is a stack of its own.
+pub(super) fn using_file(
+    path: &Path,
+    reach: Reach,
+    projects: &mut Projects,
+) -> Result<Vec<Deploy>, Error> {
+    let absolute = disk::absolute(path)?;
+    let project = projects.around(absolute.parent().unwrap_or(&absolute), reach)?;
+    let root = project.root.clone();
+    let mut stacks: Vec<_> = project.stacks_with(&absolute).cloned().collect();
+    if stacks.is_empty() {
+        stacks.push(project.alone(&absolute));
+    }
+    let mut deploys = Vec::new();
+    for stack in &stacks {
+        let mut deploy = projects.deploy(&root, stack)?;
+        // A deploy command or the settings say what the stack is, whatever the user names.
+        if stack.from == Origin::Look {
+            deploy = Deploy { is_named: true, ..deploy.with_known_inputs() };
+        }
+        // Show the path as the user typed it.
+        for file in &mut deploy.files {
+            if file.as_os_str() != path && disk::absolute(file)? == absolute {
+                path.clone_into(file);
+            }
+        }
+        deploys.push(deploy);
+    }
+    Ok(deploys)
 }
 
 /// Returns the deploy of the `-c` files. If the repository deploys exactly these files, its name,
@@ -200,7 +256,11 @@ pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<Deploy, 
     let named = same.iter().find(|it| args.name.is_some() && it.name == args.name);
     let known = named.or(same.first()).copied().cloned();
     let stack = known.unwrap_or(Deployment { files, ..Deployment::default() });
-    Ok(Deploy { files: args.files.clone(), ..projects.deploy(&root, &stack)?.with_known_inputs() })
+    Ok(Deploy {
+        files: args.files.clone(),
+        strict: true,
+        ..projects.deploy(&root, &stack)?.with_known_inputs()
+    })
 }
 
 /// Applies the options other than `-c`. They override the repository and the settings.

@@ -98,10 +98,23 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut projects = Projects::new(global)?;
-    let mut deploys = choose::one_swarm(&args.words, &args.stack, &mut projects)?;
+    let may_be_several = !args.live.live && PlanFormat::from(args.format) == PlanFormat::Human;
+    let swarms = choose::swarms(&args.words, &args.stack, may_be_several, &mut projects)?;
+    swarm::for_each(swarms, terminal, |deploys, terminal| {
+        of_swarm(deploys, args, global, &mut projects, terminal)
+    })
+}
+
+fn of_swarm(
+    mut deploys: Vec<Deploy>,
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
     if deploys.is_empty() && args.live.live {
         let name = args.stack.name.as_deref();
-        deploys = running_stacks::deploys(name, &args.live.engine, &mut projects, global)?;
+        deploys = running_stacks::deploys(name, &args.live.engine, projects, global)?;
     }
     if deploys.is_empty() {
         return Err(choose::none(&args.stack));
@@ -109,8 +122,7 @@ pub(super) fn run(
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);
     }
-    let mut cluster =
-        swarm::nodes(&deploys, &args.stack, &args.live, &mut projects, global)?.cluster;
+    let mut cluster = swarm::nodes(&deploys, &args.stack, &args.live, projects, global)?.cluster;
     let manager = match cluster.running.as_deref().filter(|_| args.live.live) {
         Some(running) => Some((args.live.engine.target()?, running.clone())),
         None => None,
@@ -126,7 +138,7 @@ pub(super) fn run(
         WhatIf { down: nodes(&cluster, &args.down)?, drain: nodes(&cluster, &args.drain)? };
     let survive = failures_to_survive(&deploys, &cluster)?;
     let requested: Vec<String> = deploys.iter().map(Deploy::stack_name).collect();
-    let (together, is_accepted) = swarm::prepare(deploys, &cluster, &args.stack)?;
+    let (together, is_accepted) = swarm::prepare(deploys, &cluster, &args.stack, projects)?;
     if together.members.is_empty() {
         return Ok(Outcome::Findings);
     }

@@ -11,6 +11,7 @@ use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, swarm};
+use crate::deploy::Deploy;
 use crate::output::{self, Clients, Peers, PortsView};
 use crate::ports::{self, Matrix};
 use crate::scheduler::{self, Options};
@@ -104,16 +105,30 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut projects = Projects::new(global)?;
-    let deploys = choose::one_swarm(&args.words, &args.stack, &mut projects)?;
+    let may_be_several =
+        !args.live.live && args.rules.is_none() && matches!(args.format, PortsFormat::Human);
+    let swarms = choose::swarms(&args.words, &args.stack, may_be_several, &mut projects)?;
+    swarm::for_each(swarms, terminal, |deploys, terminal| {
+        of_swarm(deploys, args, global, &mut projects, terminal)
+    })
+}
+
+fn of_swarm(
+    deploys: Vec<Deploy>,
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
     if deploys.is_empty() && args.stack.name.is_some() {
         return Err(choose::none(&args.stack));
     }
-    let nodes = swarm::nodes(&deploys, &args.stack, &args.live, &mut projects, global)?;
+    let nodes = swarm::nodes(&deploys, &args.stack, &args.live, projects, global)?;
     if deploys.is_empty() && nodes.cluster.services.is_none() && !global.quiet {
         terminal::complain("no stack found, so no published port is included; add `-c FILE`");
     }
     let inventory = nodes.path.as_deref().map_or_else(|| "the swarm".to_owned(), error::shown);
-    let (together, is_accepted) = swarm::prepare(deploys, &nodes.cluster, &args.stack)?;
+    let (together, is_accepted) = swarm::prepare(deploys, &nodes.cluster, &args.stack, projects)?;
     if !is_accepted {
         // A firewall without the ports of one stack would cut that stack off.
         return Ok(Outcome::Findings);

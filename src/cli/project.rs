@@ -1,5 +1,6 @@
 //! Opens each repository that a command needs once, and reports mistakes in its settings.
 
+use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -56,6 +57,8 @@ pub(super) struct Projects<'a> {
     inventories: Inventories,
     /// A message for each file or directory that could not be read.
     pub unreadable: Vec<String>,
+    /// Whether mistakes in settings go unreported.
+    is_muted: bool,
 }
 
 impl<'a> Projects<'a> {
@@ -74,6 +77,7 @@ impl<'a> Projects<'a> {
             configurations: FxHashMap::default(),
             inventories: Inventories::default(),
             unreadable: Vec::new(),
+            is_muted: false,
         })
     }
 
@@ -130,7 +134,7 @@ impl<'a> Projects<'a> {
     pub(super) fn settings(&mut self, folder: &Path) -> Result<Option<Arc<SettingsFile>>, Error> {
         let found = self.settings.of(folder, &self.disk).map_err(unreadable_settings)?;
         if let Some(file) = found.as_ref().filter(|it| !it.mistakes.is_empty()) {
-            report_mistakes(&file.sources, &file.mistakes, self.global)?;
+            self.report(&file.sources, &file.mistakes)?;
             return Err(Error::Told);
         }
         Ok(found)
@@ -161,6 +165,50 @@ impl<'a> Projects<'a> {
         self.complete(deploy, &directory)
     }
 
+    /// Returns the stacks of the repositories of `chosen` that are not among them. Arguments choose what
+    /// is shown, but each stack is still checked against these. `nodes` replaces their inventory.
+    pub(super) fn others(&mut self, chosen: &[Deploy], nodes: Option<&PathBuf>) -> Vec<Deploy> {
+        let found = chosen.iter().filter(|it| it.from.is_some() && it.root.is_absolute());
+        let roots: BTreeSet<&PathBuf> = found.map(|it| &it.root).collect();
+        let files = |it: &Deploy| {
+            it.files
+                .iter()
+                .filter_map(|it| disk::absolute(it).ok())
+                .map(|it| disk::clean(&it))
+                .collect()
+        };
+        let mut known: FxHashMap<Vec<PathBuf>, Vec<&Deploy>> = FxHashMap::default();
+        chosen.iter().for_each(|it| known.entry(files(it)).or_default().push(it));
+        let (mut others, unreadable) = (Vec::new(), self.unreadable.clone());
+        for root in roots {
+            let is_whole = self.by_root.get(root.as_os_str()).is_some_and(|it| it.is_whole());
+            if !is_whole && !is_repository(root, &self.disk) {
+                continue;
+            }
+            let Ok(project) = self.around(root, Reach::Whole) else { continue };
+            let is_other = |stack: &&Deployment| {
+                let paths: Vec<_> = stack.files.iter().map(|it| root.join(it)).collect();
+                // A chosen stack may have been renamed, or named by its files alone.
+                let is_same = |it: &&Deploy| {
+                    it.name == stack.name
+                        || it.from.as_ref() == Some(&stack.from)
+                            && it.routes == project.facts(stack).routes
+                };
+                known.get(&paths).is_none_or(|all| !all.iter().any(is_same))
+            };
+            let stacks: Vec<_> = project.stacks.iter().filter(is_other).cloned().collect();
+            // Mistakes in their settings are reported when they are checked themselves.
+            let is_muted = std::mem::replace(&mut self.is_muted, true);
+            others.extend(stacks.iter().filter_map(|it| self.deploy(root, it).ok()));
+            self.is_muted = is_muted;
+        }
+        self.unreadable = unreadable;
+        for other in &mut others {
+            other.nodes = nodes.cloned().or(other.nodes.take());
+        }
+        others
+    }
+
     /// The deploy of files that belong to no repository, such as standard input, or of no files.
     /// It has the settings and the inventory of the current directory.
     pub(super) fn loose_deploy(&mut self, files: Vec<PathBuf>) -> Result<Deploy, Error> {
@@ -174,7 +222,10 @@ impl<'a> Projects<'a> {
 
     /// Adds the inventory of a directory and the global options.
     fn complete(&mut self, mut deploy: Deploy, directory: &Path) -> Result<Deploy, Error> {
-        deploy.nodes = self.nodes(directory)?;
+        deploy.nodes = match &deploy.listed_nodes {
+            Some(listed) => listed.0.clone().map(deploy::relative),
+            None => self.nodes(directory)?,
+        };
         deploy.strict |= self.global.strict;
         if let Some(docker) = self.global.docker {
             deploy.levels = deploy.levels.with_docker(docker);
@@ -187,6 +238,10 @@ impl<'a> Projects<'a> {
             let entry = self.configurations.entry(file.path.clone());
             entry.or_insert_with(|| Configuration::new(file)).clone()
         }))
+    }
+
+    fn report(&self, sources: &Sources, mistakes: &[Mistake]) -> Result<(), Error> {
+        if self.is_muted { Ok(()) } else { report_mistakes(sources, mistakes, self.global) }
     }
 
     /// Fails with a message if the settings list a file of the stack that does not exist.
@@ -204,7 +259,7 @@ impl<'a> Projects<'a> {
         if mistakes.is_empty() {
             return Ok(());
         }
-        report_mistakes(&settings.sources, &mistakes, self.global)?;
+        self.report(&settings.sources, &mistakes)?;
         Err(Error::Told)
     }
 }

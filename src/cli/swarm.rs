@@ -3,14 +3,17 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use crate::cli::Outcome;
 use crate::cli::args::{Global, Stack};
 use crate::cli::error::{Error, shown};
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
+use crate::cli::terminal::Terminal;
 use crate::cli::{live, refusal, terminal};
 use crate::cluster::Cluster;
 use crate::deploy::together::{Rejected, Together};
 use crate::deploy::{Deploy, Workspace, neighbors};
+use crate::output::escaped;
 use crate::output::few;
 
 /// The nodes of a swarm.
@@ -75,13 +78,17 @@ pub(super) fn prepare(
     mut deploys: Vec<Deploy>,
     cluster: &Cluster,
     args: &Stack,
+    projects: &mut Projects,
 ) -> Result<(Together, bool), Error> {
     neighbors::sort_by_deploy_order(&mut deploys);
-    for deploy in &mut deploys {
+    let mut others = projects.others(&deploys, args.nodes.as_ref());
+    let inventory = deploys.iter().find_map(|it| it.nodes.clone());
+    others.retain(|it| it.nodes == inventory);
+    for deploy in deploys.iter_mut().chain(&mut others) {
         // Give all deploys the same inventory path, so that they count as neighbors.
         deploy.nodes = Some(PathBuf::new());
     }
-    neighbors::introduce(&mut deploys, true, &Workspace::disk());
+    neighbors::introduce(&mut deploys, &others, &Workspace::disk());
     let mut together = Together::judge(deploys, cluster, args.show_secrets)?;
     let rejected = std::mem::take(&mut together.rejected);
     let conflicts = together.port_conflicts();
@@ -95,6 +102,26 @@ pub(super) fn prepare(
         refusal::report(&inputs, refused, args);
     }
     Ok((together, is_accepted))
+}
+
+/// Runs a command for each swarm, with an empty line between the reports. Returns the worst outcome.
+pub(super) fn for_each(
+    swarms: Vec<Vec<Deploy>>,
+    terminal: &mut Terminal,
+    mut run: impl FnMut(Vec<Deploy>, &mut Terminal) -> Result<Outcome, Error>,
+) -> Result<Outcome, Error> {
+    let (mut outcome, is_one) = (Outcome::Clean, swarms.len() == 1);
+    for (index, deploys) in swarms.into_iter().enumerate() {
+        if !is_one {
+            let names: Vec<_> = deploys.iter().map(Deploy::stack_name).collect();
+            let gap = if index == 0 { "" } else { "\n" };
+            writeln!(terminal.text(), "{gap}The swarm of {}:\n", escaped(&few(&names)))?;
+        }
+        if run(deploys, terminal)? != Outcome::Clean {
+            outcome = Outcome::Findings;
+        }
+    }
+    Ok(outcome)
 }
 
 /// The name of one stack, or the number of several.

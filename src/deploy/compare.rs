@@ -154,6 +154,16 @@ fn not_checked(
         let created = comparison.diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
         gaps.add(Kind::HiddenObjects, created.map(|it| &it.name));
     }
+    let (diff, flags) = (comparison.diff, inputs.deploy.flags());
+    if inputs.deploy.method.tool().has_switches() {
+        let left = diff.left.iter().filter(|it| it.object == diff::Object::Service);
+        gaps.add(Kind::PruneSwitch, left.filter(|_| flags.prune.is_none()).map(|it| &it.name));
+        let kept = diff
+            .changes()
+            .filter(|it| it.object == diff::Object::Service && it.outcome < diff::Outcome::Create);
+        let may_pull = flags.resolve_image.is_none() && old.stack.is_none();
+        gaps.add(Kind::PullSwitch, kept.filter(|_| may_pull).map(|it| &it.name));
+    }
     // Both sides have the same name, whatever it is.
     if old.stack.is_some() {
         gaps.remove(Kind::StackName);

@@ -184,6 +184,7 @@ impl Deploy {
             levels: new.levels.clone(),
             nodes: new.nodes.clone(),
             neighbors: Arc::clone(&new.neighbors),
+            reserved: new.reserved.clone(),
             created_earlier: Arc::clone(&new.created_earlier),
             ..self
         }
@@ -199,7 +200,7 @@ impl Deploy {
             ..it.unknown.clone()
         };
         (&self.files, &self.sourced, &self.env_files) == (&new.files, &new.sourced, &new.env_files)
-            && (&self.given, &self.made, &self.method) == (&new.given, &new.made, &new.method)
+            && (&self.given, &self.method) == (&new.given, &new.method)
             && unknown(self) == unknown(new)
     }
 }

@@ -1,18 +1,35 @@
 //! The inputs of a deploy after they are read, and the specs and findings that follow from them.
 
 use std::collections::BTreeSet;
+use std::fmt;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use crate::analysis::{self, Analysis, Contents, Context, Request};
 use crate::cluster::{self, Cluster};
-use crate::deploy::Deploy;
-use crate::disk::clean;
+use crate::deploy::{Deploy, Texts};
+use crate::disk::{Disk, clean};
 use crate::hidden::{self, Hidden};
-use crate::project::WithMade;
 use crate::source::{SourceId, Sources};
 use crate::stack::Stack;
 use crate::stack::environment::{Environment, Given};
 use crate::swarm::convert::Existing;
+
+/// The file system of a deploy: the disk, a revision, or the buffers of an editor.
+#[derive(Clone)]
+pub(crate) struct SharedFiles(pub Texts);
+
+impl Default for SharedFiles {
+    fn default() -> Self {
+        Self(Arc::new(Disk))
+    }
+}
+
+impl fmt::Debug for SharedFiles {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("SharedFiles")
+    }
+}
 
 /// A deploy whose files are read.
 #[derive(Clone, Debug, Default)]
@@ -27,8 +44,8 @@ pub(crate) struct Inputs {
     pub environment: Environment,
     /// The absolute directory that relative paths in the stack start from.
     pub working_dir: PathBuf,
-    /// The files that the stack names, including those that only exist during the deploy.
-    pub disk: WithMade,
+    /// The files that the stack names.
+    pub disk: SharedFiles,
     /// The nodes and what runs on them, if known.
     pub cluster: Option<Cluster>,
     /// The mistakes in the inventory.
@@ -59,7 +76,7 @@ impl Inputs {
             files: &self.files,
             working_dir: &self.working_dir,
             environment: &self.environment,
-            disk: &self.disk,
+            disk: &*self.disk.0,
             levels: &self.deploy.levels,
             stack_name: &self.name,
             existing: &self.existing,
@@ -78,6 +95,7 @@ impl Inputs {
             flags: deploy.flags(),
             contents: Contents::IfCompared,
             earlier: crate::swarm::facts::SpecFacts::NONE,
+            reserved: deploy.reserved.as_ref(),
             is_export: deploy.exported.is_some(),
         }
     }

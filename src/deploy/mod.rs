@@ -34,11 +34,12 @@ pub(crate) use swarm::Swarm;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use crate::analysis::Reserved;
 use crate::deploy::lookups::Lookups;
 use crate::deploy::neighbors::Created;
 use crate::disk;
 use crate::output::About;
-use crate::project::{Deployment, Origin, Project, SettingsFile, deployed_by};
+use crate::project::{Deployment, Origin, Project, Route, SettingsFile, deployed_by};
 use crate::settings::{Additions, Levels};
 use crate::stack::environment::Given;
 use crate::stack::neighbors::Neighbors;
@@ -60,8 +61,6 @@ pub(crate) struct Deploy {
     pub sourced: Vec<PathBuf>,
     /// Variables whose values only the deploy knows.
     pub given: Given,
-    /// Absolute paths of files that only exist during the deploy.
-    pub made: Vec<PathBuf>,
     /// The inputs that cannot be seen from the repository.
     pub unknown: Unknown,
     /// The evidence that the stack is deployed; `None` if the user names it.
@@ -84,13 +83,25 @@ pub(crate) struct Deploy {
     pub levels: Levels,
     /// The inventory, or a snapshot.
     pub nodes: Option<PathBuf>,
+    /// The inventory that the stack's entry in the settings names.
+    pub listed_nodes: Option<ListedNodes>,
     /// The running swarm, which replaces the inventory.
     pub live: Option<Arc<Swarm>>,
     /// The other stacks of the swarm, as far as they are known.
     pub neighbors: Arc<Neighbors>,
     /// What the deploys of those stacks create before this one runs.
     pub created_earlier: Arc<Created>,
+    /// What they reserve before this one runs.
+    pub reserved: Option<Reserved>,
+    /// Whether the user names its file, and nothing deploys it. Such stacks probably share a swarm.
+    pub is_named: bool,
+    /// The ways in which the repository deploys the stack.
+    pub routes: Vec<Route>,
 }
+
+/// The absolute path of the inventory of one stack, or `None` if the stack is to have none.
+#[derive(Clone, Debug)]
+pub(crate) struct ListedNodes(pub Option<PathBuf>);
 
 /// A settings file, and its keys that the public [`SettingsFile`] cannot gain as fields.
 #[derive(Clone, Debug)]
@@ -121,13 +132,13 @@ impl Deploy {
         let mut deploy = Self {
             files: paths(&stack.files),
             name: stack.name.clone(),
-            sourced: paths(if is_listed { &[] } else { &stack.env_files }),
+            sourced: paths(if is_listed { &facts.sourced } else { &stack.env_files }),
             env_files: paths(if is_listed { &stack.env_files } else { &[] }),
             given: stack.given.clone(),
-            made: paths(&stack.made),
             unknown: facts.unknown,
             root: project.root.clone(),
             method: facts.method,
+            routes: facts.routes,
             from: Some(stack.from.clone()),
             ..Self::default()
         };
@@ -142,7 +153,17 @@ impl Deploy {
         let Configuration { file, additions } = configuration;
         self.given.names.extend(file.settings.given.iter().map(|it| it.value.clone()));
         self.levels = file.levels(&self.files);
-        self.method.tool = additions.tool_of(self.name.as_deref()).or(self.method.tool);
+        self.method.tool = additions.tool.or(self.method.tool);
+        let folder = file.path.parent().unwrap_or(&file.path);
+        if let Some(entry) =
+            self.name.as_ref().and_then(|it| additions.of_stack(it, &self.files, folder))
+        {
+            self.method.tool = entry.tool.or(self.method.tool);
+            self.method.flags = entry.flags.or(self.method.flags);
+            self.method.variables.extend(entry.variables.clone());
+            let path = |it: &String| (!it.is_empty()).then(|| disk::clean(&folder.join(it)));
+            self.listed_nodes = entry.nodes.as_ref().map(|it| ListedNodes(path(it)));
+        }
         self.strict = additions.strict;
         self.images = additions.images;
         self.settings = Some(Arc::clone(file));

@@ -4,18 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::analysis::prepare;
+use crate::analysis::{Claims, Reserved, prepare};
 use crate::deploy::{Deploy, Workspace, is_stdin};
 use crate::disk::{absolute, is_handed_over};
 use crate::parallel::in_parallel;
-use crate::project::{Home, Origin, related_stacks};
-use crate::stack::neighbors::{NeighborStack, Neighbors, of_stack};
+use crate::project::{Home, Member, Origin, Route, related_stacks};
+use crate::stack::neighbors::{NeighborStack, Neighbors, Tie, of_stack};
 use crate::swarm::convert::Existing;
 use crate::swarm::spec::Specs;
-
-/// Above this number of stacks, a shared deploy script does not make stacks neighbors, because
-/// each neighbor is read twice.
-const MAX_BY_SCRIPT: usize = 200;
 
 /// The names of the objects that deploys create.
 #[derive(Clone, Debug, Default)]
@@ -34,10 +30,18 @@ impl Created {
         }
     }
 
-    fn extend(&mut self, other: &Self) {
-        self.networks.extend(other.networks.iter().cloned());
-        self.secrets.extend(other.secrets.iter().cloned());
-        self.configs.extend(other.configs.iter().cloned());
+    /// Returns the objects that the services of a stack use without creating them.
+    fn needed_by(specs: &Specs) -> Self {
+        let containers = || specs.services.values().map(|it| &it.task_template.container_spec);
+        Self {
+            networks: specs.external_networks.iter().cloned().collect(),
+            secrets: containers().flat_map(|it| &it.secrets).map(|it| it.name.clone()).collect(),
+            configs: containers().flat_map(|it| &it.configs).map(|it| it.name.clone()).collect(),
+        }
+    }
+
+    fn lists(&self) -> [&BTreeSet<String>; 3] {
+        [&self.networks, &self.secrets, &self.configs]
     }
 
     /// Adds the objects to the lists of a swarm. An unknown list stays unknown.
@@ -59,98 +63,169 @@ impl Created {
 
     /// Whether a deploy creates a network, secret or config of this name.
     pub(crate) fn contains(&self, name: &str) -> bool {
-        [&self.networks, &self.secrets, &self.configs].iter().any(|it| it.contains(name))
+        self.lists().iter().any(|it| it.contains(name))
     }
 }
 
-/// Gives each deploy its neighbors: the stacks with the same nodes, those that the same script
-/// deploys, and, if `are_named`, all that the user names in one command.
+/// What other deploys need to know about one, besides its [`NeighborStack`].
+#[derive(Default)]
+struct Footprint {
+    created: Created,
+    needed: Created,
+    claims: Claims,
+}
+
+/// Gives each deploy its neighbors among `deploys` and `others`, which are the stacks of the repository
+/// that the user has not chosen.
 ///
 /// Unreadable stacks are skipped here, and reported when they are checked.
-pub(crate) fn introduce(deploys: &mut [Deploy], are_named: bool, workspace: &Workspace) {
-    if deploys.len() < 2 {
+pub(crate) fn introduce(deploys: &mut [Deploy], others: &[Deploy], workspace: &Workspace) {
+    let all: Vec<&Deploy> = deploys.iter().chain(others).collect();
+    if all.len() < 2 {
         return;
     }
-    let uses_scripts = deploys.len() <= MAX_BY_SCRIPT;
-    let homes: Vec<Home> = deploys.iter().map(|it| home(it, are_named, uses_scripts)).collect();
-    let mut created = BTreeMap::new();
-    let related = related_stacks(&homes, |indices| {
-        let loaded = in_parallel(indices.to_vec(), |index| load(&deploys[index], workspace));
-        let (stacks, objects): (Vec<_>, Vec<_>) = loaded.into_iter().unzip();
-        created.extend(indices.iter().copied().zip(objects));
+    let is_live = deploys.iter().any(|it| it.live.is_some());
+    let homes: Vec<Home> = all.iter().map(|it| home(it, is_live)).collect();
+    let mentions: Vec<_> = homes.iter().map(|it| mentions_networks(it, workspace)).collect();
+    let has_external = mentions.iter().any(|it| it.1);
+    let members = homes.iter().zip(&all).zip(mentions).map(|((home, deploy), (networks, _))| {
+        // The commands of a document are only examples.
+        let routes = if home.by.is_some() { &deploy.routes[..] } else { &[] };
+        Member { home, routes, may_share_network: networks && has_external }
+    });
+    let members: Vec<Member> = members.collect();
+    let mut footprints = BTreeMap::new();
+    let related = related_stacks(&members, deploys.len(), |indices| {
+        let loaded = in_parallel(indices.to_vec(), |index| load(all[index], workspace));
+        let (stacks, more): (Vec<_>, Vec<_>) = loaded.into_iter().unzip();
+        footprints.extend(indices.iter().copied().zip(more));
         stacks
     });
-    let mut order = Order::new(workspace);
-    for (index, others) in related.into_iter().enumerate().filter(|it| !it.1.is_empty()) {
-        let mut earlier = Created::default();
-        for (other, _) in &others {
-            let is_later = homes[index].by == homes[*other].by
-                && order.is_before(&homes[index], &deploys[index], &deploys[*other]);
-            if let Some(objects) = created.get(other).filter(|_| !is_later) {
-                earlier.extend(objects);
-            }
-        }
-        deploys[index].created_earlier = Arc::new(earlier);
-        deploys[index].neighbors = Arc::new(Neighbors(others.into_iter().map(|it| it.1).collect()));
+    let swarm = Swarms::new(&all, &members, footprints);
+    let found: Vec<_> =
+        (0..deploys.len()).map(|it| (swarm.created(it), swarm.reserved(it))).collect();
+    for ((deploy, neighbors), (created, reserved)) in deploys.iter_mut().zip(related).zip(found) {
+        (deploy.created_earlier, deploy.reserved) = (Arc::new(created), reserved);
+        deploy.neighbors = Arc::new(Neighbors(neighbors.into_iter().map(|it| it.1).collect()));
     }
 }
 
-/// Sorts deploys by the script that deploys them and their line in it. The others keep their order.
+/// The deploys that may share a swarm with another, and what they leave there.
+struct Swarms<'a> {
+    members: &'a [Member<'a>],
+    footprints: BTreeMap<usize, Footprint>,
+    /// The deploys that create each network, secret and config.
+    creators: [BTreeMap<String, Vec<usize>>; 3],
+    /// For each inventory, the deploys that reserve resources, in their order.
+    reserving: BTreeMap<&'a PathBuf, (Vec<usize>, Reserved)>,
+}
+
+impl<'a> Swarms<'a> {
+    fn new(all: &[&Deploy], members: &'a [Member], footprints: BTreeMap<usize, Footprint>) -> Self {
+        let mut creators: [BTreeMap<String, Vec<usize>>; 3] = Default::default();
+        let mut by_nodes: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+        for (at, footprint) in &footprints {
+            for (index, names) in creators.iter_mut().zip(footprint.created.lists()) {
+                names.iter().for_each(|it| index.entry(it.clone()).or_default().push(*at));
+            }
+            // A stack that no command deploys may be an alternative to another.
+            let home = members[*at].home;
+            if let (Some(nodes), Some(_), false) =
+                (&home.nodes, &home.by, footprint.claims.is_empty())
+            {
+                by_nodes.entry(nodes).or_default().push(*at);
+            }
+        }
+        let reserving = by_nodes.into_iter().map(|(nodes, mut order)| {
+            order.sort_by_cached_key(|at| position(all[*at]));
+            let claims = order.iter().map(|at| footprints[at].claims.clone()).collect();
+            (nodes, (order, Reserved::new(claims)))
+        });
+        Self { members, creators, reserving: reserving.collect(), footprints }
+    }
+
+    /// Returns the objects that a deploy needs and that another may create before it.
+    fn created(&self, own: usize) -> Created {
+        let Some(footprint) = self.footprints.get(&own) else { return Created::default() };
+        let member = &self.members[own];
+        let is_earlier = |at: &usize| {
+            let other = &self.members[*at];
+            *at != own && member.tie(other).is_some() && !member.is_before(other)
+        };
+        let lists = footprint.needed.lists();
+        let [networks, secrets, configs] = [0, 1, 2].map(|kind| {
+            let is_created = |it: &&String| {
+                self.creators[kind].get(*it).is_some_and(|it| it.iter().any(is_earlier))
+            };
+            lists[kind].iter().filter(is_created).cloned().collect()
+        });
+        Created { networks, secrets, configs }
+    }
+
+    /// Returns the reservations of the deploys that run before one on its nodes.
+    fn reserved(&self, own: usize) -> Option<Reserved> {
+        let member = &self.members[own];
+        let (order, reserved) = self.reserving.get(member.home.nodes.as_ref()?)?;
+        let earlier = order[..order.iter().position(|it| *it == own)?].iter().enumerate();
+        let is_together = |at: usize| member.tie(&self.members[at]) == Some(Tie::Nodes);
+        // Of stacks with one name, only one runs.
+        let mut names = BTreeSet::new();
+        let earlier =
+            earlier.filter(|it| is_together(*it.1) && names.insert(&self.members[*it.1].home.name));
+        Some(reserved.of(earlier.map(|it| it.0).collect()))
+    }
+}
+
+impl Deploy {
+    /// Whether two deploys have different inventories or targets, or exclude each other.
+    pub(crate) fn is_apart_from(&self, other: &Self) -> bool {
+        let meets = |own: &Route| other.routes.iter().any(|it| own.meets(it));
+        let has_routes = !self.routes.is_empty() && !other.routes.is_empty();
+        self.nodes.as_ref().zip(other.nodes.as_ref()).is_some_and(|it| it.0 != it.1)
+            || has_routes && !self.routes.iter().any(meets)
+    }
+}
+
+/// Sorts deploys by the run that deploys them and their position in it. The others keep their order.
 pub(crate) fn sort_by_deploy_order(deploys: &mut [Deploy]) {
-    deploys.sort_by_cached_key(|deploy| match &deploy.from {
-        Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {
+    deploys.sort_by_cached_key(position);
+}
+
+fn position(deploy: &Deploy) -> (bool, String, usize) {
+    match (deploy.routes.first(), &deploy.from) {
+        (Some(route), _) => (false, route.run.clone(), route.position),
+        (None, Some(Origin::Deployed { path, line } | Origin::Settings { path, line })) => {
             (false, path.clone(), *line)
         }
         _ => (true, String::new(), 0),
-    });
-}
-
-/// Reads the order of deploy commands from their scripts.
-struct Order<'a> {
-    workspace: &'a Workspace,
-    /// The indentation of each line of a script; `None` for an empty line.
-    indents: BTreeMap<PathBuf, Vec<Option<usize>>>,
-}
-
-impl<'a> Order<'a> {
-    fn new(workspace: &'a Workspace) -> Self {
-        Self { workspace, indents: BTreeMap::new() }
-    }
-
-    /// Whether the script of `home` certainly deploys `first` before `second`. That needs both
-    /// commands in one block: two Make targets or two functions can run in any order.
-    fn is_before(&mut self, home: &Home, first: &Deploy, second: &Deploy) -> bool {
-        let line = |deploy: &Deploy| match deploy.from {
-            Some(Origin::Deployed { line, .. }) => line.checked_sub(1),
-            _ => None,
-        };
-        let (Some(script), Some(first), Some(second)) = (&home.by, line(first), line(second))
-        else {
-            return false;
-        };
-        let indents = self.indents.entry(script.clone()).or_insert_with(|| {
-            let bytes = self.workspace.files.read(script).unwrap_or_default();
-            let indent = |line: &str| line.find(|it: char| !it.is_whitespace());
-            String::from_utf8_lossy(&bytes).lines().map(indent).collect()
-        });
-        let Some([start, rest @ ..]) = indents.get(first..=second) else { return false };
-        rest.last() == Some(start) && rest.iter().flatten().all(|it| Some(*it) >= *start)
     }
 }
 
-fn home(deploy: &Deploy, is_named: bool, uses_script: bool) -> Home {
+/// Returns the home of a deploy. With `is_live`, all deploys are compared with the same running swarm.
+fn home(deploy: &Deploy, is_live: bool) -> Home {
     let files = deploy.files.iter().map(|it| absolute(it).unwrap_or_else(|_| it.clone()));
-    let files: Vec<PathBuf> = files.collect();
-    // The path of the script starts at the repository's root, or at the searched directory.
-    let script = deploy.script().filter(|_| uses_script);
-    let parents = files.first().into_iter().flat_map(|it| it.ancestors().skip(1));
-    let by = script.and_then(|script| parents.map(|it| it.join(script)).find(|it| it.is_file()));
-    let nodes = if deploy.live.is_some() { Some(PathBuf::new()) } else { deploy.nodes.clone() };
-    Home { name: deploy.name.clone().unwrap_or_default(), by, files, nodes, is_named }
+    let nodes = if is_live { Some(PathBuf::new()) } else { deploy.nodes.clone() };
+    Home {
+        name: deploy.name.clone().unwrap_or_default(),
+        by: deploy.script().map(|it| deploy.root.join(it)),
+        files: files.collect(),
+        nodes,
+        is_named: deploy.is_named,
+    }
+}
+
+/// Returns whether the files of a stack have the words `networks` and `external`. A stack without them
+/// need not be loaded to find its networks.
+fn mentions_networks(home: &Home, workspace: &Workspace) -> (bool, bool) {
+    let files = home.files.iter().filter(|it| !it.ends_with("-") && !is_handed_over(it));
+    let texts: Vec<_> = files.filter_map(|it| workspace.files.read(it).ok()).collect();
+    let has =
+        |word: &str| texts.iter().any(|it| memchr::memmem::find(it, word.as_bytes()).is_some());
+    (has("networks"), has("external"))
 }
 
 /// Loads the facts that other stacks need about a stack. Skips pipes, which can be read only once.
-fn load(deploy: &Deploy, workspace: &Workspace) -> (NeighborStack, Created) {
+fn load(deploy: &Deploy, workspace: &Workspace) -> (NeighborStack, Footprint) {
     let Some(first) = deploy.files.first() else { return Default::default() };
     if deploy.files.iter().any(|it| is_stdin(it) || is_handed_over(it)) {
         return Default::default();
@@ -161,5 +236,11 @@ fn load(deploy: &Deploy, workspace: &Workspace) -> (NeighborStack, Created) {
     let side = prepare(&mut inputs.sources.clone(), inputs.context());
     // An editor has absolute paths, which are too long for a message.
     let file = first.file_name().filter(|_| inputs.in_editor).unwrap_or(first.as_os_str());
-    (of_stack(&side.stack, &inputs.name, &file.to_string_lossy()), Created::of(&side.specs))
+    let specs = &side.specs;
+    let footprint = Footprint {
+        created: Created::of(specs),
+        needed: Created::needed_by(specs),
+        claims: Claims::of(specs),
+    };
+    (of_stack(&side.stack, &inputs.name, &file.to_string_lossy()), footprint)
 }

@@ -13,7 +13,7 @@ use crate::deploy::compare::Refused;
 use crate::deploy::review::Identity;
 use crate::hidden::Hidden;
 use crate::plan;
-use crate::source::{Files, Sources};
+use crate::source::Sources;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
 
@@ -92,7 +92,7 @@ impl OldState {
     pub(crate) fn revision(mut inputs: Inputs, name: &str) -> Self {
         let stack = inputs.clone().load();
         let mut unversioned = inputs.object_files(&stack);
-        unversioned.retain(|path| inputs.disk.is_ignored(path));
+        unversioned.retain(|path| inputs.disk.0.is_ignored(path));
         if inputs.in_editor {
             inputs = inputs.with_unknown_variables();
         }

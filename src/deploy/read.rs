@@ -10,7 +10,6 @@ use crate::disk::decode::decode;
 use crate::disk::{self, Disk};
 use crate::engine::may_hide_objects;
 use crate::output::redact;
-use crate::project::WithMade;
 use crate::source::{Files, Sources};
 use crate::stack::environment::Environment;
 use crate::swarm::convert::Existing;
@@ -124,7 +123,7 @@ impl Deploy {
             name,
             environment: environment.with_release(release).with_today(disk::clock::today()),
             working_dir,
-            disk: WithMade { files: Arc::clone(&workspace.files), made: self.made.clone() },
+            disk: super::inputs::SharedFiles(Arc::clone(&workspace.files)),
             cluster,
             inventory: inventory.unwrap_or_default(),
             existing,

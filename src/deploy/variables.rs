@@ -13,6 +13,7 @@ use crate::disk::{self, Disk, env_file, shown};
 use crate::project::Origin;
 use crate::source::Files;
 use crate::stack::environment::Environment;
+use crate::stack::unknown::Unknown;
 
 /// The variables that Docker would see. The shell wins over the env files that the user names,
 /// these over the values that a script exports, and those over the env files that it sources.
@@ -26,9 +27,8 @@ pub(super) fn of_deploy(
     if deploy.from == Some(Origin::Look) && !deploy.sourced.is_empty() {
         environment = environment.assuming_more_than(&merged(&[], deploy, workspace)?);
     }
-    if !deploy.strict {
-        environment = environment.with_unknown(deploy.unknown.clone());
-    }
+    let strict = deploy.strict.then(|| Unknown { is_strict: true, ..Unknown::default() });
+    environment = environment.with_unknown(strict.unwrap_or_else(|| deploy.unknown.clone()));
     Ok(deploy.method.environment(environment.with(deploy.given.clone()), &deploy.root, name))
 }
 

@@ -74,8 +74,8 @@ fn with_neighbors(job: &Job, projects: &Projects, workspace: &Workspace, disk: &
     {
         let others = projects.all(first, disk).into_iter();
         let others = others.filter(|it| it.key.nodes.as_ref() == Some(nodes) && it.key != job.key);
-        deploys.extend(others.map(|it| it.deploy));
-        neighbors::introduce(&mut deploys, false, workspace);
+        let others: Vec<_> = others.map(|it| it.deploy).collect();
+        neighbors::introduce(&mut deploys, &others, workspace);
     }
     deploys.swap_remove(0)
 }

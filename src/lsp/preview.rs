@@ -51,6 +51,21 @@ impl DeployPreview {
         })
     }
 
+    /// Adds the previews of the other stacks of a file to that of the stack `name`. If their summaries
+    /// of a service differ, each comes with the name of its stack.
+    pub(super) fn and(mut self, name: &str, others: &[(&str, Self)]) -> Self {
+        for (service, own) in &mut self.summaries {
+            let more =
+                others.iter().filter_map(|(name, it)| Some((*name, it.summaries.get(service)?)));
+            if more.clone().any(|it| it.1 != own) {
+                let all = [(name, &*own)].into_iter().chain(more);
+                *own =
+                    all.map(|(name, it)| format!("{name}: {it}")).collect::<Vec<_>>().join(" | ");
+            }
+        }
+        self
+    }
+
     /// Returns a Markdown line with the summary of `service` and the name of the baseline, or
     /// `None` if the service has no summary or nothing was compared.
     pub(super) fn hover_text(&self, service: &str) -> Option<String> {

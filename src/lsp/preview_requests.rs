@@ -105,6 +105,8 @@ struct PendingRequest {
 pub(super) struct CachedPreview {
     /// The snapshot of the most recent computation, even if its preview was discarded.
     latest: SharedSnapshot,
+    /// The snapshots of the other stacks of the file in that computation.
+    others: Vec<SharedSnapshot>,
     /// The snapshot that `preview` describes. It differs from `latest` while the entry is held.
     pub previewed: SharedSnapshot,
     pub preview: Arc<DeployPreview>,
@@ -193,12 +195,14 @@ impl Server {
     /// the file has no stack. If not, starts a computation unless one is already running.
     fn poll_preview(&mut self, path: &Path) -> bool {
         let Some(snapshot) = self.snapshot(path) else { return true };
+        let others = self.other_snapshots(path);
         let is_live = self.client.settings.is_live;
         let cached = self.previews.cache.get(&snapshot.job.key);
         // The background thread updates the baseline cache before it sends its result. Until that
         // result arrives, the baseline cache can have a new commit while the preview has the old
         // one, so `is_current` cannot be trusted during a computation.
         if let Some(cached) = cached.filter(|it| Arc::ptr_eq(&it.latest, &snapshot))
+            && cached.others.iter().map(Arc::as_ptr).eq(others.iter().map(Arc::as_ptr))
             && !self.previews.is_computing
             && self.previews.baselines.is_current(&snapshot, is_live, cached.baseline.as_ref())
         {
@@ -210,7 +214,7 @@ impl Server {
             let settings = self.projects.settings.clone();
             let context = BaselineContext { workspace, settings, is_live };
             let baselines = Arc::clone(&self.previews.baselines);
-            self.worker.compute_preview(PreviewRequest { snapshot, baselines, context });
+            self.worker.compute_preview(PreviewRequest { snapshot, others, baselines, context });
         }
         false
     }
@@ -262,7 +266,7 @@ impl PreviewState {
     /// and the same preview is not computed again. A computation that panicked is treated like a
     /// refused stack, with an empty preview.
     fn store(&mut self, result: PreviewResult) {
-        let PreviewResult { snapshot, preview, baseline } = result;
+        let PreviewResult { snapshot, others, preview, baseline } = result;
         let key = snapshot.job.key.clone();
         let is_saved = self.is_saved(&snapshot);
         let is_refused = preview.as_ref().is_none_or(|it| it.is_refused);
@@ -272,11 +276,11 @@ impl PreviewState {
             && !is_saved
             && is_half_typed(&cached.previewed, &snapshot)
         {
-            (cached.latest, cached.baseline) = (snapshot, baseline);
+            (cached.latest, cached.others, cached.baseline) = (snapshot, others, baseline);
             return;
         }
         let (latest, previewed) = (Arc::clone(&snapshot), snapshot);
         let preview = Arc::new(preview.unwrap_or_default());
-        self.cache.insert(key, CachedPreview { latest, previewed, preview, baseline });
+        self.cache.insert(key, CachedPreview { latest, others, previewed, preview, baseline });
     }
 }

@@ -261,9 +261,11 @@ impl Projects {
         let first = clean(&project.path(stack.files.first().map_or("-", String::as_str)));
         let configuration = self.settings(&first, files).map(Configuration::new);
         let settings = configuration.as_ref().map(|it| &*it.file);
-        let deploy = Deploy {
-            nodes: self.nodes(&first, settings, files),
-            ..Deploy::found(project, stack, configuration.as_ref()).map_paths(|it| clean(&it))
+        let mut deploy =
+            Deploy::found(project, stack, configuration.as_ref()).map_paths(|it| clean(&it));
+        deploy.nodes = match &deploy.listed_nodes {
+            Some(listed) => listed.0.clone(),
+            None => self.nodes(&first, settings, files),
         };
         Job::of(deploy)
     }

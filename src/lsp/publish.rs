@@ -200,6 +200,14 @@ impl Server {
         Some(self.current_snapshot(job, &files))
     }
 
+    /// Returns current snapshots of the stacks after the first that include the document at `path`.
+    pub(super) fn other_snapshots(&mut self, path: &Path) -> Vec<SharedSnapshot> {
+        let files = self.files();
+        let jobs = self.documents.get(path).map(|it| self.projects.jobs(it, &files));
+        let jobs = jobs.into_iter().flatten().filter(|it| !it.key.files.is_empty()).skip(1);
+        jobs.map(|job| self.current_snapshot(job, &files)).collect()
+    }
+
     /// Like [`Self::snapshot`], but accepts a stale snapshot if one is cached.
     pub(super) fn last_snapshot(&mut self, path: &Path) -> Option<SharedSnapshot> {
         let files = self.files();

@@ -35,6 +35,8 @@ pub(super) struct Checked {
 /// A request to compute the deploy preview of a stack.
 pub(super) struct PreviewRequest {
     pub snapshot: SharedSnapshot,
+    /// The other stacks that use the same file.
+    pub others: Vec<SharedSnapshot>,
     pub baselines: Arc<BaselineCache>,
     pub context: BaselineContext,
 }
@@ -42,6 +44,7 @@ pub(super) struct PreviewRequest {
 /// The result of a [`PreviewRequest`]. `preview` is `None` if the computation panicked.
 pub(super) struct PreviewResult {
     pub snapshot: SharedSnapshot,
+    pub others: Vec<SharedSnapshot>,
     pub preview: Option<DeployPreview>,
     /// The baseline that was used. `None` if there was none or it was the saved swarm in the
     /// inventory.
@@ -101,16 +104,21 @@ impl Worker {
     pub(super) fn compute_preview(&self, request: PreviewRequest) {
         let events = self.events.clone();
         let run = move || {
-            let PreviewRequest { snapshot, baselines, context } = request;
+            let PreviewRequest { snapshot, others, baselines, context } = request;
             let compute = || {
                 let baseline = baselines.get_or_load(&snapshot, &context);
-                (DeployPreview::compute(&snapshot, baseline.as_deref()), baseline)
+                let preview = DeployPreview::compute(&snapshot, baseline.as_deref());
+                let more = others.iter().map(|it| {
+                    let baseline = baselines.get_or_load(it, &context);
+                    (it.name.as_str(), DeployPreview::compute(it, baseline.as_deref()))
+                });
+                (preview.and(&snapshot.name, &more.collect::<Vec<_>>()), baseline)
             };
             // The panic hook has already printed the error.
             let computed = catch_unwind(AssertUnwindSafe(compute)).ok();
             let (preview, baseline) =
                 computed.map_or((None, None), |(preview, baseline)| (Some(preview), baseline));
-            let result = Box::new(PreviewResult { snapshot, preview, baseline });
+            let result = Box::new(PreviewResult { snapshot, others, preview, baseline });
             // Sending fails if the main loop has ended. The swarm is not needed then.
             if events.send(Event::PreviewReady(result)).is_ok()
                 && baselines.refresh_swarm(context.is_live)

@@ -40,6 +40,7 @@ fn topic(kind: Kind) -> u8 {
         Kind::ImageLookups | Kind::Images => 1,
         Kind::PartialStack | Kind::Variables | Kind::Files | Kind::StackName => 2,
         Kind::SkippedFiles => 3,
+        Kind::PruneSwitch | Kind::PullSwitch => 4,
     }
 }
 
@@ -52,6 +53,10 @@ fn subject(kinds: &[(Kind, &BTreeSet<String>)]) -> String {
             Kind::ExternalConfigs => count(names.len(), "external config"),
             Kind::Placement => "placement on the nodes".to_owned(),
             Kind::RunningState => "what runs now".to_owned(),
+            Kind::PruneSwitch => format!("whether Portainer prunes, which removes {}", some()),
+            Kind::PullSwitch => {
+                format!("whether Portainer pulls again, which can restart {}", some())
+            }
             Kind::HiddenObjects => format!("whether Portainer hides {}", some()),
             Kind::ImageLookups if names.len() == 1 => format!("the image {}", some()),
             Kind::ImageLookups => {

@@ -15,6 +15,8 @@ pub(crate) struct DeployFacts {
     pub(crate) method: Method,
     /// The ways in which the stack is deployed. Empty if no deploy was found.
     pub(crate) routes: Vec<Route>,
+    /// For a stack of the settings, the env files that its deploy command sources.
+    pub(crate) sourced: Vec<String>,
 }
 
 /// A discovered stack, with its unknown inputs and the tool that deploys it.

@@ -2,6 +2,7 @@
 //! are skipped.
 
 use rustc_hash::FxHashSet;
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use crate::disk::discover::{Kind, kind_of};
@@ -10,7 +11,9 @@ use crate::project::kind::is_vendored;
 use crate::project::path;
 use crate::project::stack_file::StackFile;
 use crate::project::world::World;
+use crate::source::SourceId;
 use crate::stack::loader::ComposeUse;
+use crate::yaml::{self, Node};
 
 /// The facts about the repository that the heuristics use.
 pub(super) struct RepositoryContext {
@@ -144,6 +147,13 @@ pub(super) fn stacks(
     let mut found = Vec::new();
     let mut left_out = Vec::new();
     let is_last_resort = nothing_deployed && files.iter().all(|it| it.1.is_some());
+    let certain: Vec<&String> = files.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
+    let networks = OnceCell::new();
+    let joins_a_stack = |file: &str| {
+        let all =
+            || certain.iter().flat_map(|it| external_networks(world, it)).collect::<BTreeSet<_>>();
+        external_networks(world, file).iter().any(|it| networks.get_or_init(all).contains(it))
+    };
     for (file, reason) in files {
         let stack_file = world.stack_files.get(file);
         let sibling = base(world, file);
@@ -161,7 +171,10 @@ pub(super) fn stacks(
                 });
                 !is_override && (adds || is_alone)
             }
-            Some(Reason::NoSign) => is_last_resort && stack_file.is_some_and(|it| it.has_deploy),
+            Some(Reason::NoSign) => {
+                stack_file.is_some_and(|it| it.has_deploy)
+                    && (is_last_resort || joins_a_stack(file))
+            }
             _ => false,
         };
         if is_stack {
@@ -176,6 +189,16 @@ pub(super) fn stacks(
     left_out.retain(|it| !bases.contains(&it.path));
     let all = found.into_iter().map(|files| Deployment { files, ..Deployment::default() });
     (all.collect(), left_out)
+}
+
+/// Returns the names of the external networks that a file declares.
+fn external_networks(world: &World, file: &str) -> Vec<String> {
+    let root = yaml::parse(SourceId::default(), &world.tree.text(file).unwrap_or_default()).root;
+    let networks = root.get("networks").and_then(Node::as_map).map_or(&[][..], |it| &it.entries);
+    let external = networks.iter().filter(|it| it.node.get("external").is_some());
+    external
+        .map(|it| it.node.get("name").and_then(Node::as_text).unwrap_or(&it.key.text).to_owned())
+        .collect()
 }
 
 /// Returns the base file that an overlay's name suggests, such as `docker-compose.yml` for

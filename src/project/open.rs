@@ -16,6 +16,7 @@ use crate::project::{DeployFacts, Deployment, LeftOut, Origin, Reason, Tree, dis
 use crate::settings::StackSetting;
 use crate::source::Files;
 use crate::stack::environment::Environment;
+use crate::stack::unknown::Unknown;
 
 /// The stacks of a repository, both discovered and listed in the settings.
 #[derive(Debug, Default)]
@@ -114,6 +115,10 @@ impl Project {
                 }
                 if found.stack.name.is_none() || found.stack.name == stack.name {
                     facts.routes.extend(found.facts.routes.iter().cloned());
+                    if found.stack.from != Origin::Look {
+                        facts.sourced.clone_from(&found.stack.env_files);
+                        facts.unknown = Unknown { name: false, ..found.facts.unknown.clone() };
+                    }
                 }
             }
         }

@@ -24,8 +24,12 @@ pub(crate) struct Branch {
 }
 
 impl Route {
+    /// Returns whether both deploys can reach one swarm.
+    pub(crate) fn meets(&self, other: &Self) -> bool {
+        self.target == other.target && !self.excludes(other)
+    }
+
     /// Returns whether both deploys belong to the same run, but no execution of it reaches both.
-    #[cfg_attr(not(test), expect(dead_code))]
     pub(crate) fn excludes(&self, other: &Self) -> bool {
         let differs = |own: &Branch| {
             other.branches.iter().any(|it| it.condition == own.condition && it.arm != own.arm)

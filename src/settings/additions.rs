@@ -2,9 +2,10 @@
 //! that struct with literals, so it cannot grow.
 
 use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
 
-use crate::source::SourceId;
-use crate::tools::Tool;
+use crate::source::{SourceId, clean};
+use crate::tools::{Flags, Tool};
 
 /// The keys of a settings file that were added after the first release.
 #[derive(Clone, Debug, Default)]
@@ -15,8 +16,19 @@ pub(crate) struct Additions {
     pub images: Option<bool>,
     /// The tool that deploys all stacks.
     pub tool: Option<Tool>,
-    /// The tools of single stacks, by stack name.
-    pub stack_tools: BTreeMap<String, Tool>,
+    /// The entries of `[[stacks]]`, by their names and files.
+    pub stacks: Vec<(String, Vec<String>, StackAdditions)>,
+}
+
+/// The keys of an entry of `[[stacks]]` that were added after the first release.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct StackAdditions {
+    pub tool: Option<Tool>,
+    /// The inventory, relative to the directory of the settings file. Empty for none.
+    pub nodes: Option<String>,
+    /// The values that the deploy exports.
+    pub variables: BTreeMap<String, String>,
+    pub flags: Flags,
 }
 
 impl Additions {
@@ -25,8 +37,17 @@ impl Additions {
         super::read::parse_all(source, text).1
     }
 
-    /// The tool that the settings name for a stack.
-    pub(crate) fn tool_of(&self, stack: Option<&str>) -> Option<Tool> {
-        stack.and_then(|name| self.stack_tools.get(name).copied()).or(self.tool)
+    /// Returns the entry of a stack. Of several with its name, that with its absolute `files` wins.
+    pub(crate) fn of_stack(
+        &self,
+        name: &str,
+        files: &[PathBuf],
+        folder: &Path,
+    ) -> Option<&StackAdditions> {
+        let mut named = self.stacks.iter().filter(|it| it.0 == name);
+        let has_files = |listed: &[String]| {
+            listed.iter().map(|it| clean(&folder.join(it))).eq(files.iter().cloned())
+        };
+        named.clone().find(|it| has_files(&it.1)).or_else(|| named.next()).map(|it| &it.2)
     }
 }

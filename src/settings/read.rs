@@ -10,11 +10,12 @@ use crate::diagnostic::Severity;
 use crate::policy;
 use crate::rule::Preset;
 use crate::rules;
+use crate::settings::additions::StackAdditions;
 use crate::settings::{
     Additions, Level, Mistake, Override, Policy, RuleSetting, Settings, StackSetting,
 };
 use crate::source::{Place, SourceId, Span, Spanned};
-use crate::tools::Tool;
+use crate::tools::{Flags, ResolveImage, Tool};
 use crate::value::release::Release;
 
 type Value<'a> = Toml<DeValue<'a>>;
@@ -184,7 +185,20 @@ impl Reader {
     }
 
     fn stack(&mut self, table: &DeTable, span: Range<usize>) -> StackSetting {
-        self.known_keys(table, &["name", "files", "env-files", "deployed-with"]);
+        self.known_keys(
+            table,
+            &[
+                "name",
+                "files",
+                "env-files",
+                "deployed-with",
+                "nodes",
+                "variables",
+                "prune",
+                "resolve-image",
+                "with-registry-auth",
+            ],
+        );
         let name = table.get("name").and_then(|it| self.text(it));
         let files = table.get("files").map(|it| self.texts(it)).unwrap_or_default();
         if name.is_none() && table.get("name").is_none() {
@@ -194,11 +208,37 @@ impl Reader {
             self.mistake(span, "the stack has no `files`", None);
         }
         let env_files = table.get("env-files").map(|it| self.texts(it)).unwrap_or_default();
-        let tool = table.get("deployed-with").and_then(|it| self.tool(it));
-        if let (Some(name), Some(tool)) = (&name, tool) {
-            self.additions.stack_tools.insert(name.value.clone(), tool);
+        let (name, additions) = (name.unwrap_or_default(), self.stack_additions(table));
+        let paths = files.iter().map(|it| it.value.clone()).collect();
+        self.additions.stacks.push((name.value.clone(), paths, additions));
+        StackSetting { name, files, env_files }
+    }
+
+    fn stack_additions(&mut self, table: &DeTable) -> StackAdditions {
+        let mut variables = std::collections::BTreeMap::new();
+        for (name, value) in
+            table.get("variables").and_then(|it| self.table(it)).into_iter().flatten()
+        {
+            variables.extend(self.text(value).map(|it| (name.get_ref().to_string(), it.value)));
         }
-        StackSetting { name: name.unwrap_or_default(), files, env_files }
+        let resolve_image = table.get("resolve-image").and_then(|value| {
+            let text = self.text(value)?;
+            let choice = ResolveImage::from_name(&text);
+            if choice.is_none() {
+                self.invalid_choice(value, &text, &["always", "changed", "never"]);
+            }
+            choice
+        });
+        StackAdditions {
+            tool: table.get("deployed-with").and_then(|it| self.tool(it)),
+            nodes: table.get("nodes").and_then(|it| self.text(it)).map(|it| it.value),
+            variables,
+            flags: Flags {
+                prune: table.get("prune").and_then(|it| self.boolean(it)),
+                resolve_image,
+                with_registry_auth: table.get("with-registry-auth").and_then(|it| self.boolean(it)),
+            },
+        }
     }
 
     fn policy(&mut self, value: &Value) -> Policy {

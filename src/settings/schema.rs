@@ -110,6 +110,17 @@ struct StackTable {
     deployed_with: Option<String>,
     /// Files with values for variables that the shell does not set.
     env_files: Option<Vec<String>>,
+    /// The values that the deploy exports. The shell and `env-files` win over them.
+    variables: Option<BTreeMap<String, String>>,
+    /// The inventory of the swarm that this stack is deployed to. Empty for none.
+    nodes: Option<String>,
+    /// Whether the deploy has `--prune`.
+    prune: Option<bool>,
+    /// The value of `--resolve-image` in the deploy.
+    #[schemars(extend("enum" = ["always", "changed", "never"]))]
+    resolve_image: Option<String>,
+    /// Whether the deploy has `--with-registry-auth`.
+    with_registry_auth: Option<bool>,
 }
 
 #[derive(JsonSchema)]

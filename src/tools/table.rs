@@ -16,6 +16,8 @@ pub(super) struct Behavior {
     pub(super) flags: Flags,
     /// Whether the tool has variables outside the repository, such as those of its UI.
     pub(super) has_own_variables: bool,
+    /// Whether switches in its UI decide for each update if it prunes and resolves images.
+    pub(super) has_switches: bool,
     /// The name of an env file that the tool writes next to the stack file.
     pub(super) generated_env_file: Option<&'static str>,
     /// Names a config or secret after its content.
@@ -32,6 +34,7 @@ const PLAIN: Behavior = Behavior {
     name: "docker",
     flags: Flags { prune: None, resolve_image: None, with_registry_auth: None },
     has_own_variables: false,
+    has_switches: false,
     generated_env_file: None,
     object_name: None,
     adds_label: |_, _| false,
@@ -80,6 +83,7 @@ tools! {
         name: "portainer",
         flags: Flags { with_registry_auth: Some(true), ..PLAIN.flags },
         has_own_variables: true,
+        has_switches: true,
         ..PLAIN
     },
     /// Dokploy 0.30.2. It rewrites the file as YAML 1.2, which turns `mode: 0400` into a decimal number.
@@ -128,6 +132,11 @@ tools! {
 }
 
 impl Tool {
+    /// Whether the flags that the repository does not give can differ from one update to the next.
+    pub(crate) fn has_switches(self) -> bool {
+        self.behavior().has_switches
+    }
+
     /// Returns the name that `deployed-with` and JSON use.
     pub(crate) fn name(self) -> &'static str {
         self.behavior().name

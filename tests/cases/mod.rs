@@ -40,3 +40,13 @@ fn run_set(set: &str) {
 fn commands_agree_on_the_outcome() {
     run_set("outcome");
 }
+
+#[test]
+fn unknown_values_cause_no_guess_and_hide_no_fault() {
+    run_set("unknown");
+}
+
+#[test]
+fn stacks_are_checked_with_the_others_of_their_swarm() {
+    run_set("swarms");
+}

@@ -76,7 +76,8 @@ fn variables_are_unknown_unless_the_user_says_otherwise() {
     let repository = Repository::new(&[DEPLOY, ("stack.yml", text)]);
     assert!(repository.errors().is_empty());
     assert!(!repository.rules("check", "warning").contains(&"unset-variable".to_owned()));
-    for args in ["check --strict", "check stack.yml"] {
+    assert!(repository.rules("check stack.yml", "error").is_empty());
+    for args in ["check --strict", "check -c stack.yml"] {
         assert!(repository.rules(args, "error").contains(&"variable-type".to_owned()), "{args}");
     }
     repository.run("init");

@@ -135,9 +135,13 @@ fn recognizes_stacks_with_any_file_name() {
         assert!(client.ask("textDocument/hover", params).is_object(), "{name}");
     }
     let uri = folder.uri("stacks/shop.yml");
+    // Only a key for Swarm makes the file a stack, not the name of its directory.
+    assert!(client.short(&uri).is_empty());
+    let text = text.replace('‸', "deploy: {mode: global}\n");
+    client.replace(&uri, &text);
     let found = client.short(&uri);
     assert_eq!(found, ["3:15 error undefined-network"]);
-    folder.write("stacks/shop.yml", &split(text).0);
+    folder.write("stacks/shop.yml", &text);
     assert_eq!(checked(&folder.path()), found);
 }
 

@@ -184,7 +184,7 @@ fn an_unknown_variable_is_not_reported_as_a_change() {
     client.replace(&uri, &text.replace("nginx:", "httpd:"));
     assert_eq!(lenses(&mut client, &uri)[0], "1 restarts 3 tasks: image changed");
     client.replace(&uri, &text.replace("${TAG}", "${OTHER}"));
-    assert_eq!(lenses(&mut client, &uri)[0], "1 might restart tasks: depends on OTHER");
+    assert_eq!(lenses(&mut client, &uri)[0], "1 might restart tasks: depends on OTHER and TAG");
 }
 
 /// The recorded swarm that the next test uses.

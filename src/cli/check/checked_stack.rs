@@ -9,7 +9,7 @@ use crate::found::place;
 use crate::hidden::{Clues, Hidden};
 use crate::not_checked::NotChecked;
 use crate::output::{About, Checked};
-use crate::source::Sources;
+use crate::source::{Sources, Span};
 use crate::suppression::Silenced;
 use crate::tools::Tool;
 
@@ -76,6 +76,16 @@ impl CheckedStack {
         // The other analysis has added the same env files to its sources, in the same order.
         self.diagnostics.extend(findings);
         self.diagnostics.sort_by(|a, b| place(a).cmp(&place(b)));
+    }
+
+    /// Returns the name of the file that has a span.
+    pub(super) fn file_of(&self, span: Span) -> &str {
+        &self.sources.get(span.source).name
+    }
+
+    /// Returns the names of all files that findings can be in.
+    pub(super) fn files(&self) -> impl Iterator<Item = &str> {
+        self.sources.all().map(|it| it.1.name.as_str())
     }
 
     /// Returns a view for reports that quote the files. The first call locates the secrets to mask.

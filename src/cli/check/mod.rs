@@ -8,6 +8,7 @@ mod deleted;
 mod fix;
 mod ineffective_overrides;
 mod left_out;
+mod repeated_findings;
 mod repeated_options;
 mod rule_selection;
 mod since_head;
@@ -53,9 +54,8 @@ pub(super) fn run(
     let folder = deploy::directory_of(None)?;
     let baseline = args.baseline.as_deref().map(|it| baseline::read(it, &folder)).transpose()?;
 
-    let are_named = !args.changed && !args.paths.is_empty() && !selection.has_searched;
     let workspace = Workspace::disk().with_files(selection.read_ahead);
-    neighbors::introduce(&mut selection.deploys, are_named, &workspace);
+    neighbors::introduce(&mut selection.deploys, &selection.others, &workspace);
     let meter = Meter::new(selection.deploys.len(), global.quiet);
     let mut fixer = Fixer::from_args(args, global);
     let changed =
@@ -79,6 +79,7 @@ pub(super) fn run(
         }
     }
     let fails = checked.iter().flat_map(|it| &it.diagnostics).any(|it| it.severity >= fail_on);
+    repeated_findings::show_once(&mut checked);
     let stacks: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
     let about: Vec<_> = checked.iter().map(|it| &it.about).collect();
     let shows = |it| global.verbose || args.show.iter().any(|at| [it, Section::All].contains(at));

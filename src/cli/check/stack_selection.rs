@@ -23,13 +23,15 @@ use crate::diagnostic::Severity;
 use crate::disk::{self, ReadAhead};
 use crate::project::{Deployment, LeftOut};
 
-/// Identifies a stack by its repository's root, its files, its env files and its name.
-type StackKey = (PathBuf, Vec<String>, Vec<String>, Option<String>);
+/// Identifies a stack by the absolute paths of its files and env files, and by its name.
+type StackKey = (Vec<PathBuf>, Option<String>);
 
 /// The stacks to check, and facts collected while searching for them.
 #[derive(Default)]
 pub(super) struct StackSelection {
     pub deploys: Vec<Deploy>,
+    /// The other stacks of their repositories.
+    pub others: Vec<Deploy>,
     /// The files that were already read. The contents become stale if a fix changes a file.
     pub read_ahead: Arc<ReadAhead>,
     /// The `fail-on` value of the settings. If the stacks have different settings, the lowest
@@ -37,8 +39,6 @@ pub(super) struct StackSelection {
     pub fail_on: Option<Severity>,
     /// Whether the search met an unreadable path. The error has already been printed.
     pub failed: bool,
-    /// Whether a directory was searched, as opposed to only loading named files.
-    pub has_searched: bool,
     /// The files that the search skipped, with paths relative to the current directory.
     pub left_out: Vec<LeftOut>,
     /// The stacks that were already added, to avoid checking one twice.
@@ -125,6 +125,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
             terminal::complain(&format!("settings: {}", shown(&settings.path)));
         }
     }
+    selection.others = projects.others(&selection.deploys, args.stack.nodes.as_ref());
     if !global.quiet {
         ineffective_overrides::warn_about_rules(&selection.deploys);
     }
@@ -134,7 +135,6 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
 impl StackSelection {
     /// Adds all stacks under a directory, given as an absolute path.
     fn add_directory(&mut self, folder: &Path, projects: &mut Projects) -> Result<(), Error> {
-        self.has_searched = true;
         let project = projects.around(folder, Reach::Whole)?;
         let root = project.root.clone();
         let stacks: Vec<_> = below(&root, folder, &project.stacks).cloned().collect();
@@ -167,24 +167,7 @@ impl StackSelection {
             self.deploys.push(projects.loose_deploy(vec![path.to_owned()])?);
             return Ok(());
         }
-        let absolute = disk::absolute(path)?;
-        let project = projects.around(absolute.parent().unwrap_or(&absolute), reach)?;
-        let root = project.root.clone();
-        let mut stacks: Vec<_> = project.stacks_with(&absolute).cloned().collect();
-        if stacks.is_empty() {
-            stacks.push(project.alone(&absolute));
-        }
-        let before = self.deploys.len();
-        stacks.iter().try_for_each(|it| self.add(&root, it, projects))?;
-        for deploy in &mut self.deploys[before..] {
-            *deploy = std::mem::take(deploy).with_known_inputs();
-        }
-        // Show the path as the user typed it.
-        for file in self.deploys[before..].iter_mut().flat_map(|it| &mut it.files) {
-            if file.as_os_str() != path && disk::absolute(file)? == absolute {
-                path.clone_into(file);
-            }
-        }
+        choose::using_file(path, reach, projects)?.into_iter().for_each(|it| self.push(it));
         Ok(())
     }
 
@@ -212,11 +195,17 @@ impl StackSelection {
         stack: &Deployment,
         projects: &mut Projects,
     ) -> Result<(), Error> {
-        let (files, env_files) = (stack.files.clone(), stack.env_files.clone());
-        if self.added.insert((root.to_owned(), files, env_files, stack.name.clone())) {
-            self.deploys.push(projects.deploy(root, stack)?);
-        }
+        self.push(projects.deploy(root, stack)?);
         Ok(())
+    }
+
+    /// Adds a stack, unless it was added before.
+    fn push(&mut self, deploy: Deploy) {
+        let paths = deploy.files.iter().chain(deploy.all_env_files());
+        let paths = paths.map(|it| disk::absolute(it).unwrap_or_else(|_| it.clone())).collect();
+        if self.added.insert((paths, deploy.name.clone())) {
+            self.deploys.push(deploy);
+        }
     }
 
     /// Keeps only the stacks with the name that the user gave. If no stack has that name, keeps all

@@ -8,12 +8,15 @@ use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::drift::{drift, undeclared};
+use crate::cli::diff::saved;
 use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::deploy::{Deploy, Texts, Workspace};
-use crate::output::{Drift, DriftExtras, Drifted, Overview, PlanFormat, Reviewed, StackChange};
+use crate::output::{
+    Drift, DriftExtras, Drifted, Overview, PlanFormat, Reviewed, StackChange, View,
+};
 
 pub(super) fn run(
     pairs: Vec<Pair>,
@@ -22,14 +25,11 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let format = PlanFormat::from(args.format);
-    if format == PlanFormat::Html || args.output.is_some() || args.check.is_some() {
-        return Err(Error::usage(
-            "`--format html`, `--output` and `--check` need 1 stack; choose it with `-s NAME` or `-c FILE`",
-        ));
-    }
+    let is_saved = args.output.is_some() || args.check.is_some();
     let is_short = args.is_for_people() && !global.verbose && args.show.is_empty();
     if args.is_whole()
         && is_short
+        && !is_saved
         && let Some((drift, extras)) = drift(&pairs, args, global)?
     {
         return show_drift(&drift, &extras, args, global, terminal);
@@ -39,7 +39,12 @@ pub(super) fn run(
     let colors = terminal.out().supports_color();
     let view = args.view(global, terminal.columns());
     let is_shown = format == PlanFormat::Json || pairs.len() == 1;
-    let if_same = if is_shown { IfSame::Show } else { IfSame::Count };
+    let if_same = match () {
+        () if is_saved => IfSame::Compare,
+        () if is_shown => IfSame::Show,
+        () => IfSame::Count,
+    };
+    let mut as_json = Vec::new();
     let (mut stacks, mut clean) = (Vec::new(), true);
     for pair in pairs {
         let about = pair.new.as_ref().or(old_deploy(&pair)).map(Deploy::about).unwrap_or_default();
@@ -55,6 +60,10 @@ pub(super) fn run(
             let out = if colors { Buffer::ansi() } else { Buffer::no_color() };
             clean &= it.succeeds() && (!args.exit_code || it.diff.is_empty());
             let about = about.clone();
+            if is_saved {
+                let (how, out) = ((PlanFormat::Json, View::default()), Buffer::no_color());
+                as_json.push(StackChange::reviewed(about.clone(), is_new, it, how, out)?);
+            }
             Ok(StackChange::reviewed(about, is_new, it, (format, view), out)?)
         };
         stacks.push(match compare(pair, if_same, args, global, &mut show)? {
@@ -65,6 +74,9 @@ pub(super) fn run(
                 StackChange::refused(about)
             }
         });
+    }
+    if is_saved && !saved::check_and_save(args, &saved::of_several(&as_json)?)? {
+        return Ok(Outcome::Findings);
     }
     clean &= !(args.exit_code && stacks.iter().any(StackChange::is_gone));
     if !(global.quiet && clean && format == PlanFormat::Human) {

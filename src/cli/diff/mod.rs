@@ -15,7 +15,7 @@ use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
-use crate::cli::terminal::{self, Terminal};
+use crate::cli::terminal::Terminal;
 use crate::output::{PlanFormat, Reviewed};
 
 pub(super) fn run(
@@ -34,17 +34,9 @@ pub(super) fn run(
     let is_swarm = args.is_whole() && format == PlanFormat::Json;
     let undeclared = is_swarm.then(|| drift::undeclared(std::slice::from_ref(&pair)));
     let mut show = |comparison: &Reviewed| {
-        if let Some(path) = &args.check {
-            let differences = saved::differences(path, comparison)?;
-            if !differences.is_empty() {
-                for it in differences {
-                    terminal::complain(&it);
-                }
-                return Ok(Outcome::Findings);
-            }
-        }
-        if let Some(path) = &args.output {
-            saved::save(path, comparison)?;
+        let is_saved = args.output.is_some() || args.check.is_some();
+        if is_saved && !saved::check_and_save(args, &saved::of_one(comparison)?)? {
+            return Ok(Outcome::Findings);
         }
         let succeeds = comparison.succeeds() && (!args.exit_code || comparison.diff.is_empty());
         if !(global.quiet && succeeds && format == PlanFormat::Human) {

@@ -1,41 +1,70 @@
 //! `diff --output` and `diff --check`: saves the changes, and later verifies that a deploy would
 //! still make them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use serde_json::Value;
 use termcolor::NoColor;
 
+use crate::cli::diff::arguments::Arguments;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
-use crate::cli::write;
+use crate::cli::{terminal, write};
 use crate::deploy;
-use crate::output::{PlanFormat, Reviewed, View, redact};
+use crate::output::{Overview, PlanFormat, Reviewed, StackChange, View, redact};
 use crate::source::read_json;
 
-/// Writes the comparison as JSON, atomically.
-pub(super) fn save(path: &Path, comparison: &Reviewed) -> Result<(), Error> {
-    write::private(path, &document(comparison)?)
+/// Verifies the changes in `document` against those of `--check`, and then writes them atomically to
+/// `--output`. Returns `false`, after saying why, if they differ.
+pub(super) fn check_and_save(args: &Arguments, document: &str) -> Result<bool, Error> {
+    let differences = args.check.as_ref().map(|it| differences(it, document)).transpose()?;
+    differences.iter().flatten().for_each(|it| terminal::complain(it));
+    let is_same = differences.is_none_or(|it| it.is_empty());
+    if let Some(path) = args.output.as_ref().filter(|_| is_same) {
+        write::private(path, document)?;
+    }
+    Ok(is_same)
 }
 
 /// Returns a message for each difference between the saved changes and the current ones.
-pub(super) fn differences(path: &Path, comparison: &Reviewed) -> Result<Vec<String>, Error> {
+fn differences(path: &Path, document: &str) -> Result<Vec<String>, Error> {
     let text = deploy::read_text(path)?;
     let no_changes = |why: &str| {
         let text = format!("{} was not written by `diff --output`{why}", shown(path));
         Error::usage(text)
     };
     let saved: Value = read_json(&text).map_err(|it| no_changes(&format!(": {it}")))?;
-    let now: Value = serde_json::from_str(&document(comparison)?).unwrap_or_default();
+    let now: Value = serde_json::from_str(document).unwrap_or_default();
     if saved["schema"] != now["schema"] {
         return Err(no_changes(""));
     }
+    if !now["stacks"].is_array() {
+        return Ok(differences_of_stack(&saved, &now));
+    }
+    let by_name = |document: &Value| -> BTreeMap<String, Value> {
+        let stacks = document["stacks"].as_array().into_iter().flatten();
+        stacks.map(|it| (format!("{} {}", it["name"], it["files"]), it.clone())).collect()
+    };
+    let (saved, now) = (by_name(&saved), by_name(&now));
+    if saved.keys().ne(now.keys()) {
+        return Ok(vec!["the saved changes are for other stacks".to_owned()]);
+    }
+    let of_stack = |(saved, now): (&Value, &Value)| {
+        let name = now["name"].as_str().unwrap_or_default().to_owned();
+        differences_of_stack(&saved["diff"], &now["diff"])
+            .into_iter()
+            .map(move |it| format!("{name}: {it}"))
+    };
+    Ok(saved.values().zip(now.values()).flat_map(of_stack).collect())
+}
+
+fn differences_of_stack(saved: &Value, now: &Value) -> Vec<String> {
     let mut messages = Vec::new();
     let names = |it: &Value| -> BTreeSet<String> {
         it["versions"].as_object().into_iter().flatten().map(|it| it.0.clone()).collect()
     };
-    for name in names(&saved).union(&names(&now)) {
+    for name in names(saved).union(&names(now)) {
         let (was, is) = (&saved["versions"][name], &now["versions"][name]);
         let text = match (was.as_u64(), is.as_u64()) {
             (was, is) if was == is => continue,
@@ -50,7 +79,7 @@ pub(super) fn differences(path: &Path, comparison: &Reviewed) -> Result<Vec<Stri
     if messages.is_empty() && without_messages(&saved["steps"]) != without_messages(&now["steps"]) {
         messages.push("the deploy no longer makes the saved changes".to_owned());
     }
-    Ok(messages)
+    messages
 }
 
 /// Removes the messages from the steps, because their wording can change between releases.
@@ -70,7 +99,15 @@ fn without_messages(steps: &Value) -> Value {
     }
 }
 
-fn document(comparison: &Reviewed) -> Result<String, Error> {
+/// Returns the document for the changes of several stacks, whose reports are JSON.
+pub(super) fn of_several(stacks: &[StackChange]) -> Result<String, Error> {
+    let mut text = NoColor::new(Vec::new());
+    Overview { stacks }.write(PlanFormat::Json, View::default(), &mut text)?;
+    Ok(redact::without_secrets(&String::from_utf8_lossy(text.get_ref())).into_owned())
+}
+
+/// Returns the document for the changes of one stack.
+pub(super) fn of_one(comparison: &Reviewed) -> Result<String, Error> {
     let mut text = NoColor::new(Vec::new());
     comparison.show(PlanFormat::Json, View::default(), &mut text)?;
     Ok(redact::without_secrets(&String::from_utf8_lossy(text.get_ref())).into_owned())

@@ -65,9 +65,10 @@ pub(super) fn sides(
         let pair = Pair { old: Old::File(path.to_owned()), new: deploys.pop() };
         return Ok(Sides { pairs: vec![pair], one: true });
     }
+    let others = projects.others(&deploys, args.stack.nodes.as_ref());
     let is_named = !(words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none());
     if let Some(revision) = &args.git {
-        neighbors::introduce(&mut deploys, false, &Workspace::disk());
+        neighbors::introduce(&mut deploys, &others, &Workspace::disk());
         let pairs = at_revision(revision, deploys, is_named, args, projects)?;
         if pairs.is_empty() {
             return Err(choose::none(&args.stack));
@@ -82,7 +83,7 @@ pub(super) fn sides(
         let manager = (args.live.engine.target()?, Running::of_snapshot(snapshot));
         lookups::enable(&mut deploys, args.deploy.images, Some(manager), global.quiet);
     }
-    neighbors::introduce(&mut deploys, false, &Workspace::disk());
+    neighbors::introduce(&mut deploys, &others, &Workspace::disk());
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
     let pair = |new| Pair { old: old.clone(), new: Some(new) };

@@ -9,6 +9,7 @@
 //! [`Policy`]: crate::plan::Policy
 
 mod address;
+mod assume;
 mod assumptions;
 mod budget;
 mod capacity;
@@ -46,6 +47,8 @@ mod what_if;
 mod why;
 
 pub use address::{Addresses, INGRESS, addresses_of};
+#[doc(hidden)]
+pub use assume::assume;
 pub use assumptions::{Assumptions, WITHDRAWAL, usual};
 #[doc(hidden)]
 pub use budget::too_many_tasks;
@@ -66,7 +69,6 @@ pub use policy::{Breach, Policy, Survive};
 pub use problem::{Cause, Problem};
 pub use quorum::Quorum;
 pub use service::{Change, Down, Service, is_pending, is_running};
-pub(crate) use stored_spec::comparable;
 pub use update::{Happens, Step, Track, Update};
 pub use what_if::{WhatIf, add_nodes};
 pub use why::{Spread, Why};

@@ -17,7 +17,11 @@ pub(super) fn record(service: &mut Service, cluster: &Cluster, facts: &SpecFacts
     if !starts_tasks(service) {
         return;
     }
-    service.rejected = rejection(service.spec).or_else(|| cpus(service, cluster));
+    let unknown = facts.of(service.spec).unknown.as_ref();
+    let is_certain =
+        |it: &Rejection| unknown.is_none_or(|unknown| !unknown.names.are_in(&it.to_string()));
+    service.rejected =
+        rejection(service.spec).filter(is_certain).or_else(|| cpus(service, cluster));
     if facts.of(service.spec).lacks_image {
         service.message.get_or_insert_with(|| NO_SUCH_IMAGE.to_owned());
     }

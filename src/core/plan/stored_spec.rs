@@ -41,7 +41,7 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
 }
 
 /// Returns a running spec in the form in which it is compared with `new`.
-pub(crate) fn comparable(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
+pub(super) fn comparable(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     as_stored(&crate::plan::diff::revealed(spec, new), new)
 }
 

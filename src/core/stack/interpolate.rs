@@ -8,6 +8,7 @@ use std::ops::Range;
 use crate::source::{Place, Span, Written};
 use crate::stack::environment::Environment;
 use crate::stack::fact::Fact;
+use crate::stack::placeholder::is_filled_by_tool;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::search::Search;
 use crate::stack::unknown::UnknownValues;
@@ -177,7 +178,12 @@ impl Interpolation<'_> {
         let unknown = RefCell::new(BTreeSet::new());
         let lookup = |name: &str, is_lacking: bool| match environment.get(name) {
             // A shell expands these when it sources an env file.
-            Some(value) if !(is_open && (value.contains("$(") || value.contains("${"))) => {
+            Some(value)
+                if !(is_open
+                    && (value.contains("$(")
+                        || value.contains("${")
+                        || is_filled_by_tool(value))) =>
+            {
                 Some(value.clone())
             }
             None if self.stray.contains(name) => None,

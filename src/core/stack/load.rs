@@ -261,7 +261,7 @@ fn decode(
         sources,
         env_files: &mut stack.env_files,
         files_elsewhere: &mut stack.files_elsewhere,
-        unknown: &stack.unknown_values,
+        unknown: &mut stack.unknown_values,
         problems,
         reported,
         step: FileStep::Services,

@@ -31,9 +31,9 @@ pub struct Neighbor {
 /// The evidence that two stacks run in the same swarm, ordered from weakest to strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tie {
-    /// The user names both in one command.
+    /// They probably do: they share an external network, or one file or command names both.
     Named,
-    /// The same script or the same list deploys both.
+    /// One run of a script, job or Make target deploys both.
     Deployed,
     /// Both are checked with the same nodes.
     Nodes,
@@ -54,6 +54,14 @@ pub struct NeighborStack {
 }
 
 impl NeighborStack {
+    /// Whether the deploy of this stack creates a network that one of its services is on.
+    #[doc(hidden)]
+    pub fn creates(&self, network: &str) -> bool {
+        let key = network.strip_prefix(&self.name).and_then(|it| it.strip_prefix('_'));
+        let mut attached = self.services.iter().flat_map(|it| &it.service.networks);
+        self.networks.contains(network) || attached.any(|it| Some(it.name.as_str()) == key)
+    }
+
     /// Returns the stack with only the names of its services. This is all that is certain about
     /// another copy of a stack: its ports and labels usually come from variables.
     #[doc(hidden)]
@@ -81,7 +89,15 @@ pub struct NeighborService {
 pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
     let service = |it: &Named<Service>| {
         let names = names(it, stack).into_iter().map(|(network, name)| (network, name.to_owned()));
-        NeighborService { service: it.clone(), names: names.collect() }
+        // Another stack can join a network under its prefixed name.
+        let is_prefixed = |network: &&Named<Network>| {
+            network.external.is_none()
+                && text(network.value.name.as_ref()).is_empty()
+                && it.networks.iter().any(|it| it.name.value == network.name.value)
+        };
+        let prefixed = stack.networks.iter().filter(is_prefixed);
+        let prefixed = prefixed.map(|network| (network.real_name(name), it.name.value.clone()));
+        NeighborService { service: it.clone(), names: names.chain(prefixed).collect() }
     };
     let is_created = |it: &&Named<Network>| {
         it.external.is_none() && it.driver.as_ref().is_none_or(|it| it.value == "overlay")

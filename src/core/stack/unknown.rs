@@ -19,6 +19,8 @@ use crate::yaml::{self, Node};
 pub struct Unknown {
     /// Whether the deploy may export variables that are not set here.
     pub variables: bool,
+    /// Whether this is the machine that deploys, so that a file is missing even if Git ignores it.
+    pub is_strict: bool,
     /// Whether the name of the stack is a guess.
     pub name: bool,
     /// The evidence that the files are only a part of the stack.
@@ -73,8 +75,6 @@ impl UnknownValues {
 pub enum Partial {
     /// The deploy also reads this file, which is downloaded, generated or absent.
     MissingFile(String),
-    /// This script rewrites the stack file before the deploy, as `sed` does.
-    FilledIn(String),
     /// No deploy command names the stack, and this file supplies something that it lacks.
     SuppliedBy(String),
     /// The deploy could not be followed to its end. The string is a clause that says why.
@@ -82,13 +82,12 @@ pub enum Partial {
 }
 
 impl Partial {
-    /// Returns the evidence as a clause, such as "`prepare.sh` fills in parts of the file".
+    /// Returns the evidence as a clause, such as "the deploy adds lines to the file".
     pub fn reason(&self) -> String {
         match self {
             Self::MissingFile(path) => {
                 format!("the deploy also reads `{path}`, which is not in the repository")
             }
-            Self::FilledIn(script) => format!("`{script}` fills in parts of the file"),
             Self::SuppliedBy(path) => {
                 format!("no command deploys this file, and `{path}` may complete it")
             }

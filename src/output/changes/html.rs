@@ -5,6 +5,7 @@ use std::io;
 
 use termcolor::{NoColor, WriteColor};
 
+use crate::not_checked::NotChecked;
 use crate::output::changes::answer::{AHEAD, Answer, POSSIBLE, Row};
 use crate::output::changes::{Comparison, left};
 use crate::output::concern::ShownConcern;
@@ -14,6 +15,9 @@ use crate::output::{PlanFormat, escaped, not_checked};
 
 /// The CSS that the diff adds to that of the plan.
 const OWN: &str = include_str!("changes.css");
+
+/// The tag that opens the changes of a page.
+const MAIN: &str = "<main class=\"changes\">";
 
 const HEAD: &str = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
     <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
@@ -43,6 +47,33 @@ pub(super) fn write(
     write!(out, "{head}{OWN}</style>{between}<body>\n{body}{plan}{gaps}<svg hidden>{rest}")
 }
 
+/// Writes one page for several stacks. Each comes with its sign, its name, its verdict, and its own page
+/// if it has one.
+pub(super) fn write_several<'a>(
+    (sign, verdict): (Sign, String),
+    stacks: impl Iterator<Item = (Sign, String, &'a str, &'a [u8])>,
+    gaps: &NotChecked,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let header = |sign: Sign, level: u8, title: &str| {
+        let (class, sign, title) = (class(sign), sign.sign(), shown(title));
+        format!(
+            "<header class=\"card verdict {class}\">\n<span class=\"sign\" aria-hidden=\"true\">{sign}</span>\
+             <div><h{level}>{title}</h{level}></div></header>"
+        )
+    };
+    writeln!(out, "{HEAD}<title>Changes</title>\n<style>{STYLE}{OWN}</style>\n</head>\n<body>")?;
+    writeln!(out, "{MAIN}\n{}", header(sign, 1, &verdict))?;
+    for (sign, name, verdict, page) in stacks {
+        let page = String::from_utf8_lossy(page);
+        match page.split_once(MAIN).and_then(|it| it.1.split_once("</main>")) {
+            Some((changes, _)) => write!(out, "{changes}")?,
+            None => writeln!(out, "{}", header(sign, 2, &format!("{name}: {verdict}")))?,
+        }
+    }
+    writeln!(out, "</main>\n{}</body>\n</html>", not_checked::html(gaps))
+}
+
 fn shown(value: &str) -> String {
     text(&escaped(value))
 }
@@ -56,7 +87,7 @@ fn body(comparison: &Comparison, answer: &Answer) -> String {
 
 fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result {
     let class = class(answer.sign);
-    writeln!(page, "<main class=\"changes\">\n<header class=\"card verdict {class}\">")?;
+    writeln!(page, "{MAIN}\n<header class=\"card verdict {class}\">")?;
     writeln!(page, "<span class=\"sign\" aria-hidden=\"true\">{}</span><div>", answer.sign.sign())?;
     let (stack, verdict) = (shown(&answer.stack), shown(&answer.verdict));
     writeln!(page, "<h1>{stack}: <span class=\"said\">{verdict}</span></h1>")?;

@@ -230,8 +230,7 @@ fn needs(stacks: usize) -> String {
 const MAX_DETAILED: usize = 3;
 
 impl Overview<'_> {
-    /// Writes a line for each stack that changes, and the details of a few. HTML supports only one
-    /// stack, so Markdown is written instead.
+    /// Writes a line for each stack that changes, and the details of a few.
     pub fn write(
         &self,
         format: PlanFormat,
@@ -240,7 +239,13 @@ impl Overview<'_> {
     ) -> io::Result<()> {
         match format {
             PlanFormat::Json => self.json_of_swarm(&[], out),
-            PlanFormat::Markdown | PlanFormat::Html => self.markdown(out),
+            PlanFormat::Markdown => self.markdown(out),
+            PlanFormat::Html => {
+                let changed = self.changed().into_iter();
+                let stacks =
+                    changed.map(|it| (it.sign, it.title(), it.verdict.as_str(), &it.report[..]));
+                super::html::write_several(self.verdict(), stacks, &self.not_checked(), out)
+            }
             PlanFormat::Human => self.human(view, out),
         }
     }

@@ -134,7 +134,7 @@ fn elsewhere(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             names(client, stack).iter().any(|(network, _)| *network == key.0)
                 && addresses(client).iter().any(|it| it.host == name)
         };
-        if other.tie == Tie::Deployed && !stack.services.iter().any(is_client) {
+        if other.tie < Tie::Nodes && !stack.services.iter().any(is_client) {
             finding.at_most(Severity::Info);
         }
     }

@@ -46,7 +46,9 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, second_is_refused};
 use crate::stack::Stack;
-use crate::stack::neighbors::{Neighbor, Tie, created};
+use crate::stack::field::Field;
+use crate::stack::neighbors::{Neighbor, NeighborStack, Tie, created};
+use std::sync::Arc;
 
 pub(crate) const RULE: Rule = Rule {
     id: "network-of-another-stack",
@@ -61,10 +63,11 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let neighbors = || stack.neighbors.0.iter().filter(|it| it.tie > Tie::Named);
+    let neighbors = || stack.neighbors.0.iter();
     if neighbors().next().is_none() {
         return;
     }
+    check_prefixes(stack, found);
     for name in created(stack) {
         let creates = |it: &&Neighbor| it.stack.networks.contains(&name.value);
         let Some(other) = neighbors().find(creates) else { continue };
@@ -73,11 +76,40 @@ fn check(stack: &Stack, found: &mut Findings) {
             format!("{} also creates the network {}", code(&other.stack.file), code(&name.value)),
         );
         finding.help("add `external: true` in one of the stacks, and deploy the other stack first");
-        second_is_refused(finding, other.tie == Tie::Nodes);
+        second_is_refused(finding, other.tie > Tie::Named);
         finding.note(format!(
             "Docker's error: failed to create network {0}: Error response from daemon: network with name \
              {0} already exists",
             name.value
         ));
+    }
+}
+
+/// Reports an external network that no stack creates, while one creates it with its own prefix.
+fn check_prefixes(stack: &Stack, found: &mut Findings) {
+    let neighbors = || stack.neighbors.0.iter().map(|it| &it.stack);
+    for network in stack.networks.iter().filter(|it| Field::of(it.external.as_ref()).is(|it| *it)) {
+        let Field::Known(name) = Field::of(network.value.name.as_ref()) else { continue };
+        let prefixed = |other: &NeighborStack| format!("{}_{}", other.name, name.value);
+        let has_prefixed = |other: &&Arc<NeighborStack>| {
+            let name = prefixed(other);
+            other.services.iter().flat_map(|it| &it.names).any(|it| it.0 == name)
+                && other.creates(&name)
+        };
+        let Some(other) = neighbors().find(has_prefixed) else { continue };
+        // If other stacks expect the same name, someone creates it by hand.
+        if neighbors()
+            .flat_map(|it| &it.services)
+            .flat_map(|it| &it.names)
+            .any(|it| it.0 == name.value)
+        {
+            continue;
+        }
+        let (file, real) = (code(&other.file), prefixed(other));
+        found
+            .report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
+            .at_most(Severity::Warning)
+            .note("Docker puts the name of the stack before the name of each network that it creates.")
+            .help(format!("add `name: {real}`"));
     }
 }

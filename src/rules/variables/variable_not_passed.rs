@@ -56,7 +56,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let (message, help) = match lost.cause {
             Loss::NotExported => (
                 format!("variable {name} is set but not exported, so Docker does not see it"),
-                "export it, or run `set -a` before it is assigned or sourced",
+                "add `export`, or run `set -a` before it is assigned or sourced",
             ),
             Loss::Sudo => (
                 format!("`sudo` does not pass variable {name} to Docker"),

@@ -38,15 +38,21 @@ pub(super) fn differences(pair: &Pair, before: &ServiceSpec, after: &ServiceSpec
         ));
     }
     let text = |it: &Difference| Value::from([it.old.clone(), it.new.clone()].to_vec()).to_string();
-    // An unknown item lists only some of its fields, and can change the order of the others.
+    // An unknown item lists only some of its fields, and its key may be unknown too, so that it looks
+    // like one item that is removed and one that is added.
     let (items, others): (Vec<_>, _) =
         open.into_iter().filter(|it| !it.is_order).partition(|it| names.are_in(&text(it)));
-    let has_item = |it: &Difference| {
-        let is_same_list = |item: &Difference| item.field == it.field && item.keys != it.keys;
-        it.field.ends_with("[]") && items.iter().any(is_same_list)
-    };
-    let mut open: Vec<_> = others.into_iter().filter(has_item).collect();
-    open.extend(items);
+    let mut open = items;
+    for other in others.into_iter().filter(|it| it.old.is_none() || it.new.is_none()) {
+        let is_counterpart = |it: &&mut Difference| {
+            it.field == other.field
+                && it.old.is_some() == other.new.is_some()
+                && it.new.is_some() == other.old.is_some()
+        };
+        if let Some(item) = open.iter_mut().find(is_counterpart) {
+            (item.old, item.new) = (item.old.take().or(other.old), item.new.take().or(other.new));
+        }
+    }
     let is_open = |it: &Difference| match (&it.old, &it.new) {
         _ if !names.are_in(&text(it)) => false,
         _ if matches!(effect_of(it), Effect::WhereAllowed | Effect::Scale) => true,

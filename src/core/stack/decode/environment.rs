@@ -9,7 +9,9 @@ use crate::source::{Place, SourceId, Span, Spanned, Unreadable, Written};
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::{Decoder, Fields, key_text};
 use crate::stack::fact::Fact;
+use crate::stack::marks;
 use crate::stack::model::{Text, Texts, Variable};
+use crate::stack::placeholder::is_filled_by_tool;
 use crate::value::env_file;
 use crate::yaml::Value;
 
@@ -91,7 +93,8 @@ impl Decoder<'_> {
             Err(error) => {
                 let reason = Unreadable::from(&error);
                 let is_ours = reason.is_ours();
-                let is_ignored = self.disk.is_ignored(Path::new(&path));
+                let is_ignored =
+                    !self.environment.unknown().is_strict && self.disk.is_ignored(Path::new(&path));
                 let fact = Fact::EnvFileMissing { path: file.value.clone(), reason, is_ignored };
                 if is_ours {
                     self.report(fact, file.place);
@@ -117,7 +120,26 @@ impl Decoder<'_> {
             }
         };
         let Some(source) = source else { return Vec::new() };
-        lines.into_iter().filter_map(|it| self.env_line(it, source, file.place.span)).collect()
+        let lines = lines.into_iter().filter_map(|it| self.env_line(it, source, file.place.span));
+        let mut variables: Vec<_> = lines.collect();
+        if self.environment.unknown().variables {
+            self.mark_filled_by_tool(&mut variables);
+        }
+        variables
+    }
+
+    /// Makes the values unknown that a tool decrypts or fills in, and drops the records of SOPS.
+    fn mark_filled_by_tool(&mut self, variables: &mut Vec<Variable>) {
+        if variables.iter().any(|it| it.name.value == "sops_version") {
+            variables.retain(|it| !it.name.starts_with("sops_"));
+        }
+        for Variable { name, value, .. } in variables {
+            let Some(value) = value.as_mut().filter(|it| is_filled_by_tool(it)) else { continue };
+            let name = marks::name(name);
+            value.value = format!("${{{name}}}");
+            value.place.written = Written::Interpolated { unset: true };
+            self.unknown.names.extend([&name]);
+        }
     }
 
     fn is_elsewhere(&self, error: &io::Error, path: &str) -> bool {

@@ -53,7 +53,7 @@ pub(super) struct Decoder<'a> {
     pub env_files: &'a mut Vec<SourceId>,
     /// The absolute paths of the env files that only the deploy has.
     pub files_elsewhere: &'a mut BTreeSet<String>,
-    pub unknown: &'a UnknownValues,
+    pub unknown: &'a mut UnknownValues,
     pub problems: &'a mut Vec<Problem>,
     /// The start and end offsets of spans that already have an error.
     pub reported: FxHashSet<(usize, usize)>,

@@ -22,7 +22,8 @@ impl Converter<'_> {
             if service.networks.is_empty() {
                 used.entry(DEFAULT).or_insert(service.name.place);
             }
-            for network in &service.networks {
+            let is_known = |it: &&Named<_>| !stack.unknown_values.names.are_in(&it.name.value);
+            for network in service.networks.iter().filter(is_known) {
                 used.entry(&network.name.value).or_insert(network.name.place);
             }
         }

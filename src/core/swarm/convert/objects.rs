@@ -77,7 +77,7 @@ impl Converter<'_> {
             Err(error) => {
                 let reason = Unreadable::from(&error);
                 let is_refused = !reason.is_ours();
-                let is_ignored = self.disk.is_ignored(path(&file));
+                let is_ignored = !self.stack.unknown.is_strict && self.disk.is_ignored(path(&file));
                 let fact = Fact::FileUnreadable { object, path: file, reason, is_ignored };
                 let problem = Problem::new(fact, place);
                 let release = self.stack.release;

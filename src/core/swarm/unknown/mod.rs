@@ -4,11 +4,10 @@
 //! the planner interprets cannot do that: it is left out of the spec, and kept next to it as a [`Part`].
 //! Planning with such a spec is optimistic, so what fails there fails for every value.
 
-mod assume;
+mod pattern;
 mod withdraw;
 
-pub use assume::assume;
-pub(crate) use assume::{fill, may_equal};
+pub(crate) use pattern::{fill, is_within, may_equal};
 pub use withdraw::withdraw;
 
 use std::sync::Arc;
@@ -87,7 +86,7 @@ impl Unknowns {
 
 impl Part {
     /// Writes a value into the place of this part.
-    fn put(&self, value: Value, spec: &mut Value) {
+    pub(crate) fn put(&self, value: Value, spec: &mut Value) {
         let mut place = spec;
         for key in self.pointer.split('/').skip(1) {
             if !place.is_object() {

@@ -119,6 +119,12 @@ impl<'a> Withdrawal<'a> {
             }
         }
         let container = &mut task.container_spec;
+        for name in container.capability_add.iter_mut().chain(&mut container.capability_drop) {
+            // Docker gives no prefix to `ALL`.
+            if let Some(rest) = name.strip_prefix("CAP_").filter(|it| self.names.is_whole(it)) {
+                *name = rest.to_owned();
+            }
+        }
         for mount in &service.volumes {
             if self.mount(mount) {
                 container.mounts.retain(|it| it.target != text(mount.target.as_ref()));

@@ -83,6 +83,7 @@
 //! the correct instance receives the challenge request". Reported in traefik/traefik#7738.
 
 mod certificates;
+mod neighbors;
 mod routers;
 
 use crate::diagnostic::Severity;
@@ -94,7 +95,11 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Several(&[Check::Stack(routers::check), Check::Service(certificates::check)]),
+    check: Check::Several(&[
+        Check::Stack(routers::check),
+        Check::Stack(neighbors::check),
+        Check::Service(certificates::check),
+    ]),
     formerly: &["traefik-acme-replicas"],
     ..Rule::USUAL
 };

@@ -3,8 +3,7 @@
 //! ## Why
 //!
 //! A volume is known by its name, and a local volume exists on one node. After a rename or a move
-//! to another node, Docker creates a new, empty volume. The deploy succeeds, and a database starts
-//! as if it were new.
+//! to another node, Docker creates a new, empty volume, and a database starts as if it were new.
 //!
 //! Every restart can be such a move: the old task still counts on its node, so another node that
 //! matches the constraints looks emptier to Swarm.

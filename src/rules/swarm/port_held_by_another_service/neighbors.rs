@@ -17,6 +17,7 @@ struct PortOwner<'a> {
     stack: &'a NeighborStack,
     service: &'a Named<Service>,
     port: PublishedPort,
+    tie: Tie,
 }
 
 /// A port that a service publishes under a known number.
@@ -34,7 +35,7 @@ pub(super) fn on_nodes(deployment: &Deployment, found: &mut Findings) {
     check(deployment.stack, Some(deployment.cluster), found);
 }
 
-/// Checks against the other stacks that the same script deploys, without an inventory.
+/// Checks against the other stacks of the swarm that have no common inventory.
 pub(super) fn by_one_script(stack: &Stack, found: &mut Findings) {
     check(stack, None, found);
 }
@@ -48,7 +49,11 @@ fn check(stack: &Stack, cluster: Option<&Cluster>, found: &mut Findings) {
         for port in published(service) {
             let Some(all) = users.get(&(port.number, port.transport)) else { continue };
             match (all.iter().find(|it| !(it.port.is_host && port.is_host)), cluster) {
-                (Some(user), _) => refused(service, port, user, cluster.is_some(), found),
+                (Some(user), _) => {
+                    // The deploy of the other stack may set a variable to another value.
+                    let is_sure = user.tie > Tie::Named && !user.port.at.is_interpolated();
+                    refused(service, port, user, is_sure, found);
+                }
                 (None, Some(cluster)) => {
                     if let Some(user) = all.iter().find(|it| are_crowded(service, it, cluster)) {
                         pending(service, port, user, found);
@@ -66,14 +71,15 @@ fn users<'a>(
     stack: &'a Stack,
     cluster: Option<&Cluster>,
 ) -> BTreeMap<(u32, &'static str), Vec<PortOwner<'a>>> {
-    let tie = if cluster.is_some() { Tie::Nodes } else { Tie::Deployed };
     let running = cluster.iter().flat_map(|it| &it.services).flatten();
     let running: Vec<&str> = running.map(|it| it.name.value.as_str()).collect();
     let mut users: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for stack in stack.neighbors.0.iter().filter(|it| it.tie == tie).map(|it| &*it.stack) {
+    let neighbors =
+        stack.neighbors.0.iter().filter(|it| (it.tie == Tie::Nodes) == cluster.is_some());
+    for (stack, tie) in neighbors.map(|it| (&*it.stack, it.tie)) {
         for service in stack.services.iter().map(|it| &it.service) {
             for port in published(service) {
-                let user = PortOwner { stack, service, port };
+                let user = PortOwner { stack, service, port, tie };
                 if !running.contains(&user.name().as_str()) {
                     users.entry((port.number, port.transport)).or_default().push(user);
                 }

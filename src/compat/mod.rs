@@ -3,6 +3,10 @@
 
 #![expect(deprecated, reason = "this module defines the deprecated items")]
 
+mod with_made;
+
+pub use with_made::WithMade;
+
 use std::io;
 use std::path::Path;
 

@@ -1,4 +1,5 @@
-//! Simulates files that exist only at deploy time.
+//! [`WithMade`], which programs use to simulate files that exist only at deploy time. swarm-plan itself
+//! treats the content of such files as unknown.
 
 use std::fmt;
 use std::io;

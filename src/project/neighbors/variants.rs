@@ -1,106 +1,16 @@
-//! Determines which stacks run in the same swarm, so that rules can compare them.
+//! Guesses whether two stacks are variants of one, such as staging and production, of which a swarm
+//! runs only one. This matters only if no deploy command says where they go.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
 use crate::image;
-use crate::project::deployment::Origin;
-use crate::project::kind::{Kind, kind};
+use crate::project::neighbors::Home;
 use crate::stack::model::text;
-use crate::stack::neighbors::{Neighbor, NeighborStack, Neighbors, Tie};
-
-/// The facts that determine which swarm a stack runs in.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Home {
-    /// The stack name, or an empty string if it has none.
-    pub name: String,
-    /// The absolute paths of the stack files.
-    pub files: Vec<PathBuf>,
-    /// The path of the inventory. An empty path means the running swarm.
-    pub nodes: Option<PathBuf>,
-    /// The absolute path of the script or configuration that deploys the stack.
-    pub by: Option<PathBuf>,
-    /// Whether the user named this stack together with others.
-    pub is_named: bool,
-}
-
-/// Returns the path of the script or configuration that deploys a stack. Documents do not count,
-/// because their commands are only examples.
-pub fn deployed_by(origin: &Origin) -> Option<&str> {
-    match origin {
-        Origin::Deployed { path, .. } if kind(path) == Some(Kind::Document) => None,
-        Origin::Deployed { path, .. } | Origin::Settings { path, .. } => Some(path),
-        Origin::Look => None,
-    }
-}
-
-/// The key by which stacks are grouped into swarms.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Swarm<'a> {
-    Nodes(&'a Path),
-    Named,
-    DeployedBy(&'a Path),
-}
-
-/// The maximum number of stacks in a swarm. Larger groups are not compared.
-const MAX_STACKS: usize = 200;
-
-/// Returns the neighbors of each stack. `load` must return the stacks at the given indexes of
-/// `homes`, in the same order.
-pub fn neighbors(
-    homes: &[Home],
-    load: impl Fn(&[usize]) -> Vec<NeighborStack>,
-) -> Vec<Arc<Neighbors>> {
-    let related = related_stacks(homes, load).into_iter();
-    related.map(|all| Arc::new(Neighbors(all.into_iter().map(|it| it.1).collect()))).collect()
-}
-
-/// Like [`neighbors`], but also returns the index of each neighbor in `homes`.
-pub(crate) fn related_stacks(
-    homes: &[Home],
-    mut load: impl FnMut(&[usize]) -> Vec<NeighborStack>,
-) -> Vec<Vec<(usize, Neighbor)>> {
-    let mut swarms: BTreeMap<Swarm, Vec<usize>> = BTreeMap::new();
-    for (at, home) in homes.iter().enumerate() {
-        if let Some(swarm) = home.swarm() {
-            swarms.entry(swarm).or_default().push(at);
-        }
-    }
-    let mut found = vec![Vec::new(); homes.len()];
-    for places in swarms.into_values().filter(|it| (2..=MAX_STACKS).contains(&it.len())) {
-        let stacks: Vec<_> = load(&places).into_iter().map(Arc::new).collect();
-        let common = common_folder(places.iter().flat_map(|at| &homes[*at].files));
-        let traits: Vec<StackTraits> = places
-            .iter()
-            .zip(&stacks)
-            .map(|(at, stack)| StackTraits::of(&homes[*at], stack, &common))
-            .collect();
-        for (own, at) in traits.iter().zip(&places) {
-            let others = traits.iter().zip(&stacks).zip(&places);
-            let neighbors = others.filter_map(|((other, stack), index)| {
-                let tie = own.home.tie(other.home);
-                let stack = if std::ptr::eq(own, other) {
-                    return None;
-                } else if !own.is_variant_of(other, tie) {
-                    Arc::clone(stack)
-                } else if own.is_copy_of(other) {
-                    // Copies differ in their variables, so only the names of their services are
-                    // certain.
-                    Arc::new(stack.names_only())
-                } else {
-                    return None;
-                };
-                Some((*index, Neighbor { stack, tie }))
-            });
-            found[*at] = neighbors.collect();
-        }
-    }
-    found
-}
+use crate::stack::neighbors::{NeighborStack, Tie};
 
 /// Returns the deepest directory that contains all of the files.
-fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> PathBuf {
+pub(super) fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> PathBuf {
     let folders = files.filter_map(|it| it.parent());
     let common = folders.map(Path::to_owned).reduce(|mut common, folder| {
         while !folder.starts_with(&common) {
@@ -109,25 +19,6 @@ fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> PathBuf {
         common
     });
     common.unwrap_or_default()
-}
-
-impl Home {
-    fn swarm(&self) -> Option<Swarm<'_>> {
-        match (&self.nodes, &self.by) {
-            (Some(nodes), _) => Some(Swarm::Nodes(nodes)),
-            _ if self.is_named => Some(Swarm::Named),
-            (None, by) => by.as_deref().map(Swarm::DeployedBy),
-        }
-    }
-
-    /// Returns the evidence that `other`, a stack of the same group, runs in the same swarm.
-    fn tie(&self, other: &Self) -> Tie {
-        match (&self.nodes, &self.by) {
-            (Some(_), _) => Tie::Nodes,
-            (None, Some(by)) if other.by.as_ref() == Some(by) => Tie::Deployed,
-            _ => Tie::Named,
-        }
-    }
 }
 
 /// The names of environments, grouped with their synonyms.
@@ -143,7 +34,7 @@ const ENVIRONMENTS: &[&[&str]] = &[
 const VARIANTS: &[&str] = &["alternative", "backup", "base", "copy", "new", "old", "override"];
 
 /// The features used to decide whether two stacks are variants of one stack.
-struct StackTraits<'a> {
+pub(super) struct StackTraits<'a> {
     home: &'a Home,
     /// The environments that its name and path mention, as indexes into [`ENVIRONMENTS`].
     environments: BTreeSet<usize>,
@@ -156,7 +47,7 @@ struct StackTraits<'a> {
 }
 
 impl<'a> StackTraits<'a> {
-    fn of(home: &'a Home, stack: &'a NeighborStack, folder: &Path) -> Self {
+    pub(super) fn of(home: &'a Home, stack: &'a NeighborStack, folder: &Path) -> Self {
         let file = home.files.first().map_or(Path::new(""), PathBuf::as_path);
         let words = words(file.strip_prefix(folder).unwrap_or(file));
         let named = self::words(Path::new(&home.name));
@@ -173,7 +64,7 @@ impl<'a> StackTraits<'a> {
 
     /// Returns whether the two are the same stack for different environments, or alternatives of
     /// which only one is deployed.
-    fn is_variant_of(&self, other: &Self, tie: Tie) -> bool {
+    pub(super) fn is_variant_of(&self, other: &Self, tie: Tie) -> bool {
         let (home, others) = (self.home, other.home);
         let has_name = !home.name.is_empty() && home.name == others.name;
         let is_same_path = self.words != other.words && self.own_words == other.own_words;
@@ -193,7 +84,7 @@ impl<'a> StackTraits<'a> {
 
     /// Returns whether one script deploys both stacks under different names to the same
     /// environment.
-    fn is_copy_of(&self, other: &Self) -> bool {
+    pub(super) fn is_copy_of(&self, other: &Self) -> bool {
         let (home, others) = (self.home, other.home);
         home.by.is_some()
             && home.by == others.by

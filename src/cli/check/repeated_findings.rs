@@ -1,0 +1,52 @@
+//! Shows a finding once, however many stacks use its file.
+
+use rustc_hash::FxHashMap;
+
+use crate::cli::check::checked_stack::CheckedStack;
+use crate::diagnostic::Diagnostic;
+use crate::output::few;
+
+/// Identifies a finding across stacks: its file, byte range, rule, message and severity.
+type Key = (String, std::ops::Range<usize>, &'static str, String, &'static str);
+
+fn key(stack: &CheckedStack, finding: &Diagnostic) -> Key {
+    let Diagnostic { span, rule, message, severity, .. } = finding;
+    (stack.file_of(*span).to_owned(), span.range(), rule, message.clone(), severity.word())
+}
+
+/// Leaves each finding to the first stack that has it. If some stacks use its file without having the
+/// finding, a note names those that have it.
+pub(super) fn show_once(stacks: &mut [CheckedStack]) {
+    let mut users: FxHashMap<String, usize> = FxHashMap::default();
+    for file in stacks.iter().flat_map(CheckedStack::files) {
+        *users.entry(file.to_owned()).or_default() += 1;
+    }
+    let mut holders: FxHashMap<Key, Vec<usize>> = FxHashMap::default();
+    for (at, stack) in stacks.iter().enumerate() {
+        let is_shared =
+            |it: &&Diagnostic| users.get(stack.file_of(it.span)).is_some_and(|it| *it > 1);
+        for finding in stack.diagnostics.iter().filter(is_shared) {
+            let all = holders.entry(key(stack, finding)).or_default();
+            all.extend((all.last() != Some(&at)).then_some(at));
+        }
+    }
+    let names: Vec<String> = stacks.iter().map(|it| it.about.name.clone()).collect();
+    for (at, stack) in stacks.iter_mut().enumerate().filter(|_| !holders.is_empty()) {
+        for mut finding in std::mem::take(&mut stack.diagnostics) {
+            let key = key(stack, &finding);
+            match holders.get(&key) {
+                Some(all) if all[0] != at => {
+                    stack.unshown.push(finding);
+                    continue;
+                }
+                Some(all) if all.len() < users[&key.0] => {
+                    let mut names: Vec<_> = all.iter().map(|at| &names[*at]).collect();
+                    names.dedup();
+                    finding.note(format!("This applies to {}.", few(&names)));
+                }
+                _ => {}
+            }
+            stack.diagnostics.push(finding);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! Routers, services and hosts that another stack of the swarm defines too. Traefik has one set of
+//! names for the whole swarm.
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::rule::Findings;
+use crate::rules::traefik::{of_service, router};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::field::Field;
+use crate::stack::model::Text;
+use crate::stack::{Service, Stack};
+
+/// Something that only one stack can define.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+enum Claim {
+    /// A router, by its protocol and name.
+    Router(String, String),
+    /// A service, by its protocol and name.
+    Service(String, String),
+    /// The rule of a router, with its entry points and its priority.
+    Rule([String; 3]),
+}
+
+/// Returns what the labels of a service define, each with its label.
+fn claims(service: &Service) -> Vec<(Claim, &Named<Text>)> {
+    let labels = of_service(service);
+    let mut found = Vec::new();
+    for label in labels.iter().filter(|it| !Field::of(&it.name).is_unknown()) {
+        let name = label.name.value.to_ascii_lowercase();
+        let parts: Vec<&str> = name.splitn(5, '.').collect();
+        let [_, protocol, section, own, _] = parts[..] else { continue };
+        if section == "services" {
+            found.push((Claim::Service(protocol.to_owned(), own.to_owned()), *label));
+        } else if router(&name).is_some_and(|it| it.1 == "rule") {
+            found.push((Claim::Router(protocol.to_owned(), own.to_owned()), *label));
+            let option = |key: &str| {
+                let key = format!("{}{key}", name.trim_end_matches("rule"));
+                let label = labels.iter().find(|it| it.name.eq_ignore_ascii_case(&key));
+                label.map(|it| it.value.value.clone()).unwrap_or_default()
+            };
+            // Each deploy may give a variable another value.
+            if !label.value.place.is_interpolated() && label.value.contains("Host(") {
+                found.push((Claim::Rule(["rule", "entrypoints", "priority"].map(option)), *label));
+            }
+        }
+    }
+    found.retain(|it| !it.1.name.place.is_interpolated());
+    found
+}
+
+pub(super) fn check(stack: &Stack, found: &mut Findings) {
+    if stack.neighbors.0.is_empty() || stack.services.iter().all(|it| claims(it).is_empty()) {
+        return;
+    }
+    let mut taken: FxHashMap<Claim, &str> = FxHashMap::default();
+    for other in stack.neighbors.0.iter().map(|it| &it.stack) {
+        for (claim, _) in other.services.iter().flat_map(|it| claims(&it.service)) {
+            taken.entry(claim).or_insert(&other.name);
+        }
+    }
+    for service in &stack.services {
+        // One copied block of labels is one mistake.
+        let mut reported = FxHashSet::default();
+        for (claim, label) in claims(service) {
+            let Some(other) = taken.get(&claim).filter(|it| reported.insert(**it)) else {
+                continue;
+            };
+            let (what, effect) = match &claim {
+                Claim::Router(_, name) => (
+                    format!("the router {}", code(name)),
+                    "Traefik ignores a router that has two different definitions.",
+                ),
+                Claim::Service(_, name) => (
+                    format!("the Traefik service {}", code(name)),
+                    "Traefik then sends requests to the tasks of both stacks, or of neither.",
+                ),
+                Claim::Rule(_) => (
+                    "a router with the same rule".to_owned(),
+                    "Only one of the stacks gets the requests.",
+                ),
+            };
+            let finding = found
+                .report(label.name.place, format!("the stack {} also defines {what}", code(other)));
+            finding.service = Some(service.name.value.clone());
+            finding.note(effect).help("give each stack its own routers, services and hosts");
+        }
+    }
+}
