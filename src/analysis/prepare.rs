@@ -105,7 +105,9 @@ fn convert(
     let refused =
         if invalid_name.is_none() { manager::refusals(stack, &specs) } else { Vec::new() };
     stack.problems.extend(problems.into_iter().chain(invalid_name).chain(refused));
-    let verdict = stack::verdict(&stack.problems);
+    // The other files of a partial stack can repair all that Docker finds after it has merged them.
+    let is_partial = stack.unknown.partial.is_some();
+    let verdict = stack::verdict(&stack.problems).filter(|it| !is_partial || it.step < Step::Image);
     drop_consequences(&mut stack.problems);
     (stack.incomplete, stack.problems) = std::mem::take(&mut stack.problems)
         .into_iter()

@@ -178,7 +178,9 @@ impl<'a> Projects<'a> {
                 .collect()
         };
         let mut known: FxHashMap<Vec<PathBuf>, Vec<&Deploy>> = FxHashMap::default();
-        chosen.iter().for_each(|it| known.entry(files(it)).or_default().push(it));
+        for deploy in chosen {
+            known.entry(files(deploy)).or_default().push(deploy);
+        }
         let (mut others, unreadable) = (Vec::new(), self.unreadable.clone());
         for root in roots {
             let is_whole = self.by_root.get(root.as_os_str()).is_some_and(|it| it.is_whole());

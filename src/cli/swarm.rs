@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use crate::cli::Outcome;
 use crate::cli::args::{Global, Stack};
 use crate::cli::error::{Error, shown};
+use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::Terminal;

@@ -126,7 +126,9 @@ impl<'a> Swarms<'a> {
         let mut by_nodes: BTreeMap<_, Vec<usize>> = BTreeMap::new();
         for (at, footprint) in &footprints {
             for (index, names) in creators.iter_mut().zip(footprint.created.lists()) {
-                names.iter().for_each(|it| index.entry(it.clone()).or_default().push(*at));
+                for name in names {
+                    index.entry(name.clone()).or_default().push(*at);
+                }
             }
             // A stack that no command deploys may be an alternative to another.
             let home = members[*at].home;
@@ -226,7 +228,8 @@ fn mentions_networks(home: &Home, workspace: &Workspace) -> (bool, bool) {
 
 /// Loads the facts that other stacks need about a stack. Skips pipes, which can be read only once.
 fn load(deploy: &Deploy, workspace: &Workspace) -> (NeighborStack, Footprint) {
-    let Some(first) = deploy.files.first() else { return Default::default() };
+    // Stacks can share their first file.
+    let Some(last) = deploy.files.last() else { return Default::default() };
     if deploy.files.iter().any(|it| is_stdin(it) || is_handed_over(it)) {
         return Default::default();
     }
@@ -235,7 +238,7 @@ fn load(deploy: &Deploy, workspace: &Workspace) -> (NeighborStack, Footprint) {
     };
     let side = prepare(&mut inputs.sources.clone(), inputs.context());
     // An editor has absolute paths, which are too long for a message.
-    let file = first.file_name().filter(|_| inputs.in_editor).unwrap_or(first.as_os_str());
+    let file = last.file_name().filter(|_| inputs.in_editor).unwrap_or(last.as_os_str());
     let specs = &side.specs;
     let footprint = Footprint {
         created: Created::of(specs),

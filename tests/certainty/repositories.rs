@@ -322,3 +322,17 @@ fn an_unknown_path_does_not_select_a_file_that_only_builds() {
     ]);
     assert_eq!(repository.stacks(), ["shop/stack.yml"]);
 }
+
+#[test]
+fn diff_refuses_no_stack_that_another_file_may_complete() {
+    let own = stack("    networks: [back, front]\n    logging: {}\n    deploy: {mode: global}\n");
+    let other = "services: {}\nnetworks: {back: {}, front: {}}\n";
+    let repository = Repository::new(&[("stack.yml", &own), ("compose.networks.yml", other)]);
+    assert!(repository.errors().is_empty());
+    let warnings = repository.rules("check", "warning");
+    assert_eq!(warnings.iter().filter(|it| *it == "undefined-network").count(), 1);
+    repository.write("stack.yml", &own.replace("web:1.4", "web:1.5"));
+    repository.git(&["-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "a"]);
+    let report = repository.run("diff --git HEAD");
+    assert!(report.contains("restart") && !report.contains("refused"), "{report}");
+}

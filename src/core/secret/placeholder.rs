@@ -6,6 +6,12 @@ use crate::secret::segments::segments;
 
 /// Whether the value is a placeholder.
 pub(super) fn is_placeholder(value: &str) -> bool {
+    // Clients of local model servers demand an API key, which the server ignores.
+    const IGNORED_KEYS: &[&str] =
+        &["lm-studio", "not-needed", "ollama", "sk-local", "sk-no-key-required"];
+    if IGNORED_KEYS.contains(&value) {
+        return true;
+    }
     is_wrapped(value) || is_filler(value) || is_phrase(value) || is_constant(value)
 }
 

@@ -61,7 +61,9 @@ pub(crate) fn looks_like_name(value: &str) -> bool {
 pub(super) fn names_secret(name: &str, value: &str) -> bool {
     let is_of_password =
         || segments(name).iter().next_back() == Some("secret") && level(value) == Level::Password;
-    looks_like_name(value) && (takes_name(name) || is_of_password() && !is_weak(value))
+    // A label has dots, and configures a tool that looks the secret up.
+    let is_reference = || is_of_password() && (name.contains('.') || !is_weak(value));
+    looks_like_name(value) && (takes_name(name) || is_reference())
 }
 
 #[cfg(test)]

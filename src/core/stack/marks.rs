@@ -27,8 +27,8 @@ pub(super) fn name(mark: &str) -> String {
     Some(name.trim_matches('_')).filter(|it| !it.is_empty()).unwrap_or("MARK").to_owned()
 }
 
-/// Parses a stack file as if its marks were plain words. A mark that stands for whole lines is left
-/// out, and its line is listed in [`Document::guessed`].
+/// Parses a stack file as if its marks were plain words. A mark that stands for whole lines, or for
+/// the keys that `<<` merges, is left out, and its line is listed in [`Document::guessed`].
 pub fn parse(source: SourceId, text: &str, marks: &[String]) -> Document {
     let mut ranges = find(text, marks);
     // A mark such as `replicas: 1` is YAML as it stands.
@@ -37,23 +37,31 @@ pub fn parse(source: SourceId, text: &str, marks: &[String]) -> Document {
         return yaml::parse(source, text);
     }
     let mut plain = text.to_owned();
+    let line_of = |range: &Range<usize>| {
+        let start = text[..range.start].rfind('\n').map_or(0, |it| it + 1);
+        start..text[range.end..].find('\n').map_or(text.len(), |it| range.end + it)
+    };
+    let mut guessed = Vec::new();
     for range in &ranges {
-        plain.replace_range(range.clone(), &masked(&text[range.clone()]));
+        let line = line_of(range);
+        if text[line.clone()].trim_start().starts_with("<<") && range.len() > 1 {
+            plain.replace_range(range.clone(), &format!("{:1$}", "{}", range.len()));
+            guessed.push(Span::new(source, line.start, line.end));
+        } else {
+            plain.replace_range(range.clone(), &masked(&text[range.clone()]));
+        }
     }
     let document = yaml::parse(source, &plain);
     if document.errors.is_empty() {
-        return document;
+        return Document { guessed, ..document };
     }
-    let mut guessed = Vec::new();
-    for range in ranges {
-        let start = text[..range.start].rfind('\n').map_or(0, |it| it + 1);
-        let end = text[range.end..].find('\n').map_or(text.len(), |it| range.end + it);
-        let before = text[start..range.start].trim();
-        if before.starts_with("<<") || before.is_empty() && text[range.end..end].trim().is_empty() {
-            plain.replace_range(start..end, &" ".repeat(end - start));
-            guessed.push(Span::new(source, start, end));
+    for (range, line) in ranges.iter().map(|it| (it, line_of(it))) {
+        if text[line.clone()].trim() == &text[range.clone()] {
+            plain.replace_range(line.clone(), &" ".repeat(line.len()));
+            guessed.push(Span::new(source, line.start, line.end));
         }
     }
+    guessed.sort_unstable();
     let without_lines = yaml::parse(source, &plain);
     if without_lines.errors.is_empty() { Document { guessed, ..without_lines } } else { document }
 }

@@ -44,7 +44,7 @@ pub enum Tie {
 #[derive(Debug, Default)]
 pub struct NeighborStack {
     pub name: String,
-    /// The first file that declares it.
+    /// A file that declares it.
     pub file: String,
     pub services: Vec<NeighborService>,
     /// The networks that the stack creates with an explicit `name`.

@@ -114,8 +114,8 @@ impl<'a> PlanExtras<'a> {
     /// Returns the concerns that the plan does not explain itself.
     fn shown(extras: Option<Self>, plan: &Plan) -> Vec<&'a ShownConcern> {
         let concerns = extras.map(|it| it.concerns).unwrap_or_default();
-        let is_blocked = extras.is_some_and(|it| !it.blockers.is_empty());
-        let is_blocker = |it: &ShownConcern| is_blocked && it.is_of_placement && it.breaks;
+        let has_blockers = extras.is_some_and(|it| !it.blockers.is_empty());
+        let is_blocker = |it: &ShownConcern| has_blockers && it.is_of_placement && it.breaks;
         concerns.iter().filter(|it| !it.is_in_plan(plan) && !is_blocker(it)).collect()
     }
 }

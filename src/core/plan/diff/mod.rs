@@ -57,14 +57,14 @@ pub struct Request<'a> {
 
 impl Request<'_> {
     /// Returns the first refusal of an object that depends neither on an unknown `${NAME}` nor on a
-    /// guessed stack name.
+    /// guessed stack name, nor on a missing file of the stack.
     fn first_certain(
         &self,
         refusals: Vec<Refusal>,
         name: &str,
         labels: &BTreeMap<String, String>,
     ) -> Option<Refusal> {
-        refusals.into_iter().find(|refusal| {
+        refusals.into_iter().filter(|_| self.stack.unknown.partial.is_none()).find(|refusal| {
             let is_of_name =
                 matches!(refusal.reason, Refused::ObjectName(..)) && name.contains("${");
             (self.stack.given.is_empty() || !is_of_name && !refusal.to_string().contains("${"))

@@ -65,25 +65,7 @@ fn change(
         listed,
     });
     if let Some(pair) = &pair {
-        change.tasks = tasks::count(pair);
-        (change.fields, change.depends_on) = pair.fields();
-        add_unpinned_image(pair, &mut change);
-        if facts.drops_digest && pair.old.spec.task_template.container_spec.image.contains('@') {
-            change.service_notes.push(ServiceNote::WithoutDigest);
-        }
-        drop_misleading_default_notes(&mut change.fields);
-        if matches!(new.mode, Mode::Global(_)) && !pair.changes_mode() {
-            apply_global_constraints(pair, &mut change);
-        }
-        change = change.with_worst_outcome();
-        if new.mode.is_job() && !pair.changes_mode() {
-            change.outcome = change.outcome.max(Outcome::Restart);
-            change.remarks.push(Remark::RunsAgain);
-        } else {
-            change = with_tasks(pair, change);
-        }
-        note_lost_rollback(pair, &mut change);
-        change.service_notes.extend(rolled_back(pair, &change));
+        change = updated(pair, change);
     }
     let has_no_node = matches!(new.mode, Mode::Global(_) | Mode::GlobalJob(_))
         && cluster
@@ -139,6 +121,31 @@ fn change(
     if refused.is_some() {
         return Change { outcome: Outcome::Fails, is_port_taken, ..change }.with_message(refused);
     }
+    change
+}
+
+/// Adds what the update of a running service changes.
+fn updated(pair: &Pair, mut change: Change) -> Change {
+    let Pair { new, facts, .. } = *pair;
+    change.tasks = tasks::count(pair);
+    (change.fields, change.depends_on) = pair.fields();
+    add_unpinned_image(pair, &mut change);
+    if facts.drops_digest && pair.old.spec.task_template.container_spec.image.contains('@') {
+        change.service_notes.push(ServiceNote::WithoutDigest);
+    }
+    drop_misleading_default_notes(&mut change.fields);
+    if matches!(new.mode, Mode::Global(_)) && !pair.changes_mode() {
+        apply_global_constraints(pair, &mut change);
+    }
+    change = change.with_worst_outcome();
+    if new.mode.is_job() && !pair.changes_mode() {
+        change.outcome = change.outcome.max(Outcome::Restart);
+        change.remarks.push(Remark::RunsAgain);
+    } else {
+        change = with_tasks(pair, change);
+    }
+    note_lost_rollback(pair, &mut change);
+    change.service_notes.extend(rolled_back(pair, &change));
     change
 }
 
