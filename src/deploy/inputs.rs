@@ -135,7 +135,9 @@ impl Inputs {
     /// The absolute paths of the env files of a stack's services, including those that are missing.
     pub(crate) fn service_env_files(&self, stack: &Stack) -> BTreeSet<PathBuf> {
         let files = stack.services.iter().flat_map(|it| it.value.env_file.iter());
-        files.map(|file| clean(&self.working_dir.join(&file.value))).collect()
+        // A deploy tool can have a working directory of its own.
+        let directory = self.working_dir.join(&stack.working_dir);
+        files.map(|file| clean(&directory.join(&file.value))).collect()
     }
 
     /// Lends the sources mutably while the other fields stay readable.

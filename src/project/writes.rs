@@ -20,6 +20,10 @@ pub(super) fn is_outside(path: &str) -> bool {
 fn refers_to(world: &World, source: &Source, file: &str) -> bool {
     let written =
         placeholder::settled(&source.path).map_or_else(|| source.path.clone(), Into::into);
+    let name = path::name(&written);
+    if placeholder::is_known(name) && !has_glob(name) && name != path::name(file) {
+        return false;
+    }
     let paths: Vec<String> = source.folders.iter().map(|it| path::join(it, &written)).collect();
     if let Some(existing) = paths.iter().find(|it| world.tree.has(it)) {
         return existing == file;

@@ -581,7 +581,7 @@ fn read_into(
                             make.rules = rules;
                         }
                         None => {
-                            make.env_files.extend(file.contains("env").then(|| file.to_owned()))
+                            make.env_files.extend(file.contains("env").then(|| file.to_owned()));
                         }
                     }
                 }

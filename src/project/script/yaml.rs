@@ -145,7 +145,9 @@ impl Reader<'_, '_> {
     /// Returns a state for each combination of the scope's choices, after the earlier steps of the run.
     fn turns(&self, scope: &Scope) -> Vec<State> {
         let mut states = turns(scope, &self.facts.budget);
-        states.iter_mut().for_each(|it| it.trail.resume(&self.trail));
+        for state in &mut states {
+            state.trail.resume(&self.trail);
+        }
         states
     }
 

@@ -301,7 +301,9 @@ impl<'w, 't> Runner<'w, 't> {
         let trails: Vec<_> = removing.filter_map(|it| State::common_trail(it)).collect();
         let mut done: Vec<State> = ends.into_iter().flatten().collect();
         for state in &mut done {
-            trails.iter().for_each(|it| state.trail.add_removals(it));
+            for trail in &trails {
+                state.trail.add_removals(trail);
+            }
         }
         distinct(done)
     }

@@ -1,5 +1,7 @@
 //! What one path through a run has done so far: its branches, its target, and the stacks that it removed.
 
+use std::fmt::Display;
+
 use crate::project::placeholder::{self, Part};
 use crate::project::route::Branch;
 use crate::tools::Removal;
@@ -29,7 +31,7 @@ struct Removed {
 
 impl Trail {
     /// Records that the path takes one alternative of a condition.
-    pub(in crate::project) fn take(&mut self, condition: impl ToString, arm: impl ToString) {
+    pub(in crate::project) fn take(&mut self, condition: impl Display, arm: impl Display) {
         if self.branches.len() == MAX_ENTRIES {
             self.branches.remove(0);
         }
