@@ -2,6 +2,7 @@
 
 use crate::source::{Named, Place};
 use crate::stack::Service;
+use crate::stack::field::{Field, has_unknown};
 use crate::stack::model::Text;
 use crate::value::Part;
 use crate::value::constraint::Constraint;
@@ -19,14 +20,19 @@ impl ParsedConstraint<'_> {
     }
 }
 
-/// Returns the constraints of a service, except those that are invalid or use an unset variable.
+/// Returns the constraints of a service, except those that are invalid or unknown.
 pub(super) fn parsed_constraints(service: &Named<Service>) -> Vec<ParsedConstraint<'_>> {
     let placement = service.deploy.iter().map(|it| &it.placement);
     let written = placement.flat_map(|it| it.constraints.iter().zip(&it.conditions));
-    let whole = written.filter(|(text, _)| !text.place.is_unset());
+    let whole = written.filter(|(text, _)| !Field::of(*text).is_unknown());
     whole
         .filter_map(|(text, condition)| {
             Some(ParsedConstraint { text, constraint: condition.as_ref()? })
         })
         .collect()
+}
+
+/// Whether a constraint is unknown, so that it may exclude any of the nodes that the others allow.
+pub(super) fn has_unknown_constraint(service: &Service) -> bool {
+    has_unknown(service.constraints())
 }

@@ -2,6 +2,7 @@
 
 use crate::rules::services::{command_line, variable};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
@@ -38,7 +39,7 @@ const HOST_ENDINGS: &[&str] = &["ADDR", "ADDRESS", "BIND", "HOST", "HOSTNAME", "
 pub(super) fn addresses(service: &Service) -> Vec<Address<'_>> {
     let mut found = Vec::new();
     for entry in service.environment.iter().filter(|it| !it.from_shell) {
-        let Some(text) = entry.value.as_ref().filter(|it| !it.place.is_unset()) else { continue };
+        let Field::Known(text) = Field::of(&entry.value) else { continue };
         let (name, first) = (entry.name.value.as_str(), found.len());
         read(text, name, &text.value, &mut found);
         // `DB_PORT` belongs to `DB_HOST`.
@@ -55,7 +56,7 @@ pub(super) fn addresses(service: &Service) -> Vec<Address<'_>> {
             _ => (option, word.value.as_str()),
         };
         // Scripts and sentences contain too much that only looks like an address.
-        if !word.place.is_unset() && !value.contains(char::is_whitespace) {
+        if !Field::of(word).is_unknown() && !value.contains(char::is_whitespace) {
             read(word, setting, value, &mut found);
         }
         option = if is_option && !word.value.contains('=') { &word.value } else { "" };
@@ -114,7 +115,7 @@ pub(super) fn service_named<'a>(host: &str, stack: &'a Stack) -> Option<&'a Name
 
 /// Whether a host can resolve for `client` although it does not name a service of this stack.
 pub(super) fn may_resolve_otherwise(host: &str, client: &Service, stack: &Stack) -> bool {
-    let is_open = |name: &Text| name.place.is_unset() || name.value.contains("{{");
+    let is_open = |name: &Text| Field::of(name).is_unknown() || name.value.contains("{{");
     let has_open_name = |service: &Named<Service>| {
         let aliases = service.networks.iter().flat_map(|it| &it.value).flat_map(|it| &it.aliases);
         service.hostname.iter().chain(aliases).any(is_open)
@@ -126,7 +127,7 @@ pub(super) fn may_resolve_otherwise(host: &str, client: &Service, stack: &Stack)
         || host == "localhost"
         || host.bytes().all(|it| it.is_ascii_digit())
         || client.dns_search.is_some()
-        || client.extra_hosts.iter().any(|it| it.place.is_unset() || it.value.starts_with(host))
+        || client.extra_hosts.iter().any(|it| Field::of(it).may_be(|it| it.starts_with(host)))
         || stack.services.iter().any(has_open_name)
         || stack.neighbors.services().flat_map(|it| &it.names).any(|(_, name)| is_neighbor(name))
 }

@@ -1,7 +1,9 @@
 //! Queries about mounts and their volumes that several rules share.
 
 use crate::image::{Kind, Known};
+use crate::rules::services::has_unknown_variable;
 use crate::source::Named;
+use crate::stack::field::{Field, could_be_anything, could_start_with, has_unknown, known_items};
 use crate::stack::model::{Labels, Mount, Text, is_true, text};
 use crate::stack::{Service, Stack, Volume};
 
@@ -14,7 +16,7 @@ pub(super) fn volume<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Volum
 /// for external volumes and those that may be shared between nodes.
 pub(super) fn local_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<&'a Text> {
     let source = volume_source(mount)?;
-    let volume = volume(stack, &source.value).filter(|it| !is_per_task(it))?;
+    let volume = volume(stack, &source.value).filter(|it| !may_be_per_task(it))?;
     let plain = volume.driver_opts.as_ref().is_none_or(|it| it.is_empty() || is_directory(it));
     let driver = text(volume.driver.as_ref());
     let is_local = plain && matches!(driver, "" | "local") && !is_true(&volume.external);
@@ -29,17 +31,21 @@ fn is_directory(options: &Labels) -> bool {
     matches!(option("type"), "none" | "bind") && option("device").starts_with('/')
 }
 
-/// Returns whether a volume's name is a template, which gives each task or node its own volume.
-pub(super) fn is_per_task(volume: &Volume) -> bool {
-    text(volume.name.as_ref()).contains("{{")
+/// Returns whether a volume's name may be a template, which gives each task or node its own volume.
+pub(super) fn may_be_per_task(volume: &Volume) -> bool {
+    volume.name.as_ref().is_some_and(|it| it.contains("{{") || could_be_anything(it))
 }
 
 /// Returns the name of the volume that a mount uses, unless it is anonymous, unknown or a template.
 pub(super) fn volume_source(mount: &Mount) -> Option<&Text> {
-    let source = mount.source.as_ref().filter(|_| text(mount.kind.as_ref()) == "volume")?;
-    let is_one =
-        !source.value.is_empty() && !source.place.is_unset() && !source.value.contains("{{");
-    is_one.then_some(source)
+    known_source(mount, "volume")
+}
+
+/// Returns the source of a mount of one type, unless it is empty, unknown or a template.
+fn known_source<'a>(mount: &'a Mount, kind: &str) -> Option<&'a Text> {
+    let Field::Known(source) = Field::of(&mount.source) else { return None };
+    let is_one = !source.is_empty() && !source.contains("{{");
+    (is_one && text(mount.kind.as_ref()) == kind).then_some(source)
 }
 
 /// Returns the letter before a colon that Docker reads as a Windows drive in a short-syntax mount.
@@ -51,16 +57,13 @@ pub(super) fn drive(mount: &Mount) -> Option<&str> {
 
 /// Returns the host path of a bind mount, unless it is unknown or a template.
 pub(super) fn bind_source(mount: &Mount) -> Option<&Text> {
-    let source = mount.source.as_ref().filter(|_| text(mount.kind.as_ref()) == "bind")?;
-    let is_known =
-        !source.value.is_empty() && !source.place.is_unset() && !source.value.contains("{{");
-    is_known.then_some(source)
+    known_source(mount, "bind")
 }
 
 /// Returns the writable mount that holds the data of a known image.
 pub(super) fn data_mount<'a>(service: &'a Service, known: &Known) -> Option<&'a Mount> {
     let paths = known.product.data;
-    service.volumes.iter().filter(|it| !is_true(&it.read_only)).find(|mount| {
+    service.volumes.iter().filter(|it| is_writable(it)).find(|mount| {
         let target = mount.target.as_ref().map_or("", |it| it.value.trim_end_matches('/'));
         let lasts = matches!(text(mount.kind.as_ref()), "volume" | "bind");
         lasts
@@ -77,6 +80,7 @@ pub(super) fn has_one_writer(service: &Service, known: &Known) -> bool {
     let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
     let may_have_server = service.environment.iter().any(|it| names_database(&it.name.value))
         || !service.env_file.is_empty()
+        || has_unknown_variable(service)
         || targets
             .chain(service.configs.iter().filter_map(|it| it.target.as_ref()))
             .any(is_settings);
@@ -116,10 +120,26 @@ pub(super) fn bound_directory<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a
 
 /// Returns the host path that a mount exposes, directly or through a volume with `o: bind`.
 pub(super) fn host_path<'a>(mount: &'a Mount, stack: &'a Stack) -> Option<&'a Text> {
-    bind_source(mount).or_else(|| bound_directory(mount, stack).filter(|it| !it.place.is_unset()))
+    bind_source(mount).or_else(|| known_items(bound_directory(mount, stack)).next())
 }
 
 /// Whether the mount, or the volume behind it, is read-only.
 pub(super) fn is_read_only(mount: &Mount, stack: &Stack) -> bool {
     is_true(&mount.read_only) || has_volume_flag(mount, stack, "ro")
+}
+
+/// Whether a mount is certain to lack the flag `read_only`.
+pub(super) fn is_writable(mount: &Mount) -> bool {
+    !Field::of(&mount.read_only).may_be(|it| *it)
+}
+
+/// Whether a mount whose target is unknown could be at a path, above it or under it.
+pub(super) fn could_mount(service: &Service, path: &str) -> bool {
+    service.volumes.iter().flat_map(|it| &it.target).any(|it| could_start_with(it, path))
+}
+
+/// Whether the target of a mount or config is unknown, so that the service may have any file.
+pub(super) fn has_unknown_target(service: &Service) -> bool {
+    let configs = service.configs.iter().filter_map(|it| it.target.as_ref().or(it.source.as_ref()));
+    has_unknown(service.volumes.iter().flat_map(|it| &it.target).chain(configs))
 }

@@ -1,8 +1,8 @@
 //! Which networks a reverse proxy shares with a service, also if the proxy is in another stack.
 
-use crate::rules::services::{DEFAULT_NETWORK, network, networks};
+use crate::rules::services::{DEFAULT_NETWORK, has_unknown_network, network, networks};
 use crate::source::Named;
-use crate::stack::model::is_true;
+use crate::stack::field::Field;
 use crate::stack::neighbors::NeighborService;
 use crate::stack::{Service, Stack};
 
@@ -18,12 +18,15 @@ enum SwarmName<'a> {
 
 fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
     let declared = network(stack, key);
-    match declared.and_then(|it| it.value.name.as_ref()) {
-        Some(name) if name.place.is_unset() => SwarmName::Unknown,
-        Some(name) => SwarmName::Exact(&name.value),
-        None if declared.is_some_and(|it| is_true(&it.external)) => SwarmName::Exact(key),
-        None if declared.is_none() && key != DEFAULT_NETWORK => SwarmName::Unknown,
-        None => SwarmName::Prefixed(key),
+    let external = Field::of(declared.and_then(|it| it.external.as_ref()));
+    match Field::of(declared.and_then(|it| it.value.name.as_ref())) {
+        Field::Unknown(_) => SwarmName::Unknown,
+        Field::Known(name) => SwarmName::Exact(&name.value),
+        Field::Absent if external.is(|it| *it) => SwarmName::Exact(key),
+        Field::Absent if external.is_unknown() || declared.is_none() && key != DEFAULT_NETWORK => {
+            SwarmName::Unknown
+        }
+        Field::Absent => SwarmName::Prefixed(key),
     }
 }
 
@@ -44,7 +47,8 @@ pub(super) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
 /// Whether all networks of a service belong to its stack alone.
 pub(super) fn is_isolated(service: &Service, stack: &Stack) -> bool {
     networks(service).iter().all(|key| {
-        let is_attachable = network(stack, key).is_some_and(|it| is_true(&it.attachable));
+        let is_attachable =
+            network(stack, key).is_some_and(|it| Field::of(&it.attachable).may_be(|it| *it));
         !is_attachable && matches!(swarm_name(key, stack), SwarmName::Prefixed(_))
     })
 }
@@ -76,7 +80,7 @@ impl<'a> Peer<'a> {
     /// Whether the peer can be on the network that has this key in `stack`.
     pub(super) fn may_be_on(self, key: &str, stack: &Stack) -> bool {
         let keys = networks(self.service());
-        if keys.contains(&"host") {
+        if keys.contains(&"host") || has_unknown_network(self.service()) {
             return true;
         }
         match (self, swarm_name(key, stack)) {

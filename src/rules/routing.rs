@@ -1,7 +1,8 @@
 //! Parses the routers, middlewares and services that labels define for Traefik.
 
-use crate::rules::traefik::{hides, labels, wants_label};
+use crate::rules::traefik::{could_have_label, hides, labels, wants_label};
 use crate::source::{Named, Place};
+use crate::stack::field::{Field, known_items};
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
@@ -23,7 +24,7 @@ impl<'a> Definition<'a> {
     /// Returns the value of an option, or `None` if it is missing or uses an unset variable.
     pub(super) fn value(&self, option: &str) -> Option<&'a Text> {
         let label = self.options.iter().find(|it| it.0 == option)?.1;
-        Some(&label.value).filter(|it| !it.place.is_unset())
+        known_items([&label.value]).next()
     }
 
     /// Whether an option or a section is set.
@@ -36,6 +37,16 @@ impl<'a> Definition<'a> {
     /// Returns the location of the first label of the definition.
     pub(super) fn place(&self) -> Place {
         self.options.first().map(|it| it.1.name.place).unwrap_or_default()
+    }
+
+    /// Like [`Self::has`], but also true if a label with an unknown name could set the option.
+    pub(super) fn may_have(&self, wanted: &str) -> bool {
+        let Self { protocol, section, name, .. } = self;
+        self.has(wanted)
+            || could_have_label(
+                self.owner,
+                &format!("traefik.{protocol}.{section}.{name}.{wanted}"),
+            )
     }
 
     pub(super) fn is(&self, protocol: &str, section: &str) -> bool {
@@ -56,7 +67,9 @@ pub(super) fn definitions(owner: &Named<Service>) -> Vec<Definition<'_>> {
             words.iter().copied().find(|it| it.eq_ignore_ascii_case(part))
         };
         let (Some(protocol), Some(section)) = (known(PROTOCOLS), known(SECTIONS)) else { continue };
-        let Some(name) = parts.next().filter(|_| !label.name.place.is_unset()) else { continue };
+        let Some(name) = parts.next().filter(|_| !Field::of(&label.name).is_unknown()) else {
+            continue;
+        };
         let name = name.to_ascii_lowercase();
         let option = (parts.next().unwrap_or_default().to_ascii_lowercase(), label);
         match all.iter_mut().find(|it| it.is(protocol, section) && it.name == name) {

@@ -6,6 +6,7 @@ use crate::image::{self, Known};
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::words::code;
 use crate::source::{Named, Place};
+use crate::stack::field::{Field, could_start_with, has_unknown, known_items, known_start};
 use crate::stack::model::{Port, Text, UpdateConfig, text};
 use crate::stack::{Network, Service, Stack};
 use crate::value::constraint::{Constraint, Key, Operator};
@@ -14,9 +15,9 @@ use crate::value::image::Image;
 /// The network of services that have no `networks` key.
 pub(super) const DEFAULT_NETWORK: &str = "default";
 
-/// Returns the image, or `None` if it is empty or uses an unset variable.
+/// Returns the image, or `None` if it is empty or unknown.
 pub(super) fn image(service: &Service) -> Option<&Text> {
-    service.image.as_ref().filter(|it| !it.value.is_empty() && !it.place.is_unset())
+    known_items(&service.image).find(|it| !it.value.is_empty())
 }
 
 /// Returns the image as written and as parsed, or `None` if it is incomplete or invalid.
@@ -44,30 +45,52 @@ pub(super) fn named(service: &Named<Service>) -> String {
     code(&service.name.value)
 }
 
-/// `deploy.mode`, `replicated` by default.
+/// `deploy.mode`, `replicated` by default. An unknown mode is `unknown`, which equals no mode of Docker.
 pub(super) fn mode(service: &Service) -> &str {
-    match text(service.deploy.as_ref().and_then(|it| it.mode.as_ref())) {
-        "" => "replicated",
-        mode => mode,
+    match service.mode() {
+        Field::Known(mode) if !mode.is_empty() => mode,
+        Field::Known(_) | Field::Absent => "replicated",
+        Field::Unknown(_) => "unknown",
     }
 }
 
-/// Returns the number of replicas, or `None` if the service is not replicated or the number uses an
-/// unset variable.
+/// Whether the service may have one task on each node.
+pub(super) fn may_be_global(service: &Service) -> bool {
+    service.mode().may_be(|it| it.starts_with("global"))
+}
+
+/// Whether `max_replicas_per_node` may be 1.
+pub(super) fn may_have_one_per_node(service: &Service) -> bool {
+    service.max_replicas_per_node().may_be(|it| *it == 1)
+}
+
+/// Whether the name of the service may resolve to its tasks, as with `endpoint_mode: dnsrr`.
+pub(super) fn may_skip_virtual_ip(service: &Service) -> bool {
+    service.endpoint_mode().may_be(|it| it == "dnsrr")
+}
+
+/// Returns the number of replicas, or `None` if the service is not replicated or the number is
+/// unknown.
 pub(super) fn replicas(service: &Service) -> Option<u64> {
     if mode(service) != "replicated" {
         return None;
     }
-    match service.deploy.as_ref().and_then(|it| it.replicas.as_ref()) {
-        None => Some(1),
-        Some(it) if it.place.is_unset() => None,
-        Some(it) => Some(it.value),
+    match service.replicas() {
+        Field::Absent => Some(1),
+        Field::Unknown(_) => None,
+        Field::Known(it) => Some(it.value),
     }
 }
 
 /// Returns `update_config.order` if it is `start-first`.
 pub(super) fn start_first(service: &Service) -> Option<&Text> {
-    update(service)?.order.as_ref().filter(|it| it.value == "start-first")
+    let Field::Known(order) = service.update_order() else { return None };
+    (order.value == "start-first").then_some(order)
+}
+
+/// Whether an update may start the new task before it stops the old one.
+pub(super) fn may_start_first(service: &Service) -> bool {
+    service.update_order().may_be(|it| it == "start-first")
 }
 
 /// Whether a constraint names the one node that may run the service.
@@ -78,9 +101,18 @@ pub(super) fn has_one_node(service: &Named<Service>) -> bool {
     })
 }
 
+/// Like [`has_one_node`], but also true if an unknown constraint could name the node.
+pub(super) fn may_be_pinned(service: &Named<Service>) -> bool {
+    let could_pin = |it: &Text| {
+        !it.contains("!=")
+            && ["node.hostname", "node.id", "node.ip"].iter().any(|key| could_start_with(it, key))
+    };
+    has_one_node(service) || service.constraints().iter().any(could_pin)
+}
+
 /// Returns the published number of a port in host mode.
 pub(super) fn host_port(port: &Port) -> Option<u32> {
-    let published = port.published.as_ref().filter(|it| !it.place.is_unset())?;
+    let Field::Known(published) = Field::of(&port.published) else { return None };
     (text(port.mode.as_ref()) == "host" && published.value > 0).then_some(published.value)
 }
 
@@ -97,19 +129,24 @@ pub(super) fn networks(service: &Service) -> Vec<&str> {
     service.networks.iter().map(|it| it.name.value.as_str()).collect()
 }
 
+/// Whether the name of one of the service's networks is unknown, so that it may be on any network.
+pub(super) fn has_unknown_network(service: &Service) -> bool {
+    has_unknown(service.networks.iter().map(|it| &it.name))
+}
+
 /// Returns the top-level declaration of a network.
 pub(super) fn network<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Network>> {
     stack.networks.iter().find(|it| it.name.value == name)
 }
 
-/// Whether the service runs once and ends.
-pub(super) fn is_job(service: &Service) -> bool {
-    mode(service).ends_with("-job")
+/// Whether the service may run once and end.
+pub(super) fn may_be_job(service: &Service) -> bool {
+    service.mode().may_be(|it| it.ends_with("-job"))
 }
 
 /// Whether a failed update is rolled back.
 pub(super) fn rolls_back(service: &Service) -> bool {
-    text(update(service).and_then(|it| it.failure_action.as_ref())) == "rollback"
+    service.failure_action().is(|it| it == "rollback")
 }
 
 /// Returns whether the constraints might pin the tasks to one node. The stack file does not show
@@ -149,21 +186,34 @@ pub(super) fn users(stack: &Stack) -> BTreeMap<&str, Vec<&Named<Service>>> {
     found
 }
 
-/// Whether a constraint keeps the tasks on nodes with Windows.
-pub(super) fn is_on_windows(service: &Service) -> bool {
-    let constraints = service.deploy.iter().flat_map(|it| &it.placement.constraints);
-    constraints.into_iter().any(|it| it.value.to_ascii_lowercase().contains("windows"))
+/// Whether a constraint may keep the tasks on nodes with Windows.
+pub(super) fn may_be_on_windows(service: &Service) -> bool {
+    service.constraints().iter().any(|it| {
+        it.to_ascii_lowercase().contains("windows") || could_start_with(it, "node.platform.os")
+    })
 }
 
 /// The value of an environment variable. `None` if it is missing or depends on an unset variable.
 pub(super) fn variable<'a>(service: &'a Service, name: &str) -> Option<&'a Text> {
     let variable = service.environment.iter().find(|it| it.name.value == name)?;
-    variable.value.as_ref().filter(|it| !it.place.is_unset())
+    known_items(&variable.value).next()
+}
+
+/// Whether the name of an environment variable is unknown, so that the service may have any variable.
+pub(super) fn has_unknown_variable(service: &Service) -> bool {
+    has_unknown(service.environment.iter().map(|it| &it.name))
 }
 
 /// The words of the entrypoint, followed by those of the command.
 pub(super) fn command_line(service: &Service) -> impl Iterator<Item = &Text> + Clone {
     service.entrypoint.iter().chain(&service.command).flatten()
+}
+
+/// Whether an unknown word of the command line may be any option. In `--port=${PORT}`, only the value is
+/// unknown.
+pub(super) fn has_unknown_option(service: &Service) -> bool {
+    let mut starts = command_line(service).filter_map(known_start);
+    starts.any(|it| it.is_empty() || it.starts_with('-') && !it.contains('='))
 }
 
 /// The last part of the image's repository, such as `sonarr` of `lscr.io/linuxserver/sonarr:4`.

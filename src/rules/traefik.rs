@@ -2,8 +2,9 @@
 
 use crate::image;
 use crate::rules::reach::Peer;
-use crate::rules::services::image;
+use crate::rules::services::{command_line, image};
 use crate::source::Named;
+use crate::stack::field::{Field, could_be_anything, could_start_with};
 use crate::stack::model::{Labels, Text};
 use crate::stack::{Service, Stack};
 
@@ -28,6 +29,17 @@ pub(super) fn of_service(service: &Service) -> Vec<&Named<Text>> {
     if found.iter().any(is_off) { Vec::new() } else { found }
 }
 
+/// Whether a label in `deploy.labels` has an unknown name that could start with `prefix`.
+pub(super) fn could_have_label(service: &Service, prefix: &str) -> bool {
+    service.deploy.iter().flat_map(|it| &it.labels).any(|it| could_start_with(&it.name, prefix))
+}
+
+/// Whether the end of a label's name is unknown, so that it may set any option of Traefik.
+pub(super) fn has_open_label(service: &Service) -> bool {
+    let mut names = service.deploy.iter().flat_map(|it| &it.labels).map(|it| &it.name);
+    names.any(|it| could_start_with(it, PREFIX) && it.ends_with('}'))
+}
+
 /// Whether Traefik only reads services with the label `traefik.enable=true`.
 pub(super) fn wants_label(stack: &Stack) -> bool {
     only_reader_around(stack, |it| it.services)
@@ -40,8 +52,8 @@ pub(super) fn hides(service: &Service, wants_label: bool) -> bool {
     let Some(deploy) = &service.deploy else { return true };
     let mut all = labels(&deploy.labels);
     match all.find(|it| it.name.value.eq_ignore_ascii_case("traefik.enable")) {
-        Some(it) => !it.value.place.is_unset() && !is_true(&it.value.value),
-        None => wants_label,
+        Some(it) => Field::of(&it.value).is(|it| !is_true(it)),
+        None => wants_label && !could_have_label(service, "traefik.enable"),
     }
 }
 
@@ -159,6 +171,28 @@ pub(super) fn options(service: &Service) -> impl Iterator<Item = (String, &Text)
     options.into_iter()
 }
 
+/// Whether an unknown word or variable could be an option whose name starts with `prefix`, which has no
+/// dashes.
+pub(super) fn could_have_option(service: &Service, prefix: &str) -> bool {
+    let option = format!("--{prefix}");
+    let variable = format!("traefik_{}", prefix.replace('.', "_"));
+    command_line(service).any(|it| could_start_with(it, &option))
+        || service.environment.iter().any(|it| could_start_with(&it.name, &variable))
+}
+
+/// Whether a service may be a Traefik that reads the labels of containers, although its image or some of
+/// its options are unknown.
+pub(super) fn could_read_containers(service: &Service) -> bool {
+    let is_unknown = Field::of(&service.image).is_unknown();
+    let reads = reads(service);
+    let could_choose = ["providers.docker=", "providers.docker.swarmmode="]
+        .iter()
+        .any(|it| could_have_option(service, it));
+    is_unknown && reads.containers.is_some()
+        || is_traefik(service)
+            && (could_choose || !reads.services && could_have_option(service, "providers.docker"))
+}
+
 /// The options in the command of a service, without dashes, in lower case.
 pub(super) fn arguments(service: &Service) -> impl Iterator<Item = (String, &Text)> {
     let words = service.command.iter().chain(&service.entrypoint).flatten();
@@ -241,10 +275,11 @@ pub(super) enum Skipped<'a> {
 /// Returns why `proxy` does not read a service. `None` if it does, or if that is not known.
 pub(super) fn skipped<'a>(proxy: &'a Service, service: &Service) -> Option<Skipped<'a>> {
     let all = &service.deploy.as_ref()?.labels;
-    if all.iter().any(|it| it.name.place.is_unset() && it.name.value.is_empty()) {
+    if all.iter().any(|it| could_be_anything(&it.name)) {
         return None;
     }
-    let option = |name| provider_option(proxy, name).filter(|(_, text)| !text.place.is_unset());
+    let option =
+        |name| provider_option(proxy, name).filter(|(_, text)| !Field::of(*text).is_unknown());
     let has_switch = all.iter().any(|it| it.name.value.eq_ignore_ascii_case("traefik.enable"));
     if !has_switch
         && option("exposedbydefault").is_some_and(|(it, _)| it.eq_ignore_ascii_case("false"))
@@ -264,7 +299,7 @@ fn satisfies(labels: &Labels, expression: &str) -> Option<bool> {
         let (name, value) = term.strip_prefix("Label(")?.strip_suffix(')')?.split_once(',')?;
         let [name, value] = [name, value].map(|it| it.trim().trim_matches(['`', '"']));
         let label = labels.iter().find(|it| it.name.value == name);
-        let is_known = !value.contains(')') && label.is_none_or(|it| !it.value.place.is_unset());
+        let is_known = !value.contains(')') && !Field::of(label.map(|it| &it.value)).is_unknown();
         is_known.then(|| label.is_some_and(|it| it.value.value == value) != is_negated)
     };
     let all_hold =

@@ -125,12 +125,37 @@ fn a_stack_that_loads_still_loads_after_its_fixes() {
 }
 
 /// Returns the rule and the service of each error and warning.
-fn warnings(case: &Case) -> BTreeSet<(&'static str, Option<String>)> {
-    let findings = case.check().analysis.diagnostics.into_iter();
+fn warnings(findings: &[Diagnostic]) -> BTreeSet<(&'static str, Option<String>)> {
     let is_about_variable = |rule| matches!(rule, "unset-variable" | "secret-from-variable");
     let is_relevant =
-        |it: &Diagnostic| it.severity >= Severity::Warning && !is_about_variable(it.rule);
-    findings.filter(is_relevant).map(|it| (it.rule, it.service)).collect()
+        |it: &&Diagnostic| it.severity >= Severity::Warning && !is_about_variable(it.rule);
+    findings.iter().filter(is_relevant).map(|it| (it.rule, it.service.clone())).collect()
+}
+
+/// Returns each rule that shows an amount which may be the stand-in for an unknown value.
+fn stand_ins(findings: &[Diagnostic]) -> BTreeSet<(&'static str, &'static str)> {
+    const AMOUNTS: &[&str] =
+        &[" 1 GiB", " 1 CPU", " 1m", " 1 replica", " 1 restart", "port 1", " 1/tcp"];
+    let mut found = BTreeSet::new();
+    for finding in findings {
+        for text in [&finding.message].into_iter().chain(&finding.notes).chain(&finding.help) {
+            let is_shown = |amount: &&&str| {
+                text.split(**amount).skip(1).any(|rest| !rest.starts_with(char::is_numeric))
+            };
+            found.extend(AMOUNTS.iter().filter(is_shown).map(|it| (finding.rule, *it)));
+        }
+    }
+    found
+}
+
+/// Returns a scalar with a variable for all of it and, if it has several words, for the last one.
+fn hidden_forms(written: &str) -> Vec<String> {
+    let text = written.trim_matches(['"', '\'']);
+    let start = text.trim_end_matches(|it: char| it.is_ascii_alphanumeric() || "-_".contains(it));
+    let has_words =
+        !start.is_empty() && start.len() < text.len() && !text.contains(['"', '\'', '\\', '$']);
+    let starts = [""].into_iter().chain(has_words.then_some(start));
+    starts.map(|start| format!("\"{start}${{UNKNOWN}}\"")).collect()
 }
 
 /// Returns the rule fixtures and the `good` examples that Docker loads, each with a name.
@@ -153,7 +178,8 @@ fn an_unknown_value_adds_no_error_or_warning() {
     for (name, case) in valid_cases() {
         let case =
             with_unknown(&case.all_rules(), Unknown { variables: true, ..Unknown::default() });
-        let before = warnings(&case);
+        let findings = case.check().analysis.diagnostics;
+        let (before, shown) = (warnings(&findings), stand_ins(&findings));
         // The finding of a more specific rule may have hidden that of a general one.
         let was_covered = |rule: &str| {
             let covering = rules::find(rule).map_or(&[][..], |it| it.rule.covered_by);
@@ -165,13 +191,24 @@ fn an_unknown_value_adds_no_error_or_warning() {
         for span in
             spans.into_iter().filter(|it| !text[it.range()].contains(['\n', '&', '*', '|', '>']))
         {
-            let mut variant = case.clone();
-            variant.files[0].1.replace_range(span.range(), "\"${UNKNOWN}\"");
-            count += 1;
-            for (rule, _) in warnings(&variant).difference(&before).filter(|it| !was_covered(it.0))
-            {
-                let line = text[..span.start()].matches('\n').count() + 1;
-                failures.insert(format!("{rule}: {name}, line {line}, {}\n", &text[span.range()]));
+            let written = &text[span.range()];
+            let line = text[..span.start()].matches('\n').count() + 1;
+            for hidden in hidden_forms(written) {
+                let mut variant = case.clone();
+                variant.files[0].1.replace_range(span.range(), &hidden);
+                count += 1;
+                let after = variant.check().analysis.diagnostics;
+                let mut fail = |what: &str| {
+                    failures.insert(format!("{what}: {name}, line {line}, {written} as {hidden}\n"))
+                };
+                for (rule, _) in
+                    warnings(&after).difference(&before).filter(|it| !was_covered(it.0))
+                {
+                    fail(rule);
+                }
+                for (rule, stand_in) in stand_ins(&after).difference(&shown) {
+                    fail(&format!("{rule} shows {stand_in}"));
+                }
             }
         }
     }

@@ -126,11 +126,47 @@ accessors! {
     read_only: bool = |it| it.read_only;
     /// `stop_grace_period`, in nanoseconds.
     stop_grace_period: i64 = |it| it.stop_grace_period;
+
     /// `user`.
     user: String = |it| it.user;
+}
+
+#[doc(hidden)]
+impl Service {
+    /// `deploy.placement.constraints`. Each item may be unknown.
+    pub fn constraints(&self) -> &[Text] {
+        deploy(self).map_or(&[], |it| &it.placement.constraints)
+    }
 }
 
 /// Whether an item of a list is unknown, so that the list may have any item.
 pub fn has_unknown<'a>(items: impl IntoIterator<Item = &'a Text>) -> bool {
     items.into_iter().any(|it| Field::of(it).is_unknown())
+}
+
+/// Returns the items of a list that are known.
+pub fn known_items<'a, T: 'a>(
+    items: impl IntoIterator<Item = &'a Spanned<T>>,
+) -> impl Iterator<Item = &'a Spanned<T>> {
+    items.into_iter().filter(|it| !Field::of(*it).is_unknown())
+}
+
+/// Returns what precedes the first unknown part of a text, or `None` if it has no such part.
+///
+/// The words of a command that is one string share its place, so this also tells which of them are
+/// unknown.
+pub fn known_start(text: &Text) -> Option<&str> {
+    text.value.split_once("${").map(|it| it.0).filter(|_| text.place.is_unset())
+}
+
+/// Whether a text has an unknown part, and some value of it gives the text a prefix, in any case.
+pub fn could_start_with(text: &Text, prefix: &str) -> bool {
+    known_start(text).is_some_and(|start| {
+        start.bytes().zip(prefix.bytes()).all(|(one, other)| one.eq_ignore_ascii_case(&other))
+    })
+}
+
+/// Whether no part of a text is known.
+pub fn could_be_anything(text: &Text) -> bool {
+    known_start(text) == Some("") && text.value.find('}') == Some(text.value.len() - 1)
 }

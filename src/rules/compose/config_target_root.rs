@@ -37,6 +37,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::files::config_path;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
@@ -53,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in service.configs.iter().filter(|it| text(it.target.as_ref()).is_empty()) {
-        let Some(source) = it.source.as_ref().filter(|it| !it.place.is_unset()) else { continue };
+        let Field::Known(source) = Field::of(&it.source) else { continue };
         let path = config_path(it);
         // If the command or a variable mentions the default path, the user intends it.
         let words = [&service.command, &service.entrypoint].into_iter().flatten().flatten();

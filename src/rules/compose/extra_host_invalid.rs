@@ -31,6 +31,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::known_items;
 use crate::stack::{Service, Stack};
 use crate::swarm::node::{HOST_GATEWAY, is_address};
 use crate::value::extra_host::from_item;
@@ -48,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for written in service.extra_hosts.iter().filter(|it| !it.place.is_unset()) {
+    for written in known_items(&service.extra_hosts) {
         let Some(host) = from_item(&written.value) else { continue };
         let address = host.address.trim();
         if is_address(address) {

@@ -34,6 +34,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::known_items;
 use crate::stack::{Service, Stack};
 use std::net::IpAddr;
 
@@ -48,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in service.dns.iter().flatten().filter(|it| !it.place.is_unset()) {
+    for it in known_items(service.dns.iter().flatten()) {
         // An IPv6 address can end in `%` and an interface name.
         let address = it.value.split('%').next().unwrap_or_default();
         if address.parse::<IpAddr>().is_err() {

@@ -44,6 +44,7 @@ use crate::rules::engines::{described, running};
 use crate::rules::placement::placing::eligible;
 use crate::rules::words::{change_to, code, guess, listed, nearest};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::{Text, text};
 use crate::stack::{Service, Stack};
 use crate::value::release::Version;
@@ -171,7 +172,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
         return;
     };
-    let Some(driver) = DRIVERS.iter().find(|it| it.name == name.value && !name.place.is_unset())
+    let Some(driver) =
+        DRIVERS.iter().find(|it| it.name == name.value && !Field::of(name).is_unknown())
     else {
         return;
     };
@@ -189,7 +191,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             found.report(&option.value, message).help(format!("use {expected}"));
         }
     }
-    if !has_unknown && options.iter().all(|it| !it.value.place.is_unset()) {
+    if !has_unknown && options.iter().all(|it| !Field::of(&it.value).is_unknown()) {
         check_together(name, options, driver, found);
         check_conflicts(options, stack, found);
     }
@@ -267,7 +269,7 @@ fn report_unknown(option: &Named<Text>, driver: &Driver, severity: Severity, fou
 
 /// Describes the valid values of an option if `value` is not one of them.
 fn expected_value(option: &str, value: &Text, driver: &Driver) -> Option<&'static str> {
-    if value.place.is_unset() {
+    if Field::of(value).is_unknown() {
         return None;
     }
     let value = value.value.as_str();

@@ -39,6 +39,7 @@ use crate::rules::engines::{described, running};
 use crate::rules::placement::placing::eligible;
 use crate::rules::words::{change_to, code, guess, nearest};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 use crate::value::release::Version;
 
@@ -71,7 +72,7 @@ const KNOWN: &[&str] = &[
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(driver) = service.logging.as_ref().and_then(|it| it.driver.as_ref()) else { return };
-    if driver.place.is_unset() || KNOWN.contains(&driver.value.as_str()) {
+    if Field::of(driver).is_unknown() || KNOWN.contains(&driver.value.as_str()) {
         return;
     }
     let Some(near) = nearest(&driver.value, KNOWN.iter().copied()) else { return };

@@ -40,6 +40,7 @@ use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
@@ -56,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let (Some(restart), Some(key)) = (&service.restart, service.key("restart")) else { return };
     let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
-    let Some(policy) = policy.filter(|_| !restart.place.is_unset()) else { return };
+    let Some(policy) = policy.filter(|_| !Field::of(restart).is_unknown()) else { return };
     let condition = match text(policy.condition.as_ref()) {
         "" => "any",
         it => it,
@@ -66,7 +67,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         "no" => "none",
         it => it,
     };
-    if meant == condition || policy.condition.as_ref().is_some_and(|it| it.place.is_unset()) {
+    if meant == condition || Field::of(&policy.condition).is_unknown() {
         return;
     }
     let patch = found.site(key.span).and_then(|it| it.remove());

@@ -36,6 +36,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 use crate::rules::words::{change_to, code, guess, nearest};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 use crate::value::capability::{KNOWN, normalize};
 
@@ -55,7 +56,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in service.cap_add.iter().chain(&service.cap_drop) {
         let full = normalize(&it.value);
         let name = full.strip_prefix("CAP_").unwrap_or(&full);
-        if it.place.is_unset() || KNOWN.split_whitespace().any(|known| known == name) {
+        if Field::of(it).is_unknown() || KNOWN.split_whitespace().any(|known| known == name) {
             continue;
         }
         let near = nearest(name, KNOWN.split_whitespace());

@@ -35,6 +35,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 use crate::rules::words::{change_to, code, guess, nearest};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 use crate::value::signal::{KNOWN, is_known};
 
@@ -51,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(signal) = service.stop_signal.as_ref().filter(|it| !it.place.is_unset()) else {
+    let Field::Known(signal) = Field::of(&service.stop_signal) else {
         return;
     };
     if is_known(&signal.value) {

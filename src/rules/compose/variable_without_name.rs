@@ -35,6 +35,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
@@ -55,7 +56,8 @@ const LONGEST_WORD: usize = 12;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let nameless = service.environment.iter().filter(|it| it.name.value.is_empty());
-    for variable in nameless.filter(|it| !it.place.is_unset() && !it.name.place.is_unset()) {
+    for variable in nameless.filter(|it| !it.place.is_unset() && !Field::of(&it.name).is_unknown())
+    {
         // Without a name, anything but a plain word in the stack file could be a secret.
         let value = text(variable.value.as_ref());
         let is_plain = (1..=LONGEST_WORD).contains(&value.len())

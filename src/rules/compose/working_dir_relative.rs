@@ -36,6 +36,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 use crate::rules::words::advice;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 use crate::value::path::is_windows_absolute;
 
@@ -52,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(directory) = service.working_dir.as_ref().filter(|it| !it.place.is_unset()) else {
+    let Field::Known(directory) = Field::of(&service.working_dir) else {
         return;
     };
     let path = directory.value.as_str();

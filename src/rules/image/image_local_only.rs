@@ -33,7 +33,7 @@ use crate::diagnostic::Severity;
 use crate::image::facts::ImageFacts;
 use crate::image::{is_official, repository};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{has_one_node, reference};
+use crate::rules::services::{may_be_pinned, reference};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     // A service that is pinned to one node can use an image that was built on that node.
-    if image.domain != "docker.io" || written.value.contains('/') || has_one_node(service) {
+    if image.domain != "docker.io" || written.value.contains('/') || may_be_pinned(service) {
         return;
     }
     if service.build.is_none() && stack.images.facts(service).is_some_and(ImageFacts::exists) {

@@ -47,6 +47,7 @@ use crate::cluster::Node;
 use crate::diagnostic::Severity;
 use crate::image::facts::{ImageFacts, ImagePlatform};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::{head, named, replicas};
 use crate::rules::words::together;
@@ -81,7 +82,8 @@ struct Mismatch<'a> {
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let Some(mismatch) = mismatch(service, deployment) else { return };
     let Mismatch { facts, platforms, is_total, is_avoided } = mismatch;
-    if (is_avoided && !is_total) || replicas(service) == Some(0) {
+    let may_be_avoided = is_avoided || has_unknown_constraint(service);
+    if (may_be_avoided && !is_total) || replicas(service) == Some(0) {
         return;
     }
     let offered: Vec<String> = facts.platforms.iter().map(ToString::to_string).collect();

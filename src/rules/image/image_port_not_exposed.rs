@@ -47,6 +47,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::traefik;
 use crate::rules::words::together;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,7 +72,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_port = name.ends_with(".server.port") && !name.starts_with("traefik.udp.");
         let port = label.value.value.as_str();
         if !is_port
-            || label.value.place.is_unset()
+            || Field::of(&label.value).is_unknown()
             || port.parse::<u16>().is_err()
             || exposed.iter().any(|it| it == port)
             || mentions(service, port)

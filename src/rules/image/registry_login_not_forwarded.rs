@@ -36,7 +36,7 @@ use crate::diagnostic::Severity;
 use crate::image::facts::{Access, ScriptLogin};
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::image::registry_login_needed::PUBLIC;
-use crate::rules::services::{has_one_node, reference};
+use crate::rules::services::{may_be_pinned, reference};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -75,7 +75,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         None | Some(Access::Unknown)
             if lacks_flag
                 && deploy.logins.iter().any(|login| is_for(login, image))
-                && !has_one_node(service) =>
+                && !may_be_pinned(service) =>
         {
             let registry = code(&image.domain);
             let message =

@@ -33,10 +33,10 @@
 use crate::diagnostic::Severity;
 use crate::image::Kind;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{host_port, known};
+use crate::rules::services::known;
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::text;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,8 +53,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if known(service).is_none_or(|it| it.product.kind != Kind::Proxy) {
         return;
     }
-    let routed =
-        service.ports.iter().find(|it| host_port(it).is_none() && text(it.mode.as_ref()) != "host");
+    let routed = service.ports.iter().find(|it| !Field::of(&it.mode).may_be(|it| it == "host"));
     if let Some(port) = routed {
         found
             .report(

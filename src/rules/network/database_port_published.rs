@@ -41,6 +41,7 @@ use crate::image::{self, Kind};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{host_port, known, published_at};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,7 +64,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             None => image::serving(target.value),
         };
         let Some(product) = product.filter(|it| it.kind != Kind::Proxy) else { continue };
-        if port.published.as_ref().is_some_and(|it| it.place.is_unset()) {
+        if Field::of(&port.published).is_unknown() {
             continue;
         }
         let node = if host_port(port).is_some() { "its node" } else { "a node" };

@@ -38,6 +38,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
 use crate::stack::Stack;
+use crate::stack::field::Field;
 
 pub(crate) const RULE: Rule = Rule {
     id: "home-subnet",
@@ -56,7 +57,8 @@ const HOME_SUBNETS: &[&str] =
 fn check(stack: &Stack, found: &mut Findings) {
     let networks = stack.networks.iter();
     for subnet in networks.flat_map(|it| it.subnets.iter().flatten()) {
-        let Some(own) = Subnet::read(&subnet.value).filter(|_| !subnet.place.is_unset()) else {
+        let Some(own) = Subnet::read(&subnet.value).filter(|_| !Field::of(subnet).is_unknown())
+        else {
             continue;
         };
         let mut usual = HOME_SUBNETS.iter().filter_map(|it| Subnet::read(it));

@@ -43,6 +43,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{has_one_node, host_port, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,8 +61,8 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let Some(port) = service.ports.iter().find_map(host_port) else { return };
-    let written = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
-    if let (true, Some(at)) = (has_one_node(service), written) {
+
+    if let (true, Field::Known(at)) = (has_one_node(service), service.replicas()) {
         found
             .report(
                 at,

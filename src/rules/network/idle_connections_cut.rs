@@ -32,10 +32,9 @@
 use crate::diagnostic::Severity;
 use crate::image::Kind;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{head, known};
+use crate::rules::services::{head, known, may_skip_virtual_ip};
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -52,7 +51,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(known) = known(service) else { return };
     let keeps = matches!(known.product.kind, Kind::Database | Kind::Queue)
         && !known.product.ports.is_empty();
-    let direct = text(service.deploy.as_ref().and_then(|it| it.endpoint_mode.as_ref())) == "dnsrr";
+    let direct = may_skip_virtual_ip(service);
     let sends = service.sysctls.iter().any(|it| it.name.value == "net.ipv4.tcp_keepalive_time")
         || service.command.iter().flatten().any(|it| it.value.contains("keepalive"));
     if keeps && !direct && !sends {

@@ -42,6 +42,7 @@ use crate::rules::hosts::{Address, addresses, is_name_of};
 use crate::rules::services::published_at;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::Port;
 use crate::stack::{Service, Stack};
 
@@ -65,7 +66,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     };
     let Some(advertised) = setting("ADVERTISED_LISTENERS") else { return };
     let listeners = setting("LISTENERS").unwrap_or(advertised);
-    let Some(listeners) = listeners.value.as_ref().filter(|it| !it.place.is_unset()) else {
+    let Field::Known(listeners) = Field::of(&listeners.value) else {
         return;
     };
     let all = addresses(service);
@@ -84,7 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         advertised_address(port)
             .is_none_or(|it| !is_inside(it) && it.port.map(u32::from) == published)
     };
-    let is_open = |port: &Port| port.published.as_ref().is_some_and(|it| it.place.is_unset());
+    let is_open = |port: &Port| Field::of(&port.published).is_unknown();
     // An additional published port for the internal listener is harmless.
     let has_working_port =
         service.ports.iter().any(|it| is_open(it) || advertised_address(it).is_some() && works(it));

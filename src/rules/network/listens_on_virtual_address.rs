@@ -36,9 +36,10 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::hosts::{addresses, is_name_of};
-use crate::rules::services::{command_line, named, variable};
+use crate::rules::services::{command_line, may_skip_virtual_ip, named, variable};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::{Field, could_start_with};
 use crate::stack::model::{Text, text};
 use crate::stack::{Service, Stack};
 
@@ -76,17 +77,16 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Whether a host resolves to the virtual address of the service in its own containers.
 fn is_virtual(host: &str, service: &Named<Service>, stack: &Stack) -> bool {
-    let endpoint_mode = text(service.deploy.as_ref().and_then(|it| it.endpoint_mode.as_ref()));
     let may_be_host_name = service.hostname.as_ref().is_some_and(|name| {
-        name.place.is_unset()
+        Field::of(name).is_unknown()
             || name.value.contains("{{")
             || name.value.split('.').next() == Some(host)
     });
     is_name_of(host, service, stack)
         && !host.contains('.')
         && !may_be_host_name
-        && endpoint_mode != "dnsrr"
-        && !service.extra_hosts.iter().any(|it| it.value.starts_with(host))
+        && !may_skip_virtual_ip(service)
+        && !service.extra_hosts.iter().any(|it| it.starts_with(host) || could_start_with(it, host))
 }
 
 /// Returns the list of servers and the host of this server in it, on which the server listens for

@@ -45,9 +45,10 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::networks;
+use crate::rules::services::{has_unknown_network, networks};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::{Field, could_start_with};
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,11 +63,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let own = networks(service);
-    if own.contains(&"host") {
+    if own.contains(&"host") || has_unknown_network(service) {
         return;
     }
     for variable in service.environment.iter().filter(|it| !it.from_shell) {
-        let Some(value) = variable.value.as_ref().filter(|it| !it.place.is_unset()) else {
+        let Field::Known(value) = Field::of(&variable.value) else {
             continue;
         };
         let Some(name) = host(&value.value) else { continue };
@@ -75,13 +76,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         };
         let theirs = networks(other);
-        if own.iter().any(|it| theirs.contains(it)) {
+        if own.iter().any(|it| theirs.contains(it)) || has_unknown_network(other) {
             continue;
         }
         // Another service on a shared network may have the name as an alias.
         let is_alias = stack.services.iter().flat_map(|it| &it.networks).any(|it| {
             let aliases = it.value.iter().flat_map(|it| &it.aliases);
-            own.contains(&it.name.value.as_str()) && aliases.into_iter().any(|it| it.value == name)
+            own.contains(&it.name.value.as_str())
+                && aliases.into_iter().any(|it| it.value == name || could_start_with(it, name))
         });
         if is_alias {
             continue;

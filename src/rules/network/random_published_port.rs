@@ -33,6 +33,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -47,8 +48,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in &service.ports {
-        let is_open =
-            port.published.as_ref().is_none_or(|it| it.value == 0 && !it.place.is_unset());
+        let is_open = !Field::of(&port.published).may_be(|it| *it != 0);
         // An invalid `published` also loads as `None`, but another rule reports it.
         let is_wrong = !port.short && found.text(port.place.span).contains("published");
         if !is_open || is_wrong || port.place.is_unset() {

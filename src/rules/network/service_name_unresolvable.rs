@@ -44,6 +44,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::network::no_common_network::host;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::known_items;
 use crate::stack::model::{Labels, Text};
 use crate::stack::{Service, Stack};
 
@@ -98,7 +99,7 @@ fn is_address(option: &str) -> bool {
 fn server(options: &Labels) -> Option<(&str, &Text)> {
     let option = |name: &str| {
         let it = options.iter().find(|it| it.name.value == name)?;
-        Some(&it.value).filter(|it| !it.place.is_unset())
+        known_items([&it.value]).next()
     };
     if let Some(words) = option("o")
         && let Some(name) = words.value.split(',').find_map(|it| it.strip_prefix("addr="))

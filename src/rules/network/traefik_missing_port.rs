@@ -37,7 +37,7 @@
 use crate::diagnostic::Severity;
 use crate::image::facts::ImageConfig;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::traefik::{of_service, router};
+use crate::rules::traefik::{has_open_label, of_service, router};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::model::Text;
@@ -63,7 +63,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let name = it.name.value.to_ascii_lowercase();
         matches!(name.rsplit('.').next(), Some("port")) || name.ends_with(".server.url")
     };
-    if let (Some(first), false) = (routes, labels.iter().any(names_port)) {
+    if let (Some(first), false) = (routes, labels.iter().any(names_port) || has_open_label(service))
+    {
         let exposed: Vec<u32> =
             stack.images.config(service).into_iter().flat_map(ImageConfig::tcp_ports).collect();
         let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };

@@ -55,7 +55,9 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::networks;
-use crate::rules::traefik::{is_traefik, of_service, options, router};
+use crate::rules::traefik::{
+    could_have_option, has_open_label, is_traefik, of_service, options, router,
+};
 use crate::rules::words::code;
 use crate::stack::Stack;
 
@@ -69,11 +71,16 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
+/// The options that set a default network, or may do so.
+const DEFAULTS: &[&str] = &["providers.swarm.network", "providers.docker.network", "configfile"];
+
 fn check(stack: &Stack, found: &mut Findings) {
     let others = stack.neighbors.services().map(|it| &it.service);
     let all: Vec<_> = stack.services.iter().chain(others).filter(|it| is_traefik(it)).collect();
     let has = |wanted: fn(&str) -> bool| all.iter().any(|it| options(it).any(|it| wanted(&it.0)));
-    if has(is_default) {
+    let could_have_default =
+        DEFAULTS.iter().any(|name| all.iter().any(|it| could_have_option(it, name)));
+    if could_have_default || has(is_default) {
         return;
     }
     // Without provider options, Traefik's configuration may be in another stack or in a file.
@@ -85,7 +92,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let Some(first) = labels.iter().find(|it| router(&it.name.value).is_some()) else {
             continue;
         };
-        if names_network || networks(service).len() < 2 {
+        if names_network || has_open_label(service) || networks(service).len() < 2 {
             continue;
         }
         let finding = found.report(
@@ -109,7 +116,5 @@ fn check(stack: &Stack, found: &mut Findings) {
 
 /// Returns whether an option sets the default network, or loads a file that might set it.
 fn is_default(option: &str) -> bool {
-    option.starts_with("providers.swarm.network")
-        || option.starts_with("providers.docker.network")
-        || option.starts_with("configfile")
+    DEFAULTS.iter().any(|it| option.starts_with(it))
 }

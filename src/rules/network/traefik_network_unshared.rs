@@ -62,9 +62,12 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::reach::{Peer, is_called};
 use crate::rules::services::{named, networks, replicas};
-use crate::rules::traefik::{first_router, of_service, provider_option, skipped, swarm_proxies};
+use crate::rules::traefik::{
+    first_router, has_open_label, of_service, provider_option, skipped, swarm_proxies,
+};
 use crate::rules::words::{code, listed};
 use crate::source::{Named, Place};
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -147,8 +150,12 @@ fn fault(
             code(&network.value)
         );
         let help = "name a network that both Traefik and this service are on".to_owned();
-        let is_wrong = !network.place.is_unset() && is_attached && !is_shared(&network.value);
+        let is_wrong =
+            !Field::of(network).is_unknown() && is_attached && !is_shared(&network.value);
         return is_wrong.then_some((network.place, message, help));
+    }
+    if has_open_label(service) {
+        return None;
     }
     let (network, option) = provider_option(proxy.service(), "network")?;
     let is_attached = keys.iter().any(|key| is_called(key, network, stack));
@@ -159,6 +166,6 @@ fn fault(
     let help = "add the label `traefik.swarm.network=NETWORK` (Traefik 2: `traefik.docker.network=NETWORK`)";
     // `traefik-network-unknown` reports a default that is a key instead of a name.
     let is_key = !is_attached && keys.contains(&network);
-    (!option.place.is_unset() && !is_shared(network) && !is_key)
+    (!Field::of(option).is_unknown() && !is_shared(network) && !is_key)
         .then(|| (router, message, help.to_owned()))
 }

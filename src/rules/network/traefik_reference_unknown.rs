@@ -44,9 +44,12 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::routing::{Definition, definitions, names, of_stack};
 use crate::rules::services::command_line;
-use crate::rules::traefik::{hides, only_reader_around, options, version, wants_label};
+use crate::rules::traefik::{
+    could_have_label, hides, only_reader_around, options, version, wants_label,
+};
 use crate::rules::words::{code, guess, listed, nearest};
 use crate::source::Place;
+use crate::stack::field::Field;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
@@ -62,6 +65,8 @@ pub(crate) const RULE: Rule = Rule {
 
 /// The objects that a stack's labels define, and the known facts about the Traefik that reads them.
 struct Scope<'a> {
+    /// The services of this stack and of the other stacks.
+    services: Vec<&'a Service>,
     read: Vec<Definition<'a>>,
     hidden: Vec<Definition<'a>>,
     /// The objects that other stacks of the swarm define.
@@ -89,7 +94,9 @@ fn check(stack: &Stack, found: &mut Findings) {
     let wants_label = wants_label(stack);
     let others = stack.neighbors.services().filter(|it| !hides(&it.service, wants_label));
     let others = others.flat_map(|it| definitions(&it.service)).collect();
-    let scope = Scope { read, hidden, others, has_proxy: proxy.is_some(), provider };
+    let around = stack.neighbors.services().map(|it| &it.service);
+    let services = stack.services.iter().chain(around).map(|it| &it.value).collect();
+    let scope = Scope { services, read, hidden, others, has_proxy: proxy.is_some(), provider };
     for it in &scope.read {
         match it.section {
             "routers" => {
@@ -118,7 +125,7 @@ fn check_resolver(router: &Definition, proxy: &Service, found: &mut Findings) {
     };
     // Options may be hidden in an unset variable or in an env file.
     let has_unknown_options = !proxy.env_file.is_empty()
-        || command_line(proxy).any(|it| it.place.is_unset() && !it.value.contains('='));
+        || command_line(proxy).any(|it| Field::of(it).is_unknown() && !it.value.contains('='));
     let name = |option: &str| {
         Some(option.strip_prefix("certificatesresolvers.")?.split(['.', '=']).next()?.to_owned())
     };
@@ -152,7 +159,7 @@ fn service_of(router: &Definition, scope: &Scope, found: &mut Findings) {
     };
     let own: BTreeSet<_> = scope.read.iter().filter(is_own).map(|it| it.name.as_str()).collect();
     if !router.has("service") {
-        if own.len() > 1 {
+        if own.len() > 1 && !router.may_have("service") {
             let message =
                 format!("router {} does not say which service it uses", code(&router.name));
             let finding = found.report(router.place(), message);
@@ -219,7 +226,10 @@ fn look_up(
     let of_kind = |it: &&Definition| it.is(user.protocol, section);
     let known: Vec<_> = scope.read.iter().filter(of_kind).collect();
     let mut all = scope.others.iter().filter(of_kind).chain(known.iter().copied());
-    if all.any(|it| it.name == lower) {
+    let prefix = format!("traefik.{}.{section}.{lower}.", user.protocol);
+    if all.any(|it| it.name == lower)
+        || scope.services.iter().any(|it| could_have_label(it, &prefix))
+    {
         return;
     }
     let what = section.trim_end_matches('s');

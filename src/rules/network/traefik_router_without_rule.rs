@@ -57,10 +57,10 @@ fn check(stack: &Stack, found: &mut Findings) {
     let (read, _) = of_stack(stack);
     let has_default =
         readers_around(stack).any(|it| options(it.0).any(|it| it.0.contains(".defaultrule=")));
-    for router in read.iter().filter(|it| it.section == "routers" && !it.has("rule")) {
+    for router in read.iter().filter(|it| it.section == "routers" && !it.may_have("rule")) {
         let of_kind = || read.iter().filter(|it| it.is(router.protocol, "routers"));
         // The labels of another service can have the rule.
-        if of_kind().any(|it| it.name == router.name && it.has("rule")) {
+        if of_kind().any(|it| it.name == router.name && it.may_have("rule")) {
             continue;
         }
         let own = &router.owner.name.value;

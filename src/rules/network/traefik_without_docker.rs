@@ -41,8 +41,8 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::holds;
-use crate::rules::traefik::{options, readers};
+use crate::rules::mounts::{could_mount, holds};
+use crate::rules::traefik::{could_have_option, options, readers};
 use crate::stack::model::Mount;
 use crate::stack::{Service, Stack};
 
@@ -59,6 +59,9 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
+const SOCKETS: &[&str] = &["/run/docker.sock", "/var/run/docker.sock"];
+const ENDPOINTS: &[&str] = &["providers.docker.endpoint", "providers.swarm.endpoint"];
+
 fn check(stack: &Stack, found: &mut Findings) {
     for (service, _) in readers(stack).filter(|it| it.1.services || it.1.containers.is_some()) {
         let is_provider =
@@ -74,7 +77,10 @@ fn check(stack: &Stack, found: &mut Findings) {
 fn reaches_docker(service: &Service) -> bool {
     let is_socket = |it: &Mount| {
         let target = it.target.as_ref().map_or("", |it| &it.value);
-        ["/run/docker.sock", "/var/run/docker.sock"].iter().any(|it| holds(target, it))
+        SOCKETS.iter().any(|it| holds(target, it))
     };
-    options(service).any(|it| it.0.contains(".endpoint")) || service.volumes.iter().any(is_socket)
+    options(service).any(|it| it.0.contains(".endpoint"))
+        || service.volumes.iter().any(is_socket)
+        || SOCKETS.iter().any(|it| could_mount(service, it))
+        || ENDPOINTS.iter().any(|it| could_have_option(service, it))
 }

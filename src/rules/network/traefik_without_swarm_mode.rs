@@ -45,7 +45,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::traefik::{labels, of_service, readers, version};
+use crate::rules::traefik::{could_have_option, labels, of_service, readers, version};
 use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,7 +62,14 @@ fn check(stack: &Stack, found: &mut Findings) {
     let unseen = stack.services.iter().filter(|it| labels(&it.labels).next().is_none());
     let Some(label) = unseen.flat_map(|it| of_service(it)).next() else { return };
     // Another Traefik instance may read the service labels.
-    if readers(stack).any(|it| it.1.services || it.1.containers.is_none()) {
+    let could_read_services = |proxy| {
+        ["providers.swarm", "providers.docker.swarmmode"]
+            .iter()
+            .any(|it| could_have_option(proxy, it))
+    };
+    if readers(stack)
+        .any(|it| it.1.services || it.1.containers.is_none() || could_read_services(it.0))
+    {
         return;
     }
     for (service, reads) in readers(stack) {

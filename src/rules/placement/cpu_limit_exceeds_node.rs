@@ -41,10 +41,12 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::amounts::{cpus, nodes_named};
+use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::placement::placing::{eligible, first_obstacle};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
+use crate::stack::field::Field;
 
 pub(crate) const RULE: Rule = Rule {
     id: "cpu-limit-exceeds-node",
@@ -59,8 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());
-    let Some(written) = limits.and_then(|it| it.cpus.as_ref()) else { return };
+    let Field::Known(written) = service.cpu_limit() else { return };
     let resources = deployment.spec(service).and_then(|it| it.task_template.resources.as_ref());
     let Some(limit) = resources.and_then(|it| it.limits.as_ref()).map(|it| it.nano_cpus) else {
         return;
@@ -77,6 +78,10 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     else {
         return;
     };
+    let may_avoid = has_unknown_constraint(service) || service.cpu_reservation().is_unknown();
+    if may_avoid && small.len() < nodes.len() {
+        return;
+    }
     let names = nodes_named(small.iter().map(|it| it.name.value.as_str()));
     let have = if small.len() == 1 { "has" } else { "have" };
     let most = cpus(most);

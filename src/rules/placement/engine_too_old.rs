@@ -45,6 +45,7 @@
 use crate::cluster::Node;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::head;
 use crate::rules::words::{code, listed};
@@ -93,7 +94,14 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     for field in newer::used(spec) {
         // Managers must support the field too, because they drop unknown fields before a node sees
         // them.
-        let nodes = managers().chain(eligible(service, deployment.cluster));
+        let mut nodes = eligible(service, deployment.cluster);
+        // An unknown constraint may keep the tasks on the newer nodes.
+        if has_unknown_constraint(service)
+            && older(nodes.iter().copied(), field.since()).len() < nodes.len()
+        {
+            nodes.clear();
+        }
+        let nodes = managers().chain(nodes);
         let older = older(nodes, field.since());
         let Some((node, version)) = older.first() else { continue };
         let message = format!(

@@ -46,13 +46,13 @@ use crate::diagnostic::Severity;
 use crate::image::Kind;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::amounts::nodes_named;
-use crate::rules::mounts::{data_mount, local_volume};
+use crate::rules::constraints::has_unknown_constraint;
+use crate::rules::mounts::{data_mount, is_writable, local_volume};
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::{known, may_have_one_node, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
-use crate::stack::model::is_true;
 
 pub(crate) const RULE: Rule = Rule {
     id: "local-volume-on-several-nodes",
@@ -73,11 +73,11 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     // Caches and proxies can create their files again.
     let known = known(service).filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let data = known.and_then(|it| data_mount(service, &it));
-    let written = service.volumes.iter().filter(|it| !is_true(&it.read_only));
+    let written = service.volumes.iter().filter(|it| is_writable(it));
     let mut mounts = data.into_iter().chain(written);
     let Some(volume) = mounts.find_map(|it| local_volume(it, deployment.stack)) else { return };
     let nodes = eligible(service, deployment.cluster);
-    if nodes.len() < 2 {
+    if nodes.len() < 2 || has_unknown_constraint(service) {
         return;
     }
     let names = nodes_named(nodes.iter().map(|it| it.name.value.as_str()));

@@ -47,6 +47,7 @@ use crate::plan::{Breach, Cause, Plan};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::amounts::count;
 use crate::rules::inventory_facts::with_plan;
+use crate::rules::placement::unknown::{disturbs_others, has_unknown_count};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,7 +62,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if !deployment.policy.min_available.is_empty() {
-        with_plan(deployment, |plan| report(plan, deployment, found));
+        with_plan(
+            deployment,
+            |it| !has_unknown_count(it) && !disturbs_others(it),
+            |plan| report(plan, deployment, found),
+        );
     }
 }
 
@@ -88,6 +93,11 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
         let Some(key) = plan.services[at].key else { continue };
         let service = deployment.stack.services.iter().find(|it| it.name.value == key);
         let Some(service) = service else { continue };
+        let has_unknown_update =
+            service.update_order().is_unknown() || service.update_parallelism().is_unknown();
+        if has_unknown_update && matches!(breach, Breach::Update { .. }) {
+            continue;
+        }
         let deploy = service.deploy.as_ref();
         let replicas = deploy.and_then(|it| it.replicas.as_ref()).map(|it| it.place);
         let name = code(&service.name.value);

@@ -50,7 +50,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::placement::placing::eligible;
 use crate::rules::reach::Peer;
-use crate::rules::services::{image, mode, named, replicas};
+use crate::rules::services::{image, named};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
@@ -74,21 +74,18 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     };
     let is_proxy =
         |it: &Service| image(it).is_some_and(|it| IMAGES.contains(&repository(&it.value)));
-    let has_unknown_constraint = |service: &Named<Service>| {
-        parsed_constraints(service).len()
-            < service.deploy.iter().flat_map(|it| &it.placement.constraints).count()
-    };
+    let has_unparsed = |it: &Named<Service>| parsed_constraints(it).len() < it.constraints().len();
     let [proxy] = Peer::find(deployment.stack, &is_proxy)[..] else { return };
     let proxy = proxy.service();
     if is_proxy(service)
-        || replicas(service) == Some(0)
-        || has_unknown_constraint(service)
-        || has_unknown_constraint(proxy)
+        || service.replicas().may_be(|it| *it == 0)
+        || has_unparsed(service)
+        || has_unparsed(proxy)
     {
         return;
     }
     let nodes = eligible(service, deployment.cluster);
-    let is_on_all = nodes.len() == 1 || mode(service) == "global";
+    let is_on_all = nodes.len() == 1 || service.mode().may_be(|it| it == "global");
     let has_task = |name: &str| is_on_all && nodes.iter().any(|it| it.name.value == name);
     let mut of_proxy = eligible(proxy, deployment.cluster).into_iter();
     if let Some(node) = of_proxy.find(|it| !nodes.is_empty() && !has_task(&it.name.value)) {

@@ -47,6 +47,7 @@ use crate::diagnostic::Severity;
 use crate::plan::{Lost, Plan};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::inventory_facts::with_plan;
+use crate::rules::placement::unknown::has_unknown_placement;
 use crate::rules::services::{has_one_node, head};
 use crate::rules::words::code;
 use rustc_hash::FxHashSet;
@@ -62,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
-    with_plan(deployment, |plan| report(plan, deployment, found));
+    with_plan(deployment, |it| !has_unknown_placement(it), |plan| report(plan, deployment, found));
 }
 
 fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {

@@ -32,7 +32,7 @@ use crate::diagnostic::Severity;
 use crate::image::is_node_agent;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::bind_source;
-use crate::rules::services::{image, may_have_one_node, mode};
+use crate::rules::services::{image, may_be_global, may_have_one_node};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -58,7 +58,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 || source.value.strip_prefix(it).is_some_and(|rest| rest.starts_with('/'))
         })
     });
-    if mode(service).starts_with("global")
+    if may_be_global(service)
         || may_have_one_node(service)
         || !is_node_agent(&image.value, reads_node)
     {

@@ -63,6 +63,7 @@ use crate::diagnostic::Severity;
 use crate::plan::Cause;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::amounts::count;
+use crate::rules::placement::unknown::disturbs_others;
 use crate::rules::words::code;
 use crate::scheduler::{Options, order_matters};
 use crate::swarm::spec::ServiceSpec;
@@ -82,6 +83,9 @@ const MAX_NODES_AND_TASKS: usize = 20_000;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let Some(schedule) = deployment.schedule else { return };
+    if deployment.stack.services.iter().any(|it| disturbs_others(it)) {
+        return;
+    }
     let tasks: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
     // With a single service, the order cannot matter, and `unplaceable-task` reports its pending
     // tasks.

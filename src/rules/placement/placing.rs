@@ -10,10 +10,12 @@ use crate::rules::amounts::{bytes, cpus};
 use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
 use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
 use crate::rules::placement::constraint_unsatisfiable::has_static_error;
+use crate::rules::placement::unknown::has_unknown_count;
 use crate::rules::words::code;
 use crate::scheduler::{Fate, Scheduled};
 use crate::source::{Named, Place};
 use crate::stack::Service;
+use crate::stack::field::{Field, known_start};
 use crate::stack::model::{GenericResource, Resource};
 use crate::swarm::spec::Mode;
 use crate::value::constraint::{Key, Operator};
@@ -48,7 +50,8 @@ pub(super) enum Obstacle {
 /// Returns the first obstacle for a service, or `None` if there is none.
 ///
 /// Other tasks are ignored. They can only take capacity away, so an obstacle holds in any order of
-/// scheduling. `None` does not mean that the tasks fit: `unplaceable-task` checks that.
+/// scheduling. Unknown constraints are ignored too, because they can only take nodes away.
+/// `None` does not mean that the tasks fit: `unplaceable-task` checks that.
 pub(super) fn first_obstacle(
     service: &Named<Service>,
     deployment: &Deployment,
@@ -58,8 +61,9 @@ pub(super) fn first_obstacle(
         return Some(Obstacle::NoReadyNode);
     }
     let constraints = parsed_constraints(service);
-    let declared = service.deploy.iter().flat_map(|it| &it.placement.constraints).count();
-    if constraints.len() < declared {
+    // Unlike an unknown constraint, one whose variable is certain to be unset stays in the spec.
+    let in_spec = service.constraints().iter().filter(|it| known_start(it).is_none());
+    if constraints.len() < in_spec.count() {
         return Some(Obstacle::UnparsedConstraint);
     }
     if constraints.iter().any(|it| is_missing_from_inventory(&it.constraint.key, cluster)) {
@@ -192,7 +196,11 @@ pub(super) fn missing_generic_resources<'s>(
     nodes: &[&Named<Node>],
 ) -> Vec<&'s GenericResource> {
     let is_missing = |resource: &&GenericResource| {
-        let (Some(kind), Some(amount)) = (&resource.kind, &resource.value) else { return false };
+        let (Field::Known(kind), Field::Known(amount)) =
+            (Field::of(&resource.kind), Field::of(&resource.value))
+        else {
+            return false;
+        };
         amount.value > 0 && !nodes.iter().any(|node| generic_capacity(node, kind) > 0)
     };
     let reserved = declared_reservations(service).into_iter().flat_map(|it| &it.generic);
@@ -255,7 +263,11 @@ pub(super) fn oversized_reservation<'a>(
         });
     }
     declared?.generic.iter().find_map(|resource| {
-        let (kind, amount) = (resource.kind.as_ref()?, resource.value.as_ref()?);
+        let (Field::Known(kind), Field::Known(amount)) =
+            (Field::of(&resource.kind), Field::of(&resource.value))
+        else {
+            return None;
+        };
         let (capacity, node) =
             largest_if_too_small(nodes, amount.value, |node| generic_capacity(node, kind))?;
         let with_unit = |count: i64| format!("{count} of {}", code(&kind.value));
@@ -300,7 +312,7 @@ pub(super) fn replica_limit(
     let spec = deployment.spec(service)?;
     let per_node = spec.task_template.placement.as_ref()?.max_replicas;
     let Mode::Replicated(mode) = &spec.mode else { return None };
-    (per_node > 0).then_some(ReplicaLimit {
+    (per_node > 0 && !has_unknown_count(service)).then_some(ReplicaLimit {
         allowed: per_node.saturating_mul(nodes.len() as u64),
         desired: mode.replicas.unwrap_or(1),
     })

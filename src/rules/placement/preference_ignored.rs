@@ -38,6 +38,7 @@ use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::known_items;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let preferences = service.deploy.iter().flat_map(|it| &it.placement.preferences).flatten();
-    for it in preferences.filter(|it| !it.place.is_unset() && !it.value.is_empty()) {
+    for it in known_items(preferences).filter(|it| !it.is_empty()) {
         let key = it.value.to_lowercase();
         if let Some((label, _)) = it.value.split_once(['=', '!']) {
             let label = label.trim();

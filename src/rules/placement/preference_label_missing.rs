@@ -47,6 +47,7 @@ use crate::rules::words::{code, did_you_mean};
 use crate::scheduler::Preference;
 use crate::source::Named;
 use crate::stack::Service;
+use crate::stack::field::known_items;
 use crate::value::shell;
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;
     let preferences = service.deploy.iter().flat_map(|it| &it.placement.preferences).flatten();
-    for text in preferences.filter(|it| !it.place.is_unset()) {
+    for text in known_items(preferences) {
         let Some(preference) = Preference::read(&text.value) else { continue };
         if nodes.is_empty() || nodes.iter().any(|it| has_label(preference, it)) {
             continue;

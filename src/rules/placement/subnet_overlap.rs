@@ -50,6 +50,7 @@ use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::{node_in, real_name};
 use crate::rules::words::code;
 use crate::source::Place;
+use crate::stack::field::known_items;
 use crate::stack::neighbors::Tie;
 
 pub(crate) const RULE: Rule = Rule {
@@ -155,7 +156,7 @@ fn subnets(deployment: &Deployment) -> Vec<DeclaredSubnet> {
         if exists || !is_overlay || network.external.is_some() {
             continue;
         }
-        for text in network.subnets.iter().flatten().filter(|it| !it.place.is_unset()) {
+        for text in known_items(network.subnets.iter().flatten()) {
             let Some(subnet) = Subnet::read(&text.value) else { continue };
             all.push(DeclaredSubnet {
                 subnet,

@@ -52,6 +52,7 @@ use crate::diagnostic::Severity;
 use crate::plan::{Breach, Cause, Failure, Lost, Outcome, Plan};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::inventory_facts::with_plan;
+use crate::rules::placement::unknown::{disturbs_others, has_unknown_count};
 use crate::rules::words::code;
 use rustc_hash::FxHashSet;
 
@@ -67,7 +68,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if !deployment.policy.survive.is_empty() {
-        with_plan(deployment, |plan| report(plan, deployment, found));
+        with_plan(
+            deployment,
+            |it| !has_unknown_count(it) && !disturbs_others(it),
+            |plan| report(plan, deployment, found),
+        );
     }
 }
 

@@ -35,7 +35,7 @@ use crate::edit::{New, Patch};
 use crate::image::repository;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::constraints::parsed_constraints;
-use crate::rules::services::{head, image};
+use crate::rules::services::{has_unknown_option, head, image};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::model::text;
@@ -80,7 +80,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     });
     // With a `tcp://` address, Portainer queries its agents instead of the local socket.
     let asks_others = service.command.iter().flatten().any(|it| it.value.contains("tcp://"));
-    let asks_own = PROGRAMS.contains(&name) && !asks_others;
+    let asks_own = PROGRAMS.contains(&name) && !asks_others && !has_unknown_option(service);
     if !mounted || !(asks_own || asks_swarm || exposes_manager_endpoints(name, service)) {
         return;
     }

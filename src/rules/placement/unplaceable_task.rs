@@ -46,10 +46,15 @@ use crate::plan::{Cause, Reason, grouped};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::amounts::{bytes, count, cpus, nodes_named};
 use crate::rules::placement::placing::first_obstacle;
+use crate::rules::placement::unknown::{
+    disturbs_others, has_unknown_count, has_unknown_generic_resource, specs_with,
+};
 use crate::rules::words::{code, listed};
-use crate::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled};
+use crate::scheduler::{self, Fate, Lack, Options, Refusal, Schedule, Scheduled};
 use crate::source::{Named, Place};
 use crate::stack::Service;
+use crate::stack::field::known_items;
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const RULE: Rule = Rule {
@@ -72,10 +77,36 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     else {
         return;
     };
-    let pending = scheduled.pending();
-    if pending == 0 || first_obstacle(service, deployment).is_some() {
+    if scheduled.pending() == 0
+        || has_unknown_count(service)
+        || has_unknown_generic_resource(service)
+        || first_obstacle(service, deployment).is_some()
+    {
         return;
     }
+    let specs =
+        specs_with(deployment, |it| it.name.value == service.name.value || !disturbs_others(it));
+    let Cow::Owned(specs) = specs else {
+        return report(service, schedule, scheduled, deployment, found);
+    };
+    // Only the tasks that stay pending without the services of unknown size or place are certain to.
+    let services: Vec<_> = specs.services.values().collect();
+    let options = Options { networks: deployment.networks.clone(), ..Options::default() };
+    let schedule = scheduler::schedule(&services, deployment.cluster, &options);
+    let rest = schedule.services.iter().find(|it| it.name == scheduled.name && it.pending() > 0);
+    if let Some(scheduled) = rest {
+        report(service, &schedule, scheduled, deployment, found);
+    }
+}
+
+fn report(
+    service: &Named<Service>,
+    schedule: &Schedule,
+    scheduled: &Scheduled,
+    deployment: &Deployment,
+    found: &mut Findings,
+) {
+    let pending = scheduled.pending();
     let is_wanted = |it: &Fate| matches!(it, Fate::Kept | Fate::Placed | Fate::Pending(..));
     let all = scheduled.tasks.iter().filter(|it| is_wanted(&it.fate)).count();
     let sentence = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
@@ -169,8 +200,8 @@ fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
 }
 
 fn first_reservation(it: &crate::stack::model::Resource) -> Place {
-    let memory = it.memory.as_ref().map(|it| it.place);
-    it.cpus.as_ref().map(|it| it.place).or(memory).unwrap_or(it.place)
+    let memory = known_items(&it.memory).map(|it| it.place);
+    known_items(&it.cpus).map(|it| it.place).chain(memory).next().unwrap_or(it.place)
 }
 
 /// Describes the missing resource if it is the same on every suitable node.

@@ -6,10 +6,12 @@ use crate::edit::Patch;
 use crate::rollout::{Containers, DeadEnd, DeadEndKind, Settled, dead_ends};
 use crate::rule::{Deployment, Findings};
 use crate::rules::placement::placing::first_obstacle;
+use crate::rules::placement::unknown::{disturbs_others, has_unknown_placement};
 use crate::rules::words::code;
 use crate::scheduler::{Choice, Fate, Schedule, Scheduled};
 use crate::source::Named;
 use crate::stack::Service;
+use crate::stack::field::Field;
 use crate::swarm::spec::Mode;
 
 /// The maximum total number of tasks for which updates are simulated, to bound the running time.
@@ -40,8 +42,7 @@ fn report<'a>(
     help: &str,
     found: &mut Findings,
 ) {
-    let update = service.deploy.as_ref().and_then(|it| it.update_config.as_ref());
-    let Some(order) = update.and_then(|it| it.order.as_ref()) else { return };
+    let Field::Known(order) = service.update_order() else { return };
     let (Some(schedule), Some(scheduled)) = (deployment.schedule, deployment.scheduled(service))
     else {
         return;
@@ -50,6 +51,11 @@ fn report<'a>(
         return;
     }
     if !is_blocked(schedule, scheduled) || first_obstacle(service, deployment).is_some() {
+        return;
+    }
+    if has_unknown_placement(service)
+        || deployment.stack.services.iter().any(|it| disturbs_others(it))
+    {
         return;
     }
     let settled = settled.get_or_init(|| {

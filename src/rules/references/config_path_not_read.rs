@@ -38,10 +38,11 @@ use crate::edit::{New, Patch, quoted};
 use crate::image::{Unread, config_location, unread};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::files::{config_path, secret_path};
-use crate::rules::mounts::{data_mount, ending, holds};
+use crate::rules::mounts::{data_mount, ending, has_unknown_target, holds};
 use crate::rules::services::{command_line, image, known};
 use crate::rules::words::path;
 use crate::source::{Named, Place};
+use crate::stack::field::Field;
 use crate::stack::model::{FileReference, Text, text};
 use crate::stack::{Service, Stack};
 
@@ -122,7 +123,7 @@ fn is_named(service: &Service, target: &str) -> bool {
     let words = service.command.iter().chain(&service.entrypoint).flatten();
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
     words.chain(values).any(|it| {
-        it.place.is_unset()
+        Field::of(it).is_unknown()
             || it.value.contains(target)
             || folder.len() > 1 && it.value.contains(folder)
     })
@@ -141,6 +142,9 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
             || path.ends_with("Caddyfile");
         is_settings && command_line(service).any(|it| it.value.contains(path))
     };
+    if has_unknown_target(service) {
+        return true;
+    }
     match reason {
         Unread::Path(usual) => others.any(|it| it == usual || is_in_command(&it)),
         Unread::Command => others.any(|it| is_in_command(&it)),

@@ -42,6 +42,7 @@ use crate::rules::files::{config_path, secret_path};
 use crate::rules::services::image;
 use crate::rules::words::path;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,7 +65,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     for (reference, target) in configs.chain(secrets) {
-        let may_run = reference.mode.as_ref().is_some_and(|it| it.value & EXECUTE != 0);
+        let may_run = Field::of(&reference.mode).may_be(|it| it & EXECUTE != 0);
         if may_run || reference.place.is_unset() {
             continue;
         }

@@ -42,6 +42,7 @@ use crate::rules::files::{may_exist, secret_path};
 use crate::rules::services::named;
 use crate::rules::words::{code, nearest};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -59,7 +60,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| !it.from_shell) {
-        let Some(value) = variable.value.as_ref().filter(|it| !it.place.is_unset()) else {
+        let Field::Known(value) = Field::of(&variable.value) else {
             continue;
         };
         let path = value.value.as_str();

@@ -36,6 +36,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::{code, did_you_mean};
 use crate::source::Named;
+use crate::stack::field::known_items;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for it in service.depends_on.iter().chain(&service.links).filter(|it| !it.place.is_unset()) {
+    for it in known_items(service.depends_on.iter().chain(&service.links)) {
         let name = it.value.split(':').next().unwrap_or_default();
         if name.is_empty() || stack.service(name).is_some() {
             continue;

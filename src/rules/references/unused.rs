@@ -6,6 +6,7 @@ use crate::rule::Findings;
 use crate::rules::words::code;
 use crate::source::Spanned;
 use crate::stack::Stack;
+use crate::stack::field::has_unknown;
 use crate::stack::model::Text;
 use crate::stack::problem::Object;
 use crate::value::name::is_in;
@@ -23,7 +24,7 @@ pub(super) fn report<'a>(
     found: &mut Findings,
 ) {
     let word = object.word();
-    if stack.services.is_empty() || used.iter().any(|it| it.place.is_unset()) {
+    if stack.services.is_empty() || has_unknown(used.iter().copied()) {
         return;
     }
     let refused = stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());

@@ -57,7 +57,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mounts = stack.services.iter().flat_map(|it| &it.volumes);
-    let used: Vec<&Text> = mounts.filter_map(|it| it.source.as_ref()).collect();
+    // An unknown item has only a target, but may name any volume. A path names none.
+    let names =
+        mounts.filter_map(|it| it.source.as_ref().or(it.target.as_ref().filter(|_| it.short)));
+    let used: Vec<&Text> = names.filter(|it| !it.contains('/')).collect();
     // A one-letter volume counts as used, although Docker reads its name as a drive. `windows-path`
     // reports that.
     let drives: Vec<_> =

@@ -42,6 +42,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::amounts::bytes;
 use crate::source::Named;
 use crate::source::Spanned;
+use crate::stack::field::Field;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
@@ -67,13 +68,13 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());
-    let Some(limit) = limits.and_then(|it| it.memory.as_ref()).filter(|it| it.value > 0) else {
+    let Field::Known(limit) = service.memory_limit() else { return };
+    if limit.value <= 0 {
         return;
-    };
+    }
     let variables = service.environment.iter().filter(|it| it.env_file.is_none());
     for it in variables {
-        let Some(value) = it.value.as_ref().filter(|it| !it.place.is_unset()) else { continue };
+        let Field::Known(value) = Field::of(&it.value) else { continue };
         let whole = it.name.value == "GOMEMLIMIT";
         let found_size =
             if whole { size(&value.value, 1) } else { in_words(value.value.split_whitespace()) };
@@ -81,7 +82,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
     let words: Vec<_> = service.entrypoint.iter().chain(&service.command).flatten().collect();
     for (at, it) in words.iter().enumerate() {
-        if it.place.is_unset() {
+        if Field::of(*it).is_unknown() {
             continue;
         }
         let next = words.get(at + 1).map_or("", |it| it.value.as_str());

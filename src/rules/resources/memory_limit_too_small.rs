@@ -29,8 +29,9 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::is_on_windows;
+use crate::rules::services::may_be_on_windows;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 use crate::swarm::node::LEAST_MEMORY;
 
@@ -50,12 +51,8 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 const MANAGER: i64 = 4 << 20;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());
-    let Some(memory) = limits.and_then(|it| it.memory.as_ref()) else { return };
-    if (MANAGER..LEAST_MEMORY).contains(&memory.value)
-        && !memory.place.is_unset()
-        && !is_on_windows(service)
-    {
+    let Field::Known(memory) = service.memory_limit() else { return };
+    if (MANAGER..LEAST_MEMORY).contains(&memory.value) && !may_be_on_windows(service) {
         found
             .report(memory, "nodes reject a memory limit of less than 6 MiB")
             .help("write a larger limit, such as `16M`");

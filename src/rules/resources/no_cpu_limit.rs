@@ -49,8 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());
-    if limits.is_none_or(|it| it.cpus.is_none()) {
+    if service.cpu_limit().is_absent() {
         found
             .report(
                 head(service),

@@ -53,7 +53,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{head, is_job};
+use crate::rules::services::{head, may_be_job};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
@@ -74,7 +74,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     if !most_have_limits(stack) {
         return;
     }
-    for service in stack.services.iter().filter(|it| !has_limit(it) && !runs_once(it)) {
+    for service in stack.services.iter().filter(|it| !has_limit(it) && !may_run_once(it)) {
         report(service, found);
     }
 }
@@ -96,20 +96,20 @@ pub(super) fn report(service: &Named<Service>, found: &mut Findings) {
 /// Returns whether most long-running services, and at least two, have a memory limit. A service
 /// without one was then probably overlooked.
 pub(super) fn most_have_limits(stack: &Stack) -> bool {
-    let lasting = || stack.services.iter().filter(|it| !runs_once(it));
-    let limited = lasting().filter(|it| has_limit(it)).count();
-    limited > 1 && limited * 2 > lasting().count()
+    let runs_once = |it: &Service| {
+        it.mode().is(|it| it.ends_with("-job")) || it.restart_condition().is(|it| it == "none")
+    };
+    let limited = stack.services.iter().filter(|it| has_limit(it) && !may_run_once(it)).count();
+    let unlimited = stack.services.iter().filter(|it| !has_limit(it) && !runs_once(it)).count();
+    limited > 1 && limited > unlimited
 }
 
-/// Whether a service is a job, or is not restarted after it ends.
-fn runs_once(service: &Service) -> bool {
-    let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
-    is_job(service)
-        || policy.and_then(|it| it.condition.as_ref()).is_some_and(|it| it.value == "none")
+/// Whether a service may be a job, or may not be restarted after it ends.
+fn may_run_once(service: &Service) -> bool {
+    may_be_job(service) || service.restart_condition().may_be(|it| it == "none")
 }
 
 /// Whether a service has a memory limit.
 pub(super) fn has_limit(service: &Service) -> bool {
-    let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());
-    limits.is_some_and(|it| it.memory.is_some())
+    !service.memory_limit().is_absent()
 }

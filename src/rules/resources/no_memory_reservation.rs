@@ -48,8 +48,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let reserved = service.deploy.as_ref().and_then(|it| it.resources.reservations.as_ref());
-    if reserved.is_none_or(|it| it.memory.is_none()) {
+    if service.memory_reservation().is_absent() {
         found
             .report(
                 head(service),

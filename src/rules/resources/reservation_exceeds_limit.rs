@@ -41,6 +41,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::amounts::{self, bytes};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 use crate::value::cpus;
@@ -56,14 +57,11 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(resources) = service.deploy.as_ref().map(|it| &it.resources) else { return };
-    let (Some(limits), Some(reserved)) = (&resources.limits, &resources.reservations) else {
-        return;
-    };
     let name = code(&service.name.value);
     let lost =
         |it: String| format!("No other service can reserve the {it} that {name} cannot use.");
-    if let (Some(limit), Some(it)) = (&limits.memory, &reserved.memory)
+    if let (Field::Known(limit), Field::Known(it)) =
+        (service.memory_limit(), service.memory_reservation())
         && it.value > limit.value
         && limit.value > 0
     {
@@ -74,8 +72,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             .note(lost(bytes(it.value - limit.value)))
             .help(format!("reserve {most} or less"));
     }
-    let nano = |it: &Text| cpus::read(&it.value).ok().filter(|_| !it.place.is_unset());
-    if let (Some(limit), Some(it)) = (&limits.cpus, &reserved.cpus)
+    let nano = |it: &Text| cpus::read(&it.value).ok();
+    if let (Field::Known(limit), Field::Known(it)) =
+        (service.cpu_limit(), service.cpu_reservation())
         && let (Some(most), Some(much)) = (nano(limit), nano(it))
         && much > most
         && most > 0

@@ -38,8 +38,9 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{head, is_job, named};
+use crate::rules::services::{head, may_be_job, named};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 use crate::value::duration;
 
@@ -57,12 +58,12 @@ pub(crate) const RULE: Rule = Rule {
 const MAX_WAIT: i64 = 120 * 1_000_000_000;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let Some(check) = stack.images.health_check(service).filter(|_| !is_job(service)) else {
+    let Some(check) = stack.images.health_check(service).filter(|_| !may_be_job(service)) else {
         return;
     };
     let own = service.healthcheck.as_ref();
     let mut times = own.iter().flat_map(|it| [&it.interval, &it.start_period, &it.start_interval]);
-    if times.any(|time| time.as_ref().is_some_and(|it| it.place.is_unset())) {
+    if times.any(|time| Field::of(time).is_unknown()) {
         return;
     }
     let (wait, written, help) = if check.start_period > 0 {

@@ -46,6 +46,7 @@ use crate::rules::health::HealthCommand;
 use crate::rules::traefik;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::known_items;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
@@ -100,8 +101,7 @@ fn public_names(service: &Service) -> Vec<&str> {
     let variables = service.environment.iter().filter(|it| it.name.value == "VIRTUAL_HOST");
     let values = rules.chain(caddy).map(|it| &it.value);
     let values = values.chain(variables.filter_map(|it| it.value.as_ref()));
-    let words = values
-        .filter(|it| !it.place.is_unset())
+    let words = known_items(values)
         .flat_map(|it| it.value.split(|c: char| !c.is_alphanumeric() && !".-".contains(c)));
     words.filter(|it| it.contains('.') && it.contains(char::is_alphabetic)).collect()
 }

@@ -36,10 +36,11 @@
 use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::is_job;
+use crate::rules::services::may_be_job;
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::{Text, text};
+use crate::stack::field::Field;
+use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -70,7 +71,7 @@ const ONE_SHOT_COMMANDS: &[(&str, &[&str])] = &[
 ];
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if is_job(service) || !is_repeated(service) {
+    if may_be_job(service) || !is_repeated(service) {
         return;
     }
     let words: Vec<_> = service.entrypoint.iter().chain(&service.command).flatten().collect();
@@ -101,10 +102,9 @@ fn on_failure(service: &Named<Service>, found: &Findings) -> Option<Patch> {
 fn is_repeated(service: &Service) -> bool {
     let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
     match policy {
-        Some(policy) => matches!(text(policy.condition.as_ref()), "" | "any"),
-        None => {
-            !matches!(text(service.restart.as_ref()).split(':').next(), Some("no" | "on-failure"))
-        }
+        Some(_) => !service.restart_condition().may_be(|it| !matches!(it.as_str(), "" | "any")),
+        None => !Field::of(&service.restart)
+            .may_be(|it| matches!(it.split(':').next(), Some("no" | "on-failure"))),
     }
 }
 

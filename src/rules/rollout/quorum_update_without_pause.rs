@@ -43,6 +43,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{head, is_checked, known, mode, replicas, update};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -59,11 +60,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
     let many = replicas(service).map_or(mode(service) == "global", |it| it > 1);
     let delay = update(service).and_then(|it| it.delay.as_ref());
-    if votes
-        && many
-        && !is_checked(service, stack)
-        && delay.is_none_or(|it| it.value == 0 && !it.place.is_unset())
-    {
+    if votes && many && !is_checked(service, stack) && !Field::of(delay).may_be(|it| *it != 0) {
         let at = delay.map_or_else(|| head(service), |it| it.place);
         found
             .report(

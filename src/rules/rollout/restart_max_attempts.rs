@@ -35,10 +35,10 @@
 use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{is_job, known, mode};
+use crate::rules::services::{known, may_be_job, mode};
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::text;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -55,8 +55,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(policy) = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref()) else {
         return;
     };
-    let Some(most) = policy.max_attempts.as_ref().filter(|it| it.value > 0) else { return };
-    if policy.window.is_some() || text(policy.condition.as_ref()) == "none" || is_job(service) {
+    let Field::Known(most) = Field::of(&policy.max_attempts) else { return };
+    if most.value == 0
+        || policy.window.is_some()
+        || service.restart_condition().may_be(|it| it == "none")
+        || may_be_job(service)
+    {
         return;
     }
     let restarts = if most.value == 1 { "restart" } else { "restarts" };

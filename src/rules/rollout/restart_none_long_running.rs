@@ -35,9 +35,10 @@
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::is_job;
+use crate::rules::services::may_be_job;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -51,11 +52,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(policy) = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref()) else {
-        return;
-    };
-    let Some(condition) = policy.condition.as_ref().filter(|it| it.value == "none") else { return };
-    if !service.ports.is_empty() && !is_job(service) {
+    let Field::Known(condition) = service.restart_condition() else { return };
+    if condition.value == "none" && !service.ports.is_empty() && !may_be_job(service) {
         let patch = found.site(condition.place.span).and_then(|it| it.replace("any"));
         found
             .report(

@@ -35,6 +35,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{command_line, named, replicas};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -48,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(count) = service.deploy.as_ref().and_then(|it| it.replicas.as_ref()) else { return };
+    let Field::Known(count) = service.replicas() else { return };
     if replicas(service).is_none_or(|it| it < 2) {
         return;
     }

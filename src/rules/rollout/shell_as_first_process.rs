@@ -32,7 +32,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::is_job;
+use crate::rules::services::may_be_job;
 use crate::source::Named;
 use crate::stack::model::is_true;
 use crate::stack::{Service, Stack};
@@ -55,7 +55,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         && option.value.ends_with('c')
         && !script.value.contains("exec ")
         && !is_true(&service.init)
-        && !is_job(service)
+        && !may_be_job(service)
     {
         found
             .report(script.place, "the shell might not forward the stop signal to the program")

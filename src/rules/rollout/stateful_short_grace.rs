@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(known) = known(service).filter(Known::is_stateful) else { return };
-    if service.stop_grace_period.is_some() || data_mount(service, &known).is_none() {
+    if !service.stop_grace_period().is_absent() || data_mount(service, &known).is_none() {
         return;
     }
     let patch = found

@@ -33,7 +33,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{head, host_port, known, replicas, start_first};
+use crate::rules::services::{head, host_port, known, may_start_first, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::model::is_true;
@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let single = replicas(service) == Some(1) && start_first(service).is_none();
+    let single = replicas(service) == Some(1) && !may_start_first(service);
     let routed = service.ports.iter().any(|it| host_port(it).is_none());
     let stateful = known(service).is_some_and(|it| it.product.single_writer);
     if single && routed && !stateful && service.volumes.iter().all(|it| is_true(&it.read_only)) {

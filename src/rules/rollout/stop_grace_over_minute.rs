@@ -37,8 +37,11 @@
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::mounts::is_writable;
+use crate::rules::services::may_start_first;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -55,11 +58,10 @@ pub(crate) const RULE: Rule = Rule {
 const MAX_WAIT: i64 = 60_000_000_000;
 
 fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
-    let Some(grace) = service.stop_grace_period.as_ref().filter(|it| it.value > MAX_WAIT) else {
+    let Field::Known(grace) = service.stop_grace_period() else { return };
+    if grace.value <= MAX_WAIT {
         return;
-    };
-    let update = service.deploy.as_ref().and_then(|it| it.update_config.as_ref());
-    let order = update.and_then(|it| it.order.as_ref());
+    }
     let name = code(&service.name.value);
     let message = format!(
         "Swarm starts a new task of {name} after 1m, even if the old one is still stopping"
@@ -69,15 +71,14 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
     finding.fix(Patch::risky(patch, "use `1m`"));
     finding.help("use `1m` or less, or make sure that 2 tasks can run at the same time");
     let writes = service.volumes.iter().any(|it| {
-        let is_read_only = it.read_only.as_ref().is_some_and(|it| it.value);
         let has_source = it.source.as_ref().is_some_and(|it| !it.value.is_empty());
         // A socket holds no data.
         let is_socket =
             it.source.as_ref().is_some_and(|it| it.value.rsplit('.').next() == Some("sock"));
-        has_source && !is_read_only && !is_socket
+        has_source && is_writable(it) && !is_socket
     });
     // Overlapping tasks are harmless if they write no shared data, and intended with `start-first`.
-    if !writes || order.is_some_and(|it| it.value == "start-first") {
+    if !writes || may_start_first(service) {
         finding.at_most(Severity::Info);
     }
 }

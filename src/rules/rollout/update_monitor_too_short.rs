@@ -34,8 +34,9 @@
 use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{image, is_checked, is_official, rolls_back, start_first, update};
+use crate::rules::services::{image, is_checked, is_official, may_start_first, rolls_back, update};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -56,8 +57,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(update) = update(service).filter(|_| rolls_back(service)) else { return };
     let Some(action) = &update.failure_action else { return };
     // Swarm extends the monitoring period to one second more than `delay`.
-    let waits = update.delay.as_ref().is_some_and(|it| it.place.is_unset() || it.value >= MONITOR);
-    if update.monitor.is_none()
+    let waits = Field::of(&update.delay).may_be(|it| *it >= MONITOR);
+    if service.update_monitor().is_absent()
         && !waits
         && !is_checked(service, stack)
         && !is_asked_for_check(service)
@@ -78,5 +79,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 fn is_asked_for_check(service: &Service) -> bool {
     image(service).is_some_and(is_official)
         && service.healthcheck.is_none()
-        && start_first(service).is_none()
+        && !may_start_first(service)
 }

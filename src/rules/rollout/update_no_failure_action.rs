@@ -36,7 +36,7 @@
 use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{is_job, replicas, update};
+use crate::rules::services::{may_be_job, replicas, update};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(update) = update(service).filter(|it| it.failure_action.is_none()) else { return };
-    if replicas(service).is_none_or(|it| it > 1) && !is_job(service) {
+    if replicas(service).is_none_or(|it| it > 1) && !may_be_job(service) {
         let site = found.site(update.place.span);
         let patch = site.and_then(|it| it.insert(&["failure_action"], New::text("rollback")));
         found

@@ -37,9 +37,10 @@
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{replicas, start_first, update};
+use crate::rules::services::{may_start_first, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,9 +55,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
-    let written = update(service).and_then(|it| it.parallelism.as_ref());
-    let Some(at_once) = written.filter(|it| !it.place.is_unset()) else { return };
-    if start_first(service).is_none() && (at_once.value == 0 || at_once.value >= count) {
+    let Field::Known(at_once) = service.update_parallelism() else { return };
+    if !may_start_first(service) && (at_once.value == 0 || at_once.value >= count) {
         let name = code(&service.name.value);
         let message = format!("an update stops all {count} replicas of {name} at the same time");
         let patch = found.site(at_once.span()).and_then(|it| it.write("1"));

@@ -43,6 +43,7 @@ use crate::rules::texts;
 use crate::rules::traefik::options;
 use crate::rules::words::code;
 use crate::source::{Named, Place};
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,7 +64,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         }
     }
     for variable in &service.environment {
-        let Some(value) = variable.value.as_ref().filter(|it| !it.place.is_unset()) else {
+        let Field::Known(value) = Field::of(&variable.value) else {
             continue;
         };
         if accepts_any_certificate(&variable.name.value, &value.value) {

@@ -39,7 +39,9 @@
 use crate::diagnostic::Severity;
 use crate::image::is_open;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{image, known, published_at};
+use crate::rules::services::{
+    has_unknown_option, has_unknown_variable, image, known, published_at,
+};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
@@ -57,7 +59,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((image, known)) = image(service).zip(known(service)) else { return };
     let command = service.command.iter().flatten().map(|it| it.value.as_str());
     let variables = service.environment.iter().map(|it| it.name.value.as_str());
-    if service.entrypoint.is_some() || !is_open(&image.value, command, variables) {
+    let may_have_password = service.entrypoint.is_some()
+        || has_unknown_option(service)
+        || has_unknown_variable(service);
+    if may_have_password || !is_open(&image.value, command, variables) {
         return;
     }
     let serves = |it: u32| known.product.ports.contains(&it);

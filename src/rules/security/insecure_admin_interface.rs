@@ -38,11 +38,12 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::image::{is_node_agent, page_port, repository, tag, version};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::security::routed_without_login::has_no_login;
-use crate::rules::services::{image, named, published_at};
+use crate::rules::services::{has_unknown_option, image, named, published_at};
 use crate::rules::texts;
 use crate::rules::traefik::{of_service, options};
 use crate::rules::words::code;
 use crate::source::{Named, Place};
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 const ON: &[&str] = &["1", "on", "true", "yes"];
@@ -123,7 +124,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in service.environment.iter().filter(|it| it.env_file.is_none()) {
-        let Some(value) = it.value.as_ref().filter(|it| !it.place.is_unset()) else { continue };
+        let Field::Known(value) = Field::of(&it.value) else { continue };
         let given = value.value.to_ascii_lowercase();
         let row =
             VARIABLES.iter().find(|row| row.0 == it.name.value && row.1.contains(&given.as_str()));
@@ -141,7 +142,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 .iter()
                 .any(|start| it.trim_start().starts_with(start))
         };
-        if !address.place.is_unset()
+        if !Field::of(address).is_unknown()
             && !address.value.split(',').all(is_inner)
             && let Some(port) = ports.iter().find(|it| is_published(service, **it))
         {
@@ -207,7 +208,7 @@ fn opening(service: &Service, option: &str) -> Option<&'static PortOption> {
     let closes = |option: &str| it.unless.iter().any(|start| option.starts_with(start));
     let is_open =
         targets.any(|port| port.value == it.port) && !options(service).any(|it| closes(&it.0));
-    (is_version && is_open).then_some(it)
+    (is_version && is_open && !has_unknown_option(service)).then_some(it)
 }
 
 fn report<'a>(

@@ -33,6 +33,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{head, named};
 use crate::source::Named;
+use crate::stack::field::has_unknown;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 use crate::value::capability::normalize;
@@ -66,6 +67,9 @@ const DEFAULT_CAPABILITIES: &[&str] = &[
 ];
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    if has_unknown(service.cap_add.iter().chain(&service.cap_drop)) {
+        return;
+    }
     let count = match kept(service) {
         Some(0) => return,
         Some(1) => "1 Linux capability".to_owned(),

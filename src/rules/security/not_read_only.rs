@@ -33,7 +33,6 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{head, named};
 use crate::source::Named;
-use crate::stack::model::is_true;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -47,7 +46,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if !is_true(&service.read_only) {
+    if !service.read_only().may_be(|it| *it) {
         found
             .report(
                 head(service),

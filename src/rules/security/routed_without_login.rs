@@ -49,8 +49,9 @@
 use crate::diagnostic::Severity;
 use crate::image::is_open_page;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::mounts::has_unknown_target;
 use crate::rules::routing::{Definition, names, of_stack};
-use crate::rules::services::image;
+use crate::rules::services::{has_unknown_option, has_unknown_variable, image};
 use crate::rules::traefik::{options, readers_around};
 use crate::rules::words::code;
 use crate::stack::{Service, Stack};
@@ -120,6 +121,9 @@ fn check(stack: &Stack, found: &mut Findings) {
 /// Whether the service runs a known page or API, and nothing in the stack sets up its login.
 pub(super) fn has_no_login(service: &Service) -> bool {
     let Some(image) = image(service) else { return false };
+    if has_unknown_option(service) || has_unknown_variable(service) || has_unknown_target(service) {
+        return false;
+    }
     let words = service.command.iter().chain(&service.entrypoint).flatten();
     let files = service.configs.iter().filter_map(|it| it.target.as_ref());
     let mounts = service.volumes.iter().filter_map(|it| it.target.as_ref());
@@ -129,7 +133,7 @@ pub(super) fn has_no_login(service: &Service) -> bool {
 
 /// Returns whether a middleware of the router may reject unauthorized requests.
 fn is_checked(router: &Definition, all: &[Definition]) -> bool {
-    let unset = router.has("middlewares") && router.value("middlewares").is_none();
+    let unset = router.may_have("middlewares") && router.value("middlewares").is_none();
     let mut names: Vec<_> = router.value("middlewares").into_iter().flat_map(names).collect();
     unset || names.drain(..).any(|it| stops(it, all, DEPTH))
 }

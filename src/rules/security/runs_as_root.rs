@@ -33,6 +33,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{head, named};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -46,9 +47,9 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let (user, place) = match (&service.user, stack.images.config(service)) {
-        (Some(user), _) if !user.place.is_unset() => (&user.value, user.place),
-        (None, Some(config)) => (&config.user, head(service)),
+    let (user, place) = match (service.user(), stack.images.config(service)) {
+        (Field::Known(user), _) => (&user.value, user.place),
+        (Field::Absent, Some(config)) => (&config.user, head(service)),
         _ => return,
     };
     if matches!(user.split(':').next(), Some("root" | "0")) {

@@ -33,7 +33,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::{holds, host_path, is_read_only};
+use crate::rules::mounts::{holds, host_path, is_read_only, is_writable};
 use crate::rules::services::named;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -95,7 +95,7 @@ fn is_dangerous_to_write(path: &str) -> bool {
 }
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for mount in service.volumes.iter().filter(|it| !is_read_only(it, stack)) {
+    for mount in service.volumes.iter().filter(|it| is_writable(it) && !is_read_only(it, stack)) {
         if let Some(source) = host_path(mount, stack).filter(|it| is_dangerous_to_write(&it.value))
         {
             found

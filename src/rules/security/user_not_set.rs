@@ -46,7 +46,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let config = stack.images.config(service);
-    if service.user.is_some() || config.is_some_and(|it| !it.user.is_empty()) {
+    if !service.user().is_absent() || config.is_some_and(|it| !it.user.is_empty()) {
         return;
     }
     let image = if config.is_some_and(ImageConfig::is_complete) {

@@ -36,10 +36,11 @@
 use crate::diagnostic::Severity;
 use crate::image::Known;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::{holds, volume};
+use crate::rules::mounts::{could_mount, holds, volume};
 use crate::rules::services::{head, known};
 use crate::rules::words::{advice, code};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
@@ -68,7 +69,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     // `data-outside-volume` reports the data directory of a known product.
     let data = known(service).filter(Known::is_keeper).and_then(|it| it.data());
     for path in config.volumes.iter().map(|it| it.trim_end_matches('/')) {
-        let is_mounted = targets().any(|it| it.place.is_unset() || holds(path, &it.value));
+        let is_mounted = could_mount(service, path) || targets().any(|it| holds(path, it));
         if is_mounted || data == Some(path) || TRANSIENT.iter().any(|it| holds(it, path)) {
             continue;
         }
@@ -90,8 +91,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
-        let is_unnamed =
-            mount.source.as_ref().is_none_or(|it| it.value.is_empty() && !it.place.is_unset());
+        let is_unnamed = !Field::of(&mount.source).may_be(|it| !it.is_empty());
         let is_volume = text(mount.kind.as_ref()) == "volume";
         if !is_volume || !is_unnamed || mount.place.is_unset() {
             continue;

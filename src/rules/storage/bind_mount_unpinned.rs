@@ -34,9 +34,10 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{bind_source, holds};
-use crate::rules::services::{may_have_one_node, mode, named};
+use crate::rules::services::{may_be_global, may_have_one_node, named};
 use crate::rules::words::path;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::{Mount, Text, text};
 use crate::stack::{Service, Stack};
 
@@ -76,7 +77,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if may_have_one_node(service) || mode(service).starts_with("global") {
+    if may_have_one_node(service) || may_be_global(service) {
         return;
     }
     let mut needed: Vec<(&Text, &str)> =
@@ -114,7 +115,7 @@ fn label(path: &str) -> &str {
 /// Returns the source of a bind mount under an unset variable, such as `${DATA}/shop`. It is a
 /// directory on the node whatever the variable's value is.
 fn in_variable<'a>(mount: &'a Mount, found: &Findings<'a>) -> Option<(&'a Text, &'a str)> {
-    let source = mount.source.as_ref().filter(|it| it.place.is_unset())?;
+    let source = mount.source.as_ref().filter(|it| Field::of(*it).is_unknown())?;
     let written = found.text(source.span()).trim_start_matches(['"', '\'', '-', ' ']);
     let end = written.strip_prefix("${")?.find('}')? + 3;
     let rest = written.get(end..).filter(|it| it.starts_with('/'))?;

@@ -40,7 +40,8 @@
 use crate::diagnostic::Severity;
 use crate::image::{Kind, Known};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{head, known, named};
+use crate::rules::mounts::could_mount;
+use crate::rules::services::{has_unknown_option, has_unknown_variable, head, known, named};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::model::Text;
@@ -83,7 +84,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     // The data is elsewhere if a command, a variable or a config file says so.
-    let moved = service.command.iter().flatten().any(|it| may_move(&it.value, path))
+    let moved = has_unknown_option(service)
+        || has_unknown_variable(service)
+        || service.command.iter().flatten().any(|it| may_move(&it.value, path))
         || service.entrypoint.as_deref().is_some_and(|it| !ends_as_usual(it))
         || service.environment.iter().any(|it| is_about_data(&it.name.value));
     let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
@@ -93,7 +96,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .is_some_and(|it| it.is_empty() || it.starts_with('/'))
     };
     // A mount under the data directory may hold the part that matters.
-    if moved || targets().any(|it| it.value == path || inside(path, &it.value)) {
+    if moved
+        || could_mount(service, path)
+        || targets().any(|it| it.value == path || inside(path, &it.value))
+    {
         return;
     }
     let above = targets().find(|it| inside(&it.value, path));

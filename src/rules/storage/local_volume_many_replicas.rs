@@ -39,12 +39,12 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::local_volume;
-use crate::rules::services::{may_have_one_node, named, replicas};
+use crate::rules::mounts::{is_writable, local_volume};
+use crate::rules::services::{may_have_one_node, may_have_one_per_node, named, replicas};
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::{Mount, is_true, text};
+use crate::stack::model::{Mount, text};
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -59,13 +59,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
-    let one_each = service.deploy.as_ref().is_some_and(|it| {
-        it.placement.max_replicas_per_node.as_ref().is_some_and(|it| it.value == 1)
-    });
+    let one_each = may_have_one_per_node(service);
     if one_each || may_have_one_node(service) || second_writer(service, stack).is_some() {
         return;
     }
-    let written = service.volumes.iter().filter(|it| !is_true(&it.read_only));
+    let written = service.volumes.iter().filter(|it| is_writable(it));
     let kept = written.filter(|it| !is_cache(it));
     for volume in kept.filter_map(|it| local_volume(it, stack)) {
         found

@@ -40,11 +40,10 @@
 use crate::diagnostic::Severity;
 use crate::image::Kind;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::{data_mount, local_volume};
+use crate::rules::mounts::{data_mount, is_writable, local_volume};
 use crate::rules::services::{known, may_have_one_node, named, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::is_true;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -67,7 +66,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     // Caches and proxies can recreate their files.
     let known = known(service).filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let data = known.and_then(|it| data_mount(service, &it));
-    let written = service.volumes.iter().filter(|it| !is_true(&it.read_only));
+    let written = service.volumes.iter().filter(|it| is_writable(it));
     let Some(volume) = data.into_iter().chain(written).find_map(|it| local_volume(it, stack))
     else {
         return;

@@ -41,6 +41,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 use crate::rules::words::{advice, code};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::{Mount, text};
 use crate::stack::{Service, Stack};
 use crate::value::path::is_windows_absolute;
@@ -60,7 +61,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let sure = |it: &&Mount| text(it.kind.as_ref()) != "npipe" && !it.place.is_unset();
     for mount in service.volumes.iter().filter(sure) {
-        let Some(target) = mount.target.as_ref().filter(|it| !it.place.is_unset()) else {
+        let Field::Known(target) = Field::of(&mount.target) else {
             continue;
         };
         let path = target.value.as_str();

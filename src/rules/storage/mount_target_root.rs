@@ -36,6 +36,7 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 use crate::swarm::node::is_root;
 
@@ -53,7 +54,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
-        let Some(target) = mount.target.as_ref().filter(|it| !it.place.is_unset()) else {
+        let Field::Known(target) = Field::of(&mount.target) else {
             continue;
         };
         if !is_root(&target.value) {

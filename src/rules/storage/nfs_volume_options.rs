@@ -45,6 +45,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 use crate::stack::Stack;
 use crate::stack::Volume;
+use crate::stack::field::Field;
 use crate::stack::model::{is_true, text};
 
 pub(crate) const RULE: Rule = Rule {
@@ -77,7 +78,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 )
                 .help("add `device`, such as `device: \":/data\"`");
         }
-        let Some(text) = option("o").filter(|it| !it.value.place.is_unset()) else {
+        let Some(text) = option("o").filter(|it| !Field::of(&it.value).is_unknown()) else {
             if is_nfs && option("o").is_none() {
                 found
                     .report(

@@ -43,6 +43,7 @@ use crate::rules::mounts::{bound_directory, ending, holds};
 use crate::rules::services::may_have_one_node;
 use crate::rules::words::{code, path};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::{Mount, Text, is_true, text};
 use crate::stack::{Service, Stack};
 
@@ -67,7 +68,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let source = mount.source.as_ref().filter(|_| is_bind);
         let Some(source) = source.or_else(|| bound_directory(mount, stack)) else { continue };
         let written = source_part(found.text(source.span()));
-        let message = if is_of_shell(written) && source.place.is_unset() {
+        let message = if is_of_shell(written) && Field::of(source).is_unknown() {
             format!(
                 "{} is a path of the machine that deploys, which every node must have",
                 code(written)
@@ -116,7 +117,7 @@ fn is_of_shell(written: &str) -> bool {
 
 /// Whether Docker made the source absolute, because it is relative or has a relative default.
 fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
-    if source.place.is_unset() || source.value.is_empty() || source.value.contains("{{") {
+    if Field::of(source).is_unknown() || source.value.is_empty() || source.value.contains("{{") {
         return false;
     }
     if !written.starts_with('$') {

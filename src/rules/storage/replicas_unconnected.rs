@@ -34,10 +34,15 @@
 use crate::diagnostic::Severity;
 use crate::image::{Kind, Product};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{head, host_port, known, mode, named, replicas};
+use crate::rules::mounts::has_unknown_target;
+use crate::rules::services::{
+    has_unknown_option, has_unknown_variable, head, known, may_skip_virtual_ip, mode, named,
+    replicas,
+};
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 use crate::source::Named;
-use crate::stack::model::text;
+use crate::stack::field::{Field, could_be_anything};
+use crate::stack::model::Port;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -82,7 +87,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (at, message) = if let Some(count) = replicas(service).filter(|it| *it > 1) {
         let message = format!("the {count} replicas of {name} do not share their data");
         (deploy.and_then(|it| it.replicas.as_ref()).map(|it| it.place), message)
-    } else if mode(service) == "global" && !service.ports.iter().any(|it| host_port(it).is_some()) {
+    } else if mode(service) == "global" && !service.ports.iter().any(may_be_of_node) {
         let message =
             format!("{name} runs on every node, and its replicas do not share their data");
         (deploy.and_then(|it| it.mode.as_ref()).map(|it| it.place), message)
@@ -109,8 +114,11 @@ fn may_be_cluster(service: &Service, speaks: &str) -> bool {
     let words = service.command.iter().chain(&service.entrypoint).flatten();
     let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
     let mut unseen = words.chain(&service.hostname).chain(targets);
-    let by_task = service.deploy.iter().any(|it| text(it.endpoint_mode.as_ref()) == "dnsrr");
-    by_task
+    may_skip_virtual_ip(service)
+        || has_unknown_option(service)
+        || has_unknown_variable(service)
+        || has_unknown_target(service)
+        || service.hostname.as_ref().is_some_and(could_be_anything)
         || !service.configs.is_empty()
         || !service.env_file.is_empty()
         || unseen.any(|it| contains_any(&it.value, UNSEEN))
@@ -128,4 +136,10 @@ pub(super) fn has_links(service: &Service, speaks: &str) -> bool {
 fn contains_any(text: &str, parts: &[&str]) -> bool {
     let text = text.to_lowercase();
     parts.iter().any(|it| text.contains(it))
+}
+
+/// Whether a port may be published in host mode, so that clients use the replica on their own node.
+fn may_be_of_node(port: &Port) -> bool {
+    Field::of(&port.mode).may_be(|it| it == "host")
+        && Field::of(&port.published).may_be(|it| *it > 0)
 }

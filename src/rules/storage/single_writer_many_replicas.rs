@@ -44,11 +44,14 @@ use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
 use crate::image::{Kind, Known, Product, keeping};
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{data_mount, has_one_writer, is_per_task, local_volume, volume};
-use crate::rules::services::{known, named, replicas};
+use crate::rules::mounts::{
+    data_mount, has_one_writer, is_writable, local_volume, may_be_per_task, volume,
+};
+use crate::rules::services::{known, may_have_one_per_node, named, replicas};
 use crate::rules::storage::replicas_unconnected::has_links;
 use crate::source::Named;
-use crate::stack::model::{Mount, is_true};
+use crate::stack::field::could_be_anything;
+use crate::stack::model::Mount;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -112,17 +115,19 @@ pub(super) fn second_writer<'a>(
     let mount = data_mount(service, &known)?;
     let source = mount.source.as_ref()?;
     // The data is not shared if each replica has its own node or its own volume.
-    let one_each = service.deploy.as_ref().is_some_and(|it| {
-        it.placement.max_replicas_per_node.as_ref().is_some_and(|it| it.value == 1)
-    });
+    let one_each = may_have_one_per_node(service);
     let volume = volume(stack, &source.value);
-    let one_each = one_each || volume.is_some_and(|it| is_per_task(it));
-    (!one_each && !source.value.contains("{{")).then_some((count, mount, known.product))
+    let one_each = one_each || volume.is_some_and(|it| may_be_per_task(it));
+    (!one_each && !source.contains("{{") && !could_be_anything(source)).then_some((
+        count,
+        mount,
+        known.product,
+    ))
 }
 
 /// Recognizes the database in a custom image by the path of its data directory.
 fn built_on(service: &Service) -> Option<Known<'_>> {
-    let written = service.volumes.iter().filter(|it| !is_true(&it.read_only));
+    let written = service.volumes.iter().filter(|it| is_writable(it));
     let mut targets = written.filter_map(|it| it.target.as_ref());
     targets.find_map(|it| keeping(it.value.trim_end_matches('/')))
 }

@@ -39,10 +39,10 @@
 use crate::diagnostic::Severity;
 use crate::image::quirks::sqlite_directory;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::{holds, volume_option};
+use crate::rules::mounts::{holds, is_writable, volume_option};
 use crate::rules::services::{image, named};
 use crate::source::Named;
-use crate::stack::model::{Mount, is_true, text};
+use crate::stack::model::{Mount, text};
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,8 +71,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         // The innermost mount hides the others.
         let target = |mount: &Mount| text(mount.target.as_ref()).len();
         let mounts = service.volumes.iter().filter(|it| holds(text(it.target.as_ref()), path));
-        let Some(mount) = mounts.max_by_key(|it| target(it)).filter(|it| !is_true(&it.read_only))
-        else {
+        let Some(mount) = mounts.max_by_key(|it| target(it)).filter(|it| is_writable(it)) else {
             continue;
         };
         if let Some(file_system) = file_system(mount) {

@@ -50,6 +50,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     preset: Preset::Default,
     check: Check::Stack(check),
+    covered_by: &["nfs-volume-options"],
     ..Rule::USUAL
 };
 

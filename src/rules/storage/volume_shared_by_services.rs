@@ -44,8 +44,8 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::local_volume;
-use crate::rules::services::{may_have_one_node, mode};
+use crate::rules::mounts::{is_writable, local_volume};
+use crate::rules::services::{may_be_global, may_have_one_node};
 use crate::rules::words::{code, together};
 use crate::source::Named;
 use crate::stack::Service;
@@ -78,15 +78,15 @@ fn check(stack: &Stack, found: &mut Findings) {
         }
     }
     for (volume, users) in users {
-        let is_global = |it: &VolumeUser| mode(it.0).starts_with("global");
+        let is_global = |it: &VolumeUser| may_be_global(it.0);
         // A global service can use a volume to offer a socket or similar to readers on the same
         // node.
         let is_offered = users.iter().any(|it| is_global(it) && !is_true(&it.1.read_only))
-            && users.iter().all(|it| is_global(it) || is_true(&it.1.read_only));
+            && users.iter().all(|it| is_global(it) || !is_writable(it.1));
         let meet = users.iter().all(|it| may_have_one_node(it.0))
             || is_offered
             || users.iter().all(is_global);
-        let only_read = users.iter().all(|it| is_true(&it.1.read_only));
+        let only_read = users.iter().all(|it| !is_writable(it.1));
         if users.len() < 2 || meet || only_read {
             continue;
         }

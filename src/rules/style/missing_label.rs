@@ -40,6 +40,7 @@ use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::named;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::could_start_with;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -55,7 +56,9 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for name in found.required() {
         let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
-        if !labels.any(|it| it.name.value == *name && !it.value.value.is_empty()) {
+        if !labels.any(|it| {
+            it.name.value == *name && !it.value.is_empty() || could_start_with(&it.name, name)
+        }) {
             found
                 .report(
                     service.name.place,

@@ -4,13 +4,15 @@ use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::words::code;
 use crate::source::{Named, Span};
+use crate::stack::field::{Field, could_start_with};
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 use crate::value::shlex;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let entrypoint = service.entrypoint.as_deref().unwrap_or_default();
-    let by_shell = entrypoint.last().is_some_and(|it| it.value.starts_with('-'));
+    let by_shell =
+        entrypoint.last().is_some_and(|it| it.starts_with('-') || could_start_with(it, "-"));
     for (key, words) in [("entrypoint", &service.entrypoint), ("command", &service.command)] {
         let Some([word]) = words.as_deref() else { continue };
         if !is_line(word) || key == "command" && by_shell {
@@ -44,7 +46,7 @@ fn is_line(word: &Text) -> bool {
     let is_name = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
     let begins = program.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '/');
     let one_line = !word.value.contains('\n') && !rest.trim().is_empty();
-    begins && program.chars().all(is_name) && one_line && !word.place.is_unset()
+    begins && program.chars().all(is_name) && one_line && !Field::of(word).is_unknown()
 }
 
 /// Returns a patch that replaces a flow list, `["a b"]`, with its only item.

@@ -5,6 +5,7 @@ use crate::rule::Findings;
 use crate::rules::texts;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
@@ -15,7 +16,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     // A script that has several words or uses `$` is probably complete, and the rest are its
     // arguments.
     let text = script.value.as_str();
-    if text.contains(char::is_whitespace) || text.contains('$') || script.place.is_unset() {
+    if text.contains(char::is_whitespace) || text.contains('$') || Field::of(*script).is_unknown() {
         return;
     }
     found

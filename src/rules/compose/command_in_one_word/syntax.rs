@@ -3,6 +3,7 @@
 use crate::rule::Findings;
 use crate::rules::words::code;
 use crate::source::{Named, Place};
+use crate::stack::field::known_start;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
@@ -31,7 +32,9 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 .help("write the whole script as one list item, or put the command on one line");
             continue;
         }
-        if shell(entrypoint) || shell(words) {
+        let may_be_shell =
+            entrypoint.iter().chain(words.first()).any(|it| known_start(it).is_some());
+        if may_be_shell || shell(entrypoint) || shell(words) {
             continue;
         }
         let Some(word) = words.iter().find(|it| is_syntax(&it.value)) else { continue };

@@ -52,8 +52,12 @@ fn restarts(service: &Node) -> bool {
     !is_job && condition != Some("none") && alone != Some("no")
 }
 
-/// Returns whether a service has zero replicas, so that it starts only when the user scales it up.
+/// Returns whether a service may have zero replicas, so that it starts only when the user scales it up.
 fn starts_later(service: &Node) -> bool {
+    // This is the text as written, so a variable may have any value.
+    let may_be_zero = |it: &str| it == "0" || it.contains('$');
     let replicas = service.get("deploy").and_then(|it| it.get("replicas"));
-    replicas.is_some_and(|it| matches!(it.value, Value::Int(0)) || it.as_text() == Some("0"))
+    replicas.is_some_and(|it| {
+        matches!(it.value, Value::Int(0)) || it.as_text().is_some_and(may_be_zero)
+    })
 }

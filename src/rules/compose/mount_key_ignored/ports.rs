@@ -6,6 +6,7 @@ use crate::rule::Findings;
 use crate::rules::near;
 use crate::rules::words::{change_to, code, listed};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 const PROTOCOLS: &[&str] = &["tcp", "udp", "sctp"];
@@ -17,7 +18,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         for (word, known, becomes) in
             [(&port.protocol, PROTOCOLS, "for TCP"), (&port.mode, MODES, "on every node")]
         {
-            let Some(word) = word.as_ref().filter(|it| !it.place.is_unset()) else { continue };
+            let Field::Known(word) = Field::of(word) else { continue };
             let lower = word.value.to_lowercase();
             if lower.is_empty() || known.contains(&lower.as_str()) {
                 continue;

@@ -4,11 +4,12 @@ use crate::image::Kind;
 use crate::rule::Findings;
 use crate::rules::services::{known, replicas};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
-    let Some(place) = service.deploy.as_ref().and_then(|it| it.replicas.as_ref()) else { return };
+    let Field::Known(place) = service.replicas() else { return };
     if let Some(count) = replicas(service).filter(|it| votes && *it > 0 && it % 2 == 0) {
         found
             .report(

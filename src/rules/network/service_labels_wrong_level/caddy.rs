@@ -4,21 +4,31 @@ use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::caddy::{is_label, proxies};
+use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::fixes::labels_to_deploy;
-use crate::rules::services::{has_one_node, mode};
+use crate::rules::services::{has_one_node, may_be_pinned};
 use crate::source::Named;
+use crate::stack::field::could_start_with;
 use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name.value)) else { return };
-    if service.deploy.iter().flat_map(|it| &it.labels).any(|it| is_label(&it.name.value)) {
+    if service
+        .deploy
+        .iter()
+        .flat_map(|it| &it.labels)
+        .any(|it| is_label(&it.name.value) || could_start_with(&it.name, "caddy"))
+    {
         return;
     }
     let proxies = proxies(stack);
     let shares_node = |proxy: &Named<Service>| {
         let constraints = constraints(proxy);
         std::ptr::eq(proxy, service)
-            || mode(proxy) == "global" && constraints.is_empty()
+            || may_be_pinned(proxy)
+                && may_be_pinned(service)
+                && (has_unknown_constraint(proxy) || has_unknown_constraint(service))
+            || proxy.mode().may_be(|it| it == "global") && constraints.is_empty()
             || has_one_node(proxy) && constraints == self::constraints(service)
     };
     if proxies.iter().any(|it| shares_node(it.service())) {

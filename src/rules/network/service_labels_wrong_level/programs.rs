@@ -3,6 +3,7 @@
 use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::fixes::labels_to_deploy;
+use crate::rules::traefik::could_have_label;
 use crate::source::Named;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
@@ -18,7 +19,8 @@ const READERS: &[(&str, &str)] = &[
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for (prefix, program) in READERS {
         let starts = |it: &&Named<Text>| it.name.value.starts_with(prefix);
-        let seen = service.deploy.iter().flat_map(|it| &it.labels).any(|it| starts(&it));
+        let seen = service.deploy.iter().flat_map(|it| &it.labels).any(|it| starts(&it))
+            || could_have_label(service, prefix);
         if let Some(first) = service.labels.iter().find(starts).filter(|_| !seen) {
             let patch = labels_to_deploy(found, service, |it| it.starts_with(prefix));
             found

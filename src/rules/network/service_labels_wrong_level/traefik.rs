@@ -3,18 +3,24 @@
 use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::fixes::labels_to_deploy;
-use crate::rules::traefik::{labels, readers};
+use crate::rules::traefik::{could_have_label, could_read_containers, labels, readers};
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let seen = service.deploy.iter().any(|it| labels(&it.labels).next().is_some());
+    let seen = service.deploy.iter().any(|it| labels(&it.labels).next().is_some())
+        || could_have_label(service, "traefik.");
     let Some(first) = labels(&service.labels).next().filter(|_| !seen) else { return };
-    if first.name.value.eq_ignore_ascii_case("traefik.enable") && first.value.value == "false" {
+    if first.name.value.eq_ignore_ascii_case("traefik.enable")
+        && Field::of(&first.value).may_be(|it| it == "false")
+    {
         return;
     }
     // Without swarm mode, Traefik does read container labels.
-    if readers(stack).any(|it| it.1.containers.is_some()) {
+    if readers(stack).any(|it| it.1.containers.is_some())
+        || stack.services.iter().any(|it| could_read_containers(it))
+    {
         return;
     }
     let is_meant = |it: &str| it.to_ascii_lowercase().starts_with("traefik.");

@@ -7,6 +7,7 @@ use crate::rule::{Deployment, Findings};
 use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
 use crate::rules::placement::placing::{Obstacle, is_blocked_by, ready_nodes};
+use crate::rules::services::may_be_global;
 use crate::rules::words::{change_to, code, guess, listed, nearest};
 use crate::source::Named;
 use crate::stack::Service;
@@ -41,8 +42,7 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
         .flatten();
     let patch = meant.and_then(|it| found.corrected(blamed.text.span(), value, it));
     let finding = found.report(blamed.text.place, message);
-    let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
-    if mode.is_some_and(|it| it.value.starts_with("global")) {
+    if may_be_global(service) {
         finding.at_most(Severity::Warning).note("A global service then has no tasks.");
     } else {
         finding.note("The deploy succeeds, but the tasks stay pending.");

@@ -4,13 +4,15 @@ use crate::rule::Findings;
 use crate::rules::services::{has_one_node, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(deploy) = service.deploy.as_ref() else { return };
-    let Some(most) = &deploy.placement.max_replicas_per_node else { return };
-    let (Some(count), Some(place)) = (replicas(service), deploy.replicas.as_ref()) else { return };
-    if most.value > 0 && count > most.value && has_one_node(service) && !most.place.is_unset() {
+    let Field::Known(most) = service.max_replicas_per_node() else { return };
+    let (Some(count), Field::Known(place)) = (replicas(service), service.replicas()) else {
+        return;
+    };
+    if most.value > 0 && count > most.value && has_one_node(service) {
         let (waiting, name) = (count - most.value, code(&service.name.value));
         let stay = if waiting == 1 { "stays" } else { "stay" };
         found

@@ -5,6 +5,7 @@ use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::words::code;
 use crate::source::{Named, Span};
+use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
 const KINDS: &[&str] = &["CMD", "CMD-SHELL", "NONE"];
@@ -13,7 +14,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(check) = service.healthcheck.as_ref().filter(|it| !it.test_is_shell) else { return };
     let Some(first) = check.test.first() else { return };
     let word = first.value.as_str();
-    if KINDS.contains(&word) || first.place.is_unset() {
+    if KINDS.contains(&word) || Field::of(first).is_unknown() {
         return;
     }
     let meant = KINDS.iter().find(|it| it.eq_ignore_ascii_case(word));

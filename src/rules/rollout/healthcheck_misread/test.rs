@@ -6,6 +6,7 @@ use crate::rule::Findings;
 use crate::rules::rollout::healthcheck_misread::shell;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::has_unknown;
 use crate::stack::model::{Healthcheck, Text};
 use crate::stack::{Service, Stack};
 
@@ -37,7 +38,7 @@ impl<'a> TestCommand<'a> {
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(check) = &service.healthcheck else { return };
-    if check.test.iter().any(|it| it.place.is_unset()) {
+    if has_unknown(&check.test) {
         return;
     }
     match TestCommand::of(check) {

@@ -4,7 +4,7 @@ use crate::diagnostic::Severity;
 use crate::image;
 use crate::rule::Findings;
 use crate::rules::services::{
-    image, is_job, is_official, replicas, rolls_back, start_first, update,
+    image, is_official, may_be_job, replicas, rolls_back, start_first, update,
 };
 use crate::rules::words::code;
 use crate::source::Named;
@@ -12,7 +12,7 @@ use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.healthcheck.is_some()
-        || is_job(service)
+        || may_be_job(service)
         || stack.images.health_check(service).is_some()
     {
         return;

@@ -4,14 +4,13 @@ use crate::rule::Findings;
 use crate::rules::services::{rolls_back, start_first};
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::model::is_true;
 use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(healthcheck) = &service.healthcheck else { return };
     let none = healthcheck.test.first().is_some_and(|it| it.value == "NONE");
     let relies = start_first(service).is_some() || rolls_back(service);
-    if relies && (none || is_true(&healthcheck.disable)) {
+    if relies && (none || service.disables_healthcheck().is(|it| *it)) {
         found
             .report(
                 healthcheck.place,

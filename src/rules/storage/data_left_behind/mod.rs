@@ -56,6 +56,7 @@ use crate::rules::mounts::{data_mount, local_volume};
 use crate::rules::services;
 use crate::rules::words::code;
 use crate::source::{Named, Spanned};
+use crate::stack::field::Field;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 use crate::swarm::spec::{Mode, Mount, ServiceSpec};
@@ -114,8 +115,7 @@ fn replaced_mounts(
     for before in mounts(old).iter().filter(|it| !it.read_only && !it.source.is_empty()) {
         let written = service.volumes.iter().find(|it| text(it.target.as_ref()) == before.target);
         let is_data = data.is_some_and(|it| text(it.target.as_ref()) == before.target);
-        let is_unknown =
-            written.and_then(|it| it.source.as_ref()).is_some_and(|it| it.place.is_unset());
+        let is_unknown = Field::of(written.and_then(|it| it.source.as_ref())).is_unknown();
         // Most bind mounts hold configuration or sockets, and no data.
         let holds_data = before.kind == "volume" || before.kind == "bind" && is_data;
         let is_kept = mounts(new).iter().any(|it| it.source == before.source);

@@ -2,14 +2,17 @@
 
 use crate::rule::Findings;
 use crate::rules::mounts::bind_source;
-use crate::rules::services::is_on_windows;
+use crate::rules::services::may_be_on_windows;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if is_on_windows(service) || service.isolation.is_some() || service.credential_spec.is_some() {
+    if may_be_on_windows(service)
+        || service.isolation.is_some()
+        || service.credential_spec.is_some()
+    {
         return;
     }
     for mount in &service.volumes {
