@@ -68,7 +68,7 @@ pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec
             match all.iter_mut().find(|it| it.means == means && it.remedy == remedy) {
                 Some(same) => same.services.push(&progress.service),
                 None => {
-                    all.push(Diagnosis { services: vec![&progress.service], means, why, remedy })
+                    all.push(Diagnosis { services: vec![&progress.service], means, why, remedy });
                 }
             }
         }
@@ -134,7 +134,7 @@ pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) 
         page.blank()?;
         match problem {
             Some(problem) => {
-                page.line(0, &format!("The log of {task} was not read: {problem}."))?
+                page.line(0, &format!("The log of {task} was not read: {problem}."))?;
             }
             None if lines.is_empty() => page.line(0, &format!("The log of {task} is empty."))?,
             None => page.line(0, &format!("The log of {task} ends with:"))?,

@@ -57,6 +57,7 @@ mod former;
 mod health;
 mod hosts;
 mod inventory_facts;
+#[expect(clippy::allow_attributes, reason = "whether an import is unused differs between rules")]
 mod list;
 mod mounts;
 mod part;

@@ -199,9 +199,12 @@ pub(super) fn variable<'a>(service: &'a Service, name: &str) -> Option<&'a Text>
     known_items(&variable.value).next()
 }
 
-/// Whether the name of an environment variable is unknown, so that the service may have any variable.
+/// Whether the name of an environment variable is unknown, or an env file was not read, so that the
+/// service may have any variable.
 pub(super) fn has_unknown_variable(service: &Service) -> bool {
+    let is_read = |file: usize| service.environment.iter().any(|it| it.env_file == Some(file));
     has_unknown(service.environment.iter().map(|it| &it.name))
+        || !(0..service.env_file.len()).all(is_read)
 }
 
 /// The words of the entrypoint, followed by those of the command.

@@ -9,7 +9,7 @@ use crate::yaml::Value;
 pub(crate) const NETWORK: &str = "dokploy-network";
 
 pub(super) fn load(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
-    let mut documents = parse_files(sources, input.files);
+    let mut documents = parse_files(sources, input.files, input);
     for (source, document) in &mut documents {
         let text = &sources.get(*source).text;
         // In YAML 1.2, a leading zero does not make a number octal.

@@ -70,13 +70,13 @@ pub(super) fn compare<T>(
         let review = Review { not_checked: NotChecked::default(), ..reviewed.review.clone() };
         show(&Reviewed { review: &review, ..*reviewed }).map(Compared::Shown)
     };
-    if let Old::Revision { deploy: Some(earlier), files: revision, name } = &old
+    if let Old::Revision { deploy: Some(earlier), files: old_files, name } = &old
         && (if_same != IfSame::Compare || args.changed)
     {
-        let is_same = OnceCell::new();
+        let answer = OnceCell::new();
         let ask = || {
-            *is_same.get_or_init(|| {
-                earlier.has_same_inputs(&inputs.deploy) && files.are_same_in(&**revision)
+            *answer.get_or_init(|| {
+                earlier.has_same_inputs(&inputs.deploy) && files.are_same_in(&**old_files)
             })
         };
         let is_shown = if_same != IfSame::Count;
@@ -84,7 +84,7 @@ pub(super) fn compare<T>(
         let shown = |it: &Reviewed| if is_shown { show(it) } else { Ok(Compared::Same) };
         match compare::unchanged(&inputs, name, ask, options, shown) {
             Some(compared) => return compared,
-            None if args.changed && is_same.get() == Some(&true) => return Ok(Compared::Same),
+            None if args.changed && answer.get() == Some(&true) => return Ok(Compared::Same),
             None => {}
         }
     }

@@ -112,7 +112,7 @@ impl ProgressPrinter {
         let millis = elapsed.as_millis() as u64;
         match self.format {
             ListFormat::Json => {
-                self.view.end_event_with(millis, end, &self.evidence, notes, terminal.out())?
+                self.view.end_event_with(millis, end, &self.evidence, notes, terminal.out())?;
             }
             ListFormat::Human if self.is_quiet && end.is_good() && notes.is_empty() => {}
             ListFormat::Human => {

@@ -42,7 +42,7 @@ use std::path::Path;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::files::{config_path, secret_path};
-use crate::rules::services::is_on_windows;
+use crate::rules::services::may_be_on_windows;
 use crate::rules::words::path;
 use crate::source::{Named, clean};
 use crate::stack::model::{Text, text};
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    if service.volumes.is_empty() || is_on_windows(service) {
+    if service.volumes.is_empty() || may_be_on_windows(service) {
         return;
     }
     let is_known = |it: &&Text| !it.place.is_unset() && !stack.is_unknown(it.span());

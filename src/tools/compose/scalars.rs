@@ -21,7 +21,9 @@ fn visit<'n>(node: &'n mut Node, path: &mut Vec<&'n str>) {
     match &mut node.value {
         Value::List(items) => {
             path.push("[]");
-            items.iter_mut().for_each(|it| visit(it, path));
+            for item in items {
+                visit(item, path);
+            }
             path.pop();
         }
         Value::Map(map) => {
