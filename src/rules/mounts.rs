@@ -3,7 +3,9 @@
 use crate::image::{Kind, Known};
 use crate::rules::services::has_unknown_variable;
 use crate::source::Named;
-use crate::stack::field::{Field, could_be_anything, could_start_with, has_unknown, known_items};
+use crate::stack::field::{
+    Field, could_be_anything, could_start_with, has_unknown, known_items, known_start,
+};
 use crate::stack::model::{Labels, Mount, Text, is_true, text};
 use crate::stack::{Service, Stack, Volume};
 
@@ -50,7 +52,10 @@ fn known_source<'a>(mount: &'a Mount, kind: &str) -> Option<&'a Text> {
 
 /// Returns the letter before a colon that Docker reads as a Windows drive in a short-syntax mount.
 pub(super) fn drive(mount: &Mount) -> Option<&str> {
-    let is_short = mount.short && !mount.place.is_unset();
+    // An unset variable may have emptied a longer name. An unknown one keeps its `${NAME}`.
+    let is_complete =
+        !mount.place.is_unset() || mount.target.as_ref().and_then(known_start).is_some();
+    let is_short = mount.short && is_complete;
     let written = mount.source.as_ref().or(mount.target.as_ref()).filter(|_| is_short)?;
     written.value.split_once(":/").map(|it| it.0).filter(|it| it.len() == 1)
 }

@@ -206,7 +206,12 @@ fn an_unknown_value_adds_no_error_or_warning() {
                 {
                     fail(rule);
                 }
-                for (rule, stand_in) in stand_ins(&after).difference(&shown) {
+                // One replica is also the default, and a usual piece of advice.
+                let is_count = text[..span.start()].ends_with("replicas: ");
+                let amounts = stand_ins(&after);
+                for (rule, stand_in) in
+                    amounts.difference(&shown).filter(|it| is_count || it.1 != " 1 replica")
+                {
                     fail(&format!("{rule} shows {stand_in}"));
                 }
             }

@@ -51,7 +51,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let is_open = !Field::of(&port.published).may_be(|it| *it != 0);
         // An invalid `published` also loads as `None`, but another rule reports it.
         let is_wrong = !port.short && found.text(port.place.span).contains("published");
-        if !is_open || is_wrong || port.place.is_unset() {
+        if !is_open || is_wrong || port.place.is_unset() || Field::of(&port.target).is_unknown() {
             continue;
         }
         let target = port.target.as_ref().map_or(0, |it| it.value);

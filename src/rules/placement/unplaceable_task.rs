@@ -64,6 +64,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::Pending),
     preset: Preset::Default,
     check: Check::Placement(check),
+    covered_by: &["reservation-exceeds-node"],
     ..Rule::USUAL
 };
 
@@ -80,6 +81,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     if scheduled.pending() == 0
         || has_unknown_count(service)
         || has_unknown_generic_resource(service)
+        || has_unknown_amount(service, deployment)
         || first_obstacle(service, deployment).is_some()
     {
         return;
@@ -253,4 +255,13 @@ fn why(lack: &Lack) -> String {
             format!("cannot use the volume {}", listed(sources.iter().map(String::as_str)))
         }
     }
+}
+
+/// Whether the amount of a generic resource has an unknown variable. Docker does not convert it to a
+/// number, so the model lacks it.
+fn has_unknown_amount(service: &Named<Service>, deployment: &Deployment) -> bool {
+    deployment.stack.unknown_uses().any(|it| {
+        it.path.get(1) == Some(&service.name.value)
+            && it.path.iter().any(|it| it == "generic_resources")
+    })
 }

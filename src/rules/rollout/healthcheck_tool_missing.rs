@@ -49,7 +49,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (Some(it), Some(known)) = (&service.healthcheck, known(service)) else { return };
-    if stack.images.is_built(service) {
+    // An unknown tag may name a variant that has the program.
+    if stack.images.is_built(service) || service.image.iter().any(|it| it.contains("${")) {
         return;
     }
     let words = match it.test.first().map(|it| it.value.as_str()) {

@@ -36,7 +36,7 @@
 use crate::diagnostic::Severity;
 use crate::image::{repository, tag, version};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{head, image};
+use crate::rules::services::{has_unknown_variable, head, image};
 use crate::rules::words::advice;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -74,14 +74,22 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     };
     let command = service.command.iter().flatten().next().map_or("-", |it| it.value.as_str());
     let is_server = command.starts_with('-') || [*server, "mysqld"].contains(&command);
-    let is_old =
-        *name == "postgres" && starts_without(&version(tag(&image.value).unwrap_or_default()));
+    let tag = tag(&image.value).unwrap_or_default();
+    let numbers = version(tag);
+    let may_be_old = tag.contains("${") && numbers.first().is_none_or(|it| *it <= 12);
+    let is_old = *name == "postgres" && (may_be_old || starts_without(&numbers));
     let has_password =
         service.environment.iter().any(|it| enough.iter().any(|part| it.name.value.contains(part)));
     // An env file that could not be read may set the password.
     let is_known =
         service.env_file.is_empty() || service.environment.iter().any(|it| it.env_file.is_some());
-    if service.entrypoint.is_none() && is_server && is_known && !is_old && !has_password {
+    if service.entrypoint.is_none()
+        && is_server
+        && is_known
+        && !is_old
+        && !has_password
+        && !has_unknown_variable(service)
+    {
         let product = match *name {
             "postgres" => "PostgreSQL",
             "mysql" => "MySQL",

@@ -54,6 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Service(check),
+    covered_by: &["single-writer-many-replicas"],
     ..Rule::USUAL
 };
 
