@@ -129,6 +129,7 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
                 contents,
                 earlier: crate::swarm::facts::SpecFacts::NONE,
                 reserved: None,
+                loaded: None,
                 is_export: false,
             },
         )

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use crate::analysis::contents::Contents;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
@@ -32,6 +32,8 @@ pub(crate) struct Context<'a> {
     pub method: &'a Method,
     pub flags: Flags,
     pub contents: Contents<'a>,
+    /// The stack, if it has been loaded from the same sources. Preparing takes it.
+    pub loaded: Option<&'a Mutex<Option<Stack>>>,
     /// The facts about the running services, if they come from earlier stack files.
     pub earlier: &'a SpecFacts,
     /// Whether the file only describes a running stack, so that nothing is deployed.
@@ -61,7 +63,8 @@ pub(crate) struct Prepared<'a> {
 /// `sources`.
 pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepared<'a> {
     let request = &context.request;
-    let mut stack = crate::analysis::load(sources, request, true);
+    let loaded = context.loaded.and_then(|it| it.lock().ok()?.take());
+    let mut stack = loaded.unwrap_or_else(|| crate::analysis::load(sources, request, true));
     let mut facts = SpecFacts::default();
     let (mut specs, verdict) = convert(&mut stack, &mut facts, &context);
     read_surroundings(&mut stack, sources, &context);

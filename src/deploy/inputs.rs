@@ -96,6 +96,7 @@ impl Inputs {
             contents: Contents::IfCompared,
             earlier: crate::swarm::facts::SpecFacts::NONE,
             reserved: deploy.reserved.as_ref(),
+            loaded: None,
             is_export: deploy.exported.is_some(),
         }
     }

@@ -22,6 +22,13 @@ pub(crate) struct Lookups {
     quiet: bool,
 }
 
+impl Lookups {
+    /// Whether no image is looked up.
+    pub(super) fn are_off(&self) -> bool {
+        !self.reads_registries && self.manager.is_none()
+    }
+}
+
 /// Turns on the lookups for the deploys of a command. `option` is the value of `--images`, and
 /// `manager` is the running swarm with its state.
 pub(crate) fn enable(

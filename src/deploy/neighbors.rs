@@ -9,9 +9,11 @@ use crate::deploy::{Deploy, Workspace, is_stdin};
 use crate::disk::{absolute, is_handed_over};
 use crate::parallel::in_parallel;
 use crate::project::{Home, Member, Origin, Route, related_stacks};
+use crate::source::{Named, Sources};
+use crate::stack::model::{Text, is_true, text};
 use crate::stack::neighbors::{NeighborStack, Neighbors, Tie, of_stack};
+use crate::stack::{FileObject, Stack};
 use crate::swarm::convert::Existing;
-use crate::swarm::spec::Specs;
 
 /// The names of the objects that deploys create.
 #[derive(Clone, Debug, Default)]
@@ -22,21 +24,30 @@ pub(crate) struct Created {
 }
 
 impl Created {
-    fn of(specs: &Specs) -> Self {
+    /// Returns the objects of a stack called `name` that are external, or else those that it creates.
+    fn of(stack: &Stack, name: &str, external: bool) -> Self {
+        let real = |key: &str, own: Option<&Text>| match text(own) {
+            "" => format!("{name}_{key}"),
+            own => own.to_owned(),
+        };
+        let objects = |all: &[Named<FileObject>]| {
+            let all = all.iter().filter(|it| is_true(&it.external) == external);
+            all.map(|it| real(&it.name, it.value.name.as_ref())).collect()
+        };
+        // Docker creates only the networks that services use.
+        let attached = stack.services.iter().flat_map(|it| &it.networks);
+        let mut used: BTreeSet<&str> = attached.map(|it| it.name.as_str()).collect();
+        used.extend(stack.services.iter().any(|it| it.networks.is_empty()).then_some("default"));
+        let networks = used.into_iter().filter_map(|key| {
+            let declared =
+                stack.networks.iter().find(|it| it.name.value == key).map(|it| &it.value);
+            let is_wanted = declared.is_some_and(|it| is_true(&it.external)) == external;
+            is_wanted.then(|| real(key, declared.and_then(|it| it.name.as_ref())))
+        });
         Self {
-            networks: specs.networks.keys().cloned().collect(),
-            secrets: specs.secrets.iter().map(|it| it.name.clone()).collect(),
-            configs: specs.configs.iter().map(|it| it.name.clone()).collect(),
-        }
-    }
-
-    /// Returns the objects that the services of a stack use without creating them.
-    fn needed_by(specs: &Specs) -> Self {
-        let containers = || specs.services.values().map(|it| &it.task_template.container_spec);
-        Self {
-            networks: specs.external_networks.iter().cloned().collect(),
-            secrets: containers().flat_map(|it| &it.secrets).map(|it| it.name.clone()).collect(),
-            configs: containers().flat_map(|it| &it.configs).map(|it| it.name.clone()).collect(),
+            networks: networks.collect(),
+            secrets: objects(&stack.secrets),
+            configs: objects(&stack.configs),
         }
     }
 
@@ -73,16 +84,28 @@ struct Footprint {
     created: Created,
     needed: Created,
     claims: Claims,
+    loaded: Option<Loaded>,
 }
+
+/// A stack as its deploy loads it, and the sources that it refers to.
+pub(crate) type Loaded = (Sources, Stack);
+
+/// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
+const MAX_KEPT_BYTES: usize = 32 << 10;
 
 /// Gives each deploy its neighbors among `deploys` and `others`, which are the stacks of the repository
 /// that the user has not chosen.
 ///
-/// Unreadable stacks are skipped here, and reported when they are checked.
-pub(crate) fn introduce(deploys: &mut [Deploy], others: &[Deploy], workspace: &Workspace) {
+/// Unreadable stacks are skipped here, and reported when they are checked. Returns the stacks that
+/// need not be loaded again, by their indexes in `deploys`.
+pub(crate) fn introduce(
+    deploys: &mut [Deploy],
+    others: &[Deploy],
+    workspace: &Workspace,
+) -> BTreeMap<usize, Loaded> {
     let all: Vec<&Deploy> = deploys.iter().chain(others).collect();
     if all.len() < 2 {
-        return;
+        return BTreeMap::new();
     }
     let is_live = deploys.iter().any(|it| it.live.is_some());
     let homes: Vec<Home> = all.iter().map(|it| home(it, is_live)).collect();
@@ -94,13 +117,17 @@ pub(crate) fn introduce(deploys: &mut [Deploy], others: &[Deploy], workspace: &W
         Member { home, routes, may_share_network: networks && has_external }
     });
     let members: Vec<Member> = members.collect();
-    let mut footprints = BTreeMap::new();
+    let mut footprints: BTreeMap<usize, Footprint> = BTreeMap::new();
     let related = related_stacks(&members, deploys.len(), |indices| {
-        let loaded = in_parallel(indices.to_vec(), |index| load(all[index], workspace));
+        let loaded = in_parallel(indices.to_vec(), |index| {
+            load(all[index], index < deploys.len(), workspace)
+        });
         let (stacks, more): (Vec<_>, Vec<_>) = loaded.into_iter().unzip();
         footprints.extend(indices.iter().copied().zip(more));
         stacks
     });
+    let loaded =
+        footprints.iter_mut().filter_map(|(at, it)| Some((*at, it.loaded.take()?))).collect();
     let swarm = Swarms::new(&all, &members, footprints);
     let found: Vec<_> =
         (0..deploys.len()).map(|it| (swarm.created(it), swarm.reserved(it))).collect();
@@ -108,6 +135,7 @@ pub(crate) fn introduce(deploys: &mut [Deploy], others: &[Deploy], workspace: &W
         (deploy.created_earlier, deploy.reserved) = (Arc::new(created), reserved);
         deploy.neighbors = Arc::new(Neighbors(neighbors.into_iter().map(|it| it.1).collect()));
     }
+    loaded
 }
 
 /// The deploys that may share a swarm with another, and what they leave there.
@@ -227,23 +255,26 @@ fn mentions_networks(home: &Home, workspace: &Workspace) -> (bool, bool) {
 }
 
 /// Loads the facts that other stacks need about a stack. Skips pipes, which can be read only once.
-fn load(deploy: &Deploy, workspace: &Workspace) -> (NeighborStack, Footprint) {
+fn load(deploy: &Deploy, is_chosen: bool, workspace: &Workspace) -> (NeighborStack, Footprint) {
     // Stacks can share their first file.
     let Some(last) = deploy.files.last() else { return Default::default() };
     if deploy.files.iter().any(|it| is_stdin(it) || is_handed_over(it)) {
         return Default::default();
     }
-    let Ok(inputs) = deploy.without_nodes().read_from(workspace) else {
+    let Ok(mut inputs) = deploy.without_nodes().read_from(workspace) else {
         return Default::default();
     };
-    let side = prepare(&mut inputs.sources.clone(), inputs.context());
+    // Only reservations need the specs.
+    let claims = (deploy.nodes.is_some() && deploy.script().is_some())
+        .then(|| Claims::of(&prepare(&mut inputs.sources.clone(), inputs.context()).specs));
+    let stack = inputs.load();
     // An editor has absolute paths, which are too long for a message.
     let file = last.file_name().filter(|_| inputs.in_editor).unwrap_or(last.as_os_str());
-    let specs = &side.specs;
-    let footprint = Footprint {
-        created: Created::of(specs),
-        needed: Created::needed_by(specs),
-        claims: Claims::of(specs),
-    };
-    (of_stack(&side.stack, &inputs.name, &file.to_string_lossy()), footprint)
+    let neighbor = of_stack(&stack, &inputs.name, &file.to_string_lossy());
+    let [created, needed] = [false, true].map(|it| Created::of(&stack, &inputs.name, it));
+    let bytes: usize = inputs.sources.all().map(|it| it.1.text.len()).sum();
+    let is_same = deploy.nodes.is_none() && deploy.live.is_none() && deploy.lookups.are_off();
+    let loaded =
+        (is_chosen && is_same && bytes < MAX_KEPT_BYTES).then_some((inputs.sources, stack));
+    (neighbor, Footprint { created, needed, claims: claims.unwrap_or_default(), loaded })
 }

@@ -3,12 +3,16 @@
 //! Analyzing small stacks together is faster, because each phase stays in the instruction cache.
 //! Parsed files take many times the memory of their source, so large stacks are analyzed separately.
 
-use crate::analysis::{self, Analysis};
+use std::sync::Mutex;
+
+use crate::analysis::{self, Analysis, Context};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::error::Error;
+use crate::deploy::neighbors::Loaded;
 use crate::deploy::{Deploy, Inputs, Workspace};
 use crate::hidden::Clues;
 use crate::source::Sources;
+use crate::stack::Stack;
 
 /// The size in bytes from which source files count as large.
 const LARGE_SOURCE_BYTES: usize = 1 << 20;
@@ -23,11 +27,13 @@ pub(super) struct BatchOptions {
     pub(super) may_gain_findings: bool,
 }
 
-/// A stack whose files have been read but not parsed.
+/// A stack whose files have been read.
 struct LoadedStack {
     /// Moved out of `inputs`, because the analysis adds to the sources while it borrows `inputs`.
     sources: Sources,
     inputs: Inputs,
+    /// The stack, if it was parsed for its neighbors.
+    parsed: Mutex<Option<Stack>>,
 }
 
 impl LoadedStack {
@@ -38,7 +44,7 @@ impl LoadedStack {
 
 /// Checks the stacks in order. Returns the results, and an error for each stack that cannot be read.
 pub(super) fn check(
-    deploys: Vec<Deploy>,
+    deploys: Vec<(Deploy, Option<Loaded>)>,
     workspace: &Workspace,
     options: BatchOptions,
 ) -> (Vec<CheckedStack>, Vec<Error>) {
@@ -54,12 +60,17 @@ pub(super) fn check(
 }
 
 /// Reads the files of each stack. An error in one stack does not affect the others.
-fn load(deploys: Vec<Deploy>, workspace: &Workspace) -> (Vec<LoadedStack>, Vec<Error>) {
+fn load(
+    deploys: Vec<(Deploy, Option<Loaded>)>,
+    workspace: &Workspace,
+) -> (Vec<LoadedStack>, Vec<Error>) {
     let (mut loaded, mut errors) = (Vec::new(), Vec::new());
-    for deploy in deploys {
+    for (deploy, earlier) in deploys {
         match deploy.read_from(workspace) {
             Ok(mut inputs) => {
-                loaded.push(LoadedStack { sources: std::mem::take(&mut inputs.sources), inputs });
+                let (sources, parsed) = earlier.unzip();
+                let sources = sources.unwrap_or(std::mem::take(&mut inputs.sources));
+                loaded.push(LoadedStack { sources, inputs, parsed: Mutex::new(parsed) });
             }
             Err(error) => errors.push(error.into()),
         }
@@ -74,8 +85,9 @@ fn can_share_batch(first: &LoadedStack, second: &LoadedStack) -> bool {
 
 /// Returns one analysis for each stack of the batch, in the same order.
 fn analyze(batch: &mut [LoadedStack]) -> Vec<Analysis> {
-    let deploys =
-        batch.iter_mut().map(|LoadedStack { sources, inputs }| (sources, inputs.context()));
+    let deploys = batch.iter_mut().map(|LoadedStack { sources, inputs, parsed }| {
+        (sources, Context { loaded: Some(parsed), ..inputs.context() })
+    });
     analysis::findings_of(deploys.collect())
 }
 

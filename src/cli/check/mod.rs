@@ -55,13 +55,14 @@ pub(super) fn run(
     let baseline = args.baseline.as_deref().map(|it| baseline::read(it, &folder)).transpose()?;
 
     let workspace = Workspace::disk().with_files(selection.read_ahead);
-    neighbors::introduce(&mut selection.deploys, &selection.others, &workspace);
+    let mut loaded = neighbors::introduce(&mut selection.deploys, &selection.others, &workspace);
     let meter = Meter::new(selection.deploys.len(), global.quiet);
     let mut fixer = Fixer::from_args(args, global);
     let changed =
         if args.changed && fixer.is_none() { selection.deploys.clone() } else { Vec::new() };
+    let deploys = selection.deploys.into_iter().zip(0..).map(|(it, at)| (it, loaded.remove(&at)));
     let (mut checked, has_errors) =
-        check_all(selection.deploys, &workspace, args, fixer.as_mut(), &meter, terminal);
+        check_all(deploys.collect(), &workspace, args, fixer.as_mut(), &meter, terminal);
     meter.finish();
     let settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
     since_head::add_refusals(changed, &mut checked, &folder, settings);
@@ -121,7 +122,7 @@ pub(super) fn run(
 /// Checks or fixes every stack, and prints the errors of those that cannot be read or written.
 /// Returns the results and whether there was such an error.
 fn check_all(
-    deploys: Vec<Deploy>,
+    deploys: Vec<(Deploy, Option<neighbors::Loaded>)>,
     workspace: &Workspace,
     args: &Arguments,
     fixer: Option<&mut Fixer>,
@@ -130,7 +131,8 @@ fn check_all(
 ) -> (Vec<CheckedStack>, bool) {
     let (mut checked, mut errors) = (Vec::new(), Vec::new());
     if let Some(fixer) = fixer {
-        for deploy in deploys {
+        // A fix can change a file that a later stack was loaded from.
+        for (deploy, _) in deploys {
             match fixer.apply(deploy, terminal) {
                 Ok(stack) => checked.push(stack),
                 Err(error) => errors.push(error),
