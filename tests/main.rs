@@ -20,7 +20,7 @@
 mod action;
 #[cfg(unix)]
 mod bad_input;
-#[cfg(unix)]
+#[cfg(target_os = "linux")]
 mod cases;
 #[cfg(unix)]
 mod certainty;

@@ -1,0 +1,26 @@
+# Runs the quick steps of the gate for each pull request, and all steps on main.
+name: gate
+on:
+  push:
+    branches: [main]
+  pull_request:
+permissions: {}
+defaults: {run: {shell: bash}}
+concurrency:
+  group: gate-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  gate:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    permissions: {contents: read}
+    steps:
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false, fetch-depth: 0}
+      - name: Run the quick steps
+        if: github.event_name == 'pull_request'
+        run: .ci/run quick
+      - name: Run all steps
+        if: github.event_name == 'push'
+        # The lab needs root.
+        run: sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" .ci/run
