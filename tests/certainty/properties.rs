@@ -82,6 +82,11 @@ fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
         for (input, variant) in variants {
             count += 1;
             for (kind, rule) in certain(&variant).difference(&before) {
+                // The finding of a more specific rule may have hidden that of a general one.
+                let covering = rules::find(rule).map_or(&[][..], |it| it.rule.covered_by);
+                if before.iter().any(|it| it.0 == *kind && covering.contains(&it.1)) {
+                    continue;
+                }
                 let name = path.file_name().unwrap().display();
                 failures.insert(format!("{kind} {rule}: {name}, {input}\n"));
             }
