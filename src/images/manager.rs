@@ -75,7 +75,7 @@ fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFa
         }
         Ok(Resolution::Failed(500)) => ImageFacts {
             is_unreachable: true,
-            ..ImageFacts::unknown("the manager cannot reach the registry")
+            ..ImageFacts::unknown("the lookup of the manager failed with status 500")
         },
         Ok(Resolution::Failed(status)) => ImageFacts::unknown(format!(
             "the manager answered GET /distribution with status {status}"

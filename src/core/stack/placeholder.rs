@@ -114,7 +114,7 @@ pub(crate) fn is_filled_by_tool(value: &str) -> bool {
 }
 
 /// Replaces each `${NAME}` in a string that is known to have unknown parts.
-pub(crate) fn replace<'t>(text: &'t str, with: &str) -> Cow<'t, str> {
+pub fn replace<'t>(text: &'t str, with: &str) -> Cow<'t, str> {
     let (mut result, mut start) = (String::new(), 0);
     for range in ranges(text) {
         result.extend([&text[start..range.start], with]);

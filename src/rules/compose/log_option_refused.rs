@@ -40,6 +40,7 @@
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::engines::{described, running};
 use crate::rules::placement::placing::eligible;
 use crate::rules::words::{change_to, code, guess, listed, nearest};
@@ -223,7 +224,10 @@ fn check_versions(service: &Named<Service>, deployment: &Deployment, found: &mut
         if lacking.len() == nodes.len() {
             finding.note("The nodes reject every task of the service.");
         } else {
-            finding.note("That node rejects the tasks that it gets.").at_most(Severity::Warning);
+            // An unknown constraint may keep the tasks off that node.
+            let most =
+                if has_unknown_constraint(service) { Severity::Info } else { Severity::Warning };
+            finding.note("That node rejects the tasks that it gets.").at_most(most);
         }
     }
 }

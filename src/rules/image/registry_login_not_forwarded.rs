@@ -80,7 +80,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let registry = code(&image.domain);
             let message =
                 format!("the deploy logs in to {registry}, but the nodes do not get the login");
-            (message, !PUBLIC.contains(&image.domain.as_str()))
+            // With a known tag, the lookup might have found the image to be public.
+            let was_skipped = stack.is_unknown(written.span()) && !deploy.images.is_empty();
+            (message, !was_skipped && !PUBLIC.contains(&image.domain.as_str()))
         }
         _ => return,
     };

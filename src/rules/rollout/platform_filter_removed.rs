@@ -67,6 +67,7 @@
 use crate::diagnostic::Severity;
 use crate::plan::diff::Diff;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::words::{code, together};
 use crate::swarm::convert::IMAGE_LABEL;
 use crate::value::constraint;
@@ -92,6 +93,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let Some(placement) = &old.task_template.placement else { continue };
         // The filter says nothing about another image.
         if placement.platforms.is_empty() || old.labels.get(IMAGE_LABEL) != Some(&image.value) {
+            continue;
+        }
+        if has_unknown_constraint(service) {
             continue;
         }
         let written = new.task_template.placement.iter().flat_map(|it| &it.constraints);

@@ -40,6 +40,7 @@ use crate::rules::fixes::rename_variable;
 use crate::rules::services::image;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::placeholder;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,8 +55,11 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
+    // Support can depend on the version.
+    let versions = ["0", "999"].map(|it| placeholder::replace(&image.value, it));
+    let support = |image: &str, name: &str| file_variable(image, name).map(|it| it.name);
     for variable in &service.environment {
         let name = variable.name.value.as_str();
         let Some(plain) = name.strip_suffix("_FILE").map(|it| it.trim_end_matches('_')) else {
@@ -64,6 +68,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let Some(row) = file_variable(&image.value, plain).filter(|it| it.verified) else {
             continue;
         };
+        if stack.is_unknown(image.span())
+            && versions.iter().any(|it| support(it, plain).as_ref() != Some(&row.name))
+        {
+            continue;
+        }
         let is_wrong = match &row.name {
             None => row.not.is_none_or(|it| it == name),
             // Report only a wrong number of underscores or a known mistake, because a name pattern

@@ -225,6 +225,9 @@ impl Converter<'_> {
             file: owned(it.file.as_ref()),
             registry: owned(it.registry.as_ref()),
         };
+        if self.stack.unknown_values.names.are_in(&spec.config) && reason.is_none() {
+            return Privileges::default();
+        }
         if reason.is_none() && !spec.config.is_empty() {
             // Docker looks up the key instead of the name, so it misses a config with a custom
             // `name`.
