@@ -1,4 +1,4 @@
-//! The `Not checked` section, which ends a report and has at most four lines.
+//! The `Not checked` section, which ends a report and has one line for each topic.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -17,8 +17,8 @@ pub(super) struct Line {
     pub remedy: &'static str,
 }
 
-/// One line each for the swarm, the images, the inputs of the deploy and the skipped files. A line gives the remedy of
-/// its first kind; JSON has all of them.
+/// One line each for the swarm, the images, the inputs of the deploy, the skipped files and the switches of
+/// a tool. A line gives the remedy of its first kind; JSON has all of them.
 pub(super) fn lines(not_checked: &NotChecked) -> Vec<Line> {
     let all: Vec<_> = not_checked.iter().collect();
     let line = |kinds: &[(Kind, &BTreeSet<String>)]| Line {
