@@ -71,10 +71,13 @@ impl Git {
     }
 }
 
-impl Drop for Git {
+impl Drop for Revision {
     fn drop(&mut self) {
-        // Killing the process is safe, because it only reads.
-        let _ = self.child.kill().and_then(|()| self.child.wait());
+        for git in self.attributes.get_mut().into_iter().flatten().chain([&mut self.blobs]) {
+            let child = &mut git.get_mut().unwrap_or_else(PoisonError::into_inner).child;
+            // Killing the process is safe, because it only reads.
+            let _ = child.kill().and_then(|()| child.wait());
+        }
     }
 }
 

@@ -176,7 +176,9 @@ impl<'a> Stack<'a> {
             let old_image = self.services.get(&key).map(Service::image);
             let image = field.map(|it| string(&it["new"])).or(old_image);
             let has_finding = |rule: &str| {
-                items(&report["findings"]).any(|it| it["rule"] == rule && it["service"] == key)
+                let mut findings =
+                    items(&report["findings"]).chain(items(&report["earlier_findings"]));
+                findings.any(|it| it["rule"] == rule && it["service"] == key)
             };
             // An existing service keeps the login of an earlier deploy.
             let lacks_login = outcome == "create" && has_finding("registry-login-not-forwarded");

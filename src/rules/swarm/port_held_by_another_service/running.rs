@@ -1,5 +1,6 @@
 //! A port is still published by a running service.
 
+use crate::diagnostic::Severity;
 use crate::plan::diff::{Diff, Remark};
 use crate::rule::{Deployment, Findings};
 use crate::rules::words::code;
@@ -26,6 +27,10 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
         let finding = found.report(span, message);
         finding.service.clone_from(&it.key);
         finding.help("publish a different port, or free the port in an earlier deploy");
+        // Docker may update the other service first.
+        if it.may_fail() {
+            finding.at_most(Severity::Warning);
+        }
         let word = if it.may_fail() { "Docker's possible error" } else { "Docker's error" };
         if let Some(error) = it.message() {
             finding.note(format!("{word}: {error}"));
