@@ -70,7 +70,7 @@ fn reports_the_first_node_beyond_the_limit() {
     let [error] = &document.errors[..] else { panic!("{} errors", document.errors.len()) };
     assert_eq!(error.span.range(), items.len() + 2..items.len() + 3);
     assert!(error.docker().is_empty(), "Docker takes it");
-    assert_eq!(document.root.as_list().map(<[_]>::len), Some(999_999));
+    assert!(document.root.as_list().is_none(), "no tree is built");
     assert!(document.second_document.is_none());
 }
 
