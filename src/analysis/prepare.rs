@@ -11,6 +11,7 @@ use crate::analysis::{Request, adapt, clearance};
 use crate::cluster::Cluster;
 use crate::cluster::running::Running;
 use crate::plan::diff::{self, Circumstances, Diff};
+use crate::rules;
 use crate::source::Sources;
 use crate::stack::neighbors::Neighbors;
 use crate::stack::{self, Stack, Step, Verdict, beside, exposure};
@@ -110,7 +111,9 @@ fn convert(
     stack.problems.extend(problems.into_iter().chain(invalid_name).chain(refused));
     // The other files of a partial stack can repair all that Docker finds after it has merged them.
     let is_partial = stack.unknown.partial.is_some();
-    let verdict = stack::verdict(&stack.problems).filter(|it| !is_partial || it.step < Step::Image);
+    // The tool that merges them may be Compose, which understands more keys.
+    let certain = stack.problems.iter().filter(|it| !is_partial || !rules::is_compose_only(it));
+    let verdict = stack::verdict(certain).filter(|it| !is_partial || it.step < Step::Image);
     drop_consequences(&mut stack.problems);
     (stack.incomplete, stack.problems) = std::mem::take(&mut stack.problems)
         .into_iter()

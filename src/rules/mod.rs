@@ -80,6 +80,7 @@ pub use former::{GONE, current, is_gone};
 pub use list::ALL;
 pub use part::{is_of_absence, is_part};
 pub(crate) use refusals::is_compose_key;
+pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;
 
 /// Returns the rules that check any of the given kinds of input, sorted by ID.

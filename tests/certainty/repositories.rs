@@ -325,7 +325,8 @@ fn an_unknown_path_does_not_select_a_file_that_only_builds() {
 
 #[test]
 fn diff_refuses_no_stack_that_another_file_may_complete() {
-    let own = stack("    networks: [back, front]\n    logging: {}\n    deploy: {mode: global}\n");
+    let own =
+        stack("    networks: [back, front]\n    pull_policy: always\n    deploy: {mode: global}\n");
     let other = "services: {db: {image: 'example/db:1'}}\nnetworks: {back: {}, front: {}}\n";
     let repository = Repository::new(&[("stack.yml", &own), ("compose.networks.yml", other)]);
     assert!(repository.errors().is_empty());

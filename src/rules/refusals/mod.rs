@@ -25,6 +25,7 @@ use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};
 use crate::rules::words::code;
 use crate::sentence::Sentence;
 use crate::source::Span;
+use crate::stack::check::ViolationKind;
 use crate::stack::fact::{Fact, Other};
 use crate::stack::problem::Problem;
 
@@ -133,6 +134,13 @@ const fn refusal(id: &'static str, group: Group, summary: &'static str) -> Rule 
 /// can silence such a finding. A warning from the same rule means only that Docker might refuse it.
 pub fn is_refusal(rule: &str, severity: Severity) -> bool {
     severity == Severity::Error && TABLE.binary_search_by_key(&rule, |it| it.id).is_ok()
+}
+
+/// Whether Docker refuses a key that Compose understands.
+pub(crate) fn is_compose_only(problem: &Problem) -> bool {
+    let Fact::Shape(violation) = &problem.fact else { return false };
+    matches!(&violation.kind, ViolationKind::UnknownKey { key, needs: None, .. }
+        if specification::advice(&violation.path, key).is_some())
 }
 
 /// Returns the rule with this ID. An unknown ID fails at compile time.
