@@ -39,7 +39,10 @@ impl<'a> Printer<'a> {
 
     /// Rewrites the root of the merged files.
     pub(super) fn print(&mut self, root: &mut Node) {
-        tree::remove(root, "version");
+        // Compose refuses a version that is no string, as Docker does.
+        if root.get("version").is_some_and(|it| it.as_text().is_some()) {
+            tree::remove(root, "version");
+        }
         let name = tree::remove(root, "name").map(|it| it.key.span);
         let services = root.as_map().and_then(|it| it.entry("services")).map(|it| it.key.span);
         let span = name.or(services).unwrap_or(root.span());

@@ -2,7 +2,7 @@
 
 use crate::stack::keys::{self, NEWEST, Shape, Type};
 use crate::tools::tree;
-use crate::value::cast::Cast;
+use crate::value::cast::{Cast, Scalar};
 use crate::value::duration;
 use crate::yaml::{Node, Value};
 
@@ -41,9 +41,9 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
     let shapes = keys::shapes(path, NEWEST);
     let takes = |wanted| shapes.iter().any(|it| it.types().contains(&wanted));
     let Some(text) = node.as_text() else {
-        // Compose allows a boolean for a variable or a label, but not for the option of a driver.
-        let is_pair =
-            keys::lookup(path).is_none() && !matches!(path, [.., "options" | "driver_opts", _]);
+        // Compose allows a boolean for a variable or a label, but not in other mappings.
+        let is_pair = keys::lookup(path).is_none()
+            && !matches!(path, [.., "options" | "driver_opts" | "extra_hosts" | "segments", _]);
         let is_allowed = takes(Type::Number) && (is_pair || !matches!(node.value, Value::Bool(_)));
         if takes(Type::Text) && is_allowed && path.last() != Some(&"[]") {
             to_string(node);
@@ -59,7 +59,12 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
     let casts =
         [(Type::Bool, Cast::Boolean), (Type::Integer, Cast::Integer), (Type::Number, Cast::Float)];
     let cast = casts.into_iter().find(|it| takes(it.0) && !takes(Type::Text));
-    if let Some(value) = cast.and_then(|(_, cast)| cast.read(text).ok()) {
+    // Docker's schema says "number" also where Compose takes only whole ones.
+    let is_allowed = |it: &Scalar| {
+        !matches!(it, Scalar::Float(it) if it.fract() != 0.0)
+            || path.last() == Some(&"max_failure_ratio")
+    };
+    if let Some(value) = cast.and_then(|(_, cast)| cast.read(text).ok()).filter(is_allowed) {
         node.value = value.into();
     }
 }
