@@ -19,7 +19,7 @@ use crate::stack::{Stack, VariableUse};
 /// The minimum length in bytes of a value that is recognized without its variable.
 const MIN_TRACED: usize = 6;
 
-/// The same for a value of lower-case letters, which can be a name such as `postgres`.
+/// Like [`MIN_TRACED`], for a value of lower-case letters, which may be a name such as `postgres`.
 const MIN_TRACED_WORD: usize = 16;
 
 /// The maximum number of values that are recognized without their variable.

@@ -43,7 +43,9 @@ impl<'a> Uncertainty<'a> {
         uses.sort_by_key(|it| it.place.span);
         let mut problems = FxHashMap::default();
         for problem in &stack.problems {
-            let is_of_file = problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image);
+            // The tool that merges the files may be Compose, which understands more keys.
+            let is_of_file = problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image)
+                && !rules::is_compose_only(problem);
             *problems.entry(problem.span).or_default() |= is_of_file;
         }
         Self { stack, sources, uses, problems }
@@ -148,8 +150,7 @@ impl<'a> Uncertainty<'a> {
             ));
         }
         let Some(partial) = &self.stack.unknown.partial else { return Verdict::Certain };
-        // The tool that merges the files may be Compose, which understands more keys.
-        if self.is_fault_of_file(span) && rule.id != "compose-only-key" {
+        if self.is_fault_of_file(span) {
             return Verdict::Certain;
         }
         // Without a deploy command, the other file may just as well be a stack of its own.

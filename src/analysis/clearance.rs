@@ -22,7 +22,7 @@ pub(super) fn removed_services(specs: &Specs, context: &Context) -> BTreeSet<Str
     own.filter(|it| removes_all || !kept.contains(it)).map(str::to_owned).collect()
 }
 
-/// Returns the services of a stack. An inventory has no labels, so only their names tell.
+/// Returns the services of a stack. An inventory has no labels, so they are matched by name.
 fn services_of<'a>(stack: &'a str, cluster: &'a Cluster) -> Vec<&'a str> {
     if let Some(running) = &cluster.running {
         return running.services_of(stack).map(|it| it.0).collect();

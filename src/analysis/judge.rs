@@ -35,7 +35,7 @@ pub(crate) struct Scope<'a> {
 /// The settings for simulating a deploy on its nodes.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Simulation<'a> {
-    /// What the settings require of a plan.
+    /// The requirements under `[plan]` in the settings.
     pub policy: &'a Policy,
     pub assumptions: Assumptions,
     /// Whether only the deploy itself is simulated, and only on a swarm of moderate size.

@@ -18,8 +18,8 @@ pub(crate) struct Outcome<'a> {
     /// The simulation on the nodes, if it was asked for and they are known.
     pub plan: Option<Plan<'a>>,
     pub report: Report,
-    /// For each of the diagnostics, whether the deploy introduces it. Only a comparison with the findings
-    /// of the earlier state can tell that for rules which are not about changes.
+    /// For each of the diagnostics, whether the deploy introduces it. Findings of rules about changes are
+    /// always new. Others are new only after a comparison with the findings of the earlier state.
     pub is_new: Vec<bool>,
 }
 

@@ -27,7 +27,7 @@ pub(crate) struct Context<'a> {
     pub request: Request<'a>,
     /// The other stacks of the swarm, as far as they are known.
     pub neighbors: &'a Arc<Neighbors>,
-    /// What their deploys reserve before this one.
+    /// The resources that stacks deployed before this one reserve.
     pub reserved: Option<&'a super::Reserved>,
     /// The tool that deploys.
     pub method: &'a Method,

@@ -204,14 +204,14 @@ fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Vec<Dep
     if args.name.is_some() && deploys.iter().any(|it| it.name == args.name) {
         deploys.retain(|it| it.name == args.name);
     }
-    // Of the stacks with one name, the file by itself is the one that the user means.
+    // If a stack is deployed both with and without further files, choose the deploy without them.
     let alone: Vec<_> =
         deploys.iter().filter(|it| it.files.len() == 1).map(Deploy::stack_name).collect();
     deploys.retain(|it| it.files.len() == 1 || !alone.contains(&it.stack_name()));
     Ok(deploys)
 }
 
-/// Returns the stacks that use a file. If there are none, the file is a stack of its own.
+/// Returns the stacks that use a file. If there are none, returns a stack of only that file.
 pub(super) fn using_file(
     path: &Path,
     reach: Reach,

@@ -24,7 +24,7 @@ use crate::plan;
 
 /// The result of comparing one stack.
 pub(super) enum Compared<T> {
-    /// What `show` returned.
+    /// The stack was compared. Holds the result of the `show` callback.
     Shown(T),
     /// No file of the stack has changed, and nothing needs to be shown.
     Same,

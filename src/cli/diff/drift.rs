@@ -108,7 +108,7 @@ fn is_seen(found: &[StackDrift], name: &str) -> bool {
     found.iter().any(|it| it.name == name && !matches!(it.state, Drifted::NotDeployed(_)))
 }
 
-/// Judges the deploy of a running stack, and adds to `extras` what is no difference from its files.
+/// Judges the deploy of a running stack, and adds its other problems, besides drift, to `extras`.
 fn compared(
     old: &Old,
     deploy: &Deploy,

@@ -20,7 +20,7 @@ pub(super) struct ProgressPrinter {
     bars: Option<(MultiProgress, BTreeMap<String, ProgressBar>)>,
     /// The last printed state and text of each service.
     last: BTreeMap<String, (Progress, String)>,
-    /// What the verdict shows.
+    /// The evidence for a failure, which is printed with the verdict.
     pub(super) evidence: Evidence,
 }
 
