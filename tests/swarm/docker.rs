@@ -279,6 +279,14 @@ impl Swarm {
         }
     }
 
+    /// Removes a stack. A network stays if a task that is being removed still has an address on it,
+    /// which is a race in `docker stack rm`; [`Self::reset`] removes it later.
+    pub fn remove_stack(&self, stack: &str) {
+        if let Err(error) = self.docker(&["stack", "rm", stack]) {
+            assert!(error.contains("is in use by task"), "{error}");
+        }
+    }
+
     /// Waits until the tasks of these removed stacks are gone, except for those of jobs.
     pub fn wait_for_end_of(&self, stacks: &[String]) {
         let label = "com.docker.stack.namespace";
@@ -386,7 +394,7 @@ fn cleanup_handles_a_removed_network_that_is_still_listed() {
     std::fs::write(&file, format!("services: {{web: {{{service}}}}}")).unwrap();
     swarm.deploy("removed", file.path()).unwrap();
     swarm.settled();
-    swarm.docker(&["stack", "rm", "removed"]).unwrap();
+    swarm.remove_stack("removed");
     swarm.remove_networks();
     assert!(list(&swarm.get("/networks")).all(|it| it["Name"] != "removed_default"));
 }

@@ -68,7 +68,7 @@ fn edits_have_the_effect_that_diff_predicts() {
     println!("{agreed} of {all}");
     // Jobs must run to completion. Remove the other stacks, so that they do not start.
     for edit in edits.iter().filter(|it| it.name != JOBS) {
-        swarm.docker(&["stack", "rm", &edit.name]).unwrap();
+        swarm.remove_stack(&edit.name);
     }
     swarm.set_all("active");
     swarm.reset();

@@ -46,7 +46,7 @@ fn failing_deploys_stop_where_diff_predicts() {
             others.is_empty(),
             || others.join("\n"),
         );
-        swarm.docker(&["stack", "rm", &case.name]).unwrap();
+        swarm.remove_stack(&case.name);
     }
     swarm.reset();
     tally.finish();

@@ -32,11 +32,12 @@ fn wait_until(what: &str, is_done: impl Fn() -> bool) {
     }
 }
 
-/// Returns the id of the node of each running task.
+/// Returns the id of the node of each running task of the stack `shop`.
 fn nodes_with_tasks(swarm: &Swarm) -> Vec<String> {
     let tasks = swarm.get("/tasks");
     list(&tasks)
         .filter(|it| it["Status"]["State"] == "running")
+        .filter(|it| it["Spec"]["ContainerSpec"]["Labels"]["com.docker.stack.namespace"] == "shop")
         .map(|it| text(&it["NodeID"]))
         .collect()
 }
@@ -58,6 +59,14 @@ fn an_update_moves_a_database_away_from_its_volume() {
     swarm.settled();
     let before = nodes_with_tasks(&swarm);
     let constraint = format!("node.hostname == {}", swarm.host_names()[&before[0]]);
+    // Swarm picks one of two equal nodes at random, so the other node must be the emptier one.
+    let busy = format!(
+        "services:\n  web:\n    image: lab/busybox:1\n    \
+         deploy: {{replicas: 2, placement: {{constraints: [{constraint}]}}}}\n"
+    );
+    folder.write("busy.yml", busy);
+    swarm.deploy("busy", &folder.path().join("busy.yml")).unwrap();
+    swarm.settled();
 
     folder.write("stack.yml", stack(2));
     for command in ["diff", "plan"] {

@@ -17,6 +17,10 @@ use crate::swarm::live::proxy;
 /// The maximum delay between a result becoming visible in the API and `watch` reporting it.
 const MAX_DELAY: Duration = Duration::from_secs(10);
 
+/// The time between the starts of two cases. If all start at once, they keep the manager busy for
+/// seconds, which would count as a delay of `watch`.
+const STAGGER: Duration = Duration::from_secs(2);
+
 /// A test case: the running stack file (if any), the new one, and the expected final state.
 struct DeployCase {
     name: &'static str,
@@ -187,6 +191,7 @@ fn watch_reports_the_result_of_each_deploy_in_time() {
     let (known, ends) = thread::scope(|scope| {
         let observer = scope.spawn(|| observe(&swarm, &rows, &begun, &is_over));
         let start = |row| {
+            thread::sleep(STAGGER);
             let file = at(row, &row.new);
             // One case goes through the proxy, which logs its requests.
             let host = if row.name == "good" { proxied.clone() } else { docker.clone() };
