@@ -67,11 +67,9 @@ fn rules_are_listed_by_their_files() {
         lines.push((id.clone(), format!("{kind}!({group}::{name})")));
         groups.insert(id, group.to_owned());
     }
-    let text = read(&folder.join("refusals/mod.rs"));
-    let table = text.split("const TABLE").nth(1).unwrap().split("\n];").next().unwrap();
-    for row in table.split("refusal(").skip(1) {
-        let id = row.split('"').nth(1).unwrap();
-        lines.push((id.to_owned(), format!("refusal!(\"{id}\")")));
+    for row in read(&folder.join("refusals/table.rs")).split("pub(crate) const ").skip(1) {
+        let name = row.split(':').next().unwrap();
+        lines.push((name.to_lowercase().replace('_', "-"), format!("refusal!({name})")));
     }
     lines.sort();
     let mut list = read(&folder.join("list.rs"));

@@ -217,7 +217,7 @@ fn rules_with_spelling_suggestions_are_listed_in_guessing() {
         findings.filter(|it| it.help.as_ref().is_some_and(|it| it.contains("did you mean")));
     let silent: BTreeSet<_> =
         guesses.map(|it| it.rule).filter(|it| !rules::GUESSING.contains(it)).collect();
-    assert!(silent.is_empty(), "add to GUESSING in src/rules/causes.rs: {silent:?}");
+    assert!(silent.is_empty(), "set `suggests_spelling` in the traits of: {silent:?}");
 }
 
 fn words(diagnostics: &[Diagnostic]) -> Vec<(&'static str, String)> {

@@ -107,7 +107,7 @@ impl<'a> Uncertainty<'a> {
             || stack.given.iter().any(covers)
             || stack.unknown_uses().any(is_in_covered_service)
             || !stack.files_elsewhere.is_empty()
-                && (names("missing-file") || names("env-file-missing"))
+                && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING))
     }
 
     /// Replaces the findings about the names that another file of the repository may declare by one.
@@ -135,7 +135,7 @@ impl<'a> Uncertainty<'a> {
     }
 
     fn verdict(&self, rule: &Rule, span: Span, severity: Severity) -> Verdict {
-        if rule.is_about_written_text() {
+        if rules::is_about_written_text(rule) {
             return Verdict::Certain;
         }
         if self.has_suspected_mark(rule, span) {
@@ -202,7 +202,7 @@ impl<'a> Uncertainty<'a> {
         if is_of_unused || fix.edits.iter().any(|it| self.has_version(it.span)) {
             return !unknown.shared && unknown.partial.is_none();
         }
-        if rule.is_about_written_text() {
+        if rules::is_about_written_text(rule) {
             return true;
         }
         let edits_variable = fix.edits.iter().any(|it| {

@@ -30,13 +30,10 @@ pub(super) fn limit_syntax_errors(found: &mut Found, stack: &Stack) {
     let rest: Vec<Unlisted> = rest.map(|it| Unlisted::from(&it)).collect();
     found.unlisted_mut().extend(rest);
     let uncounted = stack.files.iter().filter_map(|it| it.document.more_errors);
-    let Some(rule) = rules::find(SYNTAX_RULE).map(|it| it.rule) else { return };
+    let Some(rule) = rules::find(rules::id::YAML_SYNTAX).map(|it| it.rule) else { return };
     let more = uncounted.map(|(first, count)| Unlisted::of(rule.id, first, rule.severity, count));
     found.unlisted_mut().extend(more);
 }
-
-/// The ID of the rule that reports YAML syntax errors.
-const SYNTAX_RULE: &str = "yaml-syntax";
 
 /// Points out invisible characters that make Docker refuse a stack or make an inventory invalid.
 pub(super) fn explain_invisible(found: &mut Found, sources: &Sources) {

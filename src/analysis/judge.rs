@@ -19,7 +19,6 @@ use crate::rules;
 use crate::scheduler;
 use crate::source::{Sources, Span};
 use crate::suppression;
-use crate::tools;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
 pub(crate) const MAX_PLACED_IN_EDITOR: usize = 200_000;
@@ -164,7 +163,7 @@ impl<'a> Trial<'a, '_> {
             found.listed_mut().retain(|it| !reports_absence(it.rule));
             found.unlisted_mut().retain(|it| !reports_absence(it.rule));
         }
-        tools::adjust_findings(&mut found, stack);
+        super::tool_findings::adjust_findings(&mut found, stack);
         let uncertainty = Uncertainty::new(stack, sources);
         uncertainty.apply(&mut found);
         explain_invisible(&mut found, sources);

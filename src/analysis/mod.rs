@@ -15,6 +15,7 @@ mod prepare;
 mod problems;
 mod reserved;
 mod suppressions;
+mod tool_findings;
 mod unparsed;
 
 pub(crate) use contents::Contents;

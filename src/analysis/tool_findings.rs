@@ -4,20 +4,21 @@ use rustc_hash::FxHashSet;
 
 use crate::diagnostic::{Effect, Fix, Safety, Severity};
 use crate::found::Found;
+use crate::rules::id;
 use crate::source::Span;
 use crate::stack::Stack;
 use crate::stack::loader::{ComposeUse, Likelihood};
 
 /// Drops the findings and fixes that assume that Docker reads the files as they are written, and that
 /// nothing else reads them.
-pub(crate) fn adjust_findings(found: &mut Found, stack: &Stack) {
+pub(super) fn adjust_findings(found: &mut Found, stack: &Stack) {
     let tool = &stack.tool;
     if tool.is_merged {
         let certain = tool.compose_output.iter().filter(|it| it.likelihood == Likelihood::Certain);
         let refused: FxHashSet<_> = certain.map(|it| it.span).collect();
         found.listed_mut().retain(|it| match it.rule {
-            "compose-output-refused" => true,
-            "merge-loses-entry" => false,
+            id::COMPOSE_OUTPUT_REFUSED => true,
+            id::MERGE_LOSES_ENTRY => false,
             _ => it.severity != Severity::Error || !refused.contains(&it.span),
         });
     }

@@ -7,11 +7,12 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
 
 use crate::diagnostic::Diagnostic;
+use crate::rules::id;
 use crate::source::{SourceId, Span};
 use crate::stack::Stack;
 
 /// The rules that report unset variables.
-const RULES: [&str; 2] = ["unset-variable", "required-variable-missing"];
+const RULES: [&str; 2] = [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING];
 
 /// The names of a stack's variables, indexed by the spans of their uses.
 pub(super) struct VariableNames<'s> {

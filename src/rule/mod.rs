@@ -170,7 +170,7 @@ impl<'a> Findings<'a> {
     /// Attaches the parsed stack files, which are needed to build fixes.
     fn with_files(mut self, stack: &'a Stack) -> Self {
         self.files = &stack.files;
-        self.unknown = Some(&stack.unknown_values).filter(|_| !self.rule.is_about_written_text());
+        self.unknown = Some(&stack.unknown_values).filter(|_| !self.rule.reads_written_text());
         self
     }
 
@@ -298,11 +298,14 @@ impl Rule {
         }
     }
 
-    /// Whether the rule judges what is written in a file, and not the values that Docker gets.
-    pub(crate) fn is_about_written_text(&self) -> bool {
+    /// Whether the rule reads what is written in a file, and not the values that Docker gets.
+    pub(crate) fn reads_written_text(&self) -> bool {
         match self.group {
-            Group::Yaml | Group::Suppressions | Group::Inventory | Group::Style => true,
-            Group::Variables => self.id != "variable-type",
+            Group::Yaml
+            | Group::Suppressions
+            | Group::Inventory
+            | Group::Style
+            | Group::Variables => true,
             _ => self.checks().iter().any(|it| matches!(it, Check::Exposure(_))),
         }
     }

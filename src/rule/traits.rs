@@ -14,12 +14,26 @@ pub(crate) struct Traits {
     /// Whether the findings are about tasks that find no node. Old tasks may make room for them during
     /// the deploy, so the simulation must confirm each finding.
     pub(crate) is_of_pending: bool,
+    /// Whether findings with the same message have one cause, such as a missing file, and are merged.
+    pub(crate) has_one_cause: bool,
+    /// Whether the findings can suggest a spelling, so that they must not be shown as one group.
+    pub(crate) suggests_spelling: bool,
+    /// Whether the rule reports a lack that another file of the stack could make up for. This is
+    /// implied by [`Rule::is_of_absence`](super::Rule::is_of_absence).
+    pub(crate) needs_all_files: bool,
 }
 
 impl Traits {
     /// Default values for struct update syntax.
-    pub(crate) const USUAL: Self =
-        Self { stops: Stops::Nothing, is_in_diff: false, is_in_plan: false, is_of_pending: false };
+    pub(crate) const USUAL: Self = Self {
+        stops: Stops::Nothing,
+        is_in_diff: false,
+        is_in_plan: false,
+        is_of_pending: false,
+        has_one_cause: false,
+        suggests_spelling: false,
+        needs_all_files: false,
+    };
     /// The traits of a rule whose errors stop the deploy.
     pub(crate) const STOPS_DEPLOY: Self = Self { stops: Stops::Deploy, ..Self::USUAL };
     /// The traits of a rule whose errors keep tasks from running.

@@ -1,7 +1,7 @@
 //! All rules, one per file, in the directory of their group. To add a rule, copy a similar one, add
 //! its name to the `mod.rs` next to it, add a fixture to `fixtures/rules/`, and run
 //! `UPDATE=1 cargo test project::`. Rules for errors from Docker or the manager are instead rows of
-//! the table in `refusals/`, which also holds their documentation.
+//! `refusals/table.rs`, and `refusals/pages/` holds their documentation.
 //!
 //! The module comment of a rule's file is its documentation: one sentence, then `## Why`,
 //! `## Example`, `## Fix` and `## Source`, which cites where the behavior is defined. The tests run
@@ -83,6 +83,20 @@ pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;
 
+/// The IDs of the rules that code outside of the rules treats in a special way.
+pub(crate) mod id {
+    use crate::rules::{compose, refusals, suppressions, variables};
+
+    pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
+    pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.rule.id;
+    pub(crate) const MERGE_LOSES_ENTRY: &str = compose::merge_loses_entry::RULE.id;
+    pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.rule.id;
+    pub(crate) const REQUIRED_VARIABLE_MISSING: &str = refusals::REQUIRED_VARIABLE_MISSING.rule.id;
+    pub(crate) const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
+    pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
+    pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.rule.id;
+}
+
 /// Returns the rules that check any of the given kinds of input, sorted by ID.
 pub fn about(there: Subjects) -> impl Iterator<Item = &'static Rule> {
     static SUBJECTS: LazyLock<Vec<(Subjects, &Rule)>> =
@@ -107,4 +121,9 @@ pub fn nearest(name: &str) -> Option<&'static str> {
 /// Returns the traits of the rule that has `id`. Policies have the usual ones.
 pub(crate) fn traits(id: &str) -> Traits {
     find(id).map_or(Traits::USUAL, |it| it.traits)
+}
+
+/// Returns whether the findings of a rule hold for any values of the variables.
+pub(crate) fn is_about_written_text(rule: &Rule) -> bool {
+    rule.reads_written_text() && rule.id != refusals::VARIABLE_TYPE.rule.id
 }

@@ -4,44 +4,6 @@
 use crate::rule::Rule;
 use crate::yaml::Node;
 
-/// Rules that report something missing, in addition to those that set [`Rule::is_of_absence`].
-const OF_ABSENCE: &[&str] = &[
-    "default-network-used",
-    "logging-unbounded",
-    "missing-label",
-    "misspelt-host",
-    "network-not-encrypted",
-    "no-cap-drop",
-    "no-common-network",
-    "no-cpu-limit",
-    "no-memory-limits",
-    "no-memory-reservation",
-    "no-pids-limit",
-    "not-read-only",
-    "plain-http-router",
-    "rollback-config-missing",
-    "routed-without-login",
-    "secret-file-path-mismatch",
-    "single-replica",
-    "stop-first-gap",
-    "traefik-entrypoint-unknown",
-    "traefik-missing-port",
-    "traefik-network-ambiguous",
-    "traefik-network-unknown",
-    "traefik-network-unshared",
-    "traefik-reference-unknown",
-    "traefik-router-without-rule",
-    "traefik-without-docker",
-    "traefik-without-swarm-mode",
-    "undefined-config",
-    "undefined-network",
-    "undefined-secret",
-    "undefined-service",
-    "undefined-volume",
-    "update-no-failure-action",
-    "user-not-set",
-];
-
 /// Returns whether a stack looks like an override file: one file with several services, none of
 /// which has `image` or `build`. With only one service, the image may simply be forgotten.
 pub fn is_part<'a>(mut files: impl Iterator<Item = &'a Node>) -> bool {
@@ -57,18 +19,5 @@ pub fn is_part<'a>(mut files: impl Iterator<Item = &'a Node>) -> bool {
 
 /// Returns whether a rule reports something missing that another file could provide.
 pub fn is_of_absence(rule: &Rule) -> bool {
-    rule.is_of_absence || OF_ABSENCE.contains(&rule.id)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::OF_ABSENCE;
-    use crate::rules;
-
-    #[test]
-    fn the_rules_exist() {
-        for id in OF_ABSENCE {
-            assert!(rules::find(id).is_some_and(|it| it.rule.id == *id), "{id}");
-        }
-    }
+    rule.is_of_absence || crate::rules::traits(rule.id).needs_all_files
 }

@@ -8,7 +8,6 @@ mod ansible;
 pub(crate) mod compose;
 mod dokploy;
 mod env_files;
-mod findings;
 mod names;
 mod table;
 pub(crate) mod template;
@@ -20,7 +19,6 @@ use std::sync::Arc;
 
 pub(crate) use ansible::{InlineMapping, InlineMappings};
 pub(crate) use dokploy::NETWORK as DOKPLOY_NETWORK;
-pub(crate) use findings::adjust_findings;
 pub(crate) use table::Tool;
 
 use crate::source::{SourceId, Sources};

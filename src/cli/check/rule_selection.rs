@@ -9,7 +9,7 @@ use crate::rules;
 use crate::settings::Levels;
 
 /// The rule that `--select` always includes, because no other rule can check invalid YAML.
-const ALWAYS_SELECTED: &str = "yaml-syntax";
+const ALWAYS_SELECTED: &str = rules::id::YAML_SYNTAX;
 
 /// The rules named by `--select` and `--ignore`. Former ids are resolved to the current ones.
 #[derive(Debug)]

@@ -32,7 +32,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
                     .count()
             };
             let unused = |findings: &[crate::diagnostic::Diagnostic]| {
-                findings.iter().filter(|own| own.rule == "unused-ignore").count()
+                findings.iter().filter(|own| own.rule == crate::rules::id::UNUSED_IGNORE).count()
             };
             after.specs == before.specs
                 && adds_no_errors(before, &after)

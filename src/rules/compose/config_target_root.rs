@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    covered_by: &["config-path-not-read"],
+    covered_by: &[crate::rules::references::config_path_not_read::RULE.id],
     ..Rule::USUAL
 };
 

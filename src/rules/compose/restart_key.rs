@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     preset: Preset::Pedantic,
     check: Check::Problem(check),
-    covered_by: &["restart-conflict"],
+    covered_by: &[super::restart_conflict::RULE.id],
     ..Rule::USUAL
 };
 

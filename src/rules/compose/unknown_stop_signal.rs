@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Field::Known(signal) = Field::of(&service.stop_signal) else {

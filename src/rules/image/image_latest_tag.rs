@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     preset: Preset::Default,
     check: Check::Service(check),
     formerly: &["image-without-tag"],
-    covered_by: &["image-latest-absent"],
+    covered_by: &[super::image_latest_absent::RULE.id],
     is_of_absence: true,
     ..Rule::USUAL
 };

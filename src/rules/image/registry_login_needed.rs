@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     preset: Preset::All,
     check: Check::Service(check),
-    covered_by: &["registry-login-not-forwarded"],
+    covered_by: &[super::registry_login_not_forwarded::RULE.id],
     ..Rule::USUAL
 };
 

@@ -27,7 +27,7 @@
 
 use crate::cluster::{Kind, Problem};
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, did_you_mean, listed};
 use crate::sentence::Sentence;
 
@@ -40,6 +40,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Inventory(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Some(help) = help(&problem.kind) else { return };

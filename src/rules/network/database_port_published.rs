@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Service(check),
-    covered_by: &["database-without-password"],
+    covered_by: &[crate::rules::security::database_without_password::RULE.id],
     ..Rule::USUAL
 };
 

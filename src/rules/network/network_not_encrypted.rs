@@ -36,7 +36,7 @@
 //! Docker's manual, "Encrypt traffic on an overlay network".
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::users;
 use crate::rules::words::code;
 use crate::stack::Stack;
@@ -51,6 +51,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let used = users(stack);

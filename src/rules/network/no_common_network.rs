@@ -44,7 +44,7 @@
 //! Docker manual, "Manage swarm service networks".
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{has_unknown_network, networks};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let own = networks(service);

@@ -51,7 +51,7 @@ use std::collections::BTreeSet;
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::texts;
 use crate::rules::traefik::{of_service, only_reader_around, options, readers, router};
 use crate::rules::words::{change_to, code, listed, nearest};
@@ -67,6 +67,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 /// The entry point that Traefik creates automatically for the dashboard, metrics and pings.
 const OWN: &str = "traefik";

@@ -42,7 +42,7 @@
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::image::{NEWEST_TRAEFIK, Unknown, option_since, unknown_option};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::traefik::{of_service, only_reader_around, tag_version, version};
 use crate::rules::words::{code, guess, listed, nearest};
 use crate::source::Named;
@@ -58,6 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
 
 /// The length of the prefix of every Traefik label.
 const PREFIX: usize = "traefik.".len();

@@ -36,7 +36,7 @@
 
 use crate::diagnostic::Severity;
 use crate::image::facts::ImageConfig;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::traefik::{has_open_label, of_service, router};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let labels = of_service(service);

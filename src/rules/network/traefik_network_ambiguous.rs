@@ -53,7 +53,7 @@
 //! Traefik's manual, "Docker Swarm" provider, option `network`.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::networks;
 use crate::rules::traefik::{
     could_have_option, has_open_label, is_traefik, of_service, options, router,
@@ -70,6 +70,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 /// The options that set a default network, or may do so.
 const DEFAULTS: &[&str] = &["providers.swarm.network", "providers.docker.network", "configfile"];

@@ -43,7 +43,7 @@
 //! label?" is what it logs.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::is_called;
 use crate::rules::services::networks;
 use crate::rules::texts;
@@ -61,6 +61,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let of_label = of_service(service).into_iter().filter_map(|it| {

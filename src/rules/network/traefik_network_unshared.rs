@@ -59,7 +59,7 @@
 //! `network`.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::{Peer, is_called};
 use crate::rules::services::{named, networks, replicas};
 use crate::rules::traefik::{
@@ -79,6 +79,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let proxies = swarm_proxies(stack);

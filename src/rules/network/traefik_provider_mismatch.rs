@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 /// Sections that only version 1 has.
 const FIRST: &[&str] = &["acme", "defaultentrypoints", "docker", "loglevel", "web"];

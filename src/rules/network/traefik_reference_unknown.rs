@@ -41,7 +41,7 @@
 use std::collections::BTreeSet;
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::routing::{Definition, definitions, names, of_stack};
 use crate::rules::services::command_line;
 use crate::rules::traefik::{
@@ -62,6 +62,9 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits =
+    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::USUAL };
 
 /// The objects that a stack's labels define, and the known facts about the Traefik that reads them.
 struct Scope<'a> {

@@ -37,7 +37,7 @@
 //! Traefik's manual, "Docker Swarm" provider, option `defaultRule`, and TCP routers, `rule`.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::routing::of_stack;
 use crate::rules::traefik::{options, readers_around};
 use crate::rules::words::code;
@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let (read, _) = of_stack(stack);

@@ -66,7 +66,7 @@
 //! Traefik's manual, "v2 to v3 migration", router rule matchers, and TCP routers, `HostSNI`.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::network::traefik_rule::{Matcher, Unquoted, matchers};
 use crate::rules::routing::{Definition, of_stack};
 use crate::rules::traefik::{only_reader_around, options, version};
@@ -83,6 +83,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
 
 /// The matchers of HTTP routers, as `(name, in version 2, in version 3, maximum values in version
 /// 3)`.

@@ -53,11 +53,11 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     preset: Preset::Default,
     check: Check::Stack(check),
-    covered_by: &["traefik-provider-mismatch"],
+    covered_by: &[super::traefik_provider_mismatch::RULE.id],
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_TASKS };
 
 const SOCKETS: &[&str] = &["/run/docker.sock", "/var/run/docker.sock"];
 const ENDPOINTS: &[&str] = &["providers.docker.endpoint", "providers.swarm.endpoint"];

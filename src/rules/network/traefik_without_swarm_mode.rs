@@ -44,7 +44,7 @@
 //! Traefik's manual, "Docker" and "Docker Swarm" providers.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::traefik::{could_have_option, labels, of_service, readers, version};
 use crate::stack::Stack;
 
@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let unseen = stack.services.iter().filter(|it| labels(&it.labels).next().is_none());

@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     if !is_blocked_by(service, deployment, Obstacle::MissingGenericResource) {

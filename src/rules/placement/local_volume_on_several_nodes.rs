@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Placement(check),
-    covered_by: &["volume-shared-by-services"],
+    covered_by: &[crate::rules::storage::volume_shared_by_services::RULE.id],
     ..Rule::USUAL
 };
 

@@ -41,7 +41,7 @@
 
 use crate::cluster::Node;
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::label_in_other_case;
 use crate::rules::words::{code, did_you_mean};
 use crate::scheduler::Preference;
@@ -57,9 +57,11 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Placement(check),
-    covered_by: &["preference-ignored"],
+    covered_by: &[super::preference_ignored::RULE.id],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;

@@ -33,7 +33,7 @@
 //! SwarmKit, `manager/orchestrator/restart`; the default of `replicas` is 1.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, host_port, known, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -49,6 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let routed = service.ports.iter().any(|it| host_port(it).is_none());

@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::Pending),
     preset: Preset::Default,
     check: Check::Placement(check),
-    covered_by: &["reservation-exceeds-node"],
+    covered_by: &[super::reservation_exceeds_node::RULE.id],
     ..Rule::USUAL
 };
 

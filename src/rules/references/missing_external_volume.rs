@@ -45,7 +45,7 @@
 //! creates it when a task starts.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, did_you_mean};
 use crate::stack::fact::Fact;
 use crate::stack::problem::{Object, Problem};
@@ -59,6 +59,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Problem(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::ExternalMissing { object: Object::Volume, name, known, scope: _ } = &problem.fact

@@ -38,7 +38,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::hosts::{Address, addresses, may_resolve_otherwise, service_named};
 use crate::rules::reach::is_isolated;
 use crate::rules::services::{known, program};
@@ -55,6 +55,9 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits =
+    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::USUAL };
 
 /// The minimum length of a name that is checked for typos. Shorter names often differ in one letter
 /// by chance.

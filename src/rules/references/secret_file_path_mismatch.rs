@@ -52,11 +52,11 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     preset: Preset::Default,
     check: Check::Service(check),
-    covered_by: &["secret-path-as-value"],
+    covered_by: &[crate::rules::secrets::secret_path_as_value::RULE.id],
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| !it.from_shell) {

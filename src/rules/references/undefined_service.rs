@@ -33,7 +33,7 @@
 //! Docker CLI 28.2.2 does not check the names.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, did_you_mean};
 use crate::source::Named;
 use crate::stack::field::known_items;
@@ -48,6 +48,9 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits =
+    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for it in known_items(service.depends_on.iter().chain(&service.links)) {

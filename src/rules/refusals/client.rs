@@ -5,6 +5,7 @@ use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::fixes::drop_version;
 use crate::rules::refusals::schema::choice;
+use crate::rules::refusals::table;
 use crate::rules::refusals::{
     ProblemReporter, Words, amounts, durations, files, images, interpolation, keys, manager,
     merge_keys, schema, types, words,
@@ -24,7 +25,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
     let problem = reporter.problem;
     let span = problem.span;
     match &problem.fact {
-        Fact::Syntax { message, help, related, repair, .. } => reporter.emit_with("yaml-syntax", |_| {
+        Fact::Syntax { message, help, related, repair, .. } => reporter.emit_with(&table::YAML_SYNTAX, |_| {
             let help = help.as_deref().unwrap_or("correct this line, or the line above");
             let words = words(message, help).fix(repair.as_ref().and_then(repaired));
             match related {
@@ -33,7 +34,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
             }
         }),
         Fact::DuplicateKey { key, first, .. } if key == "<<" => {
-            reporter.emit_with("duplicate-merge-key", |found| {
+            reporter.emit_with(&table::DUPLICATE_MERGE_KEY, |found| {
                 let patch = merge_keys::join(found.whole_text(span), *first, span);
                 words(
                     "the mapping has 2 merge keys `<<`",
@@ -43,14 +44,14 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 .fix(Patch::safe(patch, "use 1 merge key"))
             });
         }
-        Fact::DuplicateKey { key, first, .. } => reporter.emit_with("duplicate-key", |_| {
+        Fact::DuplicateKey { key, first, .. } => reporter.emit_with(&table::DUPLICATE_KEY, |_| {
             words(
                 format!("key {} is defined twice", code(key)),
                 format!("keep only one {}", code(key)),
             )
             .related(*first, "first defined here")
         }),
-        Fact::KeyNotText { .. } => reporter.emit_with("non-text-key", |found| {
+        Fact::KeyNotText { .. } => reporter.emit_with(&table::NON_TEXT_KEY, |found| {
             words(
                 format!("key {} is not a string", code(found.text(span))),
                 "put the key in quotes",
@@ -58,24 +59,24 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
             .fix(Patch::safe(in_quotes(span, found), "put the key in quotes"))
         }),
         Fact::NotFinite { .. } => reporter.emit(
-            "non-finite-number",
+            &table::NON_FINITE_NUMBER,
             "Docker cannot use infinity or NaN as a value",
             "write a number, or put the value in quotes",
         ),
-        Fact::NotMapping { found: what } => reporter.emit_with("not-a-mapping", |_| {
+        Fact::NotMapping { found: what } => reporter.emit_with(&table::NOT_A_MAPPING, |_| {
             words(
                 format!("a stack file must be a mapping with `services`, not {what}"),
                 "start the file with `services:`",
             )
         }),
-        Fact::UnsupportedVersion { found: version } => reporter.emit_with("version-unsupported", |found| {
+        Fact::UnsupportedVersion { found: version } => reporter.emit_with(&table::VERSION_UNSUPPORTED, |found| {
             words(
                 format!("`docker stack deploy` does not support version {}", code(version)),
                 "remove `version`; Docker then uses the latest format",
             )
             .fix(Patch::safe(drop_version(found), "remove `version`"))
         }),
-        Fact::VersionMismatch { first, found: version } => reporter.emit_with("version-mismatch", |found| {
+        Fact::VersionMismatch { first, found: version } => reporter.emit_with(&table::VERSION_MISMATCH, |found| {
             words(
                 format!(
                     "the files of the stack have different versions: {} and {}",
@@ -87,16 +88,16 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
             .fix(Patch::safe(drop_version(found), "remove `version` from all files"))
         }),
         Fact::ForbiddenKey { key, advice } => {
-            reporter.emit_with("forbidden-key", |found| keys::forbidden(span, key, advice, found));
+            reporter.emit_with(&table::FORBIDDEN_KEY, |found| keys::forbidden(span, key, advice, found));
         }
         Fact::Shape(violation) => schema::word(reporter, violation),
-        Fact::Interpolation { expression, .. } => reporter.emit_with("invalid-interpolation", |found| {
+        Fact::Interpolation { expression, .. } => reporter.emit_with(&table::INVALID_INTERPOLATION, |found| {
             interpolation::expression(span, expression, found)
         }),
         Fact::RequiredVariable { name, .. } => {
-            reporter.emit_with("required-variable-missing", |_| required(name));
+            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |_| required(name));
         }
-        Fact::Cast { wanted, empty, variable, .. } => reporter.emit_with("variable-type", |_| {
+        Fact::Cast { wanted, empty, variable, .. } => reporter.emit_with(&table::VARIABLE_TYPE, |_| {
             let name = code(variable);
             let message = if *empty {
                 format!("{name} is empty or not set, but Docker needs {wanted}")
@@ -106,7 +107,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
             words(message, set_or_default(variable))
         }),
         Fact::Value { text, reason } => misread(reporter, text, reason),
-        Fact::OutOfRange { number, .. } => reporter.emit_with("number-out-of-range", |_| {
+        Fact::OutOfRange { number, .. } => reporter.emit_with(&table::NUMBER_OUT_OF_RANGE, |_| {
             if number.starts_with('-') {
                 words(format!("{} is negative", code(number)), "write 0 or a larger number")
             } else {
@@ -114,25 +115,25 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 words(message, "write a smaller number")
             }
         }),
-        Fact::Undecodable { found: what, .. } => reporter.emit_with("wrong-type", |_| {
+        Fact::Undecodable { found: what, .. } => reporter.emit_with(&table::WRONG_TYPE, |_| {
             words(
                 format!("Docker cannot use {} as the value of this key", types::named(what)),
                 "put the value in quotes, or write a whole number",
             )
         }),
         Fact::EnvFileMissing { path, reason, is_ignored } => {
-            reporter.emit_with("env-file-missing", |found| {
+            reporter.emit_with(&table::ENV_FILE_MISSING, |found| {
                 files::env_file(span, path, reason, *is_ignored, found)
             });
         }
-        Fact::EnvFileLine { path, line, reason } => reporter.emit_with("env-file-format", |_| {
+        Fact::EnvFileLine { path, line, reason } => reporter.emit_with(&table::ENV_FILE_FORMAT, |_| {
             let help = match reason {
                 env_file::Reason::NotUtf8 { .. } => "save the file as UTF-8",
                 _ => "write `NAME=VALUE`, without `export`, spaces and quotes",
             };
             words(format!("line {line} of {}: {}", code(path), plain(reason)), help)
         }),
-        Fact::ExternalConflict { object, key } => reporter.emit_with("external-with-options", |found| {
+        Fact::ExternalConflict { object, key } => reporter.emit_with(&table::EXTERNAL_WITH_OPTIONS, |found| {
             let object = object.word();
             let message = if *key == "name" {
                 format!("the {object} has both `name` and the old `external.name`")
@@ -144,40 +145,40 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 .fix(Patch::risky(site.and_then(|it| it.remove()), format!("remove `{key}`")))
         }),
         Fact::DriverAndFile => reporter.emit(
-            "secret-driver-and-file",
+            &table::SECRET_DRIVER_AND_FILE,
             "the secret has both `driver` and `file`",
             "remove `driver` or `file`",
         ),
         Fact::BindWithoutSource => reporter.emit(
-            "mount-option-mismatch",
+            &table::MOUNT_OPTION_MISMATCH,
             "a mount of type `bind` needs a `source`",
             "add `source` with a path on the node",
         ),
         Fact::MountMismatch { reason } => {
-            reporter.emit_with("mount-option-mismatch", |_| mount_fault(reason));
+            reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |_| mount_fault(reason));
         }
-        Fact::ImageMissing => reporter.emit_with("image-missing", |found| keys::no_image(problem, found)),
+        Fact::ImageMissing => reporter.emit_with(&table::IMAGE_MISSING, |found| keys::no_image(problem, found)),
         Fact::ImageInvalid { reason } => {
-            reporter.emit_with("image-reference-invalid", |found| images::reference(problem, reason, found));
+            reporter.emit_with(&table::IMAGE_REFERENCE_INVALID, |found| images::reference(problem, reason, found));
         }
         Fact::Undefined { object, name, known } => {
             let id = match object {
-                Object::Config => "undefined-config",
-                Object::Network => "undefined-network",
-                Object::Secret => "undefined-secret",
-                Object::Volume => "undefined-volume",
+                Object::Config => &table::UNDEFINED_CONFIG,
+                Object::Network => &table::UNDEFINED_NETWORK,
+                Object::Secret => &table::UNDEFINED_SECRET,
+                Object::Volume => &table::UNDEFINED_VOLUME,
             };
             reporter.emit_with(id, |found| files::undeclared(span, *object, name, known, found));
         }
         Fact::FileUnreadable { object, path, reason, is_ignored } => {
-            reporter.emit_with("missing-file", |found| {
+            reporter.emit_with(&table::MISSING_FILE, |found| {
                 files::content(span, (*object, path), reason, *is_ignored, found)
             });
         }
         Fact::FileSize { object, size } => {
             let (empty, large) = match object {
-                Object::Config => ("config-empty", "config-too-large"),
-                _ => ("secret-empty", "secret-too-large"),
+                Object::Config => (&table::CONFIG_EMPTY, &table::CONFIG_TOO_LARGE),
+                _ => (&table::SECRET_EMPTY, &table::SECRET_TOO_LARGE),
             };
             reporter.emit_with(empty, |_| {
                 let word = object.word();
@@ -188,9 +189,9 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
             reporter.emit_with(large, |_| files::size(*object, *size));
         }
         Fact::UnknownMode { mode } => {
-            reporter.emit_with("invalid-enum", |found| choice(span, mode, MODES, found));
+            reporter.emit_with(&table::INVALID_ENUM, |found| choice(span, mode, MODES, found));
         }
-        Fact::ReplicasWithoutReplicated { mode } => reporter.emit_with("global-with-replicas", |found| {
+        Fact::ReplicasWithoutReplicated { mode } => reporter.emit_with(&table::GLOBAL_WITH_REPLICAS, |found| {
             let patch = found.site(span).and_then(|it| it.remove());
             words(
                 format!(
@@ -201,18 +202,18 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
             )
             .fix(Patch::safe(patch, "remove `replicas`"))
         }),
-        Fact::DuplicateTarget { object, name, .. } => reporter.emit_with("duplicate-file-target", |_| {
+        Fact::DuplicateTarget { object, name, .. } => reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| {
             words(
                 format!("a second {} has the same target as {}", object.word(), code(name)),
                 "use a different `target` for each of them",
             )
         }),
         Fact::CredentialSpec { .. } => {
-            reporter.emit_with("invalid-credential-spec", |_| credentials());
+            reporter.emit_with(&table::INVALID_CREDENTIAL_SPEC, |_| credentials());
         }
         Fact::Refused { reason, other } => manager::word(reporter, reason, other.as_ref()),
         Fact::ExternalMissing { name, scope: Some(scope), .. } => {
-            reporter.emit_with("external-network-scope", |_| {
+            reporter.emit_with(&table::EXTERNAL_NETWORK_SCOPE, |_| {
                 words(
                     format!(
                         "network {} has the scope {}, but services need `swarm`",
@@ -225,15 +226,15 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         }
         Fact::ExternalMissing { object, name, known, scope: None } => {
             let id = match object {
-                Object::Config => "missing-external-config",
-                Object::Network => "missing-external-network",
-                Object::Secret => "missing-external-secret",
+                Object::Config => &table::MISSING_EXTERNAL_CONFIG,
+                Object::Network => &table::MISSING_EXTERNAL_NETWORK,
+                Object::Secret => &table::MISSING_EXTERNAL_SECRET,
                 // Docker does not check that external volumes exist.
                 Object::Volume => return,
             };
             reporter.emit_with(id, |_| files::absent(*object, name, known));
         }
-        Fact::InvalidStackName { name } => reporter.emit_with("stack-name-invalid", |_| {
+        Fact::InvalidStackName { name } => reporter.emit_with(&table::STACK_NAME_INVALID, |_| {
             words(
                 format!("{} is not a valid stack name", code(name)),
                 "choose another name with `-s NAME`; use letters, digits, `-` and `_`",
@@ -262,16 +263,16 @@ fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
     let span = reporter.problem.span;
     match reason {
         Misread::Duration(_) => {
-            reporter.emit_with("invalid-duration", |found| durations::duration(span, found));
+            reporter.emit_with(&table::INVALID_DURATION, |found| durations::duration(span, found));
         }
-        Misread::Size(_) => reporter.emit_with("invalid-byte-size", |found| {
+        Misread::Size(_) => reporter.emit_with(&table::INVALID_BYTE_SIZE, |found| {
             words(
                 format!("{} is not a valid amount of memory", code(text)),
                 "write a number and a unit, such as `512M` or `2G`",
             )
             .fix(amounts::fix(span, text, amounts::size(text), found))
         }),
-        Misread::Cpus(reason) => reporter.emit_with("invalid-cpu-value", |found| {
+        Misread::Cpus(reason) => reporter.emit_with(&table::INVALID_CPU_VALUE, |found| {
             let what = match reason {
                 cpus::Reason::TooPrecise => "has more than 9 decimal places",
                 cpus::Reason::Number { .. } => "is not a valid number of CPUs",
@@ -287,7 +288,7 @@ fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
                 found,
             ))
         }),
-        Misread::Mount(reason) => reporter.emit_with("mount-syntax", |_| {
+        Misread::Mount(reason) => reporter.emit_with(&table::MOUNT_SYNTAX, |_| {
             let message = match reason {
                 mount::Reason::Empty => "the mount is empty".to_owned(),
                 mount::Reason::TooManyColons { .. } => {
@@ -299,7 +300,7 @@ fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
             };
             words(message, "write `SOURCE:TARGET[:OPTIONS]`, or use the long form")
         }),
-        Misread::Command(reason) => reporter.emit_with("command-syntax", |_| {
+        Misread::Command(reason) => reporter.emit_with(&table::COMMAND_SYNTAX, |_| {
             let (message, help) = match reason {
                 shlex::Reason::UnfinishedEscape => (
                     "the command ends with a single backslash",
@@ -312,7 +313,7 @@ fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
             };
             words(message, help)
         }),
-        Misread::Restart(_) => reporter.emit_with("invalid-restart-policy", |found| {
+        Misread::Restart(_) => reporter.emit_with(&table::INVALID_RESTART_POLICY, |found| {
             let name = text.split(':').next().unwrap_or_default();
             let policies = ["no", "always", "unless-stopped", "on-failure"];
             let help = did_you_mean(name, policies);

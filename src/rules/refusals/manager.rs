@@ -3,6 +3,7 @@
 use crate::edit::Patch;
 use crate::rules::refusals::client::credentials;
 use crate::rules::refusals::schema::choice;
+use crate::rules::refusals::table;
 use crate::rules::refusals::{ProblemReporter, Words, images, words};
 use crate::rules::words::code;
 use crate::stack::fact::Other;
@@ -15,7 +16,7 @@ use crate::value::image;
 pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Option<&Other>) {
     let problem = reporter.problem;
     match reason {
-        Refused::ServiceName(NameFault::TooLong) => reporter.emit_with("service-name-too-long", |_| {
+        Refused::ServiceName(NameFault::TooLong) => reporter.emit_with(&table::SERVICE_NAME_TOO_LONG, |_| {
             let name = code(problem.service.as_deref().unwrap_or_default());
             words(
                 format!("the service name {name} is too long after the name of the stack"),
@@ -23,9 +24,9 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             )
         }),
         Refused::ServiceName(NameFault::Missing | NameFault::Characters) => {
-            reporter.emit_with("service-name-invalid", |_| service_name(problem));
+            reporter.emit_with(&table::SERVICE_NAME_INVALID, |_| service_name(problem));
         }
-        Refused::ObjectName(object, fault) => reporter.emit_with("object-name-invalid", |found| {
+        Refused::ObjectName(object, fault) => reporter.emit_with(&table::OBJECT_NAME_INVALID, |found| {
             let name = code(found.text(problem.span).trim_matches(['"', '\'']));
             let what = match fault {
                 NameFault::TooLong => "is too long after the name of the stack",
@@ -38,17 +39,17 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             )
         }),
         Refused::NameTaken { .. } => reporter.emit(
-            "name-conflict",
+            &table::NAME_CONFLICT,
             "2 names differ only in upper and lower case",
             "choose a different name for one of them",
         ),
-        Refused::Constraint(reason) => reporter.emit_with("invalid-constraint", |found| {
+        Refused::Constraint(reason) => reporter.emit_with(&table::INVALID_CONSTRAINT, |found| {
             let site = found.site(problem.span);
             let patch = site.and_then(|it| it.replace(&meant(it.node().as_text()?)?));
             let text = unquoted(found.text(problem.span));
             condition(text, reason).fix(Patch::safe(patch, "correct the constraint"))
         }),
-        Refused::DuplicatePort => reporter.emit_with("port-duplicate-in-service", |found| {
+        Refused::DuplicatePort => reporter.emit_with(&table::PORT_DUPLICATE_IN_SERVICE, |found| {
             let is_same = |it: &Other| found.text(it.span) == found.text(problem.span);
             let site = found.site(problem.span).filter(|_| other.is_some_and(is_same));
             words(
@@ -58,75 +59,75 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             .fix(Patch::safe(site.and_then(|it| it.remove()), "remove the second port"))
         }),
         Refused::MeshPortWithDnsrr => reporter.emit(
-            "dnsrr-with-ingress-port",
+            &table::DNSRR_WITH_INGRESS_PORT,
             "`endpoint_mode: dnsrr` does not work with a port in the routing mesh",
             "publish the port with `mode: host`, or remove `endpoint_mode`",
         ),
-        Refused::PortTaken { port, .. } => reporter.emit_with("port-conflict", |_| {
+        Refused::PortTaken { port, .. } => reporter.emit_with(&table::PORT_CONFLICT, |_| {
             words(
                 format!("port {port} is already published by another service"),
                 "publish a different port",
             )
         }),
         Refused::Word(key, word) => {
-            reporter.emit_with("invalid-enum", |found| choice(problem.span, word, key.words(), found));
+            reporter.emit_with(&table::INVALID_ENUM, |found| choice(problem.span, word, key.words(), found));
         }
         Refused::Cpus { .. } => reporter.emit(
-            "resource-below-minimum",
+            &table::RESOURCE_BELOW_MINIMUM,
             "the number of CPUs is smaller than 0.001, the minimum of Swarm",
             "write at least `\"0.001\"`",
         ),
         Refused::Memory { .. } => reporter.emit(
-            "resource-below-minimum",
+            &table::RESOURCE_BELOW_MINIMUM,
             "the amount of memory is smaller than 4 MiB, the minimum of Swarm",
             "write a number with a unit, such as `512M`",
         ),
         Refused::Negative(_) => {
             reporter.emit(
-                "number-out-of-range",
+                &table::NUMBER_OUT_OF_RANGE,
                 "Swarm refuses a negative value",
                 "write 0 or a larger number",
             );
         }
-        Refused::JobUpdate => reporter.emit_with("job-update-config", |found| {
+        Refused::JobUpdate => reporter.emit_with(&table::JOB_UPDATE_CONFIG, |found| {
             let patch = found.site(problem.span).and_then(|it| it.remove());
             words("a job cannot have `update_config`", "remove `update_config`")
                 .fix(Patch::safe(patch, "remove `update_config`"))
         }),
         Refused::FailureRatio => reporter.emit(
-            "failure-ratio-range",
+            &table::FAILURE_RATIO_RANGE,
             "`max_failure_ratio` must be between 0 and 1",
             "write a fraction, such as `0.2` for 20%",
         ),
-        Refused::Image { .. } => reporter.emit_with("image-reference-invalid", |found| {
+        Refused::Image { .. } => reporter.emit_with(&table::IMAGE_REFERENCE_INVALID, |found| {
             images::reference(problem, &image::Reason::Format, found)
         }),
-        Refused::MountTaken { target } => reporter.emit_with("duplicate-mount-target", |_| {
+        Refused::MountTaken { target } => reporter.emit_with(&table::DUPLICATE_MOUNT_TARGET, |_| {
             words(
                 format!("2 mounts have the target {}", code(target)),
                 "use a different target for each mount",
             )
         }),
-        Refused::TargetTaken { object, .. } => reporter.emit_with("duplicate-file-target", |_| {
+        Refused::TargetTaken { object, .. } => reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| {
             words(
                 format!("2 {}s of the service have the same target", object.word()),
                 "use a different `target` for each of them",
             )
         }),
-        Refused::Template { fault, .. } => reporter.emit_with("invalid-template", |_| template(fault)),
+        Refused::Template { fault, .. } => reporter.emit_with(&table::INVALID_TEMPLATE, |_| template(fault)),
         Refused::CredentialSources(_) | Refused::CredentialConfig { .. } => {
-            reporter.emit_with("invalid-credential-spec", |_| credentials());
+            reporter.emit_with(&table::INVALID_CREDENTIAL_SPEC, |_| credentials());
         }
         Refused::Subnet { .. } | Refused::Address { .. } => {
-            reporter.emit_with("invalid-subnet", |_| subnet(reason));
+            reporter.emit_with(&table::INVALID_SUBNET, |_| subnet(reason));
         }
         Refused::IngressExists { .. } => reporter.emit(
-            "ingress-network-attached",
+            &table::INGRESS_NETWORK_ATTACHED,
             "the network `ingress` already exists for the routing mesh",
             "remove `name: ingress`, or choose a different name",
         ),
         Refused::IngressAttached { .. } => reporter.emit(
-            "ingress-network-attached",
+            &table::INGRESS_NETWORK_ATTACHED,
             "services cannot use `ingress`, the network of the routing mesh",
             "remove the network from the service; published ports use it automatically",
         ),

@@ -4,6 +4,7 @@ use crate::edit::{Patch, Site};
 use crate::rule::Findings;
 use crate::rules::fixes::drop_version;
 use crate::rules::near;
+use crate::rules::refusals::table;
 use crate::rules::refusals::{
     ProblemReporter, Words, durations, keys, ports, specification, types, words,
 };
@@ -16,7 +17,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
     let span = reporter.problem.span;
     match &violation.kind {
         ViolationKind::UnknownKey { key, needs: Some(minor), .. } => {
-            reporter.emit_with("key-needs-newer-version", |found| {
+            reporter.emit_with(&table::KEY_NEEDS_NEWER_VERSION, |found| {
                 words(
                     format!("{} needs version 3.{minor} or newer", code(key)),
                     "remove `version`; Docker then uses the latest format",
@@ -26,28 +27,28 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
         }
         ViolationKind::UnknownKey { key, record, needs: None } => {
             let advice = || specification::advice(&violation.path, key);
-            reporter.emit_with("compose-only-key", |found| {
+            reporter.emit_with(&table::COMPOSE_ONLY_KEY, |found| {
                 Some(keys::of_compose(span, key, advice()?, found))
             });
-            reporter.emit_with("unknown-key", |found| {
+            reporter.emit_with(&table::UNKNOWN_KEY, |found| {
                 let is_unknown = advice().is_none();
                 is_unknown.then(|| keys::unknown(span, key, record, violation, found))
             });
         }
         ViolationKind::InvalidName { key, names } => {
-            reporter.emit_with("invalid-name", |_| name(key, *names));
+            reporter.emit_with(&table::INVALID_NAME, |_| name(key, *names));
         }
         ViolationKind::WrongType { expected, found } => {
             wrong_type(reporter, violation, expected, *found);
         }
-        ViolationKind::MissingKey { key } => reporter.emit_with("missing-key", |_| {
+        ViolationKind::MissingKey { key } => reporter.emit_with(&table::MISSING_KEY, |_| {
             words(
                 format!("the required key {} is missing", code(key)),
                 format!("add {}", code(key)),
             )
         }),
         ViolationKind::DuplicateItem { first, .. } => {
-            reporter.emit_with("duplicate-list-item", |found| {
+            reporter.emit_with(&table::DUPLICATE_LIST_ITEM, |found| {
                 let patch = found.site(span).and_then(|it| it.remove());
                 words("the list contains the same item twice", "remove one of the items")
                     .related(*first, "first written here")
@@ -55,19 +56,19 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
             });
         }
         ViolationKind::InvalidDuration => {
-            reporter.emit_with("invalid-duration", |found| durations::duration(span, found));
+            reporter.emit_with(&table::INVALID_DURATION, |found| durations::duration(span, found));
         }
         ViolationKind::InvalidPort => {
-            reporter.emit_with("port-syntax", |found| ports::port(written(span, found)));
+            reporter.emit_with(&table::PORT_SYNTAX, |found| ports::port(written(span, found)));
         }
         ViolationKind::NotInEnum { allowed } => {
-            reporter.emit_with("invalid-enum", |found| {
+            reporter.emit_with(&table::INVALID_ENUM, |found| {
                 choice(span, written(span, found), allowed, found)
             });
         }
         ViolationKind::BelowMinimum => {
             reporter.emit(
-                "number-out-of-range",
+                &table::NUMBER_OUT_OF_RANGE,
                 "the number is negative",
                 "write 0 or a larger number",
             );
@@ -115,9 +116,9 @@ fn wrong_type(
 ) {
     let span = reporter.problem.span;
     if types::is_bare_duration(violation) {
-        reporter.emit_with("invalid-duration", |found| durations::duration(span, found));
+        reporter.emit_with(&table::INVALID_DURATION, |found| durations::duration(span, found));
     } else if types::is_long_depends_on(violation) {
-        reporter.emit_with("depends-on-long-form", |found| {
+        reporter.emit_with(&table::DEPENDS_ON_LONG_FORM, |found| {
             let patch = found.site(span).and_then(|it| it.keys_to_list());
             words(
                 "`depends_on` must be a list in a stack file, not a mapping",
@@ -126,7 +127,7 @@ fn wrong_type(
             .fix(Patch::safe(patch, "write `depends_on` as a list"))
         });
     } else if types::is_long_env_file(violation) {
-        reporter.emit_with("env-file-long-form", |found| {
+        reporter.emit_with(&table::ENV_FILE_LONG_FORM, |found| {
             let patch = found.site(span).and_then(|it| alone(&it));
             words(
                 "`env_file` must be a path in a stack file, not a mapping",
@@ -135,7 +136,7 @@ fn wrong_type(
             .fix(Patch::risky(patch, "write only the path"))
         });
     } else if what == Type::Bool && expected.contains(&Type::Text) {
-        reporter.emit_with("yaml-bool-value", |found| {
+        reporter.emit_with(&table::YAML_BOOL_VALUE, |found| {
             let message = match specification::last_key(&violation.path) {
                 Some(key) => format!("{} must be a string, not a boolean", code(key)),
                 None => "the value must be a string, not a boolean".to_owned(),
@@ -144,8 +145,9 @@ fn wrong_type(
             words(message, "put the value in quotes").fix(fix)
         });
     } else {
-        reporter
-            .emit_with("wrong-type", |found| other_type(span, violation, expected, what, found));
+        reporter.emit_with(&table::WRONG_TYPE, |found| {
+            other_type(span, violation, expected, what, found)
+        });
     }
 }
 

@@ -31,7 +31,7 @@
 //! moby/moby#27957.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::head;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -47,6 +47,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let logging = service.logging.as_ref();

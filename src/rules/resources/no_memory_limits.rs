@@ -32,7 +32,7 @@
 //! only reservations.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::resources::no_memory_limit::{has_limit, most_have_limits, report};
 use crate::stack::Stack;
 
@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(stack: &Stack, found: &mut Findings) {
     // `no-memory-limit` reports stacks in which most services have a limit.

@@ -31,7 +31,7 @@
 //! SwarmKit's `ResourceFilter` (`manager/scheduler/filter.go`); moby/moby#34934.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::head;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -46,6 +46,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if service.memory_reservation().is_absent() {

@@ -31,7 +31,7 @@
 //! Docker's manual, `deploy.resources.limits.pids`, since version 3.9 of the format.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::head;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -46,6 +46,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());

@@ -36,7 +36,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{rolls_back, start_first};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -51,6 +51,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(order) = start_first(service) else { return };

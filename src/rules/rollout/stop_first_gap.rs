@@ -32,7 +32,7 @@
 //! SwarmKit's updater (`manager/orchestrator/update/updater.go`); moby/moby#30321.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, host_port, known, may_start_first, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -48,6 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let single = replicas(service) == Some(1) && !may_start_first(service);

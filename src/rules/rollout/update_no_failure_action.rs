@@ -35,7 +35,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{may_be_job, replicas, update};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(update) = update(service).filter(|it| it.failure_action.is_none()) else { return };

@@ -30,7 +30,7 @@
 //! CIS Docker Benchmark 5.3.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, named};
 use crate::source::Named;
 use crate::stack::field::has_unknown;
@@ -47,6 +47,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 /// The capabilities that Docker gives to every container.
 const DEFAULT_CAPABILITIES: &[&str] = &[

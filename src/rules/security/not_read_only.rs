@@ -30,7 +30,7 @@
 //! CIS Docker Benchmark 5.12.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, named};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -44,6 +44,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if !service.read_only().may_be(|it| *it) {

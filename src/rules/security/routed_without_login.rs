@@ -48,7 +48,7 @@
 
 use crate::diagnostic::Severity;
 use crate::image::is_open_page;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::has_unknown_target;
 use crate::rules::routing::{Definition, names, of_stack};
 use crate::rules::services::{has_unknown_option, has_unknown_variable, image};
@@ -65,6 +65,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 /// Middlewares that do not restrict access. All others are assumed to be able to reject a request.
 const HARMLESS: &[&str] = &[

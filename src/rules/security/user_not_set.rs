@@ -29,7 +29,7 @@
 
 use crate::diagnostic::Severity;
 use crate::image::facts::ImageConfig;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, named};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -43,6 +43,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let config = stack.images.config(service);

@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Several(&[Check::Service(check), Check::Service(check_image)]),
-    covered_by: &["duplicate-mount-target"],
+    covered_by: &[crate::rules::refusals::DUPLICATE_MOUNT_TARGET.rule.id],
     ..Rule::USUAL
 };
 

@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     preset: Preset::Default,
     check: Check::Service(check),
-    covered_by: &["relative-bind-mount"],
+    covered_by: &[super::relative_bind_mount::RULE.id],
     ..Rule::USUAL
 };
 

@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Service(check),
-    covered_by: &["single-writer-many-replicas"],
+    covered_by: &[super::single_writer_many_replicas::RULE.id],
     ..Rule::USUAL
 };
 

@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Service(check),
-    covered_by: &["volume-shared-by-services"],
+    covered_by: &[super::volume_shared_by_services::RULE.id],
     is_of_absence: true,
     ..Rule::USUAL
 };

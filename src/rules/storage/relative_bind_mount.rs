@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Service(check),
-    covered_by: &["home-not-set"],
+    covered_by: &[crate::rules::variables::home_not_set::RULE.id],
     is_of_absence: true,
     ..Rule::USUAL
 };

@@ -50,11 +50,11 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     preset: Preset::Default,
     check: Check::Stack(check),
-    covered_by: &["nfs-volume-options"],
+    covered_by: &[super::nfs_volume_options::RULE.id],
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 /// The options of the `local` driver.
 const KNOWN: &[&str] = &["device", "o", "size", "type"];

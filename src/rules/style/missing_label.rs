@@ -36,7 +36,7 @@
 //! its containers.
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for name in found.required() {

@@ -28,7 +28,7 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules;
 use crate::rules::words::{change_to, code, guess};
 use crate::suppression::{Directive, Standing};
@@ -42,6 +42,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Suppression(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
 
 fn check(directive: &Directive, found: &mut Findings) {
     for name in directive.names.iter().filter(|it| it.standing == Standing::Unknown) {

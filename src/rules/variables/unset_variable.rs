@@ -60,7 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
+pub(crate) const TRAITS: Traits =
+    Traits { has_one_cause: true, suggests_spelling: true, ..Traits::STOPS_DEPLOY };
 
 /// The note for variables that are set outside the repository.
 const GIVEN: &str = "If the deploy sets it, add it to `given` in swarm-plan.toml.";

@@ -111,7 +111,7 @@ mod ports;
 mod references;
 
 use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mount-key-ignored",
@@ -136,3 +136,5 @@ pub(crate) const RULE: Rule = Rule {
     ],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };

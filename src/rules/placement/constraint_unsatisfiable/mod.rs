@@ -117,7 +117,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 /// Returns whether one of the checks that need no inventory reports these constraints.
 pub(super) fn has_static_error(constraints: &[ParsedConstraint]) -> bool {

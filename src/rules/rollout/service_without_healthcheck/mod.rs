@@ -60,9 +60,9 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Service(absent::check), Check::Service(disabled::check)]),
     formerly: &["healthcheck-disabled"],
     covered_by: &[
-        "quorum-update-without-pause",
-        "single-writer-start-first",
-        "update-monitor-too-short",
+        super::quorum_update_without_pause::RULE.id,
+        super::single_writer_start_first::RULE.id,
+        super::update_monitor_too_short::RULE.id,
     ],
     is_of_absence: true,
     ..Rule::USUAL
