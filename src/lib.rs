@@ -134,6 +134,9 @@ pub use swarm_plan_core::{
 /// Counts with the right form of their noun.
 mod plural;
 
+/// The progress bar of long commands.
+mod progress;
+
 /// Findings, each with a message, its locations and an optional fix.
 pub mod diagnostic;
 

@@ -6,7 +6,7 @@ pub use crate::analysis::judge::knows_tasks;
 
 /// Configs and secrets that are named after their content.
 pub mod object_names {
-    pub use crate::analysis::object_names::give;
+    pub use crate::tools::names::give;
 }
 
 use crate::source::Files;

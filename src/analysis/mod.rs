@@ -9,7 +9,6 @@ mod cluster_rules;
 pub(crate) mod contents;
 mod filters;
 pub(crate) mod judge;
-pub(crate) mod object_names;
 pub(crate) mod outcome;
 mod prepare;
 mod problems;
@@ -94,7 +93,7 @@ pub(crate) fn load(sources: &mut Sources, request: &Request, interpolate: bool) 
     let mut stack =
         stack::load(sources, &Input { files, working_dir, environment, interpolate, disk });
     if let Some(pattern) = request.levels.object_names() {
-        object_names::give(&mut stack, pattern, request.stack_name, working_dir, disk);
+        crate::tools::names::give(&mut stack, pattern, request.stack_name, working_dir, disk);
     }
     stack
 }

@@ -8,7 +8,6 @@ use crate::analysis::outcome::{self, Sign};
 use crate::cli::args::{self, DeployWords, Global, Stack};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::cli::progress::Bar;
 use crate::cli::project::Projects;
 use crate::cli::running_stacks;
 use crate::cli::swarm_args::Live;
@@ -21,6 +20,7 @@ use crate::not_checked::NotChecked;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
 use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
 use crate::plural::plural;
+use crate::progress::Bar;
 use crate::rules;
 use crate::settings;
 use crate::swarm::unknown::Unknowns;
@@ -148,9 +148,10 @@ fn of_swarm(
     let policy = Policy { survive, min_available: together.min_available() };
     let title = swarm::title(&together);
     let request = together.request(&title, &policy, &what_if, assumptions(&args.assume)?);
-    let bar = Bar::new(global);
-    let mut plan = plan::full(&request, &together.facts, together.timing(), &|it| bar.show(it));
-    bar.finish();
+    let bar = Bar::new(label(plan::Stage::Placing), 0, global.quiet);
+    let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
+    let mut plan = plan::full(&request, &together.facts, together.timing(), &show);
+    drop(bar);
     together.restore(&mut plan);
     let blockers = if is_accepted { Vec::new() } else { refusals(&requested, &together) };
     let assumed = together.unknown(Unknowns::names_of_placement);
@@ -270,4 +271,13 @@ pub(super) fn policy(wanted: &settings::Policy, cluster: &Cluster) -> Result<Pol
         policy.survive.push(survive);
     }
     Ok(policy)
+}
+
+/// Names a stage in the progress bar.
+fn label(stage: plan::Stage) -> &'static str {
+    match stage {
+        plan::Stage::Placing => "placing tasks",
+        plan::Stage::Updates => "simulating updates",
+        plan::Stage::Losses => "simulating failures",
+    }
 }

@@ -5,9 +5,8 @@ use std::sync::{Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use indicatif::{ProgressBar, ProgressStyle};
-
 use crate::image::facts::ImageFacts;
+use crate::progress::Bar;
 
 /// The time after which a batch starts no further lookup.
 const BATCH_TIME: Duration = Duration::from_secs(60);
@@ -31,14 +30,14 @@ impl Results {
     ) -> BTreeMap<String, ImageFacts> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let new: Vec<&String> = names.iter().filter(|it| !known.contains_key(*it)).collect();
-        let bar = progress_bar(new.len(), quiet);
+        let bar = Bar::new("reading images", new.len(), quiet || new.is_empty());
         let (queue, start) = (Mutex::new(new.iter()), Instant::now());
         let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
         let work = || {
             let (mut state, mut done) = (S::default(), Vec::new());
             while let Some(name) = next().filter(|_| start.elapsed() < BATCH_TIME) {
                 done.push(((*name).clone(), look_up(&mut state, name)));
-                bar.inc(1);
+                bar.step(1);
             }
             done
         };
@@ -48,24 +47,12 @@ impl Results {
             known.extend(work());
             known.extend(threads.into_iter().flat_map(|it| it.join().unwrap_or_default()));
         });
-        bar.finish_and_clear();
+        drop(bar);
         let too_slow = || ImageFacts::unknown("the lookups took too long");
         let entry = |name: String| {
             let facts = known.entry(name.clone()).or_insert_with(too_slow).clone();
             (name, facts)
         };
         names.into_iter().map(entry).collect()
-    }
-}
-
-/// Returns a bar on standard error. It is drawn only in a terminal.
-fn progress_bar(total: usize, quiet: bool) -> ProgressBar {
-    match ProgressStyle::with_template("{wide_bar} {pos} of {len} images") {
-        Ok(style) if total > 0 && !quiet => {
-            let bar = ProgressBar::new(total as u64).with_style(style);
-            bar.tick();
-            bar
-        }
-        _ => ProgressBar::hidden(),
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::project::path;
 use crate::project::placeholder;
-use crate::project::script_facts::Deploy;
+use crate::project::script_facts::DeployCommand;
 use crate::project::shell::Source;
 use crate::project::world::{Among, Match, World, has_glob};
 
@@ -32,7 +32,7 @@ const TOOLING: [&str; 14] = [
 /// if the script could have copied it to that path, or could run in that directory.
 pub(super) fn find(
     world: &World,
-    deploy: &Deploy,
+    deploy: &DeployCommand,
     source: &Source,
     wanted: &str,
     among: Among,

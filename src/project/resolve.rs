@@ -11,7 +11,7 @@ use crate::project::locate::{self, TEMPLATES};
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::route::Route;
-use crate::project::script_facts::{Deploy, ScriptFacts, Wanted};
+use crate::project::script_facts::{DeployCommand, ScriptFacts, Wanted};
 use crate::project::shell::{Output, Processing, Source, is_name};
 use crate::project::stack_file::StackFile;
 use crate::project::world::{Among, Match, World, is_specific};
@@ -52,7 +52,7 @@ struct Reading {
     is_printed: bool,
 }
 
-pub(super) fn resolve(world: &World, facts: &ScriptFacts, deploy: &Deploy) -> Resolved {
+pub(super) fn resolve(world: &World, facts: &ScriptFacts, deploy: &DeployCommand) -> Resolved {
     let reader = Resolver { world, facts, deploy };
     let mut readings = vec![Reading { others: deploy.others, ..Reading::default() }];
     for wanted in &deploy.files {
@@ -74,7 +74,7 @@ pub(super) fn resolve(world: &World, facts: &ScriptFacts, deploy: &Deploy) -> Re
 struct Resolver<'r, 't> {
     world: &'r World<'t>,
     facts: &'r ScriptFacts,
-    deploy: &'r Deploy,
+    deploy: &'r DeployCommand,
 }
 
 impl Resolver<'_, '_> {

@@ -14,7 +14,7 @@ use crate::tools::{Login, Method, Removal};
 /// The deploys and related commands found so far, in the order in which they were read.
 #[derive(Debug, Default)]
 pub(super) struct ScriptFacts {
-    pub(super) deploys: Vec<Deploy>,
+    pub(super) deploys: Vec<DeployCommand>,
     /// The files that scripts generate, with their sources.
     pub(super) made: Vec<Made>,
     /// The run that is being read. See [`crate::project::Route::run`].
@@ -51,7 +51,7 @@ pub(super) struct Place {
 
 /// A deploy command, with its paths not yet resolved.
 #[derive(Clone, Debug)]
-pub(super) struct Deploy {
+pub(super) struct DeployCommand {
     pub(super) path: String,
     pub(super) line: usize,
     pub(super) is_document: bool,
@@ -127,7 +127,7 @@ impl Place {
     }
 }
 
-impl Deploy {
+impl DeployCommand {
     /// Returns the paths of the deployed files, or of those that they are generated from, as they are written.
     fn paths(&self) -> impl Iterator<Item = &String> {
         self.files.iter().flat_map(|it| match it {
@@ -210,7 +210,7 @@ impl ScriptFacts {
         name: Option<String>,
         files: Vec<Wanted>,
         mut method: Method,
-    ) -> Option<&mut Deploy> {
+    ) -> Option<&mut DeployCommand> {
         let file_costs = files.iter().map(|file| match file {
             Wanted::File(Source { path, .. }) | Wanted::Exact(path) => SEARCH / 4 + 64 * path.len(),
             Wanted::Printed(output) => SEARCH / 4 + 64 * output.size(),
@@ -228,7 +228,7 @@ impl ScriptFacts {
             method.removal = method.removal.or_else(|| state.trail.removal(name.as_deref()?));
         }
         let line = place.line(at);
-        self.deploys.push(Deploy {
+        self.deploys.push(DeployCommand {
             // The commands of a document can be alternatives.
             run: if place.is_document {
                 format!("{}:{line}", place.path)

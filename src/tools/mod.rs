@@ -8,7 +8,7 @@ mod ansible;
 pub(crate) mod compose;
 mod dokploy;
 mod env_files;
-mod names;
+pub(crate) mod names;
 mod table;
 pub(crate) mod template;
 mod tree;
@@ -249,7 +249,7 @@ impl Loader for ToolLoader {
         let disk = GeneratedEnvFile { disk: input.disk, generated };
         let mut stack = (behavior.load)(self, sources, &Input { disk: &disk, ..*input });
         if let Some(naming) = behavior.object_name.filter(|_| !self.method.keeps_names) {
-            names::rename(&mut stack, &self.stack_name, naming, input.disk);
+            names::rename(&mut stack, &self.stack_name, naming, Path::new(""), input.disk);
         }
         let hasty = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = hasty.map(|it| (it.path.clone(), it.line));

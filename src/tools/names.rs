@@ -27,9 +27,7 @@ pub(super) type Naming = fn(&Object) -> String;
 
 /// `STACK-KEY-MD5`, which replaces an explicit name.
 pub(super) fn swarm_cd(object: &Object) -> String {
-    let digest = Md5::digest(object.content);
-    let hash = u32::from_be_bytes([digest[0], digest[1], digest[2], digest[3]]);
-    format!("{}-{}-{hash:08x}", object.stack, object.key)
+    by_pattern("{stack}-{name}-{md5}", object)
 }
 
 /// `NAME_SHA256`, or `STACK_FILENAME_SHA256` without an explicit name.
@@ -43,11 +41,36 @@ pub(super) fn doco_cd(object: &Object) -> String {
     }
 }
 
-/// Renames the configs and secrets of a stack. An object whose file cannot be read keeps its name.
-pub(super) fn rename(stack: &mut Stack, stack_name: &str, naming: Naming, disk: &dyn Files) {
+/// Fills `{stack}`, `{name}`, `{sha256}` and `{md5}` into a pattern.
+fn by_pattern(pattern: &str, object: &Object) -> String {
+    let digest = Md5::digest(object.content);
+    let md5 = u32::from_be_bytes([digest[0], digest[1], digest[2], digest[3]]);
+    pattern
+        .replace("{stack}", object.stack)
+        .replace("{name}", object.key)
+        .replace("{sha256}", &sha256(object.content)[..HASH_DIGITS])
+        .replace("{md5}", &format!("{md5:08x}"))
+}
+
+/// Renames each config and secret that has a `file`, using a pattern such as
+/// `{stack}_{name}_{sha256}`. An object whose file cannot be read keeps its name; Docker refuses it
+/// anyway.
+pub fn give(stack: &mut Stack, pattern: &str, namespace: &str, folder: &Path, files: &dyn Files) {
+    rename(stack, namespace, |it| by_pattern(pattern, it), folder, files);
+}
+
+/// Renames the configs and secrets of a stack, whose files are relative to `folder`. An object whose
+/// file cannot be read keeps its name.
+pub(super) fn rename(
+    stack: &mut Stack,
+    stack_name: &str,
+    naming: impl Fn(&Object) -> String,
+    folder: &Path,
+    disk: &dyn Files,
+) {
     for object in stack.secrets.iter_mut().chain(&mut stack.configs) {
         let Some(file) = &object.value.file else { continue };
-        let path = Path::new(&file.value);
+        let path = &folder.join(&file.value);
         let Ok(content) = disk.read(path) else { continue };
         let name = naming(&Object {
             stack: stack_name,

@@ -27,7 +27,6 @@ use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::fix::{Fixer, StdoutContent};
 use crate::cli::error::Error;
 use crate::cli::live;
-use crate::cli::meter::Meter;
 use crate::cli::outcome::Outcome;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
@@ -38,6 +37,7 @@ use crate::disk::Disk;
 use crate::not_checked::NotChecked;
 use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
 use crate::parallel;
+use crate::progress::Bar;
 use crate::project::root_of;
 use crate::rules;
 
@@ -56,14 +56,16 @@ pub(super) fn run(
 
     let workspace = Workspace::disk().with_files(selection.read_ahead);
     let mut loaded = neighbors::introduce(&mut selection.deploys, &selection.others, &workspace);
-    let meter = Meter::new(selection.deploys.len(), global.quiet);
+    let started = std::time::Instant::now();
+    let count = selection.deploys.len();
+    let bar = Bar::new("checking stacks", count, global.quiet || count < 2);
     let mut fixer = Fixer::from_args(args, global);
     let changed =
         if args.changed && fixer.is_none() { selection.deploys.clone() } else { Vec::new() };
     let deploys = selection.deploys.into_iter().zip(0..).map(|(it, at)| (it, loaded.remove(&at)));
     let (mut checked, has_errors) =
-        check_all(deploys.collect(), &workspace, args, fixer.as_mut(), &meter, terminal);
-    meter.finish();
+        check_all(deploys.collect(), &workspace, args, fixer.as_mut(), &bar, terminal);
+    drop(bar);
     let settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
     since_head::add_refusals(changed, &mut checked, &folder, settings);
     let failed = has_errors || selection.failed;
@@ -108,7 +110,7 @@ pub(super) fn run(
         fixer.print_summary();
     }
     if global.verbose {
-        statistics::write(report, meter.elapsed(), &mut terminal::errors(global.color))?;
+        statistics::write(report, started.elapsed(), &mut terminal::errors(global.color))?;
     }
     // The process is about to exit, which frees the memory faster than dropping the results.
     std::mem::forget(checked);
@@ -126,7 +128,7 @@ fn check_all(
     workspace: &Workspace,
     args: &Arguments,
     fixer: Option<&mut Fixer>,
-    meter: &Meter,
+    bar: &Bar,
     terminal: &mut Terminal,
 ) -> (Vec<CheckedStack>, bool) {
     let (mut checked, mut errors) = (Vec::new(), Vec::new());
@@ -147,7 +149,7 @@ fn check_all(
         let results = parallel::in_parallel(parallel::groups(deploys), |deploys| {
             let count = deploys.len();
             let result = batch::check(deploys, workspace, options);
-            meter.step(count);
+            bar.step(count);
             result
         });
         for (stacks, read_errors) in results {

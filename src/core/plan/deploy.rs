@@ -69,7 +69,7 @@ pub(super) fn random_order_count(size: usize) -> usize {
 }
 
 /// The input of a simulated deploy.
-pub(super) struct Deploy<'d> {
+pub(super) struct DeployInput<'d> {
     /// The specs that the deploy sends.
     pub(super) wanted: &'d [&'d ServiceSpec],
     pub(super) existing: &'d ExistingServices,
@@ -79,7 +79,7 @@ pub(super) struct Deploy<'d> {
     pub(super) conditions: Conditions<'d>,
 }
 
-impl Deploy<'_> {
+impl DeployInput<'_> {
     /// Whether the deploy replaces a task and is small enough to simulate.
     pub(super) fn should_simulate(&self) -> bool {
         self.size() <= MAX_SIMULATED_SIZE && self.wanted.iter().any(|it| self.replaces_tasks(it))

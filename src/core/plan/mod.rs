@@ -75,7 +75,7 @@ pub use why::{Spread, Why};
 
 use crate::cluster::Cluster;
 use crate::plan::assumptions::Conditions;
-use crate::plan::deploy::Deploy;
+use crate::plan::deploy::DeployInput;
 use crate::plan::failure::FailureSimulator;
 use crate::plan::fix::PendingFixes;
 use crate::plan::place::Placed;
@@ -179,7 +179,7 @@ pub fn full<'a>(
     if placed.timeline.is_some() && !is_abridged {
         let Placed { services, existing, .. } = &mut placed;
         let (wanted, options) = (&wanted, &options);
-        placed.random_timelines = Deploy { wanted, existing, cluster, options, conditions }
+        placed.random_timelines = DeployInput { wanted, existing, cluster, options, conditions }
             .simulate_random_orders(services, size);
     }
     let loads = load::loads(cluster, &placed.services, &options);
@@ -197,7 +197,7 @@ pub fn full<'a>(
     let (mut updates, jobs) = if is_abridged {
         (Vec::new(), Vec::new())
     } else {
-        let deploy = Deploy {
+        let deploy = DeployInput {
             wanted: &wanted,
             existing: &placed.existing,
             cluster,

@@ -5,7 +5,7 @@ use crate::cluster::{Cluster, Service as Running, Task, TaskState};
 use crate::plan::Request;
 use crate::plan::assumptions::Conditions;
 use crate::plan::budget;
-use crate::plan::deploy::{self, Deploy, ExistingServices};
+use crate::plan::deploy::{self, DeployInput, ExistingServices};
 use crate::plan::existing::OutdatedTasks;
 use crate::plan::service::{Change, Down, Service, is_pending, is_running};
 use crate::rollout::{Effect, Timeline};
@@ -82,7 +82,7 @@ pub(super) fn place_on<'a>(
         Some(it) => it.schedule(&wanted, options),
         None => scheduler::schedule(&wanted, cluster, options),
     };
-    let deploy = Deploy { wanted: &wanted, existing: &existing, cluster, options, conditions };
+    let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
     let (services, timeline) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
     let old = timeline.as_ref().map(|it| stalled_specs(it, &existing)).unwrap_or_default();
     let settled = settled_cluster(&services, cluster, &old);
@@ -108,7 +108,7 @@ pub(super) fn waiting(
         return first.pending(service);
     }
     let first = first.finish();
-    let deploy = Deploy { wanted: &wanted, existing: &existing, cluster, options, conditions };
+    let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
     let (services, _) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
     services.iter().find(|it| it.name == name).map_or(0, Service::waiting)
 }
@@ -133,10 +133,10 @@ fn accepted_specs<'a>(
 /// rollout if the deploy replaces any task.
 fn final_tasks<'a>(
     specs: &BTreeMap<&str, &'a ServiceSpec>,
-    deploy: &Deploy,
+    deploy: &DeployInput,
     first: &Schedule,
 ) -> (Vec<Service<'a>>, Option<Timeline>) {
-    let Deploy { existing, cluster, options, .. } = *deploy;
+    let DeployInput { existing, cluster, options, .. } = *deploy;
     let mut services: Vec<Service<'a>> =
         first.services.iter().filter_map(|it| Some(Service::of(it, specs.get(it.name)?))).collect();
     for service in &mut services {

@@ -1,7 +1,7 @@
 //! Finds changes that let a stuck update finish, and verifies them by simulation.
 
 use crate::cluster::Cluster;
-use crate::plan::deploy::Deploy;
+use crate::plan::deploy::DeployInput;
 use crate::plan::fix::{self, Fix, Remedy};
 use crate::plan::pending::Reason;
 use crate::plan::service::Service;
@@ -22,7 +22,7 @@ pub(super) struct UpdateRemedies {
 }
 
 /// Returns the changes that let the update of a service finish, starting with the least invasive.
-pub(super) fn remedies(service: &Service, stuck: &Update, deploy: &Deploy) -> UpdateRemedies {
+pub(super) fn remedies(service: &Service, stuck: &Update, deploy: &DeployInput) -> UpdateRemedies {
     let changed_spec = |change: &dyn Fn(&mut ServiceSpec)| {
         let mut spec = service.spec.clone();
         change(&mut spec);
@@ -83,7 +83,7 @@ pub(super) fn remedies(service: &Service, stuck: &Update, deploy: &Deploy) -> Up
 /// Tries fixes for a stuck update by simulating it again with each of them.
 struct UpdateFixes<'b, 'a> {
     service: &'b Service<'a>,
-    deploy: &'b Deploy<'b>,
+    deploy: &'b DeployInput<'b>,
     empty: EmptyCluster<'b>,
 }
 
@@ -138,7 +138,7 @@ impl UpdateFixes<'_, '_> {
         let changed = |it: &ServiceSpec| others.iter().copied().find(|other| other.name == it.name);
         let wanted: Vec<&ServiceSpec> =
             self.deploy.wanted.iter().map(|it| changed(it).unwrap_or(it)).collect();
-        let Deploy { options, conditions, .. } = *self.deploy;
+        let DeployInput { options, conditions, .. } = *self.deploy;
         let placed = place::place_on(Some(&empty), &wanted, empty.cluster, options, conditions);
         if placed.waiting(name) > 0 {
             return None;

@@ -6,7 +6,7 @@
 use crate::cluster::Cluster;
 use crate::plan::budget::max_fixed_services;
 use crate::plan::crash::{Crash, crash, crashing};
-use crate::plan::deploy::{Deploy, random_order_count};
+use crate::plan::deploy::{DeployInput, random_order_count};
 use crate::plan::existing::ExistingService;
 use crate::plan::pending;
 use crate::plan::place::Placed;
@@ -33,7 +33,7 @@ const NEXT_IMAGE: &str = "next-version";
 /// else the next one.
 pub(super) fn updates(
     placed: &Placed,
-    deploy: &Deploy,
+    deploy: &DeployInput,
     schedule: &Schedule,
     settled: &Settled,
     watch: &dyn Fn(Progress),
@@ -84,7 +84,7 @@ pub(super) fn of_deploy(placed: &Placed) -> Vec<Update> {
 /// The shared input for simulating the update of each service.
 struct UpdateSimulator<'p> {
     placed: &'p Placed<'p>,
-    deploy: &'p Deploy<'p>,
+    deploy: &'p DeployInput<'p>,
     /// The number of nodes and tasks.
     size: usize,
     /// The swarm after the deploy.
@@ -194,7 +194,7 @@ fn worst_order<T>(
 pub(super) fn simulate_next_update(
     settled: &Cluster,
     schedule: &Schedule,
-    deploy: &Deploy,
+    deploy: &DeployInput,
     spec: &ServiceSpec,
 ) -> Timeline {
     let containers = Containers { usual: deploy.conditions.usual(spec), ..Default::default() };

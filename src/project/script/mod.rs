@@ -23,7 +23,7 @@ pub(super) use text::read_script;
 
 use crate::project::kind::{Kind, kind};
 use crate::project::path;
-use crate::project::script_facts::{Deploy, Place, ScriptFacts};
+use crate::project::script_facts::{DeployCommand, Place, ScriptFacts};
 use crate::project::shell::{Runner, State};
 use crate::project::world::World;
 use crate::yaml::{Node, Value};
@@ -153,10 +153,10 @@ fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         Runner::new(world, &place, facts).script(state.clone(), line);
     }
     let (found, more) = facts.deploys.split_at(first);
-    let is_new = |new: &&Deploy| {
+    let is_new = |new: &&DeployCommand| {
         new.name.is_some() && !found.iter().any(|it| it.line == new.line && it.path == new.path)
     };
-    let more: Vec<Deploy> = more.iter().filter(is_new).cloned().collect();
+    let more: Vec<DeployCommand> = more.iter().filter(is_new).cloned().collect();
     facts.deploys.splice(first.., more);
 }
 
