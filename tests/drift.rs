@@ -6,6 +6,7 @@ use std::process::{Command, Output};
 use serde_json::{Value, json};
 
 use crate::engine::{Server, engine, swarm};
+use crate::support::git;
 use crate::support::{read, root};
 
 fn run(folder: &Path, args: &[&str]) -> Output {
@@ -13,25 +14,18 @@ fn run(folder: &Path, args: &[&str]) -> Output {
     command.args(args).current_dir(folder).output().unwrap()
 }
 
-fn git(folder: &Path, words: &str) {
-    let command = format!("git -c user.name=a -c user.email=a@example.com {words}");
-    let done = Command::new("sh").args(["-c", &command]).current_dir(folder).output().unwrap();
-    assert!(done.status.success(), "{done:?}");
-}
-
 /// Writes the stack with an image, and commits it.
 fn commit(folder: &Path, image: &str) {
     let stack = format!("services:\n  web:\n    image: {image}\n    deploy: {{replicas: 2}}\n");
     std::fs::write(folder.join("stack.yml"), stack).unwrap();
-    git(folder, "add .");
-    git(folder, "commit -q -m next");
+    crate::support::commit(folder);
 }
 
 #[test]
 fn compares_the_whole_swarm_with_the_repository() {
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
-    git(folder, "init -q .");
+    git(folder, &["init", "-q", "."]);
     let settings = "[[stacks]]\nname = \"shop\"\nfiles = [\"stack.yml\"]\n\n\
                     [[stacks]]\nname = \"blog\"\nfiles = [\"blog.yml\"]\n";
     std::fs::write(folder.join("swarm-plan.toml"), settings).unwrap();

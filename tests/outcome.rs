@@ -3,10 +3,10 @@
 use std::fs;
 use std::os::unix::fs::symlink;
 use std::path::Path;
-use std::process::Command;
 
 use serde_json::Value;
 
+use crate::support::commit;
 use crate::support::{Folder, files, read};
 use crate::verdicts::repository;
 
@@ -103,23 +103,11 @@ services: {web: {image: 'example/web:1', configs: [site]}}
 configs: {site: {file: ./conf/site.conf}}
 ";
 
-fn commit(folder: &Folder) {
-    let script = "git add -A && git -c user.name=a -c user.email=a@example.org commit -q -m next";
-    assert!(
-        Command::new("sh")
-            .args(["-c", script])
-            .current_dir(folder.path())
-            .status()
-            .unwrap()
-            .success()
-    );
-}
-
 #[test]
 fn a_revision_follows_links() {
     let folder = repository(&[("stack.yml", WITH_CONFIG), ("shared/site.conf", "workers = 2\n")]);
     symlink("shared", folder.path().join("conf")).unwrap();
-    commit(&folder);
+    commit(folder.path());
     assert!(folder.run("diff --git main stack.yml").out.contains(": no changes\n"));
     folder.write("shared/site.conf", "workers = 4\n");
     let done = folder.run("diff --git main");

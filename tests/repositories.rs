@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::lsp::client::Client;
-use crate::support::root;
+use crate::support::{git, root};
 
 /// A temporary Git repository built from a fixture, with the expected results.
 struct Repository {
@@ -39,29 +39,23 @@ impl Repository {
             case: case.unwrap(),
             folder,
         };
-        repository.git(&["init", "-q"]);
+        git(repository.path(), &["init", "-q"]);
         let commits = fs::read_to_string(from.join("commits")).unwrap();
         for (at, message) in commits.lines().enumerate() {
             copy(&from.join((at + 1).to_string()), repository.path());
             if let Ok(removed) = fs::read_to_string(from.join(format!("{}.removed", at + 1))) {
                 removed
                     .split_whitespace()
-                    .for_each(|path| repository.git(&["rm", "-q", "--", path]));
+                    .for_each(|path| git(repository.path(), &["rm", "-q", "--", path]));
             }
-            repository.git(&["add", "-A"]);
-            repository.git(&["commit", "-q", "--allow-empty", "-m", message]);
+            git(repository.path(), &["add", "-A"]);
+            git(repository.path(), &["commit", "-q", "--allow-empty", "-m", message]);
         }
         repository
     }
 
     fn path(&self) -> &Path {
         self.folder.path()
-    }
-
-    fn git(&self, args: &[&str]) {
-        let who = ["-c", "user.name=a", "-c", "user.email=a@example.com"];
-        let output = Command::new("git").args(who).args(args).current_dir(self.path()).output();
-        assert!(output.unwrap().status.success(), "{}: git {args:?}", self.name);
     }
 
     /// Runs a command with `--format json` and parses its output. Panics unless the exit code is 0

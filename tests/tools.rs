@@ -1,11 +1,11 @@
 //! Stacks that scripts and deploy tools deploy, each with its own flags, variables and names.
 
-use std::fs;
 use std::process::Command;
 
 use serde_json::{Value, json};
 use swarm_plan::stack::keys::{self, NEWEST, Shape, Type};
 
+use crate::support::repository;
 use crate::support::{Folder, read, root};
 
 const WEB: &str = "services:\n  web:\n    image: example/web:${TAG:-1}\n    deploy: {replicas: 2, placement: {}}\n";
@@ -15,21 +15,6 @@ const PLAYBOOK: &str = "- hosts: all\n  tasks:\n    - docker_stack:\n        nam
 const KOMODO: &str = "[[stack]]\nname = \"shop\"\n[stack.config]\nswarm = \"live\"\n";
 const SWARM_CD: &str = "shop:\n  repo: shop\n  compose_file: compose.yaml\n";
 const FILTER: &str = r#"sed -e '/^name:/d' -e '/published:/s/"//g'"#;
-
-fn repository(files: &[(&str, &str)]) -> Folder {
-    let folder = Folder::with(&[]);
-    for (name, text) in files {
-        fs::create_dir_all(folder.path().join(name).parent().unwrap()).unwrap();
-        folder.write(name, text);
-    }
-    for command in ["init -q", "add -A", "-c user.name=a -c user.email=a@example.org commit -qm a"]
-    {
-        let status =
-            Command::new("git").args(command.split(' ')).current_dir(folder.path()).status();
-        assert!(status.unwrap().success());
-    }
-    folder
-}
 
 /// Returns the JSON of `diff` against the last commit.
 fn diff(folder: &Folder) -> String {

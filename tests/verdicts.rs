@@ -1,12 +1,12 @@
 //! Tests that all commands agree about a deploy, and that none reports success for a breaking
 //! change.
 
-use std::fs;
 use std::process::Command;
 
 use serde_json::{Value, json};
 
 use crate::support::Folder;
+pub use crate::support::repository;
 
 const NODES: &str = "\
 nodes:
@@ -27,20 +27,6 @@ volumes: {data: {}}
 
 fn web(more: &str) -> String {
     format!("services:\n  web:\n    image: example/web:1.4\n{more}")
-}
-
-pub fn repository(files: &[(&str, &str)]) -> Folder {
-    let folder = Folder::with(&[]);
-    for (name, text) in files {
-        fs::create_dir_all(folder.path().join(name).parent().unwrap()).unwrap();
-        folder.write(name, text);
-    }
-    for words in ["init -q -b main", "add -A", "commit -q -m first"] {
-        let mut git = Command::new("git");
-        git.args(["-c", "user.name=test", "-c", "user.email=test@example.org"]);
-        assert!(git.args(words.split(' ')).current_dir(folder.path()).status().unwrap().success());
-    }
-    folder
 }
 
 fn changed(old: &str, new: &str) -> Folder {

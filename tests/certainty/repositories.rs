@@ -4,34 +4,21 @@ use std::fs;
 use std::process::Command;
 
 use serde_json::Value;
-use tempfile::TempDir;
+
+use crate::support::{Folder, git};
 
 const DEPLOY: (&str, &str) = ("deploy.sh", "docker stack deploy -c stack.yml shop\n");
 
 const NODES: &str = "nodes:\n  m1: {role: manager, availability: drain}\n  w1: {}\n  w2: {}\n";
 
-struct Repository(TempDir);
+struct Repository(Folder);
 
 impl Repository {
     fn new(files: &[(&str, &str)]) -> Self {
-        let repository = Self(tempfile::tempdir().unwrap());
-        for (name, text) in files {
-            repository.write(name, text);
-        }
-        repository.git(&["init", "-q"]);
-        repository.git(&["add", "-f", "."]);
-        repository
-    }
-
-    fn write(&self, name: &str, text: &str) {
-        let path = self.0.path().join(name);
-        fs::create_dir_all(path.parent().unwrap()).unwrap();
-        fs::write(path, text).unwrap();
-    }
-
-    fn git(&self, args: &[&str]) {
-        let status = Command::new("git").args(args).current_dir(self.0.path()).status();
-        assert!(status.unwrap().success());
+        let folder = Folder::with(files);
+        git(folder.path(), &["init", "-q"]);
+        git(folder.path(), &["add", "-f", "."]);
+        Self(folder)
     }
 
     fn run(&self, args: &str) -> String {
@@ -114,10 +101,10 @@ fn a_label_with_an_unset_value_still_defines_its_middleware() {
 fn an_undeclared_network_fails_unless_another_file_may_declare_it() {
     let repository = Repository::new(&[("stack.yml", &stack("    networks: [back]\n"))]);
     assert_eq!(repository.errors(), ["undefined-network"]);
-    repository.write("db/stack.yml", &stack("networks:\n  back:\n"));
+    repository.0.write("db/stack.yml", &stack("networks:\n  back:\n"));
     assert!(repository.errors().is_empty());
     assert!(repository.rules("check", "warning").contains(&"undefined-network".to_owned()));
-    repository.write(DEPLOY.0, DEPLOY.1);
+    repository.0.write(DEPLOY.0, DEPLOY.1);
     assert_eq!(repository.errors(), ["undefined-network"]);
 }
 
@@ -126,7 +113,7 @@ fn anchors_may_come_from_another_file() {
     let text = stack("    logging: *logging\n");
     let repository = Repository::new(&[("stack.yml", &text)]);
     assert_eq!(repository.errors(), ["yaml-syntax"]);
-    repository.write("anchors.yml", "x-logging: &logging\n  driver: local\n");
+    repository.0.write("anchors.yml", "x-logging: &logging\n  driver: local\n");
     assert!(repository.errors().is_empty());
 }
 
@@ -139,7 +126,7 @@ fn marks_that_a_script_replaces_are_unknown() {
         let text = stack(&format!("    hostname: web.{mark}\n"));
         let repository = Repository::new(&[DEPLOY, ("stack.yml", &text)]);
         assert_eq!(repository.errors(), ["invalid-template"]);
-        repository.write("prepare.sh", script);
+        repository.0.write("prepare.sh", script);
         assert!(repository.errors().is_empty(), "{script}");
     }
 }
@@ -154,7 +141,7 @@ fn a_missing_file_is_an_error_only_if_it_should_be_here() {
     ] {
         let repository = Repository::new(&[DEPLOY, ("stack.yml", &text(path)), evidence]);
         assert!(repository.errors().is_empty(), "{path}");
-        repository.write("stack.yml", &text("other.yml"));
+        repository.0.write("stack.yml", &text("other.yml"));
         assert_eq!(repository.errors(), ["missing-file"]);
     }
 }
@@ -166,7 +153,7 @@ fn a_guessed_name_is_never_too_long() {
     let repository = Repository::new(&[(&path, &stack("")), nodes, ("README.md", "")]);
     assert!(repository.errors().is_empty());
     let identity = ["-c", "user.name=test", "-c", "user.email=test@example.org"];
-    repository.git(&[&identity[..], &["commit", "-qm", "first", "README.md"]].concat());
+    git(repository.0.path(), &[&identity[..], &["commit", "-qm", "first", "README.md"]].concat());
     for args in ["plan", "diff --git HEAD"] {
         let report = repository.run(args);
         assert!(report.contains("web") && !report.contains("63 characters"), "{report}");
@@ -192,16 +179,16 @@ fn a_file_of_the_same_name_is_not_the_base() {
     ]);
     assert_eq!(repository.stacks(), ["b/stack.yml"]);
     assert!(!repository.run("check --fix --diff").contains("-version"));
-    repository.write(".gitignore", "a/stack.yml\n");
-    repository.write("a/stack.yml", &stack(""));
-    repository.git(&["add", "-f", "."]);
+    repository.0.write(".gitignore", "a/stack.yml\n");
+    repository.0.write("a/stack.yml", &stack(""));
+    git(repository.0.path(), &["add", "-f", "."]);
     assert_eq!(repository.stacks(), ["a/stack.yml+a/ours.yml", "b/stack.yml"]);
 }
 
 #[test]
 fn a_committed_stack_counts_although_git_would_ignore_it() {
     let repository = Repository::new(&[("stack.yml", &stack("")), (".gitignore", "*.yml\n")]);
-    repository.write("scratch/stack.yml", &stack(""));
+    repository.0.write("scratch/stack.yml", &stack(""));
     assert_eq!(repository.stacks(), ["stack.yml"]);
 }
 
@@ -256,7 +243,7 @@ fn a_placeholder_is_an_error_only_if_the_deploy_is_known() {
         assert!(repository.errors().is_empty(), "{text}");
         assert!(repository.rules("check", "warning").contains(&rule.to_owned()), "{text}");
         assert_eq!(repository.rules("check --strict", "error"), [rule]);
-        repository.write(DEPLOY.0, DEPLOY.1);
+        repository.0.write(DEPLOY.0, DEPLOY.1);
         assert_eq!(repository.errors(), [rule]);
         assert!(!repository.run("check --diff").contains("web_image"));
     }
@@ -279,7 +266,9 @@ fn a_template_may_have_variables_in_its_keys() {
     assert!(Repository::new(&[("stack.tpl.yml", &text)]).errors().is_empty());
     let repository = Repository::new(&[("docker-compose.yml", &text)]);
     assert_eq!(repository.errors(), ["invalid-name"]);
-    repository.write("main.tf", "locals {\n  shop = templatefile(\"docker-compose.yml\", {})\n}\n");
+    repository
+        .0
+        .write("main.tf", "locals {\n  shop = templatefile(\"docker-compose.yml\", {})\n}\n");
     assert!(repository.errors().is_empty());
 }
 
@@ -293,9 +282,9 @@ fn files_may_exist_where_the_stack_file_is_copied() {
 
     let script = |files: &str| format!("scp -r {files} m1:\nssh m1 {}", DEPLOY.1);
     let repository = Repository::new(&[("stack.yml", &text), ("conf/other.yml", "a: 1\n")]);
-    repository.write("deploy.sh", &script("stack.yml"));
+    repository.0.write("deploy.sh", &script("stack.yml"));
     assert!(repository.errors().is_empty());
-    repository.write("deploy.sh", &script("stack.yml conf"));
+    repository.0.write("deploy.sh", &script("stack.yml conf"));
     assert_eq!(repository.errors(), ["missing-file"]);
 }
 
@@ -305,10 +294,10 @@ fn paths_may_start_from_another_directory_unless_the_deploy_is_known() {
         let text = stack(&format!("    configs: [a]\nconfigs:\n  a: {{file: {path}}}\n"));
         let repository = Repository::new(&[("shop/stack.yml", &text)]);
         assert_eq!(repository.errors(), ["missing-file"]);
-        repository.write("conf/rules.yml", "a: 1\n");
+        repository.0.write("conf/rules.yml", "a: 1\n");
         assert!(repository.errors().is_empty(), "{path}");
         assert!(repository.list("check", "not_checked").iter().any(|it| it["kind"] == "files"));
-        repository.write("deploy.sh", "docker stack deploy -c shop/stack.yml shop\n");
+        repository.0.write("deploy.sh", "docker stack deploy -c shop/stack.yml shop\n");
         assert_eq!(repository.errors(), ["missing-file"]);
     }
 }
@@ -332,8 +321,11 @@ fn diff_refuses_no_stack_that_another_file_may_complete() {
     assert!(repository.errors().is_empty());
     let warnings = repository.rules("check", "warning");
     assert_eq!(warnings.iter().filter(|it| *it == "undefined-network").count(), 1);
-    repository.write("stack.yml", &own.replace("web:1.4", "web:1.5"));
-    repository.git(&["-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "a"]);
+    repository.0.write("stack.yml", &own.replace("web:1.4", "web:1.5"));
+    git(
+        repository.0.path(),
+        &["-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "a"],
+    );
     let report = repository.run("diff --git HEAD");
     assert!(report.contains("restart") && !report.contains("refused"), "{report}");
 }

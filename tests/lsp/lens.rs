@@ -1,13 +1,14 @@
 //! Tests for the code lenses that compare an open stack with the last commit, a saved swarm or the
 //! running swarm.
 
-use std::path::Path;
 use std::process::Command;
 
 use serde_json::{Value, json};
 
 use super::{Client, Folder};
 use crate::engine::{Server, engine};
+use crate::support::commit;
+pub(super) use crate::support::git;
 use crate::support::{read, root};
 
 const STACK: &str = "\
@@ -29,22 +30,11 @@ nodes:
   w2: {role: worker, cpus: 4, memory: 8GiB}
 ";
 
-pub(super) fn git(folder: &Path, args: &[&str]) {
-    let who = ["-c", "user.name=t", "-c", "user.email=t@example.org", "-c", "commit.gpgsign=false"];
-    let output = Command::new("git").args(who).args(args).current_dir(folder).output().unwrap();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-}
-
-fn commit(folder: &Folder) {
-    git(&folder.path(), &["add", "--all"]);
-    git(&folder.path(), &["commit", "--quiet", "--message", "x"]);
-}
-
 /// Creates a git repository with one commit that contains `files`.
 pub(super) fn repository(files: &[(&str, &str)]) -> Folder {
     let folder = Folder::of(files);
     git(&folder.path(), &["init", "--quiet"]);
-    commit(&folder);
+    commit(&folder.path());
     folder
 }
 
@@ -92,7 +82,7 @@ fn lenses_show_the_effect_of_a_deploy() {
     assert_eq!(lenses(&mut client, &uri)[2], "9 new, starts 1 task");
     // A new commit becomes the baseline.
     folder.write("stack.yml", &more);
-    commit(&folder);
+    commit(&folder.path());
     assert_eq!(lenses(&mut client, &uri)[2], "9 no changes");
 }
 
@@ -163,7 +153,7 @@ fn lenses_show_a_half_typed_error_only_after_saving() {
     client.replace(&uri, &STACK.replace("nginx:1.27", "nginx:1.28"));
     until(&mut client, ["1 restarts 3 tasks: image changed", "5 no changes"]);
     folder.write("stack.yml", &STACK.replace("nginx:1.27", "nginx:1.28"));
-    commit(&folder);
+    commit(&folder.path());
     client.unread.clear();
     let changes = json!({ "changes": [{ "uri": folder.uri(".git/logs/HEAD"), "type": 2 }] });
     client.notify("workspace/didChangeWatchedFiles", changes);

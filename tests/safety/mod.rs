@@ -56,9 +56,7 @@ impl Repository {
     }
 
     fn commit(&self) {
-        let done =
-            self.shell("git add -A && git -c user.name=a -c user.email=a@example.com commit -qm a");
-        assert_eq!(done.code, 0, "{done:?}");
+        crate::support::commit(&self.path(""));
     }
 
     /// Returns a shell that runs a script in the repository, with the program in `PATH`.

@@ -3,6 +3,7 @@
 mod dice;
 mod examples;
 mod folder;
+mod git;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -31,6 +32,7 @@ use swarm_plan::swarm::convert::{self, Existing};
 pub use dice::Dice;
 pub use examples::examples;
 pub use folder::{CommandOutput, Folder};
+pub use git::{commit, git, repository};
 
 pub fn root() -> PathBuf {
     env!("CARGO_MANIFEST_DIR").into()
