@@ -204,3 +204,26 @@ fn former_rule_ids_are_accepted() {
     let levels = parse(text).unwrap().levels(&["stack.yml"]);
     assert_eq!(levels.severity("command-in-one-word", Warning, Warning), None);
 }
+
+#[test]
+fn the_baseline_of_the_settings_applies_in_every_directory() {
+    let stack =
+        "services:\n  web:\n    image: nginx:1.27\n    environment: {DB_PASSWORD: k7Vq9tLm2Xw4}\n";
+    let settings = "baseline = \"base.json\"\n";
+    let folder =
+        crate::support::repository(&[("swarm-plan.toml", settings), ("shop/stack.yml", stack)]);
+    assert!(folder.run("check shop/stack.yml").err.contains("cannot read base.json"));
+
+    // The shell empties the file before the command that writes it runs.
+    folder.write("base.json", "");
+    let report = folder.run("check shop/stack.yml --format json");
+    assert_eq!(report.code, 1);
+    folder.write("base.json", report.out);
+    assert_eq!(folder.run("check shop/stack.yml").code, 0);
+    let mut below = std::process::Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+    let below = below.args(["check", "stack.yml"]).current_dir(folder.path().join("shop"));
+    assert!(below.output().unwrap().status.success());
+
+    folder.write("shop/stack.yml", stack.replace("}", ", API_TOKEN: r8Zp2Lk6Wq9Tn4Bx}"));
+    assert_eq!(folder.run("check shop/stack.yml").code, 1);
+}

@@ -4,14 +4,16 @@
 //! their wording changes between releases.
 
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
 
 use crate::cli::error::Error;
 use crate::cli::error::shown;
-use crate::disk::Disk;
+use crate::deploy::{self, Deploy};
 use crate::disk::decode::decode;
+use crate::disk::{self, Disk};
 use crate::output::{self, CheckView, from_folder, place};
 use crate::rules;
 use crate::source::{Files, read_json};
@@ -85,7 +87,28 @@ const BY_LOCATION: &[Matcher] = &[
     |it| MatchKey { line: it.range.start.line, ..it.match_key() },
 ];
 
-/// Reads a saved report. Its paths are resolved against `folder`, the current directory.
+/// Reads the baselines that the settings of these deploys name. The paths in each are relative to its
+/// settings file, and are made relative to `here`, the current directory.
+///
+/// An empty file accepts nothing, so that `check --format json > FILE` writes all findings into it.
+pub(super) fn of_settings(deploys: &[Deploy], here: &Path) -> Result<Vec<Baseline>, Error> {
+    let named = deploys
+        .iter()
+        .filter_map(|it| Some((it.baseline.as_ref()?, &it.settings.as_ref()?.folder)));
+    let mut named: BTreeSet<_> = named.collect();
+    named.retain(|(path, _)| !Disk.size(path).is_ok_and(|it| it == 0));
+    let read_one = |(path, folder): (&PathBuf, &PathBuf)| {
+        let mut baseline = read(&deploy::relative(path.clone()), folder)?;
+        for finding in &mut baseline.0 {
+            let path = deploy::relative(disk::clean(&folder.join(&finding.path)));
+            finding.path = from_folder(here, &path.to_string_lossy()).into_owned();
+        }
+        Ok(baseline)
+    };
+    named.into_iter().map(read_one).collect()
+}
+
+/// Reads a saved report. Its paths are resolved against `folder`.
 pub(super) fn read(path: &Path, folder: &Path) -> Result<Baseline, Error> {
     let bytes = Disk.read(path).map_err(|source| Error::Read { path: path.to_owned(), source })?;
     let text = decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })?;

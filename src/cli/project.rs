@@ -10,15 +10,15 @@ use rustc_hash::FxHashMap;
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::terminal;
-use crate::deploy::{self, Configuration, Deploy};
+use crate::deploy::{self, Deploy};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::{self, ReadAhead, Remembered};
 use crate::invisible;
 use crate::output::{CheckFormat, CheckView, Checked};
 use crate::parallel::in_parallel;
 use crate::project::{
-    self, Deployment, Failure, Inventories, Origin, Project, SettingsCache, SettingsFile, Tree,
-    is_repository,
+    self, Configuration, Deployment, Failure, Inventories, Origin, Project, SettingsCache,
+    SettingsFile, Tree, is_repository,
 };
 use crate::settings::Mistake;
 use crate::source::{SourceId, Sources, Spanned};
@@ -53,7 +53,6 @@ pub(super) struct Projects<'a> {
     /// The settings by directory. They are cached separately, so that directories outside a
     /// repository share one search.
     settings: SettingsCache,
-    configurations: FxHashMap<PathBuf, Configuration>,
     inventories: Inventories,
     /// A message for each file or directory that could not be read.
     pub unreadable: Vec<String>,
@@ -74,7 +73,6 @@ impl<'a> Projects<'a> {
             texts: Arc::default(),
             disk: Remembered::default(),
             settings,
-            configurations: FxHashMap::default(),
             inventories: Inventories::default(),
             unreadable: Vec::new(),
             is_muted: false,
@@ -132,12 +130,7 @@ impl<'a> Projects<'a> {
 
     /// Returns the settings of a directory. If they have mistakes, prints them and fails.
     pub(super) fn settings(&mut self, folder: &Path) -> Result<Option<Arc<SettingsFile>>, Error> {
-        let found = self.settings.of(folder, &self.disk).map_err(unreadable_settings)?;
-        if let Some(file) = found.as_ref().filter(|it| !it.mistakes.is_empty()) {
-            self.report(&file.sources, &file.mistakes)?;
-            return Err(Error::Told);
-        }
-        Ok(found)
+        Ok(self.configuration(folder)?.map(|it| it.file.clone()))
     }
 
     /// Returns the inventory for an absolute directory: the one in the settings, or else the
@@ -154,13 +147,13 @@ impl<'a> Projects<'a> {
         let directory = deploy::directory_of(first.as_deref())?;
         let configuration = self.configuration(&directory)?;
         if let (Some(Configuration { file, .. }), Origin::Settings { path, .. }) =
-            (&configuration, &stack.from)
+            (configuration.as_deref(), &stack.from)
             && file.path == root.join(path)
         {
             self.check_listed_files(file, stack)?;
         }
         let project = self.by_root.entry(root.into()).or_default();
-        let deploy = Deploy::found(project, stack, configuration.as_ref());
+        let deploy = Deploy::found(project, stack, configuration.as_deref());
         let deploy = deploy.map_paths(deploy::relative);
         self.complete(deploy, &directory)
     }
@@ -235,11 +228,14 @@ impl<'a> Projects<'a> {
         Ok(deploy)
     }
 
-    fn configuration(&mut self, directory: &Path) -> Result<Option<Configuration>, Error> {
-        Ok(self.settings(directory)?.map(|file| {
-            let entry = self.configurations.entry(file.path.clone());
-            entry.or_insert_with(|| Configuration::new(file)).clone()
-        }))
+    fn configuration(&mut self, directory: &Path) -> Result<Option<Arc<Configuration>>, Error> {
+        let found =
+            self.settings.configuration(directory, &self.disk).map_err(unreadable_settings)?;
+        if let Some(file) = found.as_ref().map(|it| &it.file).filter(|it| !it.mistakes.is_empty()) {
+            self.report(&file.sources, &file.mistakes)?;
+            return Err(Error::Told);
+        }
+        Ok(found)
     }
 
     fn report(&self, sources: &Sources, mistakes: &[Mistake]) -> Result<(), Error> {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
-use crate::deploy::{Configuration, Deploy, Error, Texts};
+use crate::deploy::{Deploy, Error, Texts};
 use crate::disk::revision::Revision;
 use crate::project::{Deployment, Project, Tree, name_of};
 use crate::stack::unknown::Unknown;
@@ -164,9 +164,8 @@ impl EarlierProject {
 
     fn deploy(&mut self, index: usize) -> Result<Deploy, Error> {
         let directory = self.project.folder(&self.project.stacks[index]);
-        let settings = self.project.settings(&directory, &*self.revision)?;
-        let configuration = settings.map(Configuration::new);
-        Ok(Deploy::found(&self.project, &self.project.stacks[index], configuration.as_ref()))
+        let configuration = self.project.configuration(&directory, &*self.revision)?;
+        Ok(Deploy::found(&self.project, &self.project.stacks[index], configuration.as_deref()))
     }
 }
 

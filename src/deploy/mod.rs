@@ -39,8 +39,10 @@ use crate::deploy::lookups::Lookups;
 use crate::deploy::neighbors::Created;
 use crate::disk;
 use crate::output::About;
-use crate::project::{Deployment, Origin, Project, Route, SettingsFile, deployed_by};
-use crate::settings::{Additions, Levels};
+use crate::project::{
+    Configuration, Deployment, Origin, Project, Route, SettingsFile, deployed_by,
+};
+use crate::settings::Levels;
 use crate::stack::environment::Given;
 use crate::stack::neighbors::Neighbors;
 use crate::stack::unknown::Unknown;
@@ -79,6 +81,8 @@ pub(crate) struct Deploy {
     pub lookups: Lookups,
     /// The settings that apply.
     pub settings: Option<Arc<SettingsFile>>,
+    /// The absolute path of the baseline that the settings name.
+    pub baseline: Option<PathBuf>,
     /// The rules that run, and their severities.
     pub levels: Levels,
     /// The inventory, or a snapshot.
@@ -102,22 +106,6 @@ pub(crate) struct Deploy {
 /// The absolute path of the inventory of one stack, or `None` if the stack is to have none.
 #[derive(Clone, Debug)]
 pub(crate) struct ListedNodes(pub Option<PathBuf>);
-
-/// A settings file, and its keys that the public [`SettingsFile`] cannot gain as fields.
-#[derive(Clone, Debug)]
-pub(crate) struct Configuration {
-    pub file: Arc<SettingsFile>,
-    pub additions: Arc<Additions>,
-}
-
-impl Configuration {
-    /// Reads the additional keys from the text of the file.
-    pub(crate) fn new(file: Arc<SettingsFile>) -> Self {
-        let text = file.sources.all().next();
-        let additions = text.map(|(id, source)| Additions::parse(id, &source.text));
-        Self { additions: Arc::new(additions.unwrap_or_default()), file }
-    }
-}
 
 impl Deploy {
     /// The deploy of a stack of a repository, with absolute paths.
@@ -150,13 +138,13 @@ impl Deploy {
 
     /// Applies the settings. The paths of the stack files must still be absolute.
     pub(crate) fn configure(&mut self, configuration: &Configuration) {
-        let Configuration { file, additions } = configuration;
+        let Configuration { file, deploys } = configuration;
         self.given.names.extend(file.settings.given.iter().map(|it| it.value.clone()));
         self.levels = file.levels(&self.files);
-        self.method.tool = additions.tool.or(self.method.tool);
+        self.method.tool = deploys.tool.or(self.method.tool);
         let folder = file.path.parent().unwrap_or(&file.path);
         if let Some(entry) =
-            self.name.as_ref().and_then(|it| additions.of_stack(it, &self.files, folder))
+            self.name.as_ref().and_then(|it| deploys.of_stack(it, &self.files, folder))
         {
             self.method.tool = entry.tool.or(self.method.tool);
             self.method.flags = entry.flags.or(self.method.flags);
@@ -164,8 +152,9 @@ impl Deploy {
             let path = |it: &String| (!it.is_empty()).then(|| disk::clean(&folder.join(it)));
             self.listed_nodes = entry.nodes.as_ref().map(|it| ListedNodes(path(it)));
         }
-        self.strict = additions.strict;
-        self.images = additions.images;
+        self.strict = deploys.strict;
+        self.images = deploys.images;
+        self.baseline = configuration.baseline();
         self.settings = Some(Arc::clone(file));
     }
 

@@ -5,13 +5,14 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::deploy::{Configuration, Deploy, Texts, Workspace};
+use crate::deploy::{Deploy, Texts, Workspace};
 use crate::disk;
 use crate::disk::discover::{self, Kind};
 use crate::lsp::convert::clean;
 use crate::lsp::files::{Document, Overlay, is_folder};
 use crate::project::{
-    Deployment, Inventories, Project, SettingsFile, Tree, is_named_inventory, root_of,
+    Configuration, Deployment, Inventories, Project, SettingsFile, Tree, is_named_inventory,
+    root_of,
 };
 use crate::source::{Files, Span};
 use crate::stack::environment::Environment;
@@ -149,8 +150,12 @@ impl Projects {
 
     /// Returns the settings that apply to a file.
     pub(super) fn settings(&self, path: &Path, files: &Overlay) -> Option<Arc<SettingsFile>> {
+        self.configuration(path, files).map(|it| it.file.clone())
+    }
+
+    fn configuration(&self, path: &Path, files: &Overlay) -> Option<Arc<Configuration>> {
         let mut project = Project::of_settings(self.settings.clone());
-        project.settings(&self.folder_of(path), files).ok().flatten()
+        project.configuration(&self.folder_of(path), files).ok().flatten()
     }
 
     /// Returns the path at which to create a settings file for `path`, in the project root.
@@ -259,10 +264,10 @@ impl Projects {
 
     fn job(&self, project: &Project, stack: &Deployment, files: &Overlay) -> Job {
         let first = clean(&project.path(stack.files.first().map_or("-", String::as_str)));
-        let configuration = self.settings(&first, files).map(Configuration::new);
-        let settings = configuration.as_ref().map(|it| &*it.file);
+        let configuration = self.configuration(&first, files);
+        let settings = configuration.as_deref().map(|it| &*it.file);
         let mut deploy =
-            Deploy::found(project, stack, configuration.as_ref()).map_paths(|it| clean(&it));
+            Deploy::found(project, stack, configuration.as_deref()).map_paths(|it| clean(&it));
         deploy.nodes = match &deploy.listed_nodes {
             Some(listed) => listed.0.clone(),
             None => self.nodes(&first, settings, files),

@@ -50,6 +50,7 @@ pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{Member, related_stacks};
 pub use open::{Failure, Project, root_of};
 pub(crate) use route::Route;
+pub(crate) use settings::Configuration;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
 pub use tree::Tree;
 

@@ -11,7 +11,9 @@ use globset::GlobSet;
 
 use crate::disk::{base, below, clean, is_tidy, stack_name};
 use crate::project::facts::Discovered;
-use crate::project::settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
+use crate::project::settings::{
+    Configuration, NAME, SettingsCache, SettingsFile, Unreadable, is_repository,
+};
 use crate::project::{DeployFacts, Deployment, LeftOut, Origin, Reason, Tree, discover};
 use crate::settings::StackSetting;
 use crate::source::Files;
@@ -229,6 +231,15 @@ impl Project {
         files: &dyn Files,
     ) -> Result<Option<Arc<SettingsFile>>, Failure> {
         self.settings.of(folder, files)
+    }
+
+    /// Like [`Self::settings`], with all keys.
+    pub(crate) fn configuration(
+        &mut self,
+        folder: &Path,
+        files: &dyn Files,
+    ) -> Result<Option<Arc<Configuration>>, Failure> {
+        self.settings.configuration(folder, files)
     }
 
     /// Converts a path relative to the root to an absolute path.

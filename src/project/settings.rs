@@ -10,7 +10,7 @@ use rustc_hash::FxHashMap;
 use crate::disk::clean;
 use crate::disk::decode::{Undecodable, decode};
 use crate::policy;
-use crate::settings::{self, Levels, Mistake, Settings};
+use crate::settings::{self, DeploySettings, Levels, Mistake, Settings};
 use crate::source::{Files, Sources, Spanned};
 
 /// The name of the settings file.
@@ -39,19 +39,37 @@ pub enum Unreadable {
     Text(#[from] Undecodable),
 }
 
+/// All that a settings file says. Commands use this type, which may grow; programs get its `file`.
+#[derive(Debug)]
+pub(crate) struct Configuration {
+    pub file: Arc<SettingsFile>,
+    pub deploys: DeploySettings,
+}
+
+impl Configuration {
+    /// Returns the absolute path of the baseline, if the settings name one.
+    pub(crate) fn baseline(&self) -> Option<PathBuf> {
+        self.deploys.baseline.as_ref().filter(|it| !it.is_empty()).map(|it| self.file.path(it))
+    }
+}
+
 impl SettingsFile {
     /// Reads the settings file at the absolute `path`.
     pub fn read(path: PathBuf, files: &dyn Files) -> Result<Self, Unreadable> {
+        Ok(Self::read_all(path, files)?.0)
+    }
+
+    fn read_all(path: PathBuf, files: &dyn Files) -> Result<(Self, DeploySettings), Unreadable> {
         let text = decode(files.read(&path)?)?;
         let mut sources = Sources::default();
         let id = sources.add(path.display().to_string(), text);
-        let (settings, mut mistakes) = settings::parse(id, &sources.get(id).text);
+        let (settings, deploys, mut mistakes) = settings::parse_all(id, &sources.get(id).text);
         let folder = path.parent().unwrap_or(&path).to_owned();
         if mistakes.is_empty() {
             let errors = policy::read_schemas(&mut sources, &folder, files);
             mistakes.extend(errors.into_iter().map(|it| Mistake::of_policy(id, it)));
         }
-        Ok(Self { path, folder, settings, mistakes, sources })
+        Ok((Self { path, folder, settings, mistakes, sources }, deploys))
     }
 
     /// Resolves a path from the settings to an absolute path.
@@ -92,8 +110,8 @@ pub struct SettingsCache {
     /// The absolute path of a settings file that applies to all directories instead of the nearest
     /// one.
     only: Option<PathBuf>,
-    by_path: FxHashMap<PathBuf, Arc<SettingsFile>>,
-    by_folder: FxHashMap<OsString, Option<Arc<SettingsFile>>>,
+    by_path: FxHashMap<PathBuf, Arc<Configuration>>,
+    by_folder: FxHashMap<OsString, Option<Arc<Configuration>>>,
 }
 
 impl SettingsCache {
@@ -112,9 +130,9 @@ impl SettingsCache {
         folder: &Path,
         files: &dyn Files,
     ) -> Result<Self, (PathBuf, Unreadable)> {
-        let found = self.of(folder, files)?;
+        let found = self.configuration(folder, files)?;
         let mut other = Self::new(self.only.clone());
-        other.by_path.extend(found.iter().map(|it| (it.path.clone(), it.clone())));
+        other.by_path.extend(found.iter().map(|it| (it.file.path.clone(), it.clone())));
         other.by_folder.insert(folder.into(), found);
         Ok(other)
     }
@@ -129,6 +147,15 @@ impl SettingsCache {
         folder: &Path,
         files: &dyn Files,
     ) -> Result<Option<Arc<SettingsFile>>, (PathBuf, Unreadable)> {
+        Ok(self.configuration(folder, files)?.map(|it| it.file.clone()))
+    }
+
+    /// Like [`Self::of`], with all keys.
+    pub(crate) fn configuration(
+        &mut self,
+        folder: &Path,
+        files: &dyn Files,
+    ) -> Result<Option<Arc<Configuration>>, (PathBuf, Unreadable)> {
         if let Some(path) = self.only.clone() {
             return self.read(path, files).map(Some);
         }
@@ -141,7 +168,7 @@ impl SettingsCache {
         } else if is_repository(folder, files) {
             None
         } else {
-            folder.parent().map_or(Ok(None), |it| self.of(it, files))?
+            folder.parent().map_or(Ok(None), |it| self.configuration(it, files))?
         };
         self.by_folder.insert(folder.into(), found.clone());
         Ok(found)
@@ -151,14 +178,15 @@ impl SettingsCache {
         &mut self,
         path: PathBuf,
         files: &dyn Files,
-    ) -> Result<Arc<SettingsFile>, (PathBuf, Unreadable)> {
+    ) -> Result<Arc<Configuration>, (PathBuf, Unreadable)> {
         if let Some(known) = self.by_path.get(&path) {
             return Ok(known.clone());
         }
-        let file = SettingsFile::read(path.clone(), files).map_err(|it| (path.clone(), it))?;
-        let file = Arc::new(file);
-        self.by_path.insert(path, file.clone());
-        Ok(file)
+        let (file, deploys) =
+            SettingsFile::read_all(path.clone(), files).map_err(|it| (path.clone(), it))?;
+        let configuration = Arc::new(Configuration { file: Arc::new(file), deploys });
+        self.by_path.insert(path, configuration.clone());
+        Ok(configuration)
     }
 }
 

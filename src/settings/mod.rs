@@ -1,8 +1,8 @@
 //! The settings file, `swarm-plan.toml`: which rules run, their severities, and which files form a
 //! stack.
 
-mod additions;
 mod declare;
+mod deploys;
 mod read;
 #[cfg(test)]
 pub(crate) mod schema;
@@ -20,9 +20,10 @@ use crate::rules;
 use crate::source::{SourceId, Span, Spanned};
 use crate::value::release::Release;
 
-pub(crate) use additions::Additions;
 pub use declare::declare_given;
+pub(crate) use deploys::DeploySettings;
 pub use read::parse;
+pub(crate) use read::parse_all;
 
 /// The content of a settings file.
 #[derive(Clone, Debug, Default)]

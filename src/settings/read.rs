@@ -10,9 +10,9 @@ use crate::diagnostic::Severity;
 use crate::policy;
 use crate::rule::Preset;
 use crate::rules;
-use crate::settings::additions::StackAdditions;
+use crate::settings::deploys::StackDeploy;
 use crate::settings::{
-    Additions, Level, Mistake, Override, Policy, RuleSetting, Settings, StackSetting,
+    DeploySettings, Level, Mistake, Override, Policy, RuleSetting, Settings, StackSetting,
 };
 use crate::source::{Place, SourceId, Span, Spanned};
 use crate::tools::{Flags, ResolveImage, Tool};
@@ -26,11 +26,11 @@ pub fn parse(source: SourceId, text: &str) -> (Settings, Vec<Mistake>) {
     (settings, mistakes)
 }
 
-/// Like [`parse`], but also returns the keys that [`Settings`] has no fields for.
-pub(super) fn parse_all(source: SourceId, text: &str) -> (Settings, Additions, Vec<Mistake>) {
+/// Reads all keys of a settings file. [`parse`] returns the released part of them.
+pub(crate) fn parse_all(source: SourceId, text: &str) -> (Settings, DeploySettings, Vec<Mistake>) {
     let mut reader = Reader {
         source,
-        additions: Additions::default(),
+        deploys: DeploySettings::default(),
         mistakes: Vec::new(),
         policy_ids: Vec::new(),
     };
@@ -52,12 +52,12 @@ pub(super) fn parse_all(source: SourceId, text: &str) -> (Settings, Additions, V
     } else {
         Settings::default()
     };
-    (settings, reader.additions, reader.mistakes)
+    (settings, reader.deploys, reader.mistakes)
 }
 
 struct Reader {
     source: SourceId,
-    additions: Additions,
+    deploys: DeploySettings,
     mistakes: Vec<Mistake>,
     policy_ids: Vec<&'static str>,
 }
@@ -73,6 +73,7 @@ impl Reader {
             "object-names",
             "strict",
             "images",
+            "baseline",
             "include",
             "exclude",
             "given",
@@ -83,9 +84,11 @@ impl Reader {
             "policies",
         ];
         self.known_keys(table, &known);
-        self.additions.tool = table.get("deployed-with").and_then(|it| self.tool(it));
-        self.additions.strict = table.get("strict").and_then(|it| self.boolean(it)) == Some(true);
-        self.additions.images = table.get("images").and_then(|it| self.boolean(it));
+        self.deploys.tool = table.get("deployed-with").and_then(|it| self.tool(it));
+        self.deploys.strict = table.get("strict").and_then(|it| self.boolean(it)) == Some(true);
+        self.deploys.images = table.get("images").and_then(|it| self.boolean(it));
+        self.deploys.baseline =
+            table.get("baseline").and_then(|it| self.text(it)).map(|it| it.value);
         Settings {
             fail_on: table.get("fail-on").and_then(|it| self.severity(it)),
             preset: table.get("preset").and_then(|it| self.preset(it)),
@@ -208,13 +211,13 @@ impl Reader {
             self.mistake(span, "the stack has no `files`", None);
         }
         let env_files = table.get("env-files").map(|it| self.texts(it)).unwrap_or_default();
-        let (name, additions) = (name.unwrap_or_default(), self.stack_additions(table));
+        let (name, deploy) = (name.unwrap_or_default(), self.stack_deploy(table));
         let paths = files.iter().map(|it| it.value.clone()).collect();
-        self.additions.stacks.push((name.value.clone(), paths, additions));
+        self.deploys.stacks.push((name.value.clone(), paths, deploy));
         StackSetting { name, files, env_files }
     }
 
-    fn stack_additions(&mut self, table: &DeTable) -> StackAdditions {
+    fn stack_deploy(&mut self, table: &DeTable) -> StackDeploy {
         let mut variables = std::collections::BTreeMap::new();
         for (name, value) in
             table.get("variables").and_then(|it| self.table(it)).into_iter().flatten()
@@ -229,7 +232,7 @@ impl Reader {
             }
             choice
         });
-        StackAdditions {
+        StackDeploy {
             tool: table.get("deployed-with").and_then(|it| self.tool(it)),
             nodes: table.get("nodes").and_then(|it| self.text(it)).map(|it| it.value),
             variables,

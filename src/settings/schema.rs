@@ -45,6 +45,9 @@ pub(crate) struct SettingsFile {
     strict: Option<bool>,
     /// Read the manifests and configs of images from their registries.
     images: Option<bool>,
+    /// A report of `check --format json` whose findings are accepted, relative to the directory of
+    /// this file.
+    baseline: Option<String>,
     /// How your deploy tool names configs and secrets: `{stack}_{name}_{sha256}` for doco-cd,
     /// `{stack}-{name}-{md5}` for swarm-cd. A hash is the first 8 digits.
     #[schemars(extend("allOf" = [{ "pattern": r"\{name\}" }, { "pattern": r"\{(sha256|md5)\}" }]))]

@@ -52,7 +52,10 @@ pub(super) fn run(
     lookups::enable(&mut selection.deploys, args.deploy.images, None, global.quiet);
     let fail_on = args.fail_on.map(Severity::from).or(selection.fail_on).unwrap_or(Severity::Error);
     let folder = deploy::directory_of(None)?;
-    let baseline = args.baseline.as_deref().map(|it| baseline::read(it, &folder)).transpose()?;
+    let baselines = match &args.baseline {
+        Some(path) => vec![baseline::read(path, &folder)?],
+        None => baseline::of_settings(&selection.deploys, &folder)?,
+    };
 
     let workspace = Workspace::disk().with_files(selection.read_ahead);
     let mut loaded = neighbors::introduce(&mut selection.deploys, &selection.others, &workspace);
@@ -70,7 +73,7 @@ pub(super) fn run(
     since_head::add_refusals(changed, &mut checked, &folder, settings);
     let failed = has_errors || selection.failed;
 
-    if let Some(baseline) = baseline {
+    for baseline in baselines {
         let refused = apply_baseline(&baseline, &mut checked, &folder);
         if refused > 0 && !global.quiet {
             ineffective_overrides::warn_about_baseline(refused);

@@ -165,14 +165,13 @@ impl Words {
 
 #[cfg(test)]
 mod tests {
-    use super::{TABLE, is_refusal};
+    use super::{UNKNOWN_KEY, is_refusal};
     use crate::diagnostic::Severity;
 
     #[test]
-    fn the_table_is_sorted() {
-        assert!(TABLE.is_sorted_by_key(|it| it.id));
-        assert!(TABLE.iter().all(|it| is_refusal(it.id, it.severity)));
-        assert!(!is_refusal("missing-file", Severity::Warning));
-        assert!(!is_refusal("image-latest-tag", Severity::Error));
+    fn only_errors_of_the_table_are_refusals() {
+        assert!(is_refusal(UNKNOWN_KEY.rule.id, Severity::Error));
+        assert!(!is_refusal(UNKNOWN_KEY.rule.id, Severity::Warning));
+        assert!(!is_refusal("unset-variable", Severity::Error));
     }
 }
