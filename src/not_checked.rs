@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::ser::{Serialize, Serializer};
 
-/// An input that a report lacks. The order is that of the report.
+/// An input that a report lacks. The order is that of the JSON output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
@@ -40,28 +40,60 @@ pub(crate) enum Kind {
     StackName,
     /// The files that resemble stack files but belong to no stack. The names are their paths, each with the reason.
     SkippedFiles,
+    /// The published ports that depend on unknown values. The names are those values.
+    Ports,
 }
 
 impl Kind {
     /// Returns advice on how to make the check.
     pub(crate) fn remedy(self) -> &'static str {
         match self {
-            Self::ExternalNetworks
-            | Self::ExternalSecrets
-            | Self::ExternalConfigs
-            | Self::Placement => "use --live, or run `swarm-plan nodes export -o nodes.yml`",
+            Self::ExternalNetworks => "use --live, or `networks` in nodes.yml",
+            Self::ExternalSecrets => "use --live, or `secrets` in nodes.yml",
+            Self::ExternalConfigs => "use --live, or `configs` in nodes.yml",
+            Self::Placement => "use --live, or `swarm-plan nodes export`",
             Self::RunningState => "use --live",
             Self::HiddenObjects => "use the key of an administrator",
             Self::ImageLookups => "remove the cause, or use --images=false",
-            Self::PruneSwitch | Self::PullSwitch => {
-                "pass --prune or --resolve-image to see each choice"
-            }
+            Self::PruneSwitch => "add --prune or --prune=false",
+            Self::PullSwitch => "add --resolve-image",
             Self::Images => "add --images",
             Self::PartialStack => "list all its files under `[[stacks]]`",
-            Self::Files => "run the check where you deploy, with --strict",
+            Self::Files => "run with --strict where you deploy",
             Self::StackName => "add -s NAME, or list the stack under `[[stacks]]`",
-            Self::SkippedFiles => "`-v` shows why; pass a file to check it",
-            Self::Variables => "add --env-file, or list them under `given`",
+            Self::SkippedFiles => "pass the file; `check -v` shows why",
+            Self::Variables => "use --env-file, or `given` in settings",
+            Self::Ports => "set the values, or use --env-file",
+        }
+    }
+
+    /// Whether nearly every report has this gap, so that it deserves no line of its own.
+    pub(crate) fn is_usual(self) -> bool {
+        matches!(self, Self::Images | Self::StackName)
+    }
+}
+
+/// One thing that was not checked.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Gap {
+    /// Whether it is unlikely to hide a failure, as a file for development is. These sort last.
+    pub is_minor: bool,
+    pub name: String,
+    /// The cause, if the kind does not imply it. Advice can follow after `; `.
+    pub reason: Option<String>,
+}
+
+impl<T: Into<String>> From<T> for Gap {
+    fn from(name: T) -> Self {
+        Self { is_minor: false, name: name.into(), reason: None }
+    }
+}
+
+impl Serialize for Gap {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match &self.reason {
+            None => serializer.serialize_str(&self.name),
+            Some(reason) => serializer.collect_str(&format_args!("{} ({reason})", self.name)),
         }
     }
 }
@@ -74,7 +106,7 @@ impl Kind {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(test, schemars(description = "The checks that would matter and could not be made."))]
 pub(crate) struct NotChecked(
-    #[cfg_attr(test, schemars(with = "Vec<Entry>"))] BTreeMap<Kind, BTreeSet<String>>,
+    #[cfg_attr(test, schemars(with = "Vec<Entry>"))] BTreeMap<Kind, BTreeSet<Gap>>,
 );
 
 /// A check that could not be made, and the things that it would cover.
@@ -83,14 +115,15 @@ pub(crate) struct NotChecked(
 struct Entry<'a> {
     /// New kinds can be added.
     kind: Kind,
-    names: &'a BTreeSet<String>,
+    #[cfg_attr(test, schemars(with = "BTreeSet<String>"))]
+    names: &'a BTreeSet<Gap>,
     /// How to make the check.
     remedy: &'static str,
 }
 
 impl NotChecked {
     /// Records names of one kind. Without names, nothing is recorded.
-    pub(crate) fn add(&mut self, kind: Kind, names: impl IntoIterator<Item = impl Into<String>>) {
+    pub(crate) fn add(&mut self, kind: Kind, names: impl IntoIterator<Item = impl Into<Gap>>) {
         for name in names {
             self.0.entry(kind).or_default().insert(name.into());
         }
@@ -99,7 +132,7 @@ impl NotChecked {
     /// Adds the gaps of another stack.
     pub(crate) fn extend(&mut self, other: &Self) {
         for (kind, names) in &other.0 {
-            self.add(*kind, names);
+            self.add(*kind, names.iter().cloned());
         }
     }
 
@@ -108,8 +141,18 @@ impl NotChecked {
         self.0.remove(&kind);
     }
 
-    /// The kinds and their names, in the order of the report.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = (Kind, &BTreeSet<String>)> {
+    /// Forgets the gaps that nearly every report has.
+    pub(crate) fn remove_usual(&mut self) {
+        self.0.retain(|kind, _| !kind.is_usual());
+    }
+
+    /// Forgets all kinds but one.
+    pub(crate) fn keep(&mut self, kind: Kind) {
+        self.0.retain(|it, _| *it == kind);
+    }
+
+    /// The kinds and their gaps, in the order of the kinds.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (Kind, &BTreeSet<Gap>)> {
         self.0.iter().map(|(kind, names)| (*kind, names))
     }
 }

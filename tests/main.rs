@@ -62,6 +62,8 @@ mod manual;
 #[cfg(unix)]
 mod neighbors;
 #[cfg(unix)]
+mod not_checked;
+#[cfg(unix)]
 mod outcome;
 #[cfg(unix)]
 mod output;

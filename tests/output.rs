@@ -99,7 +99,7 @@ const SHOP: &[&str] = &["-s", "shop", "-c", "stack.yml", "-n", "nodes.yml"];
 /// The commands that a new user runs first, each with its maximum number of lines at 80 columns.
 const LINES: &[(&str, &str, &[&str], usize)] = &[
     ("output/logs", "check", &["stack.yml"], 36),
-    ("output/many", "check", &[], 44),
+    ("output/many", "check", &[], 45),
     ("plan/healthy", "plan", SHOP, 12),
     ("plan/blocked", "plan", SHOP, 21),
     ("diff/same", "diff", &["-s", "shop", "old.yml", "new.yml"], 2),
@@ -120,9 +120,9 @@ fn default_output_fits_on_a_screen() {
 #[test]
 fn report_with_many_findings_omits_notes() {
     let directory = copied("output/logs");
-    let output = run(directory.path(), &["check", "stack.yml"]);
+    let output = run(directory.path(), &["check", "stack.yml", "-s", "logs"]);
     expect_file("fixtures/output/logs.txt", out(&output));
-    assert!(out(&output).contains("\n3 errors, 2 warnings and 3 info in stack.yml (--show all)\n"));
+    assert!(out(&output).contains("\n3 errors, 2 warnings and 3 info in stack.yml (--show all);"));
     let info = run(directory.path(), &["check", "stack.yml", "--show", "info"]);
     assert!(out(&info).contains("\ninfo: "), "{}", out(&info));
     let all = run(directory.path(), &["check", "stack.yml", "--show", "all"]);

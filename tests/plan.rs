@@ -720,6 +720,7 @@ fn headline_fails_if_one_of_several_stacks_is_refused() {
             let output = folder.run(&format!("plan blog shop -n nodes.yml{options}"));
             assert_eq!(output.code, 1, "{output:?}");
             let first = output.out.lines().next().unwrap().replace('\\', "");
+            let first = first.split("; images").next().unwrap();
             assert!(first.starts_with(sign) && first.ends_with(headline), "{output:?}");
         }
         let summary = &folder.json("plan blog shop -n nodes.yml")["summary"];
@@ -769,7 +770,7 @@ fn headline_answers_down() {
             format!("services: {{db: {{image: 'redis:7', {service}}}}}\nvolumes: {{data: {{}}}}\n");
         let folder = Folder::with(&[("nodes.yml", NODES), ("stack.yml", &stack)]);
         let output = folder.run(&format!("plan -s shop -c stack.yml --down {node}")).out;
-        assert_eq!(output.lines().next(), Some(headline), "{output}");
+        assert!(output.starts_with(&format!("{headline}; images not checked\n")), "{output}");
         assert_eq!(output.contains("then starts with an empty"), headline.contains("empty"));
     }
 }

@@ -80,7 +80,8 @@ fn every_command_accepts_a_stack_from_the_settings() {
     let output = run(dir.path(), &["config", "-s", "shop"]);
     assert!(out(&output).contains("image: nginx:1.27"), "{}", err(&output));
     let output = run(dir.path(), &["check", "-s", "shop"]);
-    let expected = "✓ no problems found in base.yml and above.yml, 1 info (--show info)";
+    let expected =
+        "✓ no problems found in base.yml and above.yml, 1 info (--show info); images not checked";
     assert_eq!(out(&output).lines().next(), Some(expected), "{}", err(&output));
     assert_eq!(code(&run(dir.path(), &["specs", "-s", "other"])), 2);
 }
@@ -100,7 +101,10 @@ fn an_unreadable_directory_is_an_error() {
     allow(dir.path().join("closed"), 0o755);
     assert_eq!(code(&output), 2, "{}", err(&output));
     assert_eq!(err(&output), "swarm-plan: cannot read closed: Permission denied\n");
-    assert_eq!(out(&output).lines().next(), Some("✓ no problems found in stack.yml"));
+    assert_eq!(
+        out(&output).lines().next(),
+        Some("✓ no problems found in stack.yml; images not checked, stack name guessed")
+    );
 }
 
 #[test]

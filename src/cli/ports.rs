@@ -10,8 +10,9 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
-use crate::cli::{choose, swarm};
+use crate::cli::{check, choose, swarm};
 use crate::deploy::Deploy;
+use crate::not_checked::{Kind, NotChecked};
 use crate::output::{self, Clients, Peers, PortsView};
 use crate::ports::{self, Matrix};
 use crate::scheduler::{self, Options};
@@ -134,12 +135,11 @@ fn of_swarm(
         return Ok(Outcome::Findings);
     }
     let (specs, unknown) = together.published();
-    if !unknown.is_empty() {
-        let cause = format!("the ports or their nodes depend on {}", output::few(&unknown));
-        if args.rules.is_some() {
-            return Err(Error::usage(format!("{cause}; set the values, or add --env-file")));
-        }
-        terminal::complain(&format!("{cause}, so this list may be incomplete"));
+    if !unknown.is_empty() && args.rules.is_some() {
+        return Err(Error::usage(format!(
+            "the ports or their nodes depend on {}; set the values, or add --env-file",
+            output::few(&unknown)
+        )));
     }
     let (specs, cluster) = (&specs, &together.cluster);
     let options = Options::of(specs, cluster);
@@ -160,7 +160,11 @@ fn of_swarm(
         if !(global.quiet && matrix.is_open() && format == output::PortsFormat::Human) {
             let is_human = format == output::PortsFormat::Human;
             let out = if is_human { terminal.text() } else { terminal.out() };
-            format.write_view(&matrix, &view, out)?;
+            let mut gaps = together.not_checked();
+            gaps.keep(Kind::PartialStack);
+            gaps.add(Kind::Ports, unknown);
+            gaps.extend(&skipped_files(args, projects)?);
+            format.write_with(&matrix, &view, &gaps, out)?;
         }
         return Ok(if matrix.is_open() { Outcome::Clean } else { Outcome::Findings });
     };
@@ -182,6 +186,15 @@ fn of_swarm(
     };
     firewall.write(&matrix, &peers, &clients, terminal.out())?;
     Ok(Outcome::Clean)
+}
+
+/// Returns the files that the search for stacks skipped, unless the arguments name the stacks.
+fn skipped_files(args: &Arguments, projects: &mut Projects) -> Result<NotChecked, Error> {
+    if !args.words.is_empty() || !args.stack.files.is_empty() || args.stack.name.is_some() {
+        return Ok(NotChecked::default());
+    }
+    let here = projects.here.clone();
+    Ok(check::skipped_files(&projects.left_out(&here)?))
 }
 
 /// Returns the command that writes firewall rules for the same ports, or `None` if a node has no

@@ -17,7 +17,7 @@ use crate::invisible;
 use crate::output::{CheckFormat, CheckView, Checked};
 use crate::parallel::in_parallel;
 use crate::project::{
-    self, Configuration, Deployment, Failure, Inventories, Origin, Project, SettingsCache,
+    self, Configuration, Deployment, Failure, Inventories, LeftOut, Origin, Project, SettingsCache,
     SettingsFile, Tree, is_repository,
 };
 use crate::settings::Mistake;
@@ -126,6 +126,19 @@ impl<'a> Projects<'a> {
         }
         // The entry exists; `or_default` only avoids an `unwrap`.
         Ok(self.by_root.entry(root.into()).or_default())
+    }
+
+    /// Returns the files under `folder` that the search for stacks skipped, with paths relative to the
+    /// current directory.
+    pub(super) fn left_out(&mut self, folder: &Path) -> Result<Vec<LeftOut>, Error> {
+        let project = self.around(folder, Reach::Whole)?;
+        let files = project.left_out.iter().map(|it| (project.root.join(&it.path), &it.reason));
+        let below = files.filter(|(path, _)| path.starts_with(folder));
+        let left_out = below.map(|(path, reason)| LeftOut {
+            path: deploy::relative(path).display().to_string(),
+            reason: reason.clone(),
+        });
+        Ok(left_out.collect())
     }
 
     /// Returns the settings of a directory. If they have mistakes, prints them and fails.

@@ -10,6 +10,7 @@ use crate::disk;
 use crate::engine::Target;
 use crate::image::facts::{DeployImages, ScriptLogin};
 use crate::images::{self, Request};
+use crate::not_checked::Gap;
 use crate::source::Sources;
 use crate::stack::Stack;
 use crate::tools::ResolveImage;
@@ -107,12 +108,13 @@ impl Inputs {
 }
 
 /// Returns the images whose lookup failed, as the stack file spells them, each with the reason.
-pub(crate) fn failures(stack: &Stack, sources: &Sources) -> Vec<String> {
+pub(crate) fn failures(stack: &Stack, sources: &Sources) -> Vec<Gap> {
     let failures = stack.services.iter().filter_map(|service| {
         let problem = stack.images.facts(service)?.problem.as_ref()?;
         let span = service.image.as_ref()?.span();
         let written = sources.get(span.source).text.get(span.range())?;
-        Some(format!("{} ({problem})", written.trim().trim_matches(['"', '\''])))
+        let name = written.trim().trim_matches(['"', '\'']);
+        Some(Gap { reason: Some(problem.clone()), ..name.into() })
     });
     failures.collect()
 }

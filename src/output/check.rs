@@ -183,7 +183,7 @@ impl CheckFormat {
         let report = CheckView { stacks: &stacks, ..report };
         match self {
             Self::Human => {
-                human::write(report, out)?;
+                human::write(report, gaps, out)?;
                 not_checked::human(gaps, report.width, out)
             }
             Self::Short => short::write(report, out),

@@ -98,8 +98,12 @@ impl Drift {
         let differs = self.stacks.iter().filter(|it| it.state != Drifted::No);
         let differs: Vec<&StackDrift> = differs.collect();
         let all = count(self.stacks.len(), "stack");
+        let clause = not_checked::clause(&extras.not_checked);
         if differs.is_empty() && troubles.is_empty() {
-            page.verdict(Sign::Works, &format!("{all}: the swarm runs what the files say"))?;
+            page.verdict(
+                Sign::Works,
+                &format!("{all}: the swarm runs what the files say{clause}"),
+            )?;
             return self.without_networks(page);
         }
         let verb = if differs.len() == 1 { "differs" } else { "differ" };
@@ -107,7 +111,7 @@ impl Drift {
             0 => format!("{all}: no differences from the files, but services need attention"),
             number => format!("{number} of {all} {verb} from the files"),
         };
-        page.verdict(extras.sign.max(outcome::Sign::Risk).into(), &verdict)?;
+        page.verdict(extras.sign.max(outcome::Sign::Risk).into(), &(verdict + &clause))?;
         self.without_networks(page)?;
         page.blank()?;
         let lines: Vec<(String, String)> =

@@ -56,6 +56,12 @@ pub(super) fn plain(text: &str) -> String {
     neutral(text, "|`*_[]\\#~@$")
 }
 
+/// Escapes a message, and renders its parts between backticks as code.
+pub(super) fn with_code(message: &str) -> String {
+    let parts = message.split('`').enumerate();
+    parts.map(|(at, it)| if at % 2 == 1 { code(it) } else { plain(it) }).collect()
+}
+
 /// Escapes text for use between HTML tags.
 fn html(text: &str) -> String {
     neutral(text, "")

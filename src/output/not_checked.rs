@@ -1,128 +1,176 @@
-//! The `Not checked` section, which ends a report and has one line for each topic.
+//! The `Not checked` section, which ends a report and has one line for each topic, and the words that
+//! the verdict gets for the usual gaps.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::{self, Write};
 
-use crate::not_checked::{Kind, NotChecked};
+use crate::not_checked::{Gap, Kind, NotChecked};
 use crate::output::escaped;
-use crate::output::markdown::{code, plain};
+use crate::output::markdown::{plain, with_code};
 use crate::output::plan::escaped_html;
-use crate::output::text::{few, listed, padded, wrap_to};
-use crate::plural::count;
+use crate::output::text::{padded, shortened, wrap_to};
+use crate::plural::plural;
+
+/// The maximum width of a line in columns, also in a pipe.
+const WIDEST: usize = 100;
+
+/// The most names on a line.
+const NAMED: usize = 3;
+
+/// The columns of the indentation, and of the space before a remedy.
+const MARGIN: usize = 2;
+
+/// Returns the clause that ends a verdict, such as `; images not checked`, or an empty string.
+pub(super) fn clause(not_checked: &NotChecked) -> String {
+    let words = not_checked.iter().filter_map(|(kind, gaps)| match kind {
+        Kind::Images => Some("images not checked".to_owned()),
+        Kind::StackName => Some(format!("stack {} guessed", plural(gaps.len(), "name"))),
+        _ => None,
+    });
+    let words = words.collect::<Vec<_>>().join(", ");
+    if words.is_empty() { words } else { format!("; {words}") }
+}
 
 /// A line of the section: the unchecked inputs, and how to check them.
-pub(super) struct Line {
-    pub subject: String,
-    pub remedy: &'static str,
+struct Line<'a> {
+    kind: Kind,
+    gaps: Vec<&'a Gap>,
+    remedy: String,
 }
 
-/// One line each for the swarm, the images, the inputs of the deploy, the skipped files and the switches of
-/// a tool. A line gives the remedy of its first kind; JSON has all of them.
-pub(super) fn lines(not_checked: &NotChecked) -> Vec<Line> {
-    let all: Vec<_> = not_checked.iter().collect();
-    let line = |kinds: &[(Kind, &BTreeSet<String>)]| Line {
-        subject: escaped(&subject(kinds)).into_owned(),
-        remedy: kinds[0].0.remedy(),
-    };
-    all.chunk_by(|a, b| topic(a.0) == topic(b.0)).map(line).collect()
+/// Returns a line for each kind, and for each cause of a failed lookup. The gaps that are most likely
+/// to hide a failure come first.
+fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
+    let mut lines = Vec::new();
+    for (kind, gaps) in not_checked.iter() {
+        let mut by_cause: BTreeMap<Option<&str>, Vec<&Gap>> = BTreeMap::new();
+        for gap in gaps {
+            let cause = gap.reason.as_deref().filter(|_| kind == Kind::ImageLookups);
+            by_cause.entry(cause).or_default().push(gap);
+        }
+        lines.extend(by_cause.into_iter().map(|(cause, gaps)| {
+            let remedy = match cause {
+                None => kind.remedy().to_owned(),
+                Some(cause) if cause.contains("; ") => cause.to_owned(),
+                Some(cause) => format!("{cause}; {}", kind.remedy()),
+            };
+            Line { kind, gaps, remedy: escaped(&remedy).into_owned() }
+        }));
+    }
+    lines.sort_by_key(|it| (it.gaps.iter().all(|it| it.is_minor), rank(it.kind)));
+    lines
 }
 
-/// Returns the index of the line on which a kind is listed.
-fn topic(kind: Kind) -> u8 {
+/// Orders the kinds by what they can hide: whole files, a refused deploy, tasks that do not start, and
+/// at last details.
+fn rank(kind: Kind) -> u8 {
     match kind {
+        Kind::SkippedFiles | Kind::PartialStack | Kind::RunningState => 0,
         Kind::ExternalNetworks
         | Kind::ExternalSecrets
         | Kind::ExternalConfigs
-        | Kind::Placement
         | Kind::HiddenObjects
-        | Kind::RunningState => 0,
-        Kind::ImageLookups | Kind::Images => 1,
-        Kind::PartialStack | Kind::Variables | Kind::Files | Kind::StackName => 2,
-        Kind::SkippedFiles => 3,
-        Kind::PruneSwitch | Kind::PullSwitch => 4,
+        | Kind::PruneSwitch => 1,
+        Kind::Placement | Kind::ImageLookups | Kind::Ports => 2,
+        Kind::Variables | Kind::Files | Kind::PullSwitch => 3,
+        Kind::Images | Kind::StackName => 4,
     }
 }
 
-fn subject(kinds: &[(Kind, &BTreeSet<String>)]) -> String {
-    let part = |(kind, names): &(Kind, &BTreeSet<String>)| {
-        let some = || few(&names.iter().collect::<Vec<_>>());
-        match kind {
-            Kind::ExternalNetworks => count(names.len(), "external network"),
-            Kind::ExternalSecrets => count(names.len(), "external secret"),
-            Kind::ExternalConfigs => count(names.len(), "external config"),
-            Kind::Placement => "placement on the nodes".to_owned(),
-            Kind::RunningState => "what runs now".to_owned(),
-            Kind::PruneSwitch => format!("whether Portainer prunes, which removes {}", some()),
-            Kind::PullSwitch => {
-                format!("whether Portainer pulls again, which can restart {}", some())
-            }
-            Kind::HiddenObjects => format!("whether Portainer hides {}", some()),
-            Kind::ImageLookups if names.len() == 1 => format!("the image {}", some()),
-            Kind::ImageLookups => {
-                let first = names.first().map_or("", String::as_str);
-                format!("{}, such as {first}", count(names.len(), "image"))
-            }
-            Kind::Images => format!("{}: tag, platform, login", count(names.len(), "image")),
-            Kind::PartialStack => format!("what the deploy adds to {}", some()),
-            Kind::Files => format!("{} that only the deploy has", count(names.len(), "file")),
-            Kind::StackName if names.len() == 1 => "the name of the stack".to_owned(),
-            Kind::StackName => format!("the names of {} stacks", names.len()),
-            Kind::SkippedFiles => {
-                let paths =
-                    names.iter().map(|it| it.rsplit_once(" (").map_or(it.as_str(), |it| it.0));
-                few(&paths.collect::<Vec<_>>())
-            }
-            Kind::Variables if names.len() == 1 => format!("the value of {}", some()),
-            Kind::Variables => format!("the values of {}", some()),
+impl Line<'_> {
+    /// Describes the gaps, and names at most `most` of them.
+    fn subject(&self, most: usize) -> String {
+        let names: Vec<_> = self.gaps.iter().map(|it| escaped(&it.name)).collect();
+        self.subject_of(&shortened(&names, most, "and"))
+    }
+
+    fn subject_of(&self, names: &str) -> String {
+        let noun = |noun: &str| format!("{} {names}", plural(self.gaps.len(), noun));
+        match self.kind {
+            Kind::ExternalNetworks => noun("external network"),
+            Kind::ExternalSecrets => noun("external secret"),
+            Kind::ExternalConfigs => noun("external config"),
+            Kind::Placement => format!("placement of {names}"),
+            Kind::RunningState => format!("what runs now in {names}"),
+            Kind::PruneSwitch => format!("whether Portainer prunes, which removes {names}"),
+            Kind::PullSwitch => format!("whether Portainer pulls again, which can restart {names}"),
+            Kind::HiddenObjects => format!("whether Portainer hides {names}"),
+            Kind::ImageLookups | Kind::Images => noun("image"),
+            Kind::PartialStack => format!("what the deploy adds to {names}"),
+            Kind::Files => noun("missing file"),
+            Kind::StackName => noun("guessed stack name"),
+            Kind::SkippedFiles => noun("skipped file"),
+            Kind::Variables => noun("variable"),
+            Kind::Ports => format!("ports that depend on {names}"),
         }
-    };
-    listed(&kinds.iter().map(part).collect::<Vec<_>>())
+    }
+
+    /// Returns the subject with as many names as fit in `room` columns, if one does.
+    fn subject_within(&self, room: usize) -> Option<String> {
+        (1..=NAMED).rev().map(|most| self.subject(most)).find(|it| columns(it) <= room)
+    }
+
+    /// Returns the subject with one name, whose start is cut off as far as `room` columns require.
+    fn subject_cut_to(&self, room: usize) -> String {
+        let mut names: Vec<String> = self.gaps.iter().map(|it| escaped(&it.name).into()).collect();
+        let excess = columns(&self.subject(1)).saturating_sub(room);
+        if excess > 0 && excess + "...".len() < columns(&names[0]) {
+            names[0] = "...".chars().chain(names[0].chars().skip(excess + "...".len())).collect();
+        }
+        self.subject_of(&shortened(&names, 1, "and"))
+    }
 }
 
-/// Writes the lines for a terminal of `width` columns, after an empty line.
+fn columns(text: &str) -> usize {
+    text.chars().count()
+}
+
+/// The lines of a report whose verdict has the [`clause`].
+fn unusual_lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
+    lines(not_checked).into_iter().filter(|it| !it.kind.is_usual()).collect()
+}
+
+/// Writes the section for a terminal of `width` columns, after an empty line.
 pub(super) fn human(not_checked: &NotChecked, width: usize, out: &mut dyn Write) -> io::Result<()> {
-    let lines = lines(not_checked);
-    let Some(column) = lines.iter().map(|it| it.subject.chars().count()).max() else {
+    let (lines, width) = (unusual_lines(not_checked), width.min(WIDEST));
+    if lines.is_empty() {
         return Ok(());
-    };
-    let fits = lines.iter().all(|it| 2 + column + 2 + it.remedy.len() <= width);
+    }
+    let room_beside = |remedy: &str| width.saturating_sub(2 * MARGIN + columns(remedy));
+    // A cause in a remedy is too long to decide where the column of the remedies starts.
+    let room = lines.iter().map(|it| room_beside(it.kind.remedy())).min().unwrap_or_default();
+    let subjects: Vec<_> =
+        lines.iter().map(|it| it.subject_within(room.min(room_beside(&it.remedy)))).collect();
+    let column = subjects.iter().flatten().map(|it| columns(it)).max().unwrap_or_default();
     writeln!(out, "\nNot checked:")?;
-    for Line { subject, remedy } in &lines {
-        if fits {
-            writeln!(out, "  {}  {remedy}", padded(subject, column))?;
-        } else if 2 + subject.chars().count() + 2 + remedy.len() <= width {
-            writeln!(out, "  {subject}  {remedy}")?;
+    for (line, subject) in lines.iter().zip(subjects) {
+        let (remedy, room) = (&line.remedy, room_beside(&line.remedy));
+        if let Some(subject) = subject.or_else(|| line.subject_within(room)) {
+            writeln!(out, "  {}  {remedy}", padded(&subject, column.min(room)))?;
         } else {
-            writeln!(
-                out,
-                "  {}\n    {}",
-                wrap_to(subject, 2, 2, width),
-                wrap_to(remedy, 4, 4, width)
-            )?;
+            let subject = wrap_to(&line.subject_cut_to(WIDEST - MARGIN), MARGIN, MARGIN, width);
+            writeln!(out, "  {subject}\n      {}", wrap_to(remedy, 6, 6, width))?;
         }
     }
     Ok(())
 }
 
-/// The lines as a Markdown list, after an empty line.
+/// The section as a Markdown list, after an empty line.
 pub(super) fn markdown(not_checked: &NotChecked) -> String {
     let mut text = String::new();
-    for Line { subject, remedy } in lines(not_checked) {
-        let parts = remedy.split('`').enumerate();
-        let remedy: String =
-            parts.map(|(index, it)| if index % 2 == 1 { code(it) } else { plain(it) }).collect();
+    for line in unusual_lines(not_checked) {
         // Writing to a string cannot fail.
-        let _ = writeln!(text, "- {}; {remedy}", plain(&subject));
+        let _ = writeln!(text, "- {}: {}", plain(&line.subject(NAMED)), with_code(&line.remedy));
     }
     if text.is_empty() { text } else { format!("\nNot checked:\n\n{text}") }
 }
 
-/// The lines as a section of an HTML page.
+/// The section for an HTML page, which has room for the usual gaps too.
 pub(super) fn html(not_checked: &NotChecked) -> String {
     let mut items = String::new();
-    for Line { subject, remedy } in lines(not_checked) {
-        let parts = remedy.split('`').map(escaped_html).enumerate();
+    for line in lines(not_checked) {
+        let parts = line.remedy.split('`').map(escaped_html).enumerate();
         let remedy: String = parts
             .map(
                 |(index, it)| if index % 2 == 1 { ["<code>", &it, "</code>"].concat() } else { it },
@@ -132,7 +180,7 @@ pub(super) fn html(not_checked: &NotChecked) -> String {
         let _ = writeln!(
             items,
             "<li>{}; <span class=\"soft\">{remedy}</span></li>",
-            escaped_html(&subject)
+            escaped_html(&line.subject(NAMED))
         );
     }
     if items.is_empty() {

@@ -9,7 +9,7 @@ use termcolor::{NoColor, WriteColor};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::not_checked::NotChecked;
 use crate::output::human::{causes, findings, names, sentence};
-use crate::output::markdown::{Comment, block, code, folded, plain};
+use crate::output::markdown::{Comment, block, code, folded, with_code};
 use crate::output::not_checked;
 use crate::output::text::few;
 use crate::output::{CheckView, Checked, Show, WIDTH, place};
@@ -39,7 +39,7 @@ pub(super) fn write(
         None => "✅",
     };
     let mut comment = Comment::default();
-    comment.close(&format!("### {sign} {}\n", text(&sentence(report))));
+    comment.close(&format!("### {sign} {}\n", with_code(&sentence(report, gaps))));
     if reported.len() > MOST {
         table(&by_cause(report), &mut comment);
         fold("All errors and warnings", &rows(report, reported), &mut comment);
@@ -83,7 +83,7 @@ fn fold(title: &str, lines: &[String], comment: &mut Comment) {
 /// A row for each finding.
 fn rows(report: CheckView, found: &[StackFinding]) -> Vec<String> {
     let row = |(stack, it): &StackFinding| {
-        let (severity, message) = (it.severity, text(it.message()));
+        let (severity, message) = (it.severity, with_code(it.message()));
         format!("| {severity} | {message} | {} |\n", code(&line(report, stack, it)))
     };
     found.iter().map(row).collect()
@@ -101,7 +101,7 @@ fn by_cause(report: CheckView) -> Vec<String> {
             _ => found.iter().map(|it| code(&names[it.0])).collect(),
         };
         places.dedup();
-        format!("| {} × {severity} | {} | {} |\n", found.len(), text(title), few(&places))
+        format!("| {} × {severity} | {} | {} |\n", found.len(), with_code(title), few(&places))
     });
     rows.collect()
 }
@@ -110,10 +110,4 @@ fn by_cause(report: CheckView) -> Vec<String> {
 fn line(report: CheckView, stack: &Checked, finding: &Diagnostic) -> String {
     let line = place(stack.sources, finding.span, finding.span.start()).0;
     format!("{}:{line}", report.path_in_repository(stack, finding.span))
-}
-
-/// Escapes a message, and renders its parts between backticks as code.
-fn text(words: &str) -> String {
-    let parts = words.split('`').enumerate();
-    parts.map(|(at, it)| if at % 2 == 1 { code(it) } else { plain(it) }).collect()
 }

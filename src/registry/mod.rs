@@ -46,17 +46,17 @@ enum Failure {
     LoginRequired,
     #[error("the registry refuses your login for this image; run `docker login`")]
     LoginRefused,
-    #[error("the credential helper `docker-credential-{0}` failed")]
+    #[error("the credential helper `docker-credential-{0}` failed; check Docker's config.json")]
     Helper(String),
     #[error("the registry limits the number of requests (status 429); log in, or try again later")]
     Limited,
-    #[error("the registry did not answer in time")]
+    #[error("the registry did not answer in time; try again, or use --images=false")]
     Timeout,
-    #[error("cannot connect to the registry")]
+    #[error("cannot connect to the registry; check its name and the network")]
     Unreachable,
-    #[error("the proxy does not connect to the registry")]
+    #[error("the proxy does not connect to the registry; check HTTPS_PROXY and NO_PROXY")]
     Proxy,
-    #[error("the configured proxy is not an HTTP proxy")]
+    #[error("the configured proxy is not an HTTP proxy; change HTTPS_PROXY, or set NO_PROXY")]
     UnsupportedProxy,
     #[error("the certificate of the registry is not trusted; add it to Docker's `certs.d`")]
     Certificate,

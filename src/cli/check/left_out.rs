@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::fmt::Write as _;
 
 use crate::cli::terminal;
-use crate::not_checked::{Kind, NotChecked};
+use crate::not_checked::{Gap, Kind, NotChecked};
 use crate::output::{About, escaped};
 use crate::project::{LeftOut, Reason};
 
@@ -19,13 +19,15 @@ pub(super) fn report(left_out: &[LeftOut]) {
 }
 
 /// Returns the skipped files for the `Not checked` section, except those that the settings exclude.
-pub(super) fn not_checked(left_out: &[LeftOut]) -> NotChecked {
+pub(in crate::cli) fn not_checked(left_out: &[LeftOut]) -> NotChecked {
     let skipped = left_out.iter().filter(|it| it.reason != Reason::Excluded);
     let mut gaps = NotChecked::default();
-    gaps.add(
-        Kind::SkippedFiles,
-        skipped.map(|it| format!("{} ({})", it.path, describe_reason(&it.reason))),
-    );
+    let gap = |file: &LeftOut| Gap {
+        is_minor: matches!(file.reason, Reason::Development | Reason::Sample | Reason::NoServices),
+        name: file.path.clone(),
+        reason: Some(describe_reason(&file.reason).into_owned()),
+    };
+    gaps.add(Kind::SkippedFiles, skipped.map(gap));
     gaps
 }
 

@@ -15,6 +15,7 @@ mod since_head;
 mod stack_selection;
 
 pub(super) use arguments::{Arguments, Section};
+pub(super) use left_out::not_checked as skipped_files;
 
 use std::path::Path;
 
@@ -183,7 +184,12 @@ fn write(
     let tools: Vec<_> = checked.iter().map(|it| it.tool).collect();
     let is_brief = format == CheckFormat::Human && global.quiet;
     let gaps = checked.iter().map(|it| &it.not_checked).chain([skipped]).filter(|_| !is_brief);
-    let extras = CheckExtras { tools: &tools, not_checked: &gaps.collect() };
+    let mut gaps: NotChecked = gaps.collect();
+    // A hook would repeat these at every commit.
+    if format == CheckFormat::Human && args.changed {
+        gaps.remove_usual();
+    }
+    let extras = CheckExtras { tools: &tools, not_checked: &gaps };
     let write = |out: &mut dyn WriteColor| {
         if format.sums_up(report) {
             return format.write_with(report, Some(extras), out);

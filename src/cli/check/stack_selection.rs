@@ -138,12 +138,7 @@ impl StackSelection {
         let project = projects.around(folder, Reach::Whole)?;
         let root = project.root.clone();
         let stacks: Vec<_> = below(&root, folder, &project.stacks).cloned().collect();
-        let left = project.left_out.iter().filter(|it| root.join(&it.path).starts_with(folder));
-        let left: Vec<_> = left.cloned().collect();
-        for file in left {
-            let path = deploy::relative(root.join(&file.path)).display().to_string();
-            self.left_out.push(LeftOut { path, reason: file.reason });
-        }
+        self.left_out.extend(projects.left_out(folder)?);
         stacks.iter().try_for_each(|it| self.add(&root, it, projects))
     }
 

@@ -65,7 +65,8 @@ fn verdict(
     answer.sign.write(out)?;
     write!(out, " ")?;
     out.set_color(ColorSpec::new().set_bold(true))?;
-    let text = format!("{}: {}", answer.stack, answer.verdict);
+    let text =
+        format!("{}: {}{}", answer.stack, answer.verdict, not_checked::clause(&answer.not_checked));
     write!(out, "{}", wrap(&escaped(&text), 2, 2, width))?;
     out.reset()?;
     writeln!(out)?;

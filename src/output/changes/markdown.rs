@@ -19,7 +19,8 @@ pub(super) fn write(
 ) -> io::Result<()> {
     let mut comment = Comment::default();
     let (sign, stack) = (sign(answer.sign), plain(&answer.stack));
-    comment.close(&format!("### {sign} {stack}: {}\n", plain(&answer.verdict)));
+    let clause = not_checked::clause(&answer.not_checked);
+    comment.close(&format!("### {sign} {stack}: {}{clause}\n", plain(&answer.verdict)));
     if let Some(remark) = answer.remark {
         comment.close(&format!("\n{remark}\n"));
     }

@@ -336,7 +336,8 @@ impl Overview<'_> {
         }
         let mut comment = Comment::default();
         let (sign, verdict) = self.verdict();
-        comment.close(&format!("### {} {}\n", markdown::sign(sign), plain(&verdict)));
+        let clause = not_checked::clause(&self.not_checked());
+        comment.close(&format!("### {} {}{clause}\n", markdown::sign(sign), plain(&verdict)));
         let changed = self.changed();
         if !changed.is_empty() {
             comment.close("\n| | | |\n|---|---|---|\n");
@@ -364,7 +365,7 @@ impl Overview<'_> {
         let (sign, verdict) = self.verdict();
         sign.write(out)?;
         out.set_color(ColorSpec::new().set_bold(true))?;
-        write!(out, " {verdict}")?;
+        write!(out, " {verdict}{}", not_checked::clause(&self.not_checked()))?;
         out.reset()?;
         writeln!(out)?;
         let changed = self.changed();

@@ -16,19 +16,24 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::not_checked::NotChecked;
 use crate::output::{CheckView, Checked, escaped, place};
 
 /// The minimum and maximum width to which prose is wrapped.
 const WIDTHS: (usize, usize) = (40, 100);
 
-pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(
+    report: CheckView,
+    gaps: &NotChecked,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let by_cause = causes::needs_summary(report);
     if by_cause {
         causes::write(report, out)?;
     } else {
         findings(report, out)?;
     }
-    verdict::write(report, by_cause, out)?;
+    verdict::write(report, gaps, by_cause, out)?;
     next::write(report, by_cause, out)
 }
 

@@ -6,11 +6,17 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::not_checked::NotChecked;
 use crate::output::human::{count, files, finding, is_brief, words};
-use crate::output::{CheckView, Checked, Sign, escaped, text};
+use crate::output::{CheckView, Checked, Sign, escaped, not_checked, text};
 use crate::plural;
 
-pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(
+    report: CheckView,
+    gaps: &NotChecked,
+    by_cause: bool,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let by_stack = by_cause && report.stacks.len() > 1;
     let hint = match (report.leaves_out_info(), by_cause) {
         (_, true) if !by_stack => " (--show all)",
@@ -28,15 +34,15 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
     };
     let lead = sign.map(|it| format!("{} ", it.sign())).unwrap_or_default();
     out.set_color(&color)?;
-    let text = text(report, by_stack, hint);
+    let text = text(report, by_stack, hint) + &not_checked::clause(gaps);
     write!(out, "{}", words::wrapped(&lead, &text, report.text_width()))?;
     out.reset()?;
     writeln!(out)
 }
 
 /// Returns the verdict without hints about command-line options.
-pub(in crate::output) fn sentence(report: CheckView) -> String {
-    text(report, report.stacks.len() > 1, "")
+pub(in crate::output) fn sentence(report: CheckView, gaps: &NotChecked) -> String {
+    text(report, report.stacks.len() > 1, "") + &not_checked::clause(gaps)
 }
 
 /// Returns the highest severity of the visible findings. Findings that are only counted do not
@@ -89,12 +95,13 @@ fn counts<'a>(all: &(impl Iterator<Item = &'a Diagnostic> + Clone)) -> Vec<Strin
     words.collect()
 }
 
-/// Names the files if there is one stack, and otherwise counts the stacks.
+/// Names the files if there is one stack, and otherwise counts the stacks. If the verdict is about
+/// problems, it also counts the stacks with findings.
 fn place(report: CheckView) -> String {
     let [_] = report.stacks else {
         let found = report.stacks.iter().filter(|it| !it.diagnostics.is_empty()).count();
         let all = plural::count(report.stacks.len(), "stack");
-        return if found == 0 || found == report.stacks.len() {
+        return if worst(report).is_none() || found == report.stacks.len() {
             all
         } else {
             format!("{found} of {all}")

@@ -17,7 +17,8 @@ pub(super) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let verdict = words::verdict_with(plan, extras);
-    writeln!(out, "### {} `{}`: {}", sign(verdict.sign), code(plan.stack), rich(&verdict.text))?;
+    let text = rich(&verdict.text) + &PlanExtras::usual_gaps(extras);
+    writeln!(out, "### {} `{}`: {text}", sign(verdict.sign), code(plan.stack))?;
     words::problems(plan).iter().try_for_each(|it| problem(it, out))?;
     for (at, concern) in PlanExtras::shown(extras, plan).iter().enumerate() {
         write!(out, "{}{}", if at == 0 { "\n" } else { "" }, concern.markdown())?;

@@ -111,6 +111,11 @@ pub(crate) struct PlanExtras<'a> {
 }
 
 impl<'a> PlanExtras<'a> {
+    /// Returns the end of the verdict, such as `; images not checked`.
+    fn usual_gaps(extras: Option<Self>) -> String {
+        extras.map(|it| not_checked::clause(it.not_checked)).unwrap_or_default()
+    }
+
     /// Returns the concerns that the plan does not explain itself.
     fn shown(extras: Option<Self>, plan: &Plan) -> Vec<&'a ShownConcern> {
         let concerns = extras.map(|it| it.concerns).unwrap_or_default();

@@ -7,6 +7,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::cluster::firewall::Ports;
+use crate::not_checked::NotChecked;
 use crate::output::escape::write_json;
 use crate::output::ports::words;
 #[cfg(test)]
@@ -33,6 +34,8 @@ struct Document<'a> {
     needs: Vec<Need<'a>>,
     /// Services with a port in host mode whose number Docker chooses when a task starts.
     unforeseen: &'a BTreeSet<&'a str>,
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    not_checked: &'a NotChecked,
 }
 
 #[derive(Serialize)]
@@ -99,7 +102,11 @@ struct Closed<'a> {
     from: Vec<&'a str>,
 }
 
-pub(super) fn write(matrix: &Matrix, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(
+    matrix: &Matrix,
+    not_checked: &NotChecked,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let nodes = matrix.cluster.nodes.iter().map(|it| Node {
         name: &it.name.value,
         role: if it.role.value == Role::Manager { "manager" } else { "worker" },
@@ -113,6 +120,7 @@ pub(super) fn write(matrix: &Matrix, out: &mut dyn WriteColor) -> io::Result<()>
         nodes: nodes.collect(),
         needs: matrix.rows.iter().map(|it| need(matrix, it)).collect(),
         unforeseen: &matrix.unforeseen,
+        not_checked,
     };
     write_json(out, &document)?;
     writeln!(out)

@@ -19,7 +19,8 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::output::WIDTH;
+use crate::not_checked::NotChecked;
+use crate::output::{WIDTH, not_checked};
 use crate::ports::Matrix;
 
 pub use peers::{Clients, Peers};
@@ -64,10 +65,27 @@ impl PortsFormat {
         view: &PortsView,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
+        self.write_with(matrix, view, &NotChecked::default(), out)
+    }
+
+    /// Like [`Self::write_view`], but includes the gaps that can hide a port.
+    pub(crate) fn write_with(
+        self,
+        matrix: &Matrix,
+        view: &PortsView,
+        gaps: &NotChecked,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
         match self {
-            Self::Human => human::write(matrix, view, out),
-            Self::Json => json::write(matrix, out),
-            Self::Markdown => markdown::write(matrix, out),
+            Self::Human => {
+                human::write(matrix, view, out)?;
+                not_checked::human(gaps, view.width, out)
+            }
+            Self::Json => json::write(matrix, gaps, out),
+            Self::Markdown => {
+                markdown::write(matrix, out)?;
+                write!(out, "{}", not_checked::markdown(gaps))
+            }
         }
     }
 }

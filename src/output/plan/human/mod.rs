@@ -33,7 +33,10 @@ pub(super) fn write(
 ) -> io::Result<()> {
     let page = &mut Page { out, width: view.width };
     let verdict = words::verdict_with(plan, extras);
-    page.verdict(verdict.sign, &format!("{}: {}", plan.stack, verdict.text))?;
+    page.verdict(
+        verdict.sign,
+        &format!("{}: {}{}", plan.stack, verdict.text, PlanExtras::usual_gaps(extras)),
+    )?;
     problem::write(plan, page)?;
     for concern in PlanExtras::shown(extras, plan) {
         page.blank()?;

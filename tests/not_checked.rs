@@ -1,0 +1,110 @@
+//! Tests the section "Not checked", and the words that the verdict has for the usual gaps.
+
+use crate::support::{Folder, repository};
+
+const PLAIN: &str = "services:\n  web:\n    image: example/web:1.4\n    deploy: {replicas: 1}\n";
+const NODES: &str = "nodes:\n  m1: {role: manager}\n";
+const SCRIPT: (&str, &str) = ("deploy.sh", "docker stack deploy -c stack.yml shop\n");
+const WITH_SECRET: &str = "    secrets: [key]\nsecrets: {key: {external: true}}\n";
+
+fn section(report: &str) -> Vec<&str> {
+    report.split_once("\nNot checked:\n").map_or(Vec::new(), |it| it.1.lines().collect())
+}
+
+#[test]
+fn usual_gaps_take_a_few_words_of_the_verdict() {
+    let folder = repository(&[("stack.yml", PLAIN)]);
+    let verdict = "✓ no problems found in stack.yml; images not checked, stack name guessed\n";
+    assert_eq!(folder.run("check").out, verdict);
+    let gaps = folder.json("check")["not_checked"].clone();
+    assert_eq!((&gaps[0]["kind"], &gaps[1]["kind"]), (&"images".into(), &"stack-name".into()));
+}
+
+#[test]
+fn the_hook_says_nothing_about_usual_gaps() {
+    let folder = repository(&[("stack.yml", PLAIN)]);
+    assert_eq!(folder.run("check --changed stack.yml").out, "✓ no problems found in stack.yml\n");
+    folder.write("stack.yml", format!("{PLAIN}{WITH_SECRET}"));
+    let report = folder.run("check --changed stack.yml").out;
+    assert_eq!(section(&report), ["  external secret key  use --live, or `secrets` in nodes.yml"]);
+}
+
+#[test]
+fn each_topic_has_a_short_line_with_its_own_remedy() {
+    let variables: String =
+        (0..50).map(|it| format!("      V{it}: ${{A_VARIABLE_WITH_A_LONG_NAME_{it}}}\n")).collect();
+    let stack = format!("{PLAIN}    environment:\n{variables}{WITH_SECRET}");
+    let folder = repository(&[
+        SCRIPT,
+        ("stack.yml", &stack),
+        ("examples/compose.yml", PLAIN),
+        ("live.yml", "services:\n  web:\n    environment: [MODE=live]\n"),
+    ]);
+    let report = folder.run("check").out;
+    let expected = [
+        "  skipped files live.yml and examples/compose.yml      pass the file; `check -v` shows why",
+        "  external secret key                                  use --live, or `secrets` in nodes.yml",
+        "  variables A_VARIABLE_WITH_A_LONG_NAME_0 and 49 more  use --env-file, or `given` in settings",
+    ];
+    assert_eq!(section(&report), expected);
+}
+
+#[test]
+fn samples_come_after_the_gaps_that_can_hide_a_failure() {
+    let stack = format!("{PLAIN}{WITH_SECRET}");
+    let folder = repository(&[SCRIPT, ("stack.yml", &stack), ("examples/compose.yml", PLAIN)]);
+    let report = folder.run("check").out;
+    let lines = section(&report);
+    assert!(lines[0].contains("secret key") && lines[1].contains("examples/"), "{report}");
+}
+
+#[test]
+fn a_long_name_does_not_widen_the_section() {
+    for length in [40, 70, 95, 200] {
+        let path = format!("examples/{}/compose.yml", "a".repeat(length));
+        let report = repository(&[SCRIPT, ("stack.yml", PLAIN), (&path, PLAIN)]).run("check").out;
+        let lines = section(&report);
+        assert!(lines.iter().all(|it| it.chars().count() <= 100), "{report}");
+        assert!(report.contains("a/compose.yml") && report.contains("pass the file"), "{report}");
+    }
+}
+
+#[test]
+fn ports_names_what_can_hide_a_port() {
+    let stack = format!("{PLAIN}    ports: ['${{PORT}}:80']\n{WITH_SECRET}");
+    let overlay = ("live.yml", "services:\n  web:\n    environment: [MODE=live]\n");
+    let folder = repository(&[SCRIPT, ("stack.yml", &stack), ("nodes.yml", NODES), overlay]);
+    let report = folder.run("ports").out;
+    let lines = section(&report);
+    assert!(lines.len() == 2 && lines[0].contains("skipped file live.yml"), "{report}");
+    assert!(lines[1].contains("ports that depend on PORT"), "{report}");
+    assert!(folder.run("ports --format markdown").out.contains("- ports that depend on PORT: "));
+    assert_eq!(folder.json("ports shop")["not_checked"][0]["names"][0], "PORT");
+}
+
+#[test]
+fn every_form_of_diff_has_the_section() {
+    let old = format!("{PLAIN}{WITH_SECRET}");
+    let script = "docker stack deploy -c stack.yml shop\ndocker stack deploy -c blog.yml blog\n";
+    let folder = repository(&[("deploy.sh", script), ("stack.yml", &old), ("blog.yml", PLAIN)]);
+    folder.write("stack.yml", old.replace("1.4", "1.5"));
+    folder.write("old.txt", &old);
+    for sides in ["--git main", "--git main shop", "--git main --changed", "old.txt stack.yml"] {
+        for format in ["human"] {
+            let report = folder.run(&format!("diff {sides} --format {format}")).out;
+            assert!(report.lines().next().unwrap().ends_with("; images not checked"), "{report}");
+            assert_eq!(report.matches("external secret key").count(), 1, "{report}");
+        }
+    }
+}
+
+#[test]
+fn a_green_verdict_counts_all_stacks() {
+    let folder = Folder::with(&[
+        ("deploy.sh", "docker stack deploy -c a.yml a\ndocker stack deploy -c b.yml b\n"),
+        ("a.yml", PLAIN),
+        ("b.yml", &format!("{PLAIN}    container_name: web\n")),
+    ]);
+    let report = folder.run("check").out;
+    assert!(report.starts_with("✓ no problems found in 2 stacks, 1 info"), "{report}");
+}
