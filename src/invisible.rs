@@ -62,13 +62,13 @@ impl fmt::Display for Invisible {
     }
 }
 
-/// Points an error to the invisible character that causes it, if there is one. The original help
-/// and fix are dropped, because they would remove a correct key or keep the character.
-pub(crate) fn explain(error: &mut Diagnostic, sources: &Sources) {
-    if let Some(invisible) = Invisible::at(sources, error.span) {
-        error.related(invisible.span, format!("this is {invisible}")).help(invisible.help());
-        error.fix = None;
-    }
+/// Points an error to the invisible character that causes it, if there is one, and returns it. The
+/// original help and fix are dropped, because they would remove a correct key or keep the character.
+pub(crate) fn explain(error: &mut Diagnostic, sources: &Sources) -> Option<Invisible> {
+    let invisible = Invisible::at(sources, error.span)?;
+    error.related(invisible.span, format!("this is {invisible}")).help(invisible.help());
+    error.fix = None;
+    Some(invisible)
 }
 
 fn is_space(character: char) -> bool {

@@ -227,3 +227,17 @@ fn the_baseline_of_the_settings_applies_in_every_directory() {
     folder.write("shop/stack.yml", stack.replace("}", ", API_TOKEN: r8Zp2Lk6Wq9Tn4Bx}"));
     assert_eq!(folder.run("check shop/stack.yml").code, 1);
 }
+
+#[test]
+fn a_url_in_place_of_a_path_does_not_show_its_password() {
+    let settings = "nodes = \"https://ops:Zq8pw77x@example.org/nodes.yml\"\n";
+    let folder = crate::support::Folder::with(&[
+        ("swarm-plan.toml", settings),
+        ("stack.yml", "services: {}\n"),
+    ]);
+    let output = folder.run("check stack.yml");
+    assert!(
+        output.err.contains("ops:***@example.org") && !output.err.contains("Zq8"),
+        "{output:?}"
+    );
+}

@@ -490,3 +490,11 @@ fn an_unknown_filter_gives_no_error() {
     assert_eq!(findings(&folder, "error"), [""; 0]);
     assert!(findings(&folder, "info").contains(&"compose-output-refused".to_owned()));
 }
+
+#[test]
+fn a_broken_file_of_komodo_is_named() {
+    let resources = "[[stack]]\nname = \"shop\n[stack.config]\nswarm = \"main\"\n";
+    let stack = "services:\n  web:\n    image: nginx:1.27\n    deploy: {replicas: 2}\n";
+    let output = repository(&[("komodo.toml", resources), ("stack.yml", stack)]).run("check");
+    assert!(output.out.contains("komodo.toml"), "{output:?}");
+}

@@ -48,7 +48,11 @@ pub(super) fn explain_invisible(found: &mut Found, sources: &Sources) {
                 group => group == Group::Inventory,
             });
         if is_about_spelling {
-            invisible::explain(finding, sources);
+            let cause = invisible::explain(finding, sources);
+            // The parser's guess, such as a missing space, is about text that looks right.
+            if let Some(cause) = cause.filter(|_| finding.rule == rules::id::YAML_SYNTAX) {
+                finding.message = format!("YAML does not allow {cause} here");
+            }
         }
     }
 }

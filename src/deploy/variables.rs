@@ -88,6 +88,7 @@ fn text(path: &Path, files: &dyn Files) -> Result<String, Error> {
         Err(error) if error.kind() == ErrorKind::NotFound => Disk.read(&absolute),
         other => other,
     });
+    let bytes = bytes.and_then(crate::value::env_file::within_limit);
     let bytes = bytes.map_err(|source| Error::Read { path: path.to_owned(), source })?;
     decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })
 }

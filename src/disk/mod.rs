@@ -112,9 +112,18 @@ pub fn read_all(from: impl Read, size: u64) -> io::Result<Vec<u8>> {
     if bytes.len() as u64 > LARGEST { Err(too_large()) } else { Ok(bytes) }
 }
 
-/// Formats a path on one line, by escaping control characters such as line breaks.
+/// Formats a path on one line, by escaping control characters such as line breaks. If it is really a
+/// URL, its password is hidden.
 pub fn shown(path: &Path) -> String {
-    escaped(&path.display().to_string()).into_owned()
+    let mut text = path.display().to_string();
+    let password = text.find(":/").filter(|scheme| *scheme > 1).and_then(|scheme| {
+        let end = scheme + text[scheme..].rfind('@')?;
+        Some(scheme + 2 + text[scheme + 1..end].find(':')?..end)
+    });
+    if let Some(password) = password {
+        text.replace_range(password, "***");
+    }
+    escaped(&text).into_owned()
 }
 
 /// Guesses the name of a stack from its directory. Characters that Swarm rejects are replaced, so

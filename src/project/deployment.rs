@@ -69,6 +69,6 @@ pub enum Reason {
     MadeBase(String),
     /// The settings exclude the file.
     Excluded,
-    /// The file is not valid YAML.
+    /// The file is not valid YAML, or a deploy tool's file has a mistake.
     Unreadable,
 }

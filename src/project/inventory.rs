@@ -60,8 +60,16 @@ impl Inventories {
 /// Returns whether a file lists the nodes of a swarm. Other programs also use the name `nodes.yml`.
 fn is_inventory(path: &Path, files: &dyn Files) -> bool {
     let text = files.size(path).and_then(|_| files.read(path)).ok().and_then(|it| decode(it).ok());
-    let Some(text) = text else { return false };
-    let (cluster, problems) = inventory::read(SourceId::default(), &text);
+    let Some(mut text) = text else { return false };
+    let (mut cluster, mut problems) = inventory::read(SourceId::default(), &text);
+    // With a typo in `nodes`, the file is ours if it is once the key is right.
+    let typo = problems.iter().find(|it| {
+        matches!(&it.kind, Kind::UnknownKey { key, known } if near(key, known.iter().copied()) == Some("nodes"))
+    });
+    if let Some(range) = typo.filter(|_| cluster.nodes.is_empty()).map(|it| it.span.range()) {
+        text.replace_range(range, "nodes");
+        (cluster, problems) = inventory::read(SourceId::default(), &text);
+    }
     let foreign = problems.iter().filter(|it| match &it.kind {
         // A short key can resemble a known key by chance, so do not treat it as a typo.
         Kind::UnknownKey { key, known } => {
@@ -108,7 +116,9 @@ mod tests {
             fs::write(below.join("nodes.yml"), other).unwrap();
             assert_eq!(found(), Some(root.join("nodes.yaml")), "{other}");
         }
-        fs::write(below.join("nodes.yml"), ours).unwrap();
-        assert_eq!(found(), Some(below.join("nodes.yml")));
+        for text in [ours, &ours.replace("nodes:", "node:")] {
+            fs::write(below.join("nodes.yml"), text).unwrap();
+            assert_eq!(found(), Some(below.join("nodes.yml")));
+        }
     }
 }

@@ -87,7 +87,7 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
     // which directories were requested.
     let context = repository_context(&world, &facts, &stacks);
     keep_requested(&mut world, &mut stacks);
-    let (guessed, left_out) =
+    let (guessed, mut left_out) =
         guess_stacks(&world, &context, &stacks, &missing_bases, without_services);
     stacks.extend(guessed.into_iter().map(Discovered::from));
 
@@ -95,6 +95,9 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
 
     let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
+
+    let unreadable = facts.unreadable.iter().cloned();
+    left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
 
     stacks.sort_by(|a, b| a.stack.files.cmp(&b.stack.files));
     (stacks, left_out)

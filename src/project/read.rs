@@ -71,11 +71,16 @@ enum FileClass {
 }
 
 fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> {
-    // A large file is read only if its name shows that it is a script, so that it can be reported.
+    // A large file is read only if its name shows that it is a script or a stack file.
     let is_script = matches!(kind, Kind::Make | Kind::Just)
         || kind == Kind::Shell && path::name(path).contains('.');
-    if !is_script && tree.texts.size(&tree.path(path)).is_ok_and(|it| it > MAX_SCRIPT as u64) {
-        return None;
+    let named = discover::kind_of(path::name(path).as_ref());
+    let size = if is_script { 0 } else { tree.texts.size(&tree.path(path)).unwrap_or(0) };
+    if size > MAX_SCRIPT as u64 {
+        let stack_file = named.and_then(|_| StackFile::read(&tree.text(path)?));
+        let is_stack = named == Some(discover::Kind::Stack);
+        let stack_file = stack_file.or_else(|| is_stack.then(StackFile::broken))?;
+        return Some((path.to_owned(), FileClass::StackFile(stack_file, None)));
     }
     let exact = (kind == Kind::Yaml).then(|| tree.text(path)).flatten();
     let text = exact.or_else(|| read_script(tree, path))?;
@@ -92,8 +97,7 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> 
         // Compose commands matter too: a file that Compose starts is not a stack, but one that it
         // renders may be.
         || !matches!(kind, Kind::Document | Kind::Data) && memmem::find(text.as_bytes(), b"compose").is_some();
-    let is_called_stack =
-        discover::kind_of(path::name(path).as_ref()) == Some(discover::Kind::Stack);
+    let is_called_stack = named == Some(discover::Kind::Stack);
     let may_start = match kind {
         Kind::Yaml => path.starts_with('.') || text.contains(" dest:") && !is_called_stack,
         Kind::Document => path::name(path).to_lowercase().starts_with("readme"),

@@ -35,6 +35,8 @@ pub(super) struct ScriptFacts {
     pub(super) edits: Vec<FileEdit>,
     /// The logins so far in the file that is being read.
     pub(super) logins: Vec<Login>,
+    /// The files of deploy tools that have a mistake, so that their deploys are unknown.
+    pub(super) unreadable: Vec<String>,
     pub(super) budget: Rc<Budget>,
 }
 

@@ -43,3 +43,21 @@ fn a_policy_has_a_limit_of_work() {
         assert!(said.contains(message), "{said}");
     }
 }
+
+#[test]
+fn millions_of_lines_fit_into_memory() {
+    let repository = Repository::new();
+    repository.write("stack.yml", format!("{STACK}{}", "#\n".repeat(30 << 20)));
+    assert!(check(&repository).contains("more than a million"));
+    repository.write("stack.yml", format!("{STACK}    env_file: web.env\n"));
+    repository.write("web.env", "A=1\n".repeat(15 << 20));
+    let said = check(&repository);
+    assert!(said.contains("`web.env`") && said.contains("too large"), "{said}");
+}
+
+#[test]
+fn a_large_stack_file_is_found() {
+    let repository = Repository::new();
+    repository.write("stack.yml", format!("{STACK}    imaeg: a\n#{}", "x".repeat(2 << 20)));
+    assert!(both(&repository.shell("swarm-plan check")).contains("unknown key `imaeg`"));
+}

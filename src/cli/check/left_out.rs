@@ -76,6 +76,6 @@ fn describe_reason(reason: &Reason) -> Cow<'static, str> {
                 .into();
         }
         Reason::Excluded => "the settings exclude it",
-        Reason::Unreadable => "it cannot be read as YAML",
+        Reason::Unreadable => "it has a mistake and cannot be read",
     })
 }

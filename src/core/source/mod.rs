@@ -2,6 +2,7 @@
 
 mod files;
 mod json;
+mod lines;
 
 use std::num::NonZeroU32;
 use std::ops::{Deref, Range};
@@ -206,17 +207,16 @@ pub enum Columns {
 pub struct Source {
     pub name: String,
     pub text: String,
-    line_starts: Vec<u32>,
+    lines: lines::Lines,
     is_ascii: bool,
 }
 
 impl Source {
     pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
         let text = text.into();
-        let breaks = memchr::memchr_iter(b'\n', text.as_bytes()).map(|at| offset(at + 1));
-        let line_starts = std::iter::once(0).chain(breaks).collect();
+        let lines = lines::Lines::of(&text);
         let is_ascii = text.is_ascii();
-        Self { name: name.into(), text, line_starts, is_ascii }
+        Self { name: name.into(), text, lines, is_ascii }
     }
 
     /// Returns the position of a byte offset. An offset past the end or inside a character is
@@ -227,7 +227,7 @@ impl Source {
             offset -= 1;
         }
         let line = self.line_of(offset);
-        let before = &self.text[self.line_starts[line] as usize..offset];
+        let before = &self.text[self.lines.start(&self.text, line).unwrap_or(offset)..offset];
         let column = match columns {
             _ if self.is_ascii => before.len(),
             Columns::Chars => before.chars().count(),
@@ -239,7 +239,7 @@ impl Source {
 
     /// Returns the byte range of a zero-based line, without its line break.
     pub fn line_range(&self, line: usize) -> Range<usize> {
-        let start = |line: usize| self.line_starts.get(line).map(|&start| start as usize);
+        let start = |line: usize| self.lines.start(&self.text, line);
         let end = start(line + 1).map_or(self.text.len(), |next| next - 1);
         let start = start(line).unwrap_or(self.text.len());
         let end = if self.text[start..end].ends_with('\r') { end - 1 } else { end };
@@ -249,7 +249,7 @@ impl Source {
     /// Returns the zero-based line that contains a byte offset.
     pub fn line_of(&self, offset: usize) -> usize {
         let offset = offset.min(self.text.len());
-        self.line_starts.partition_point(|&start| start as usize <= offset) - 1
+        self.lines.line_of(&self.text, offset)
     }
 
     /// Whether the text has ASCII characters only.
@@ -258,7 +258,7 @@ impl Source {
     }
 
     pub fn lines(&self) -> usize {
-        self.line_starts.len()
+        self.lines.count()
     }
 }
 

@@ -1,11 +1,14 @@
 //! Parses the files listed in `env_file`.
 
+use std::io;
 use std::ops::Range;
 
 use crate::value::{Misfit, Refusal};
 
 /// Docker rejects lines of this many bytes or more.
 const LONGEST_LINE: usize = 1 << 16;
+/// The most lines that are read. The variables of so many do not fit into a service.
+const MAX_LINES: usize = 100_000;
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// A variable in an env file.
@@ -67,6 +70,17 @@ impl BadLine {
     pub fn message(&self, path: &str) -> String {
         format!("invalid env file ({path}): {}", self.refusal)
     }
+}
+
+/// Returns the content of an env file, or the error of a file that is too large if it has more than
+/// 100,000 lines.
+#[doc(hidden)]
+pub fn within_limit(file: Vec<u8>) -> io::Result<Vec<u8>> {
+    if memchr::memchr_iter(b'\n', &file).nth(MAX_LINES).is_some() {
+        let text = "longer than the 100,000 lines that are read";
+        return Err(io::Error::new(io::ErrorKind::FileTooLarge, text));
+    }
+    Ok(file)
 }
 
 /// Returns the variables in file order. Duplicates are included, and the last one takes effect.

@@ -86,7 +86,12 @@ impl List {
 }
 
 fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
-    let Ok(resources) = toml::from_str::<Resources>(&script.text) else { return };
+    let Ok(resources) = toml::from_str::<Resources>(&script.text) else {
+        if script.text.contains("swarm") {
+            facts.unreadable.push(script.path.clone());
+        }
+        return;
+    };
     let lines = source::Source::new("", script.text.as_str());
     for Stack { name, config } in resources.stack {
         if config.swarm.is_empty() || !config.file_contents.trim().is_empty() {

@@ -17,6 +17,8 @@ mod terraform;
 mod text;
 mod yaml;
 
+use std::sync::LazyLock;
+
 use memchr::memmem;
 
 pub(super) use text::read_script;
@@ -48,14 +50,16 @@ const TOOL_READERS: [ToolReader; 4] =
 
 /// Returns whether `text` contains `stack deploy`, possibly written as a list of words.
 pub(super) fn mentions_deploy(text: &str) -> bool {
+    // Each line of a long script is searched, so the searchers are built once.
+    static WORDS: LazyLock<[memmem::Finder; 2]> =
+        LazyLock::new(|| ["stack", "docker deploy"].map(memmem::Finder::new));
     let bytes = text.as_bytes();
     let after = |at: usize| {
         let rest = &bytes[at.min(bytes.len())..];
         let gap = rest.iter().take(24).take_while(|it| !it.is_ascii_alphanumeric()).count();
         gap > 0 && (rest[gap..].starts_with(b"deploy") || rest[gap..].starts_with(b"up"))
     };
-    memmem::find_iter(bytes, b"stack").any(|at| after(at + 5))
-        || memmem::find_iter(bytes, b"docker deploy").next().is_some()
+    WORDS[0].find_iter(bytes).any(|at| after(at + 5)) || WORDS[1].find(bytes).is_some()
 }
 
 /// Returns whether `text` contains a command that removes a stack.

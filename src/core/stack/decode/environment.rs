@@ -84,7 +84,7 @@ impl Decoder<'_> {
 
     fn env_file(&mut self, file: &Text) -> Vec<Variable> {
         let path = self.absolute(&file.value);
-        let bytes = match self.disk.read(Path::new(&path)) {
+        let bytes = match self.disk.read(Path::new(&path)).and_then(env_file::within_limit) {
             Ok(bytes) => bytes,
             Err(error) if !file.place.is_unset() && self.is_elsewhere(&error, &path) => {
                 self.files_elsewhere.insert(path);

@@ -80,29 +80,34 @@ fn alternatives(shape: &'static Shape, minor: u8) -> Vec<&'static Shape> {
 /// to suggest where a misplaced key belongs.
 pub fn places(key: &str, minor: u8) -> Vec<String> {
     let mut found = Vec::new();
-    search(&TOP, key, minor, String::new(), &mut found);
+    search(&TOP, key, minor, &mut Vec::new(), &mut found);
     found
 }
 
-fn search(shape: &'static Shape, key: &str, minor: u8, path: String, found: &mut Vec<String>) {
-    let join =
-        |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
-    match shape {
-        Shape::List { item, .. } => search(item, key, minor, join("*"), found),
-        Shape::Map(map) => search(map.value, key, minor, join("*"), found),
-        Shape::OneOf(them) => {
-            them.iter().for_each(|it| search(it, key, minor, path.clone(), found));
+fn search(
+    shape: &'static Shape,
+    key: &str,
+    minor: u8,
+    path: &mut Vec<&'static str>,
+    found: &mut Vec<String>,
+) {
+    let mut enter = |name: &'static str, is_key: bool, shape| {
+        path.push(name);
+        if is_key {
+            found.push(path.join("."));
         }
+        search(shape, key, minor, path, found);
+        path.pop();
+    };
+    match shape {
+        Shape::List { item, .. } => enter("*", false, item),
+        Shape::Map(map) => enter("*", false, map.value),
+        Shape::OneOf(them) => them.iter().for_each(|it| search(it, key, minor, path, found)),
         Shape::Changed { before, since, after } => {
             search(if minor < *since { before } else { after }, key, minor, path, found);
         }
         Shape::Record(record) => {
-            for entry in record.known(minor) {
-                if entry.name == key {
-                    found.push(join(key));
-                }
-                search(entry.shape, key, minor, join(entry.name), found);
-            }
+            record.known(minor).for_each(|it| enter(it.name, it.name == key, it.shape));
         }
         _ => {}
     }
