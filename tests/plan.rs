@@ -787,3 +787,77 @@ fn zone_label_without_zone_key_gets_a_hint() {
         assert_eq!(output.contains("set the key `zone`"), has_hint, "{output}");
     }
 }
+
+fn squeezed(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn the_table_shows_the_state_after_the_asked_failure() {
+    let stack = "\
+services:
+  agent: {image: agent:1, deploy: {mode: global}}
+  db: {image: 'redis:7', deploy: {placement: {constraints: [node.hostname == w1]}}}
+  web: {image: web:1, deploy: {replicas: 2, placement: {constraints: [node.role == worker]}}}
+";
+    let nodes = "nodes: {m1: {role: manager}, w1: {}, w2: {}}\n";
+    let folder = Folder::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
+    let output = squeezed(&folder.run("plan -s shop -c stack.yml --down w1").out);
+    let table = "SERVICE BEFORE AFTER NODES AFTER shop_db 1/1 0/1 ✗ - shop_agent 3/3 2/2 m1, w2 \
+                 shop_web 2/2 2/2 w2 ×2";
+    assert!(output.contains(table), "{output}");
+}
+
+#[test]
+fn the_headline_names_nodes_that_are_down() {
+    let nodes = "\
+nodes:
+  m1: {role: manager}
+  m2: {role: manager, state: down}
+  m3: {role: manager}
+  w1: {state: down}
+  w2: {availability: drain}
+";
+    let stack = "services: {web: {image: web:1}}\n";
+    let folder = Folder::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
+    let output = squeezed(&folder.run("plan -s shop -c stack.yml").out);
+    let headline = "✓ shop: the only task can run; the manager m2 and the worker w1 are down";
+    assert!(output.starts_with(headline), "{output}");
+}
+
+#[test]
+fn a_finished_job_is_planned_for_its_next_run() {
+    let nodes = "\
+nodes: {m1: {role: manager, cpus: 2}, w1: {cpus: 2}}
+services: {shop_migrate: {mode: replicated-job}, shop_report: {mode: global-job}}
+tasks:
+  - {service: shop_migrate, node: w1, state: complete}
+  - {service: shop_report, node: m1, state: complete}
+  - {service: shop_report, node: w1, state: complete}
+";
+    let stack = "\
+services:
+  migrate: {image: api:1, deploy: {mode: replicated-job, resources: {reservations: {cpus: '1'}}}}
+  report: {image: api:1, deploy: {mode: global-job}}
+";
+    let folder = Folder::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
+    let output = squeezed(&folder.run("plan -s shop -c stack.yml").out);
+    assert!(output.contains("shop_migrate 1/1") && output.contains("shop_report 2/2"), "{output}");
+    folder.write("stack.yml", stack.replace("'1'", "'4'"));
+    let output = folder.run("plan -s shop -c stack.yml").out;
+    assert!(output.starts_with("✗ shop: 1 of 3 tasks cannot run"), "{output}");
+}
+
+#[test]
+fn failures_of_several_stacks_keep_the_names_of_the_stacks() {
+    let stack = "services: {db: {image: 'redis:7', deploy: {placement: {constraints: [node.hostname == w1]}}}}\n";
+    let folder = Folder::with(&[
+        ("nodes.yml", "nodes: {m1: {role: manager}, w1: {}}\n"),
+        ("a.yml", stack),
+        ("b.yml", stack),
+        ("deploy.sh", "docker stack deploy -c a.yml shop\ndocker stack deploy -c b.yml blog\n"),
+    ]);
+    let plan = folder.json("plan --down w1");
+    let text = plan["what_if"]["text"].as_str().unwrap();
+    assert!(text.ends_with(": shop_db, blog_db"), "{text}");
+}

@@ -1,4 +1,5 @@
 //! The services that are removed before a deploy creates any: by `docker stack rm`, or by `--prune`.
+//! Also the finished tasks of jobs, which do not count for the run that the deploy starts.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -6,7 +7,7 @@ use std::collections::BTreeSet;
 use rustc_hash::FxHashSet;
 
 use crate::analysis::prepare::Context;
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Task, TaskState};
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::Specs;
 
@@ -35,9 +36,26 @@ fn services_of<'a>(stack: &'a str, cluster: &'a Cluster) -> Vec<&'a str> {
     own.map(|it| it.name.value.as_str()).collect()
 }
 
-/// Returns the swarm without these services and their tasks.
-pub(crate) fn without<'a>(cluster: &'a Cluster, removed: &BTreeSet<String>) -> Cow<'a, Cluster> {
+/// Returns the names of the jobs that the deploy runs. It also runs those that have not changed.
+pub(crate) fn started_jobs(specs: &Specs, context: &Context) -> BTreeSet<String> {
+    let jobs = specs.services.values().filter(|it| it.mode.is_job() && !context.is_export);
+    jobs.map(|it| it.name.clone()).collect()
+}
+
+/// Returns the swarm without the `removed` services and their tasks, and without the finished tasks of
+/// the `jobs`.
+pub(crate) fn without<'a>(
+    cluster: &'a Cluster,
+    removed: &BTreeSet<String>,
+    jobs: &BTreeSet<String>,
+) -> Cow<'a, Cluster> {
     let mut cluster = Cow::Borrowed(cluster);
+    let is_finished = |it: &Task| it.state > TaskState::Running && jobs.contains(&it.service.value);
+    if cluster.tasks.iter().flatten().any(is_finished)
+        && let Some(tasks) = &mut cluster.to_mut().tasks
+    {
+        tasks.retain(|it| !is_finished(it));
+    }
     if !removed.is_empty() {
         let Cluster { services, tasks, running, .. } = cluster.to_mut();
         if let Some(services) = services {

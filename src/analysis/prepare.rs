@@ -77,7 +77,8 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
         specs
     });
     let removed = clearance::removed_services(&specs, &context);
-    let swarm = request.cluster.map(|it| clearance::without(it, &removed));
+    let jobs = clearance::started_jobs(&specs, &context);
+    let swarm = request.cluster.map(|it| clearance::without(it, &removed, &jobs));
     Prepared {
         context,
         stack,

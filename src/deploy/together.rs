@@ -59,6 +59,7 @@ impl Together {
     ) -> Result<Self, Error> {
         let (mut members, mut rejected) = (Vec::new(), Vec::new());
         let (mut facts, mut removed) = (SpecFacts::default(), BTreeSet::new());
+        let mut jobs = BTreeSet::new();
         for deploy in deploys {
             let inputs = deploy.read_for(cluster)?;
             let mut sources = inputs.sources.clone();
@@ -77,9 +78,10 @@ impl Together {
             let specs = prepared.stored_specs().clone();
             facts.extend(&prepared.facts);
             removed.extend(prepared.removed.iter().cloned());
+            jobs.extend(clearance::started_jobs(&specs, &prepared.context));
             members.push(Member { inputs, specs, sign, concerns, not_checked });
         }
-        let cluster = clearance::without(cluster, &removed).into_owned();
+        let cluster = clearance::without(cluster, &removed, &jobs).into_owned();
         Ok(Self { specs: merge(&members), members, rejected, cluster, facts })
     }
 

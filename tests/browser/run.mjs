@@ -68,7 +68,8 @@ const tests = {
       const folder = join(stories, story);
       const [text, facts] = [plan(folder, "html"), JSON.parse(plan(folder, "json"))];
       const { page, done } = await open(story, text);
-      assert.equal(await page.locator("h1").innerText(), `${facts.stack}: ${facts.summary.text}`);
+      assert.equal(await page.locator("h1").innerText(), `${facts.stack}: ${facts.summary.text.replaceAll("`", "")}`);
+      assert.doesNotMatch(await page.locator("main").innerText(), /`/, story);
       assert.equal(await page.locator(".node").count(), facts.nodes.length, story);
       assert.equal(await page.locator("[data-update]").count(), facts.update.length, story);
       assert.equal(await page.locator("[data-pending]").count(), facts.pending.length, story);
@@ -125,6 +126,9 @@ const tests = {
     const { page, done } = await open("click", plan(join(stories, "node-lost"), "html"));
     const node = (name) => page.locator(`[data-node="${name}"]`);
     const chips = (name) => node(name).locator(".task").allInnerTexts();
+    // The page opens with the failure that `--down` asks for.
+    assert.match(await page.locator("[data-lost]").innerText(), /✗ If w1 fails/);
+    await page.keyboard.press("Escape");
     assert.deepEqual(await chips("w2"), ["api ×2", "db"]);
     await node("w1").click();
     assert.equal(await node("w1").getAttribute("aria-pressed"), "true");
@@ -146,6 +150,7 @@ const tests = {
 
   async "the page can be used with only the keyboard"() {
     const { page, done } = await open("keyboard", plan(join(stories, "node-lost"), "html"));
+    await page.keyboard.press("Escape");
     for (let presses = 0; presses < 30 && !(await page.evaluate(() => document.activeElement.matches(".node"))); presses++) await page.keyboard.press("Tab");
     const focused = () => page.evaluate(() => document.activeElement.dataset.node);
     assert.equal(await focused(), "m1");
@@ -201,7 +206,7 @@ const tests = {
     const { page, done } = await open("pending", plan(join(stories, "pending-by-constraint"), "html"));
     const rows = await page.locator("[data-pending=shop_db] tr").evaluateAll((them) => them.map((row) => [...row.cells].map((it) => it.innerText.trim() + (it.className === "first" ? " (Swarm's)" : ""))));
     assert.deepEqual(rows[0], ["nodes", "ready", "resources", "constraints"]);
-    assert.deepEqual(rows.find((it) => it[0] === "w2"), ["w2", "✓", "✗ has only 2 GiB of memory free (4 GiB needed) (Swarm's)", "✗ does not match `node.labels.storage == ssd`"]);
+    assert.deepEqual(rows.find((it) => it[0] === "w2"), ["w2", "✓", "✗ has only 2 GiB of memory free (4 GiB needed) (Swarm's)", "✗ does not match node.labels.storage == ssd"]);
     assert.match(await page.locator("#problems").innerText(), /docker node update --label-add storage=ssd w1/);
     await done();
   },

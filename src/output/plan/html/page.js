@@ -15,18 +15,18 @@
       if (key.startsWith("on")) it.addEventListener(key.slice(2), value);
       else if (value !== null && value !== undefined && value !== false) it.setAttribute(key, value);
     }
-    it.append(...children.flat(3).filter((child) => child !== null && child !== undefined));
+    it.append(...children.flat(Infinity).filter((child) => child !== null && child !== undefined));
     return it;
   }
   const services = new Map(plan.services.map((it, at) => [it.name, { ...it, hue: HUES[at % HUES.length] }]));
   const service = (name) => services.get(name) || { name, key: null, hue: 0, reservations: { nano_cpus: 0, memory_bytes: 0 } };
-  const short = (name) => service(name).key || name;
+  const short = (name) => (plan.stacks ? null : service(name).key) || name;
   const plural = (count, what) => `${count} ${what}${count === 1 ? "" : "s"}`;
   const few = (names, most = 8) => names.slice(0, most).join(", ") + (names.length > most ? ` and ${names.length - most} more` : "");
   const dot = (name) => make("span", { class: "dot", style: `--h:${service(name).hue}`, "aria-hidden": "true" });
   const named = (name) => [dot(name), " ", name];
   /** Returns the parts of a message, with the text between backticks as code. */
-  const withCode = (text) => text.split("`").map((part, at, all) => (at % 2 && at + 1 < all.length ? make("code", null, part) : part));
+  const withCode = (text) => text.split(/`([^`]*)`/).map((part, at) => (at % 2 ? make("code", null, part) : part));
   const sign = (good) => make("b", { class: good ? "good" : "bad" }, good ? "✓" : "✗");
   /** A table. On a narrow screen, the style shows each row as a block, with `data-label` before each cell. */
   function table(heads, rows) {
@@ -60,14 +60,14 @@
   const { summary } = plan;
   main.append(make("header", { class: `card verdict ${summary.verdict}` },
     make("span", { class: "sign", "aria-hidden": "true" }, SIGNS[summary.verdict]),
-    make("div", null, make("h1", null, `${plan.stack}: `, make("span", { class: "said" }, summary.text)))));
+    make("div", null, make("h1", null, `${plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))))));
 
   // The problems and the table of services, with the same text as in the terminal.
   const fixes = (them) => (them.length ? [make("h3", null, them.length === 1 ? "Fix" : "Fix one of these"), make("ul", { class: "helps" }, them.map((it) => make("li", null,
     withCode(it.text), it.text && it.commands.length ? ":" : "", it.commands.length ? make("pre", { class: "mono" }, it.commands.join(" &&\n")) : null)))] : null);
   if (answer.problems.length) {
     section("problems", answer.problems.length === 1 ? "Problem" : "Problems", answer.problems.map((it) => make("div", { class: "card" }, make("p", null, withCode(it.lead)),
-      it.rows.length ? table(["", ""], it.rows.map(([name, text]) => [name, withCode(text)])) : null, it.end ? make("p", null, it.end) : null, fixes(it.fixes))));
+      it.rows.length ? table(["", ""], it.rows.map(([name, text]) => [name, withCode(text)])) : null, it.end ? make("p", null, withCode(it.end)) : null, fixes(it.fixes))));
   }
   if (answer.rows.length) {
     section("services", "Services", make("div", { class: "card" }, table(answer.heads.map((it) => it.toLowerCase()), answer.rows.map((row) => row.map((it, at) => (at === 0 ? named(it.text) : make("span", { class: it.bad ? "bad" : null }, it.text))))),
@@ -166,9 +166,9 @@
     const hits = failure.services.map((it) => [named(it.service), String(it.before), make("span", { class: it.at_once < it.before ? "doubtful" : null }, String(it.at_once)),
       make("span", { class: it.after < it.before ? "bad" : "good" }, String(it.after))]);
     return make("div", { class: `card told ${failure.survived ? "good" : "bad"}`, "data-lost": failure.lost },
-      make("header", null, make("h3", { class: failure.survived ? "good" : "bad" }, `${failure.survived ? "✓" : "✗"} Without ${failure.lost}`),
+      make("header", null, make("h3", { class: failure.survived ? "good" : "bad" }, `${failure.survived ? "✓" : "✗"} ${failure.kind === "asked" ? "If" : "Without"} ${failure.lost}`),
         make("button", { class: "small", type: "button", onclick: () => choose(failure) }, "bring it back (Esc)")),
-      make("p", null, failure.text),
+      make("p", null, withCode(failure.text)),
       hits.length ? table(["service", "running before", "after the failure", "after the recovery"], hits) : null,
       rows.length ? table(["task", "result"], rows) : null,
       left > 0 ? make("p", { class: "soft" }, `and ${left} more`) : null,
@@ -239,7 +239,7 @@
       const row = (reason) => [few(reason.nodes), ...shown.map((filter) => {
         const refusal = reason.refusals.find((refusal) => refusal.filter === filter);
         if (!refusal) return make("td", { class: "good" }, "✓");
-        return make("td", { class: refusal === reason.refusals[0] ? "first" : null }, make("b", { class: "bad" }, "✗"), " ", refusal.lacks.join("; "));
+        return make("td", { class: refusal === reason.refusals[0] ? "first" : null }, make("b", { class: "bad" }, "✗"), " ", withCode(refusal.lacks.join("; ")));
       })];
       return make("div", { class: "card", "data-pending": it.service },
         make("h3", null, named(it.service), " ", make("span", { class: "bad" }, `${plural(it.tasks, "task")} pending`)),
@@ -278,10 +278,10 @@
     const first = (them) => make("th", { scope: "row", class: "many" }, ...names(them).flat(3).filter((it) => it !== null));
     const all = plan.quorum.managers.length;
     const matrix = hit.length ? [make("p", { class: "soft" }, "Tasks that run after the recovery:"),
-      table(["if this fails", ...hit.map((it) => it.key || it.name), "managers"], shown.map((them) => [first(them), ...hit.map((it) => cell(them[0], it)),
+      table(["if this fails", ...hit.map((it) => short(it.name)), "managers"], shown.map((them) => [first(them), ...hit.map((it) => cell(them[0], it)),
         make("td", { class: them[0].quorum ? "soft" : "bad" }, `${them[0].managers} of ${all}${them[0].quorum ? "" : " ✗"}`)]))] : null;
     section("losses", "Failures", make("div", { class: "card" }, matrix, table(["if this fails", "result"],
-      [...rows.values()].slice(0, 60).map((them) => [make("th", { scope: "row", class: "many" }, ...names(them).flat(3).filter((it) => it !== null)), [sign(them[0].survived), " ", them[0].text]])),
+      [...rows.values()].slice(0, 60).map((them) => [make("th", { scope: "row", class: "many" }, ...names(them).flat(3).filter((it) => it !== null)), [sign(them[0].survived), " ", withCode(them[0].text)]])),
     more > 0 ? make("p", { class: "soft" }, `and ${more} more`) : null));
   }
 
@@ -294,7 +294,7 @@
     section("placement", "Placement", make("div", { class: "card" }, table(["service", "tasks", "nodes", "reason", "each reserves", ""], plan.services.map((it) => {
       const { nano_cpus, memory_bytes } = it.reservations;
       const reserves = [nano_cpus ? `${cpus(nano_cpus)} CPU${nano_cpus === 1e9 ? "" : "s"}` : null, memory_bytes ? memory(memory_bytes) : null].filter(Boolean).join(", ");
-      return [named(it.name), make("b", { class: it.pending ? "bad" : "good" }, `${it.placed}/${it.wanted}`), few(where(it.name), 12), make("span", { class: "soft" }, (it.why && it.why.text) || ""),
+      return [named(it.name), make("b", { class: it.pending ? "bad" : "good" }, `${it.placed}/${it.wanted}`), few(where(it.name), 12), make("span", { class: "soft" }, withCode((it.why && it.why.text) || "")),
         reserves || make("span", { class: "soft" }, "nothing"),
         [it.mode !== "replicated" ? it.mode : null, it.key === null ? "already runs" : null, it.varies ? "other nodes are as good" : null].filter(Boolean).join("; ")];
     }))));
@@ -423,12 +423,12 @@
           make("b", { class: it.min_running === 0 ? "bad" : it.min_running < it.running ? "doubtful" : "good" }, `${it.min_running} of ${it.running}`), " running, ",
           it.duration_ms === null ? make("b", { class: "bad" }, "cannot finish") : `takes about ${time(it.duration_ms)}`),
         it.dead_ends.filter((end, at, all) => all.findIndex((other) => other.text === end.text) === at).map((end) =>
-          make("p", { class: "ends" }, make("b", { class: end.kind === "overlap" ? "doubtful" : "bad" }, end.kind === "overlap" ? "!" : "✗"), ` ${end.text}`)));
+          make("p", { class: "ends" }, make("b", { class: end.kind === "overlap" ? "doubtful" : "bad" }, end.kind === "overlap" ? "!" : "✗"), " ", withCode(end.text))));
       const fill = () => {
         if (courses.has(it.service)) return;
         const made = course(it);
         courses.set(it.service, made);
-        details.append(...made.parts.filter(Boolean), it.crash.text ? make("p", { class: "legend" }, it.crash.text) : "");
+        details.append(...made.parts.filter(Boolean), it.crash.text ? make("p", { class: "legend" }, withCode(it.crash.text)) : "");
       };
       if (details.open) fill();
       details.addEventListener("toggle", fill);
@@ -447,7 +447,7 @@
   }
   if (plan.capacity.length) {
     section("room", "Capacity", make("div", { class: "card" }, table(["service", "more tasks", "limit"], plan.capacity.map((it) => [named(it.service),
-      it.more === null ? "no limit" : String(it.more), it.limits.map((limit) => limit.what).join("; ")]))));
+      it.more === null ? "no limit" : String(it.more), withCode(it.limits.map((limit) => limit.what).join("; "))]))));
   }
   const { managers, reachable, needed, spare, kept, warnings } = plan.quorum;
   if (managers.length) {
@@ -455,7 +455,7 @@
       `${plural(managers.length, "manager")}${reachable < managers.length ? `, ${reachable} reachable` : ""}, quorum ${needed}: `,
       make("b", { class: !kept ? "bad" : spare ? "good" : "doubtful" }, !kept ? "Swarm refuses every change" : spare ? `tolerates ${plural(spare, "failure")}` : "tolerates no failure")),
     make("p", { class: "soft" }, managers.join(", ")),
-    warnings.map((it) => make("p", { class: "doubtful" }, it))));
+    warnings.map((it) => make("p", { class: "doubtful" }, withCode(it)))));
   }
   main.append(make("footer", null, `swarm-plan ${plan.version}${summary.left_out ? ` · ${summary.left_out}` : ""}`));
 
@@ -463,7 +463,7 @@
   function follow() {
     const asked = new URLSearchParams(location.hash.slice(1));
     const name = asked.get("without");
-    lost = (name !== null && failures.find((it) => it.lost === name)) || null;
+    lost = (name === null ? plan.what_if : failures.find((it) => it.lost === name)) || null;
     draw();
     const details = [...document.querySelectorAll("[data-update]")].find((it) => it.getAttribute("data-update") === asked.get("update"));
     if (details) {

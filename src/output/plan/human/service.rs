@@ -4,7 +4,7 @@ use std::io;
 
 use crate::output::WIDTH;
 use crate::output::plan::page::{Cell, Page, Table};
-use crate::output::plan::words::{self, Row};
+use crate::output::plan::words::{self, Row, RowAfter};
 use crate::plan::Plan;
 use crate::plural::count;
 
@@ -19,6 +19,9 @@ const NODES: usize = 3;
 
 /// Writes the table of services. With `whole`, no service is left out.
 pub(super) fn write(plan: &Plan, whole: bool, page: &mut Page) -> io::Result<()> {
+    if let Some(failure) = &plan.what_if {
+        return write_after(words::rows_after(plan, failure), whole, page);
+    }
     let mut rows = words::rows(plan);
     let all = rows.len();
     if all == 0 {
@@ -47,16 +50,49 @@ pub(super) fn write(plan: &Plan, whole: bool, page: &mut Page) -> io::Result<()>
             blocks(&rows, update, page)?;
         }
     }
-    match all - rows.len() {
+    write_rest(rows.len(), all, page)
+}
+
+/// Writes the table for `--down` and `--drain`.
+fn write_after(mut rows: Vec<RowAfter>, whole: bool, page: &mut Page) -> io::Result<()> {
+    let all = rows.len();
+    if all == 0 {
+        return Ok(());
+    }
+    if all > MANY && !whole {
+        rows.retain(|it| it.after.sign.is_some());
+    }
+    page.blank()?;
+    if !rows.is_empty() {
+        page.table(&table_after(&rows))?;
+    }
+    write_rest(rows.len(), all, page)
+}
+
+/// Counts the services that have no row.
+fn write_rest(shown: usize, all: usize, page: &mut Page) -> io::Result<()> {
+    match all - shown {
         0 => Ok(()),
-        rest if rows.is_empty() => page.line(0, &format!("{rest} services without a problem")),
+        rest if shown == 0 => page.line(0, &format!("{rest} services without a problem")),
         rest => page.line(0, &format!("and {rest} more services without a problem")),
     }
 }
 
 /// Returns the table of all services, without a limit on its width.
 pub(in crate::output::plan) fn services(plan: &Plan) -> Table {
-    table(&words::rows(plan), column(plan), NODES)
+    match &plan.what_if {
+        Some(failure) => table_after(&words::rows_after(plan, failure)),
+        None => table(&words::rows(plan), column(plan), NODES),
+    }
+}
+
+fn table_after(rows: &[RowAfter]) -> Table {
+    let mut table = Table::new(&["SERVICE", "BEFORE", "AFTER", "NODES AFTER"], &[]);
+    for RowAfter { name, before, after, nodes } in rows {
+        let nodes = Cell::from(names(nodes, NODES));
+        table.rows.push(vec![Cell::from(name.as_str()), before.clone(), after.clone(), nodes]);
+    }
+    table
 }
 
 /// Returns the heading of the update column.
@@ -69,12 +105,11 @@ fn table(rows: &[Row], update: &str, nodes: usize) -> Table {
     let heads = vec!["SERVICE", "TASKS", "NODES", update, "IF ONE NODE FAILS"];
     let mut table = Table::new(&heads, &[]);
     for service_row in rows {
-        let failure = service_row.failure.as_ref().map(|(node, what)| format!("{node}: {what}"));
         let mut row = vec![Cell::from(service_row.name.as_str()), service_row.tasks.clone()];
         row.push(Cell::from(names(&service_row.nodes, nodes)));
         row.extend([
             service_row.update.clone(),
-            Cell::from(failure.unwrap_or_else(|| "-".to_owned())),
+            Cell::from(service_row.failure.as_deref().unwrap_or("-")),
         ]);
         table.rows.push(row);
     }
@@ -111,8 +146,8 @@ fn blocks(rows: &[Row], update: &str, page: &mut Page) -> io::Result<()> {
         if service_row.update.text != "-" {
             page.entry(2, &format!("{}: {}", update.to_lowercase(), service_row.update.text))?;
         }
-        if let Some((node, what)) = &service_row.failure {
-            page.entry(2, &format!("if {node} fails: {what}"))?;
+        if let Some(effect) = &service_row.failure {
+            page.entry(2, &format!("if one node fails: {effect}"))?;
         }
     }
     Ok(())

@@ -120,7 +120,10 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
         *fates.entry(fate(step)).or_default().entry(step.service).or_default() += 1;
     }
     let name = |(service, tasks): (&usize, &usize)| {
-        let name = plan.services[*service].short_name();
+        // With several stacks, the name of the stack is not the title, and has to stay.
+        let name = plan.services[*service].name;
+        let name =
+            name.strip_prefix(plan.stack).and_then(|it| it.strip_prefix('_')).unwrap_or(name);
         if *tasks == 1 { name.to_owned() } else { format!("{name}\u{a0}×{tasks}") }
     };
     let line = |((_, word), services): (&(u8, &str), &BTreeMap<usize, usize>)| {

@@ -24,8 +24,8 @@ pub(super) use matrix::{Cell, Line, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::{example, near, order};
 pub(super) use problem::{ProblemText, problems, waiting};
-pub(super) use quorum::{quorum, shared};
-pub(super) use row::{Row, replaces, rows, unrecovered};
+pub(super) use quorum::{lost_nodes, quorum, shared};
+pub(super) use row::{Row, RowAfter, replaces, rows, rows_after, unrecovered};
 pub(super) use update::{
     assumed, availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
 };

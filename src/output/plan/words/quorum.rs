@@ -1,8 +1,9 @@
 //! The wording of the managers' quorum.
 
-use crate::output::text::listed;
+use crate::cluster::NodeStatus;
+use crate::output::text::{few, listed};
 use crate::plan::{Plan, Quorum};
-use crate::plural::count;
+use crate::plural::{count, plural};
 
 /// Returns a line such as `3 managers, quorum 2: tolerates 1 failure`, or `None` if no manager is
 /// known.
@@ -17,6 +18,22 @@ pub(in crate::output) fn quorum(quorum: &Quorum) -> Option<String> {
     let text =
         format!("{}{reachable}, quorum {}: {tolerates}", count(all, "manager"), quorum.needed());
     (all > 0).then_some(text)
+}
+
+/// Names the nodes that are down already, such as `the manager m2 and the worker w1 are down`.
+pub(in crate::output::plan) fn lost_nodes(plan: &Plan) -> Option<String> {
+    let nodes = (0_u32..).zip(&plan.cluster.nodes);
+    let lost: Vec<u32> =
+        nodes.filter(|it| it.1.state.value != NodeStatus::Ready).map(|it| it.0).collect();
+    let group = |(role, is_manager): (&str, bool)| {
+        let own = lost.iter().filter(|it| plan.quorum.managers.contains(it) == is_manager);
+        let names: Vec<&str> = own.map(|it| plan.node(*it)).collect();
+        (!names.is_empty()).then(|| format!("the {} {}", plural(names.len(), role), few(&names)))
+    };
+    let groups: Vec<_> =
+        [("manager", true), ("worker", false)].into_iter().filter_map(group).collect();
+    let verb = if lost.len() == 1 { "is" } else { "are" };
+    (!lost.is_empty()).then(|| format!("{} {verb} down", listed(&groups)))
 }
 
 /// Describes zones and hosts with several managers. The flag is set if their failure breaks the

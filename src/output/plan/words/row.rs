@@ -9,7 +9,7 @@ use crate::output::plan::words::loss::reason;
 use crate::output::plan::words::{availability, job};
 use crate::output::signs::Sign;
 use crate::output::text::few;
-use crate::plan::{Failure, Hit, Lost, Move, Outcome, Plan, is_running};
+use crate::plan::{Failure, Hit, Lost, Move, Outcome, Plan, Service, is_running};
 
 /// The row of one service.
 pub(in crate::output::plan) struct Row {
@@ -20,16 +20,15 @@ pub(in crate::output::plan) struct Row {
     pub(in crate::output::plan) nodes: Vec<String>,
     /// The availability and duration of an update, such as `no downtime, takes ~2m45s`.
     pub(in crate::output::plan) update: Cell,
-    /// The node whose failure is worst for the service, and the effect, such as `2/4 run for 55s`.
-    pub(in crate::output::plan) failure: Option<(String, String)>,
+    /// The effect of the node failure that is worst for the service, such as `stays down (w1)`.
+    pub(in crate::output::plan) failure: Option<String>,
     pub(in crate::output::plan) is_bad: bool,
 }
 
 /// Returns whether the deploy updates running services. If so, the table shows this update instead
 /// of the next one.
 pub(in crate::output::plan) fn replaces(plan: &Plan) -> bool {
-    plan.updates.iter().any(|it| it.is_deploy)
-        || plan.services.iter().any(crate::plan::Service::is_refused)
+    plan.updates.iter().any(|it| it.is_deploy) || plan.services.iter().any(Service::is_refused)
 }
 
 /// The rows of the stack's services, those with a problem first.
@@ -43,25 +42,16 @@ pub(in crate::output::plan) fn rows(plan: &Plan) -> Vec<Row> {
 
 fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
     let service = &plan.services[at];
-    let down = service.down.as_ref().map_or(0, |it| it.tasks.saturating_sub(it.running) as usize);
-    let running = service.running().saturating_sub(down);
-    let running = if service.is_rejected() { 0 } else { running };
-    let count = format!("{running}/{}", service.wanted());
-    let waits = plan.job_of(at).is_some_and(|it| it.done_at.is_some());
-    let tasks = if (service.missing() > 0 || service.is_rejected()) && !waits {
-        Cell::signed(&format!("{count} ✗"), Sign::Fails)
-    } else {
-        Cell::from(count)
-    };
+    let tasks = tasks(plan, at);
     let update = update(plan, at, is_deploy);
     // Jobs have no failure cell: they are not meant to keep running, and Swarm does not move their
     // tasks.
     let failure = worst
         .filter(|_| !service.spec.mode.is_job() && !service.is_rejected())
-        .map(|(it, hit)| (name(plan, it), outcome(plan, it, hit)));
+        .map(|(it, hit)| outcome(plan, it, hit));
     Row {
         name: service.name.to_owned(),
-        nodes: places(plan, at),
+        nodes: places(plan, nodes_of(service)),
         is_bad: [&tasks, &update].iter().any(|it| it.sign == Some(Sign::Fails)),
         tasks,
         update,
@@ -69,12 +59,79 @@ fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
     }
 }
 
-/// Lists the nodes that run a service's tasks, such as `w1 ×2`.
-fn places(plan: &Plan, at: usize) -> Vec<String> {
-    let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
+/// Returns the number of tasks that run after the deploy.
+fn running(service: &Service) -> usize {
+    let down = service.down.as_ref().map_or(0, |it| it.tasks.saturating_sub(it.running) as usize);
+    if service.is_rejected() { 0 } else { service.running().saturating_sub(down) }
+}
+
+/// Returns the running and the desired number of tasks, such as `2/4`.
+pub(in crate::output::plan) fn tasks(plan: &Plan, at: usize) -> Cell {
     let service = &plan.services[at];
+    let count = format!("{}/{}", running(service), service.wanted());
+    let waits = plan.job_of(at).is_some_and(|it| it.done_at.is_some());
+    if (service.missing() > 0 || service.is_rejected()) && !waits {
+        Cell::signed(&format!("{count} ✗"), Sign::Fails)
+    } else {
+        Cell::from(count)
+    }
+}
+
+/// The row of one service in the table for `--down` and `--drain`.
+pub(in crate::output::plan) struct RowAfter {
+    pub(in crate::output::plan) name: String,
+    pub(in crate::output::plan) before: Cell,
+    /// The running and the desired number of tasks when Swarm has replaced all that it can.
+    pub(in crate::output::plan) after: Cell,
+    /// The nodes of those tasks, such as `w1 ×2`.
+    pub(in crate::output::plan) nodes: Vec<String>,
+}
+
+/// The rows of the stack's services after a failure, those with a problem first.
+pub(in crate::output::plan) fn rows_after(plan: &Plan, failure: &Failure) -> Vec<RowAfter> {
+    let row = |(at, service): (usize, &Service)| {
+        let (before, moves) = (tasks(plan, at), failure.moves_of(at));
+        let kept = nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
+        let moved = moves.iter().filter(|_| !service.is_rejected());
+        let moved = moved.filter_map(|it| match it.outcome {
+            Outcome::To(node) => Some(node),
+            _ => None,
+        });
+        let after = match failure.hit_of(at) {
+            None => before.clone(),
+            Some(hit) => {
+                // A global service needs no task on a node that is gone.
+                let gone = moves.iter().filter(|it| it.outcome == Outcome::Gone).count() as u64;
+                let wanted = service.wanted().saturating_sub(gone).max(1);
+                let left = hit.after.min(running(service)) as u64;
+                if left < wanted {
+                    Cell::signed(&format!("{left}/{wanted} ✗"), Sign::Fails)
+                } else if loses_data(failure, at) {
+                    Cell::signed(&format!("{left}/{wanted} ✗ without data"), Sign::Fails)
+                } else {
+                    Cell::from(format!("{left}/{wanted}"))
+                }
+            }
+        };
+        let nodes = places(plan, kept.chain(moved));
+        RowAfter { name: service.name.to_owned(), before, after, nodes }
+    };
+    let own = plan.services.iter().enumerate().filter(|it| it.1.key.is_some());
+    let mut rows: Vec<RowAfter> = own.map(row).collect();
+    rows.sort_by_key(|it| it.after.sign.is_none());
+    rows
+}
+
+/// Returns the node of each running task.
+fn nodes_of(service: &Service) -> impl Iterator<Item = u32> {
     let running = service.tasks.iter().filter(|it| is_running(it) && !service.is_rejected());
-    for node in running.filter_map(|it| it.node) {
+    running.filter_map(|it| it.node)
+}
+
+/// Counts the tasks on each node, such as `w1 ×2`.
+fn places(plan: &Plan, nodes: impl Iterator<Item = u32>) -> Vec<String> {
+    let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
+    for node in nodes {
         *counts.entry(node).or_default() += 1;
     }
     let place = |(node, count): (u32, usize)| match count {
@@ -155,16 +212,18 @@ fn name(plan: &Plan, failure: &Failure) -> String {
 /// cannot.
 fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
     let Hit { before, at_once, after, back_after, .. } = *hit;
+    let node = name(plan, failure);
     if loses_data(failure, hit.service) {
-        return "starts without data".to_owned();
+        return format!("starts without data ({node})");
     }
     let wanted = plan.services[hit.service].wanted().max(before as u64);
-    match (back_after, at_once) {
+    let effect = match (back_after, at_once) {
         (Some(back), 0) if after == before => format!("down for {}", time(back)),
         (Some(back), _) if after == before => format!("{at_once}/{wanted} run for {}", time(back)),
         _ if after == 0 => "stays down".to_owned(),
         _ => format!("stays at {after}/{wanted}"),
-    }
+    };
+    format!("{effect} ({node})")
 }
 
 /// Returns warnings for services that stay down or lose their data if one node fails. Equal

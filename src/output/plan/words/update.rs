@@ -23,7 +23,8 @@ pub(in crate::output::plan) fn pace(update: &Update) -> String {
     format!("{order}, {} at a time", count(update.at_once, "task"))
 }
 
-/// Describes the lowest availability during an update: `no downtime`, `3/4 run` or `down for 12s`.
+/// Describes the lowest availability during an update: `no downtime`, `3 of 4 up` or
+/// `down for 12s`.
 pub(in crate::output::plan) fn availability(plan: &Plan, update: &Update) -> String {
     let (before, least) = (update.course.initial_running, update.course.min_running);
     // Tasks that the deploy removes by scaling down do not count as downtime.
@@ -33,7 +34,7 @@ pub(in crate::output::plan) fn availability(plan: &Plan, update: &Update) -> Str
         _ if least >= before => "no downtime".to_owned(),
         (0, Some(lasts)) => format!("down for {}", time(lasts)),
         (0, None) => "down".to_owned(),
-        _ => format!("{least}/{before} run"),
+        _ => format!("{least} of {before} up"),
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::analysis::outcome;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::loss::starts_with_empty_volume;
-use crate::output::plan::words::lost;
+use crate::output::plan::words::{lost, lost_nodes};
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, Problem, Service};
@@ -50,6 +50,11 @@ pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtr
         (Some((_, text)), _) => format!("{all}, but {text}"),
         (None, outcome::Sign::Risk) => format!("{all}, but `swarm-plan diff` shows a risk"),
         (None, outcome::Sign::Works) => all,
+    };
+    // Without a quorum, the problem itself names the managers.
+    let text = match lost_nodes(plan).filter(|_| plan.quorum.is_kept()) {
+        Some(nodes) => format!("{text}; {nodes}"),
+        None => text,
     };
     Verdict { sign: sign.into(), text, causes }
 }
