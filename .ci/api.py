@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that the library still has the public API of its releases.
+"""Checks that the library still has the public API of its releases, and no more.
 
 Usage: api.py [--add] [DIRECTORY]
 
@@ -7,7 +7,7 @@ Usage: api.py [--add] [DIRECTORY]
 struct or enum lists all fields or variants if a program can rely on there being no others. Items
 marked `#[doc(hidden)]` are not promised, but they can keep an earlier promise.
 
---add adds the current API to the file, for a release. DIRECTORY has rustdoc's JSON of both crates;
+--add adds the current API to the file, which promises it. DIRECTORY has rustdoc's JSON of both crates;
 without it, cargo generates them.
 """
 import json
@@ -272,8 +272,14 @@ def main():
         print(f"released: {promise}\n     now: {now[0] if now else 'missing'}")
     if broken:
         sys.exit(f"{len(broken)} released items changed. Keep them, and add what is new under a new name.")
+    documented = set(Api(directory, False, released_paths).lines())
+    promised = {it.split(": ")[0] for it in released}
+    added = sorted({it.split(": ")[0] for it in documented} - promised)
     if "--add" in sys.argv:
-        write_released(released | set(Api(directory, False, released_paths).lines()))
+        write_released(released | documented)
+    elif added:
+        print(*added, sep="\n")
+        sys.exit(f"{len(added)} items became public. Make them `pub(crate)` or `#[doc(hidden)]`, or promise them with --add.")
     print(f"the library keeps all {len(released)} promises of its releases")
 
 

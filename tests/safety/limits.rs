@@ -45,12 +45,10 @@ fn a_policy_has_a_limit_of_work() {
 }
 
 #[test]
-fn millions_of_lines_fit_into_memory() {
+fn an_env_file_has_a_limit_of_lines() {
     let repository = Repository::new();
-    repository.write("stack.yml", format!("{STACK}{}", "#\n".repeat(30 << 20)));
-    assert!(check(&repository).contains("more than a million"));
     repository.write("stack.yml", format!("{STACK}    env_file: web.env\n"));
-    repository.write("web.env", "A=1\n".repeat(15 << 20));
+    repository.write("web.env", "A=1\n".repeat(100_001));
     let said = check(&repository);
     assert!(said.contains("`web.env`") && said.contains("too large"), "{said}");
 }

@@ -54,6 +54,12 @@ mod tests {
 
     use super::Lines;
 
+    #[test]
+    fn is_much_smaller_than_a_text_of_line_breaks() {
+        let text = "\n".repeat(1 << 20);
+        assert!(size_of_val(&Lines::of(&text).0[..]) <= text.len() / 16);
+    }
+
     proptest! {
         #[test]
         fn agrees_with_a_list_of_all_lines(lengths in prop::collection::vec(prop_oneof![0..3_usize, 125..131_usize, 0..400_usize], 0..12)) {
