@@ -306,6 +306,7 @@ fn env_files_apply_to_both_sides_of_a_diff() {
         assert_eq!((code(&output), err(&output)), (0, ""), "{args:?}");
         assert!(out(&output).contains("hostname"), "{}", out(&output));
     }
+    fs::write(dir.path().join("deploy.sh"), "docker stack deploy -c stack.yml shop\n").unwrap();
     let nothing = run(dir.path(), &["diff", "--git", "HEAD", "-s", "nothing"]);
     assert_eq!((code(&nothing), out(&nothing)), (2, ""));
     assert!(err(&nothing).contains("`nothing`"), "{}", err(&nothing));

@@ -127,3 +127,21 @@ fn the_search_does_not_skip_broken_stack_files() {
     let expected = ["a.stack.yml", "b-stack.yml", "c-stack.yml", "d-stack.yml", "e-stack.yml"];
     assert_eq!(broken, BTreeSet::from(expected));
 }
+
+#[test]
+fn check_and_plan_read_the_name_of_a_stack_alike() {
+    let stack = "services:\n  web:\n    image: nginx:1.27\n    deploy: {replicas: 1}\n";
+    let folder = crate::support::repository(&[
+        ("stack.yml", stack),
+        ("nodes.yml", "nodes: {m: {role: manager}}\n"),
+    ]);
+    for command in ["check", "plan"] {
+        assert_eq!(folder.run(&format!("{command} -s shop")).code, 0, "{command}");
+    }
+    folder.write("deploy.sh", "docker stack deploy -c stack.yml shop\n");
+    for command in ["check", "check .", "plan", "plan ."] {
+        assert_eq!(folder.run(&format!("{command} -s shop")).code, 0, "{command}");
+        let typo = folder.run(&format!("{command} -s shpo"));
+        assert!(typo.code == 2 && typo.err.contains("no stack `shpo`"), "{command}: {typo:?}");
+    }
+}

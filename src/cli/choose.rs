@@ -145,10 +145,12 @@ pub(super) fn is_file(word: &Path) -> bool {
 
 /// Returns the stacks called `name` below the current directory.
 pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<Deploy>, Error> {
-    match name.to_str().filter(|it| !it.contains(['/', '\\'])) {
-        Some(name) => below_directory(&projects.here.clone(), Some(name), projects),
-        None => Ok(Vec::new()),
-    }
+    let Some(name) = name.to_str().filter(|it| !it.contains(['/', '\\'])) else {
+        return Ok(Vec::new());
+    };
+    let (root, stacks) = stacks_below(&projects.here.clone(), projects)?;
+    let named = stacks.iter().filter(|it| name_of(&root, it).as_deref() == Some(name));
+    named.map(|it| projects.deploy(&root, it)).collect()
 }
 
 fn of_name_or_directory(
@@ -167,18 +169,36 @@ fn of_name_or_directory(
     Ok(found)
 }
 
-/// Returns the stacks below an absolute directory; if `name` is given, only those with that name.
-fn below_directory(
+/// Returns the stacks below an absolute directory, for the option `-s` with this `name`.
+///
+/// The option chooses the stacks of that name. If there are none, it chooses those whose names are only
+/// guessed, and names them. Fails if there are neither, although the directory has stacks.
+pub(super) fn below_directory(
     directory: &Path,
     name: Option<&str>,
     projects: &mut Projects,
 ) -> Result<Vec<Deploy>, Error> {
+    let (root, mut stacks) = stacks_below(directory, projects)?;
+    if let Some(name) = name.filter(|_| !stacks.is_empty()) {
+        let has_name = |it: &Deployment| name_of(&root, it).as_deref() == Some(name);
+        let is_known = stacks.iter().any(has_name);
+        stacks.retain(|it| if is_known { has_name(it) } else { it.name.is_none() });
+        if stacks.is_empty() {
+            return Err(none(&Stack { name: Some(name.to_owned()), ..Stack::default() }));
+        }
+    }
+    stacks.iter().map(|it| projects.deploy(&root, it)).collect()
+}
+
+/// Returns the root of the repository, and its stacks that have a file below an absolute directory.
+fn stacks_below(
+    directory: &Path,
+    projects: &mut Projects,
+) -> Result<(PathBuf, Vec<Deployment>), Error> {
     let project = projects.around(directory, Reach::Whole)?;
     let root = project.root.clone();
-    let below = below(&root, directory, &project.stacks);
-    let wanted = below.filter(|it| name.is_none() || name_of(&root, it).as_deref() == name);
-    let wanted: Vec<_> = wanted.cloned().collect();
-    wanted.iter().map(|it| projects.deploy(&root, it)).collect()
+    let stacks = below(&root, directory, &project.stacks).cloned().collect();
+    Ok((root, stacks))
 }
 
 /// The stacks that have a file below a directory.

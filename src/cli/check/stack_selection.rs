@@ -13,7 +13,7 @@ use crate::cli::check::deleted::staged_deletions;
 use crate::cli::check::fix::Fixer;
 use crate::cli::check::rule_selection::RuleSelection;
 use crate::cli::check::{changed_files, ineffective_overrides, left_out};
-use crate::cli::choose::{self, below};
+use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::project::{Projects, Reach};
@@ -52,14 +52,14 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     let mut projects = Projects::new(global)?;
     let mut selection = StackSelection::default();
     let options = choose::with_stack_name(&args.paths, &args.stack)?;
+    let name = args.stack.name.as_deref();
     if !args.stack.files.is_empty() {
         selection.deploys.push(choose::of_files(&options, &mut projects)?);
     } else if args.changed {
         selection.add_affected(&args.paths, &mut projects)?;
     } else if args.paths.is_empty() {
         let here = projects.here.clone();
-        selection.add_directory(&here, &mut projects)?;
-        selection.keep_named(args);
+        selection.add_directory(&here, name, &mut projects)?;
     }
     let paths = if args.changed || !args.stack.files.is_empty() { &[][..] } else { &args.paths };
     let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
@@ -69,8 +69,11 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     selection.added.reserve(paths.len());
     for path in paths {
         if selection.read_ahead.is_folder(path) {
-            selection
-                .add_directory(&deploy::directory_of(Some(&path.join("-")))?, &mut projects)?;
+            selection.add_directory(
+                &deploy::directory_of(Some(&path.join("-")))?,
+                name,
+                &mut projects,
+            )?;
         } else if !selection.add_named(path, &mut projects)? {
             selection.add_file(path, reach, &mut projects)?;
         }
@@ -85,7 +88,6 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     let only_reads =
         !args.changed && args.paths.is_empty() && Fixer::from_args(args, global).is_none();
     if selection.deploys.is_empty() && args.live.live && only_reads {
-        let name = args.stack.name.as_deref();
         selection.deploys =
             running_stacks::deploys(name, &args.live.engine, &mut projects, global)?;
     }
@@ -133,13 +135,16 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
 }
 
 impl StackSelection {
-    /// Adds all stacks under a directory, given as an absolute path.
-    fn add_directory(&mut self, folder: &Path, projects: &mut Projects) -> Result<(), Error> {
-        let project = projects.around(folder, Reach::Whole)?;
-        let root = project.root.clone();
-        let stacks: Vec<_> = below(&root, folder, &project.stacks).cloned().collect();
+    /// Adds the stacks under a directory, given as an absolute path. `name` is the value of `-s`.
+    fn add_directory(
+        &mut self,
+        folder: &Path,
+        name: Option<&str>,
+        projects: &mut Projects,
+    ) -> Result<(), Error> {
+        choose::below_directory(folder, name, projects)?.into_iter().for_each(|it| self.push(it));
         self.left_out.extend(projects.left_out(folder)?);
-        stacks.iter().try_for_each(|it| self.add(&root, it, projects))
+        Ok(())
     }
 
     /// Adds the stacks named `word`, unless it is a path. Returns whether there are any.
@@ -200,16 +205,6 @@ impl StackSelection {
         let paths = paths.map(|it| disk::absolute(it).unwrap_or_else(|_| it.clone())).collect();
         if self.added.insert((paths, deploy.name.clone())) {
             self.deploys.push(deploy);
-        }
-    }
-
-    /// Keeps only the stacks with the name that the user gave. If no stack has that name, keeps all
-    /// of them, and the name is applied to them later.
-    fn keep_named(&mut self, args: &Arguments) {
-        let Some(name) = &args.stack.name else { return };
-        let has_name = |it: &Deploy| it.name.as_ref() == Some(name);
-        if self.deploys.iter().any(has_name) {
-            self.deploys.retain(has_name);
         }
     }
 }
