@@ -47,6 +47,13 @@ def under_one_verdict(reports):
     return [it[2] for it in reports[:1]] + rest
 
 
+def collapsed(check):
+    """Returns the verdict of a check that passes, and collapses its table. The changes already show what is new."""
+    verdict, _, rest = check.partition("\n")
+    rest = re.sub(r"(?ms)^<details>.*?^</details>\n+", "", rest).strip()
+    return f"{verdict}\n\n<details><summary>Details</summary>\n\n{rest}\n\n</details>\n" if rest else verdict + "\n"
+
+
 def fitting(parts):
     """Joins the parts within GitHub's size limit. Drops `<details>` blocks from the end first, then truncates."""
     hint = "\nThe details are in the job's summary.\n"
@@ -86,10 +93,15 @@ def main():
         return tell("swarm-plan writes its comment only in workflows `on: pull_request`.")
     commit = base(pull)
     changes = [report(program, "Changes", *it) for it in (diff_commands(commit, args) if commit else [])]
-    parts = under_one_verdict([*changes, report(program, "Check", "check", *args)])
+    code, title, check = report(program, "Check", "check", *args)
+    parts = under_one_verdict([*changes, (code, title, check)])
     if not parts:
         return tell("swarm-plan has nothing to write into its comment; the job's log says why.")
     tell("\n".join(parts))
+    if code == 0 and check and any(text for _, _, text in changes):
+        # Warnings that the pull request does not add are not its verdict.
+        short = re.sub(r"\A### \S+ ", f"**{title}:** ", collapsed(check))
+        parts = [*under_one_verdict(changes), short]
     # The directory name is percent-encoded so that it cannot close the HTML comment.
     mark = f"<!-- swarm-plan {urllib.parse.quote(folder)} -->\n"
     try:

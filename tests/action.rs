@@ -162,6 +162,29 @@ fn updates_its_pull_request_comment_instead_of_adding_another() {
 }
 
 #[test]
+fn the_comment_on_a_small_change_is_short_and_folds_old_warnings() {
+    let job = Job::new();
+    let stack = "services:\n  web: {image: 'nginx:1.26'}\n  \
+                 db: {image: 'redis:7', volumes: ['./data:/data']}\n";
+    fs::write(job.path("stack.yml"), stack).unwrap();
+    fs::write(job.path("nodes.yml"), "nodes: {m1: {role: manager}, w1: {}, w2: {}}\n").unwrap();
+    let git = "git add . && git -c user.name=a -c user.email=a@example.com commit -q -m second \
+               && git rev-parse HEAD";
+    let done =
+        Command::new("sh").args(["-c", git]).current_dir(job.folder.path()).output().unwrap();
+    let sha = String::from_utf8(done.stdout).unwrap();
+    let event = json!({ "pull_request": { "number": 7, "base": { "sha": sha.trim() } } });
+    fs::write(job.path(".git/event.json"), event.to_string()).unwrap();
+    fs::write(job.path("stack.yml"), stack.replace("1.26", "1.27")).unwrap();
+    job.run();
+    let comment = job.comments().remove(0);
+    assert!(comment.lines().count() <= 30, "{comment}");
+    let (shown, folded) = comment.split_once("<details>").unwrap();
+    assert!(shown.contains("### ✅") && shown.contains("nginx:1.26 → 1.27"), "{comment}");
+    assert!(!shown.contains("./data") && folded.contains("./data"), "{comment}");
+}
+
+#[test]
 fn reports_a_read_only_token_in_the_job_summary() {
     let job = Job::new();
     job.github.lock().unwrap().is_read_only = true;

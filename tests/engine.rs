@@ -313,7 +313,12 @@ fn engines_that_are_not_managers_are_reported() {
     assert_fails(
         "/tasks",
         answer("500 Internal", r#"{"message": "rpc error: The swarm does not have a leader"}"#),
-        "GET /tasks failed with status 500: rpc error: The swarm does not have a leader",
+        "its swarm has lost its quorum",
+    );
+    assert_fails(
+        "/tasks",
+        answer("500 Internal", r#"{"message": "rpc error: the disk is full"}"#),
+        "GET /tasks failed with status 500: rpc error: the disk is full",
     );
 }
 
@@ -404,7 +409,7 @@ fn truncated_and_endless_responses_are_errors() {
 
 #[test]
 fn a_stalled_server_causes_a_timeout() {
-    assert_fails("/nodes", b"STALL".to_vec(), "no answer to GET /v1.43/nodes within 5s");
+    assert_fails("/nodes", b"STALL".to_vec(), "/nodes within 5s; the swarm may have lost its quorum");
 }
 
 #[test]

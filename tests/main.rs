@@ -30,6 +30,8 @@ mod cluster;
 #[cfg(unix)]
 mod commands;
 #[cfg(unix)]
+mod comment;
+#[cfg(unix)]
 mod conformance;
 #[cfg(unix)]
 mod diff;
@@ -59,6 +61,8 @@ mod live;
 mod lsp;
 #[cfg(unix)]
 mod manual;
+#[cfg(unix)]
+mod messages;
 #[cfg(unix)]
 mod neighbors;
 #[cfg(unix)]

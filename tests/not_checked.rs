@@ -90,7 +90,7 @@ fn every_form_of_diff_has_the_section() {
     folder.write("stack.yml", old.replace("1.4", "1.5"));
     folder.write("old.txt", &old);
     for sides in ["--git main", "--git main shop", "--git main --changed", "old.txt stack.yml"] {
-        for format in ["human"] {
+        for format in ["human", "markdown"] {
             let report = folder.run(&format!("diff {sides} --format {format}")).out;
             assert!(report.lines().next().unwrap().ends_with("; images not checked"), "{report}");
             assert_eq!(report.matches("external secret key").count(), 1, "{report}");

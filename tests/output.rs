@@ -120,7 +120,7 @@ fn default_output_fits_on_a_screen() {
 #[test]
 fn report_with_many_findings_omits_notes() {
     let directory = copied("output/logs");
-    let output = run(directory.path(), &["check", "stack.yml", "-s", "logs"]);
+    let output = run(directory.path(), &["check", "stack.yml"]);
     expect_file("fixtures/output/logs.txt", out(&output));
     assert!(out(&output).contains("\n3 errors, 2 warnings and 3 info in stack.yml (--show all);"));
     let info = run(directory.path(), &["check", "stack.yml", "--show", "info"]);

@@ -7,7 +7,7 @@ use std::io::{self, Read};
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::cli::args::ListFormat;
+use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::rules as listing;
@@ -39,12 +39,17 @@ struct Row<'a> {
     other_rules: &'a [String],
 }
 
-pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
+pub(super) fn run(
+    args: &Arguments,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
     if let [id] = args.text.as_slice()
         && (rules::find(id).is_some() || rules::is_gone(id))
     {
         return listing::run(
             &listing::Arguments { id: Some(id.clone()), format: args.format },
+            global,
             terminal,
         );
     }

@@ -59,10 +59,14 @@ pub(super) fn run(
     let project = projects.around(&folder, Reach::Whole)?;
     let settings = SETTINGS.replace(EXAMPLE, &stacks(project, &folder));
     let settings = settings.replace(GIVEN, &given(project));
+    let mut has_example_nodes = false;
     for (name, text) in [("swarm-plan.toml", settings.as_str()), ("nodes.yml", NODES)] {
         let path = args.folder.join(name);
         match write::create(&path, text) {
-            Ok(()) => writeln!(out, "wrote {}", shown(&path))?,
+            Ok(()) => {
+                has_example_nodes |= text == NODES;
+                writeln!(out, "wrote {}", shown(&path))?;
+            }
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {
                 writeln!(out, "kept {}", shown(&path))?;
             }
@@ -70,7 +74,9 @@ pub(super) fn run(
         }
     }
     writeln!(out, "next: swarm-plan check")?;
-    writeln!(out, "for plans, replace the examples in nodes.yml with your nodes")?;
+    if has_example_nodes {
+        writeln!(out, "for plans, replace the examples in nodes.yml with your nodes")?;
+    }
     Ok(Outcome::Clean)
 }
 

@@ -8,11 +8,14 @@ use regex::Regex;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::cli::args::ListFormat;
-use crate::cli::error::Error;
+use crate::cli::args::{Global, ListFormat};
+use crate::cli::error::{Error, shown};
 use crate::cli::outcome::Outcome;
+use crate::cli::project::Projects;
 use crate::cli::terminal::{self, Terminal};
+use crate::diagnostic::Severity;
 use crate::output::{escaped, wrap_to};
+use crate::policy;
 use crate::rule::Preset;
 use crate::rules::{self, Entry};
 
@@ -36,10 +39,32 @@ struct Row<'a> {
     documentation: String,
 }
 
-pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
+impl<'a> Row<'a> {
+    fn of(entry: &'a Entry) -> Self {
+        Self {
+            id: entry.rule.id,
+            group: entry.rule.group.word(),
+            severity: entry.rule.severity.word(),
+            preset: entry.rule.preset.word(),
+            summary: entry.rule.summary,
+            documentation: entry.documentation(),
+        }
+    }
+}
+
+pub(super) fn run(
+    args: &Arguments,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
     let query = args.id.as_deref();
     let exact = query.and_then(rules::find);
     let is_gone = query.is_some_and(rules::is_gone);
+    if let Some(id) = query.filter(|_| exact.is_none() && !is_gone)
+        && describe_policy(id, args.format, global, terminal)?
+    {
+        return Ok(Outcome::Clean);
+    }
     let chosen: Vec<&Entry> = match (query, exact) {
         (_, Some(entry)) => vec![entry],
         (None, _) => rules::ALL.iter().collect(),
@@ -51,7 +76,9 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
     let width = terminal.width().clamp(40, 100);
     let out = terminal.out();
     match (args.format, exact) {
-        (ListFormat::Json, _) => json(&chosen, out)?,
+        (ListFormat::Json, _) => {
+            json(&chosen.iter().copied().map(Row::of).collect::<Vec<_>>(), out)?
+        }
         (ListFormat::Human, Some(entry)) => page(entry, width, out)?,
         (ListFormat::Human, None) if is_gone => {
             let id = escaped(query.unwrap_or_default());
@@ -60,6 +87,45 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
         (ListFormat::Human, None) => list(&chosen, width, out)?,
     }
     Ok(Outcome::Clean)
+}
+
+/// Prints the page of a policy in the settings of the current directory. Returns whether it exists.
+fn describe_policy(
+    id: &str,
+    format: ListFormat,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<bool, Error> {
+    let mut projects = Projects::new(global)?;
+    let here = projects.here.clone();
+    let Some(settings) = projects.settings(&here)? else { return Ok(false) };
+    let policies = policy::compile_all(&settings.sources);
+    let Some(policy) = policies.iter().map(|it| &it.declaration).find(|it| it.id == id) else {
+        return Ok(false);
+    };
+    let (file, schema) = (shown(&settings.path), shown(&settings.path(&policy.schema)));
+    let row = Row {
+        id,
+        group: "policy",
+        severity: policy.level.map_or("off", Severity::word),
+        preset: Preset::Default.word(),
+        summary: policy.message.as_deref().unwrap_or("service does not satisfy the policy"),
+        documentation: format!(
+            "This is a policy in {file}. Every service must satisfy the JSON Schema in {schema}."
+        ),
+    };
+    let width = terminal.width().clamp(40, 100);
+    let out = terminal.out();
+    if format == ListFormat::Json {
+        json(&[row], out)?;
+        return Ok(true);
+    }
+    terminal::bold(out, id)?;
+    writeln!(out, "\n{} · {}", row.severity, row.group)?;
+    for paragraph in [row.summary, &row.documentation] {
+        writeln!(out, "\n{}", wrap_to(&escaped(paragraph), 0, 0, width))?;
+    }
+    Ok(true)
 }
 
 /// Returns the rules whose id, group or summary contains every word of the query. If there are none,
@@ -128,6 +194,8 @@ fn list(entries: &[&Entry], width: usize, out: &mut dyn WriteColor) -> io::Resul
         }
         writeln!(out)?;
     }
+    let levels = "A finding that is uncertain or harmless can have a lower level than its rule.";
+    writeln!(out, "{}", wrap_to(levels, 0, 0, width))?;
     writeln!(out, "{}", wrap_to("Run `swarm-plan rules ID` to read about a rule.", 0, 0, width))
 }
 
@@ -184,16 +252,7 @@ fn prose(markdown: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<(
     Ok(())
 }
 
-fn json(entries: &[&Entry], out: &mut dyn WriteColor) -> io::Result<()> {
-    let row = |entry: &&Entry| Row {
-        id: entry.rule.id,
-        group: entry.rule.group.word(),
-        severity: entry.rule.severity.word(),
-        preset: entry.rule.preset.word(),
-        summary: entry.rule.summary,
-        documentation: entry.documentation(),
-    };
-    let rows: Vec<_> = entries.iter().map(row).collect();
+fn json(rows: &[Row], out: &mut dyn WriteColor) -> io::Result<()> {
     let list = serde_json::json!({ "schema": "swarm-plan/rules/1", "rules": rows });
     serde_json::to_writer_pretty(&mut *out, &list)?;
     writeln!(out)

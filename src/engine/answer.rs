@@ -71,6 +71,7 @@ impl Answer {
             _ if contains("not a swarm manager") && contains("Worker") => Kind::NoManager,
             _ if contains("not a swarm manager") => Kind::NoSwarm,
             _ if contains("needs to be unlocked") => Kind::Locked,
+            _ if contains("does not have a leader") => Kind::NoQuorum,
             401 | 403 | 405 | 407 => return Refused::Forbidden(status),
             _ => Kind::Status {
                 path: path.to_owned(),

@@ -31,8 +31,13 @@ pub(super) enum Kind {
     Io(io::Error),
     #[error("no connection within {0}s")]
     Unreachable(u64),
-    #[error("no answer to GET {path} within {seconds}s; check Docker and the network")]
+    #[error("no answer to GET {path} within {seconds}s; {}", advice_on_silence(path))]
     Slow { path: String, seconds: u64 },
+    #[error(
+        "its swarm has lost its quorum; start more than half of the managers, or see `swarm-plan \
+         explain 'The swarm does not have a leader'`"
+    )]
+    NoQuorum,
     #[error("the connection closed during the answer to GET {0}; try again")]
     Closed(String),
     #[error("the answer to GET {path} is larger than {} MiB", most >> 20)]
@@ -82,6 +87,16 @@ pub(super) enum Kind {
     Address,
     #[error("a custom HTTP header is not valid; give each one a name and a value of one line")]
     Header,
+}
+
+/// Returns the advice for a request that timed out. Without a quorum, a manager still answers for
+/// itself, but waits for a leader before it answers for the swarm.
+fn advice_on_silence(path: &str) -> &'static str {
+    if path.contains("/_ping") || path.contains("/version") {
+        "check Docker and the network"
+    } else {
+        "the swarm may have lost its quorum, so check that more than half of the managers run"
+    }
 }
 
 impl Error {

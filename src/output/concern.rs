@@ -9,7 +9,7 @@ use termcolor::WriteColor;
 use crate::analysis::outcome;
 use crate::diagnostic::Severity;
 use crate::output::escaped;
-use crate::output::markdown::{code, plain};
+use crate::output::markdown::{code, with_code};
 use crate::output::signs::Sign;
 use crate::output::text::wrap_to;
 use crate::plan::Plan;
@@ -90,10 +90,10 @@ impl ShownConcern {
         let sign = if self.severity == Severity::Error { "❌" } else { "⚠️" };
         let location = code(&format!("{}:{}", self.path, self.line));
         let mut item =
-            format!("- {sign} {} ({location}, {})", plain(&self.message), code(self.rule));
+            format!("- {sign} {} ({location}, {})", with_code(&self.message), code(self.rule));
         if let Some(help) = &self.help {
             // Writing to a `String` cannot fail.
-            let _ = write!(item, "<br>{}", plain(help));
+            let _ = write!(item, "<br>{}", with_code(help));
         }
         item + "\n"
     }

@@ -10,7 +10,7 @@ use crate::output::escaped;
 use crate::output::markdown::{plain, with_code};
 use crate::output::plan::escaped_html;
 use crate::output::text::{padded, shortened, wrap_to};
-use crate::plural::plural;
+use crate::plural::{count, plural};
 
 /// The maximum width of a line in columns, also in a pipe.
 const WIDEST: usize = 100;
@@ -91,7 +91,7 @@ impl Line<'_> {
             Kind::ExternalNetworks => noun("external network"),
             Kind::ExternalSecrets => noun("external secret"),
             Kind::ExternalConfigs => noun("external config"),
-            Kind::Placement => format!("placement of {names}"),
+            Kind::Placement => format!("placement of {}", count(self.gaps.len(), "service")),
             Kind::RunningState => format!("what runs now in {names}"),
             Kind::PruneSwitch => format!("whether Portainer prunes, which removes {names}"),
             Kind::PullSwitch => format!("whether Portainer pulls again, which can restart {names}"),

@@ -33,7 +33,7 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
             format!("Swarm rolled this version back before: {error}")
         }
         ServiceNote::RollbackLost { keys } => format!(
-            "after this deploy, `docker service rollback` cannot restore the previous {}",
+            "After this deploy, `docker service rollback` cannot restore the previous {}.",
             few(keys)
         ),
     };

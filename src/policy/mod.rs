@@ -143,9 +143,7 @@ impl Policy {
             let place = if is_missing { located.key } else { located.value };
             let (finding, notes) = findings.entry(place.span).or_insert_with(|| {
                 let name = &service.name.value;
-                let message = message
-                    .clone()
-                    .unwrap_or_else(|| format!("`{name}` does not satisfy the policy"));
+                let message = message.clone().unwrap_or_else(|| default_message(name, &error));
                 let mut finding =
                     Diagnostic::new(id, level.unwrap_or(Severity::Error), place.span, message);
                 finding.service = Some(name.clone());
@@ -233,6 +231,19 @@ fn path_of(error: &ValidationError) -> Vec<String> {
         _ => {}
     }
     path
+}
+
+/// Returns the message for a policy that has none. It names the key that fails, but never its value.
+fn default_message(service: &str, error: &ValidationError) -> String {
+    let mut path: Vec<_> = error.instance_path().segments().map(|it| it.to_string()).collect();
+    if let ValidationErrorKind::Required { property } = error.kind() {
+        path.extend(property.as_str().map(str::to_owned));
+        return format!("`{service}` has no `{}`, which the policy requires", path.join("."));
+    }
+    if path.is_empty() {
+        return format!("`{service}` does not satisfy the policy");
+    }
+    format!("`{}` of `{service}` does not satisfy the policy", path.join("."))
 }
 
 /// Describes a violation without the value, which can be a secret.

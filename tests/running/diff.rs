@@ -81,7 +81,11 @@ fn describes_a_limit_that_was_set_by_hand() {
     expect(&manager.run(DIFF), 0, &["limits.memory", "not: default value"]);
     manager.state().service("shop_web")["Spec"] = declared;
     manager.state().service("shop_web")["PreviousSpec"] = changed;
-    expect(&manager.run(DIFF), 0, &["cannot restore the previous deploy.resources.limits.memory"]);
+    let lost = "cannot restore the previous deploy.resources.limits.memory";
+    expect(&manager.run(&format!("{DIFF} --format json")), 0, &[lost]);
+    expect(&manager.run(DIFF), 0, &["no changes", "not: rollback", "not: risk"]);
+    manager.folder.write("stack.yml", stack("image: \"web:1\", deploy: {replicas: 2}"));
+    expect(&manager.run(DIFF), 0, &[lost]);
 }
 
 #[test]

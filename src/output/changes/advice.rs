@@ -3,12 +3,17 @@
 use crate::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use crate::value::shell;
 
-/// Returns how to avoid the refusal of a change, or `None` if no fix is known.
-pub(super) fn advice(diff: &Diff, change: &Change) -> Option<String> {
+/// Returns how to avoid the refusal of a change, or `None` if no fix is known. `message` is Docker's
+/// error, with secrets masked.
+pub(super) fn advice(diff: &Diff, change: &Change, message: Option<&str>) -> Option<String> {
     let has = |path: &str| change.fields.iter().any(|it| it.path == path);
     let is_renamed = |it: &Remark| matches!(it, Remark::RenamedFrom { runs_on: true, .. });
     if let Some(commands) = free_ports(diff, change) {
         return Some(format!("free the port before the deploy: {commands}"));
+    }
+    if let Some((object, name)) = message.and_then(missing_object) {
+        let name = shell::argument(name);
+        return Some(format!("create it before the deploy: docker {object} create {name} FILE"));
     }
     match (change.object, change.outcome) {
         (Object::Secret | Object::Config, Outcome::Fails) if has("Data") => {
@@ -27,6 +32,12 @@ pub(super) fn advice(diff: &Diff, change: &Change) -> Option<String> {
         }
         _ => None,
     }
+}
+
+/// Returns the kind and the name of the external secret or config that Docker's error misses.
+pub(super) fn missing_object(message: &str) -> Option<(&'static str, &str)> {
+    let name = |object| Some((object, message.split_once(&format!(": {object} not found: "))?.1));
+    name("secret").or_else(|| name("config"))
 }
 
 /// Returns the commands that free the ports which a service needs and another one still publishes.

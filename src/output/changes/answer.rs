@@ -4,7 +4,7 @@
 use crate::not_checked::NotChecked;
 use crate::output::changes::document::{self, Document};
 use crate::output::changes::value::{SAVED_AS_HASH, SecretFilter, duration, pair, written};
-use crate::output::changes::{Reviewed, left, words};
+use crate::output::changes::{Reviewed, advice, left, words};
 use crate::output::concern::ShownConcern;
 use crate::output::signs::Sign;
 use crate::plan::diff::{self, Object, Outcome, Reach};
@@ -87,7 +87,7 @@ impl Answer {
         for (step, shown) in diff.steps.iter().zip(&document.steps) {
             let reach = diff.reach(step.stage);
             for (change, shown) in step.changes.iter().zip(&shown.changes) {
-                if change.outcome == Outcome::None && shown.notes.is_empty() {
+                if change.outcome == Outcome::None && shown.told.is_empty() {
                     answer.add_unchanged(change);
                     continue;
                 }
@@ -185,6 +185,11 @@ impl RowBuilder<'_, '_> {
         let (sign, word) = words::sign(change);
         let mut text = self.text(change);
         let mut fields = self.entries(shown);
+        // The spec has no reference to an object that does not exist, which looks like a removal.
+        if let Some((object, _)) = shown.message.as_deref().and_then(advice::missing_object) {
+            let key = format!("{object}s ");
+            fields.retain(|it| !(it.name.starts_with(&key) && it.text.starts_with("removed")));
+        }
         // Show a note once, even if several fields have it or the row's text already contains it.
         let mut notes: Vec<String> = Vec::new();
         let explained =
@@ -306,7 +311,7 @@ fn simulated_update(plan: &Plan, update: &Update) -> String {
     let lasts = update.below(wanted).map(|it| format!(" for {}", time(it))).unwrap_or_default();
     let fewer = match least {
         0 => format!("down{lasts}"),
-        some => format!("{some}/{wanted} run{lasts}"),
+        some => format!("only {some} running{lasts}"),
     };
     format!("{tasks}, {fewer}, takes ~{} in total", time(done))
 }

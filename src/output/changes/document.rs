@@ -138,7 +138,8 @@ pub(super) struct Change<'a> {
     /// Docker's message, if it refuses the change.
     pub(super) message: Option<String>,
     pub(super) notes: Vec<String>,
-    /// The notes for text output, which omits the advice and the users of an object.
+    /// The notes for text output, which omits the advice, the users of an object, and the lost
+    /// rollback of an unchanged service.
     #[serde(skip)]
     pub(super) told: Vec<String>,
     #[serde(skip)]
@@ -291,18 +292,25 @@ impl<'a> StepBuilder<'_, 'a> {
 
     fn change(&self, it: &'a diff::Change) -> Change<'a> {
         let note = |it: &diff::Remark| Some(self.veil.text(&words::note(it)?));
-        let is_for_text = |it: &&diff::Remark| !matches!(it, diff::Remark::UsedBy { .. });
+        let service_note =
+            |it: &diff::ServiceNote| Some(self.veil.text(&service_note::sentence(it)?));
         let reason = self.comparison.review.image_reasons.get(&it.name);
         let reason = reason.filter(|_| it.object == Object::Service).map(|it| self.veil.text(it));
-        let more = it
-            .service_notes
-            .iter()
-            .filter_map(service_note::sentence)
-            .map(|it| self.veil.text(&it));
-        let more = more.chain(reason);
-        let told =
-            it.remarks.iter().filter(is_for_text).filter_map(note).chain(more.clone()).collect();
-        let advice = advice::advice(self.comparison.diff, it);
+        // Every deploy costs all unchanged services their rollback, so only JSON says that.
+        let is_changed = it.outcome != diff::Outcome::None;
+        let remarks = it.remarks.iter().filter(|it| match it {
+            diff::Remark::UsedBy { .. } => false,
+            diff::Remark::RollbackLost { .. } => is_changed,
+            _ => true,
+        });
+        let is_for_text = |it: &&diff::ServiceNote| {
+            is_changed || !matches!(it, diff::ServiceNote::RollbackLost { .. })
+        };
+        let more = it.service_notes.iter().filter(is_for_text).filter_map(service_note);
+        let told = remarks.filter_map(note).chain(more).chain(reason.clone()).collect();
+        let message = it.message().as_ref().map(|it| self.veil.text(it));
+        let advice = advice::advice(self.comparison.diff, it, message.as_deref());
+        let more = it.service_notes.iter().filter_map(service_note).chain(reason);
         let notes = it.remarks.iter().filter_map(note).chain(more).chain(advice.clone()).collect();
         Change {
             object: it.object.word(),
@@ -313,7 +321,7 @@ impl<'a> StepBuilder<'_, 'a> {
             replaced: it.replaced(),
             fields: it.fields.iter().map(|field| self.field(it, field)).collect(),
             depends_on: Some(&it.depends_on).filter(|it| !it.is_empty()),
-            message: it.message().as_ref().map(|it| self.veil.text(it)),
+            message,
             notes,
             told,
             advice,

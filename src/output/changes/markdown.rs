@@ -1,63 +1,94 @@
-//! The diff as a pull request comment: the verdict, a table, and the changed fields in a collapsed
-//! section.
+//! The diff as a pull request comment: the verdict, the new findings and a table of the changes.
+//! Everything else is collapsed.
 
 use std::io;
 
 use termcolor::{NoColor, WriteColor};
 
-use crate::output::changes::answer::{AHEAD, Answer, POSSIBLE, Row};
+use crate::output::changes::answer::{AHEAD, Answer, Entry, POSSIBLE, Row};
 use crate::output::changes::{View, human, left};
-use crate::output::markdown::{Comment, block, code, folded, plain};
+use crate::output::markdown::{Comment, block, code, folded, plain, with_code};
+use crate::output::plan::{causes, markdown_placement, markdown_problems};
 use crate::output::signs::Sign;
 use crate::output::{PlanFormat, not_checked};
 use crate::plan::Plan;
 
+/// With more changed fields than this, they move from the table to a collapsed section.
+const MAX_LISTED_FIELDS: usize = 12;
+
 pub(super) fn write(
     answer: &Answer,
     plan: Option<&Plan>,
+    view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let mut comment = Comment::default();
     let (sign, stack) = (sign(answer.sign), plain(&answer.stack));
     let clause = not_checked::clause(&answer.not_checked);
-    comment.close(&format!("### {sign} {stack}: {}{clause}\n", plain(&answer.verdict)));
+    comment.close(&format!("### {sign} {stack}: {}{clause}\n", with_code(&answer.verdict)));
+    body(answer, plan, view, &mut comment)?;
+    comment.close(&not_checked::markdown(&answer.not_checked));
+    write!(out, "{}", comment.into_text())
+}
+
+/// Adds the report of a stack without its verdict and its gaps.
+pub(super) fn body(
+    answer: &Answer,
+    plan: Option<&Plan>,
+    view: View,
+    comment: &mut Comment,
+) -> io::Result<()> {
     if let Some(remark) = answer.remark {
         comment.close(&format!("\n{remark}\n"));
+    }
+    // The deploy does not get as far as placing tasks if it stops.
+    if let Some(plan) = plan.filter(|_| answer.halt.is_empty()) {
+        for (_, sign, cause) in causes(plan) {
+            comment.add(&format!("\n{} {}\n", plain(sign), with_code(&cause)));
+        }
+        comment.add(&text_of(|out| markdown_problems(plan, out))?);
     }
     for (title, findings) in answer.findings() {
         comment.add(&format!("\n{title}\n\n"));
         let items: Vec<String> = findings.iter().map(|it| it.markdown()).collect();
         comment.add_all(&items, |count| format!("- and {count} more\n"));
     }
-    table(None, &answer.changes, &mut comment);
+    let lists_fields = answer.rows().map(|it| it.fields.len()).sum::<usize>() <= MAX_LISTED_FIELDS;
+    table(None, &answer.changes, lists_fields, comment);
     if !answer.halt.is_empty() {
         comment.add(&format!("\n{}\n", plain(&answer.halt)));
     }
-    table(Some(POSSIBLE), &answer.possible, &mut comment);
-    table(Some(AHEAD), &answer.ahead, &mut comment);
+    table(Some(POSSIBLE), &answer.possible, lists_fields, comment);
+    table(Some(AHEAD), &answer.ahead, lists_fields, comment);
     if !answer.left.is_empty() {
-        let line = |it| format!("- {}\n", plain(&left::sentence(it, false)));
+        let line = |it| format!("- {}\n", with_code(&left::sentence(it, false)));
         let left: Vec<String> = answer.left.iter().map(line).collect();
         comment.add("\nNot removed:\n\n");
         comment.add_all(&left, |count| format!("- and {count} more\n"));
     }
-    let unchanged = answer.unchanged_counted();
-    if !unchanged.is_empty() && answer.rows().next().is_some() {
-        comment.add(&format!("\nUnchanged: {unchanged}\n"));
+    if !lists_fields || view.unchanged {
+        let fields = text_of(|out| human::body(answer, View { width: None, ..view }, out))?;
+        fold(comment, "All changes", &block(fields.trim_start_matches('\n')));
     }
-    if answer.rows().any(|it| !it.fields.is_empty()) {
-        let mut fields = NoColor::new(Vec::new());
-        human::body(answer, View { unchanged: true, ..View::default() }, &mut fields)?;
-        let fields = String::from_utf8_lossy(fields.get_ref()).into_owned();
-        fold(&mut comment, "Changed fields", &block(fields.trim_start_matches('\n')));
+    match plan {
+        Some(plan) if view.placement => {
+            fold(comment, AFTER, &text_of(|out| PlanFormat::Markdown.write(plan, out))?);
+        }
+        Some(plan) if answer.halt.is_empty() && !answer.changes.is_empty() => {
+            fold(comment, AFTER, &text_of(|out| markdown_placement(plan, out))?);
+        }
+        _ => {}
     }
-    if let Some(plan) = plan {
-        let mut page = NoColor::new(Vec::new());
-        PlanFormat::Markdown.write(plan, &mut page)?;
-        fold(&mut comment, "After the deploy", &String::from_utf8_lossy(page.get_ref()));
-    }
-    comment.close(&not_checked::markdown(&answer.not_checked));
-    write!(out, "{}", comment.into_text())
+    Ok(())
+}
+
+/// The title of the section with the plan.
+const AFTER: &str = "After the deploy";
+
+fn text_of(write: impl FnOnce(&mut dyn WriteColor) -> io::Result<()>) -> io::Result<String> {
+    let mut text = NoColor::new(Vec::new());
+    write(&mut text)?;
+    Ok(String::from_utf8_lossy(text.get_ref()).into_owned())
 }
 
 /// Adds a collapsed section, or a note if the comment has no room for it.
@@ -67,18 +98,21 @@ pub(super) fn fold(comment: &mut Comment, title: &str, body: &str) {
     }
 }
 
-fn table(title: Option<&str>, rows: &[Row], comment: &mut Comment) {
+fn table(title: Option<&str>, rows: &[Row], lists_fields: bool, comment: &mut Comment) {
     if rows.is_empty() {
         return;
     }
     let title = title.map(|it| format!("\n{it}\n")).unwrap_or_default();
     comment.add(&format!("{title}\n| | | |\n|---|---|---|\n"));
-    let rows: Vec<String> = rows.iter().map(row).collect();
+    let rows: Vec<String> = rows.iter().map(|it| row(it, lists_fields)).collect();
     comment.add_all(&rows, |count| format!("| | | and {count} more |\n"));
 }
 
-fn row(row: &Row) -> String {
-    let texts = [&row.text].into_iter().chain(&row.notes).map(|it| plain(it));
+fn row(row: &Row, lists_fields: bool) -> String {
+    let field = |it: &Entry| format!("{}: {}", plain(&it.name), code(&it.text));
+    let fields = row.fields.iter().filter(|_| lists_fields).map(field);
+    let notes = row.notes.iter().map(|it| with_code(it));
+    let texts = [with_code(&row.text)].into_iter().chain(fields).chain(notes);
     let texts = texts.collect::<Vec<_>>().join("<br>");
     format!("| {} {} | {} | {texts} |\n", plain(row.sign.sign()), row.word, code(&row.name))
 }

@@ -83,7 +83,7 @@ impl Reviewed<'_> {
         match format {
             PlanFormat::Json => document.write(out),
             PlanFormat::Human => human::write(&answer, self.plan, view, out),
-            PlanFormat::Markdown => markdown::write(&answer, self.plan, out),
+            PlanFormat::Markdown => markdown::write(&answer, self.plan, view, out),
             PlanFormat::Html => html::write(self, &answer, out),
         }
     }

@@ -1,7 +1,7 @@
 //! The output of `diff` for several stacks. The JSON types and their comments generate
 //! `schemas/diffs.schema.json`.
 
-use std::io;
+use std::io::{self, Write as _};
 
 use serde::Serialize;
 use serde_json::Value;
@@ -15,7 +15,8 @@ use crate::output::changes::markdown::{self, fold};
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Review, Reviewed, View};
 use crate::output::escape::write_json;
-use crate::output::markdown::{Comment, code, plain};
+use crate::output::markdown::{Comment, code, plain, with_code};
+use crate::output::plan::causes;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::signs::Sign;
@@ -37,7 +38,7 @@ pub struct StackChange {
     verdict: String,
     /// The complete report for this stack alone, in the requested format.
     report: Vec<u8>,
-    /// The text report without its verdict. Empty for other formats.
+    /// The report without its verdict and its gaps. Empty for JSON and HTML.
     body: Vec<u8>,
     /// The services that still run, if the stack was removed from the repository.
     left: Vec<String>,
@@ -119,10 +120,18 @@ impl StackChange {
         it.show(format, view, &mut out)?;
         let report = out.as_slice().to_vec();
         out.clear();
-        if format == PlanFormat::Human {
+        let mut verdict = answer.verdict.clone();
+        if format == PlanFormat::Markdown {
+            let mut comment = Comment::default();
+            markdown::body(&answer, it.plan, view, &mut comment)?;
+            out.write_all(comment.into_text().as_bytes())?;
+        } else if format == PlanFormat::Human {
             human::body(&answer, view, &mut out)?;
+            // The body has no plan, so the row must say why a stack without changes can fail.
+            let causes = it.plan.filter(|_| answer.halt.is_empty()).map(causes).unwrap_or_default();
+            verdict.extend(causes.iter().flat_map(|it| ["; ", it.2.as_str()]));
         }
-        let (verdict, body, not_checked) = (answer.verdict, out.into_inner(), answer.not_checked);
+        let (body, not_checked) = (out.into_inner(), answer.not_checked);
         Ok(Self { about, state, sign, verdict, report, body, left: Vec::new(), not_checked })
     }
 
@@ -339,21 +348,34 @@ impl Overview<'_> {
         let clause = not_checked::clause(&self.not_checked());
         comment.close(&format!("### {} {}{clause}\n", markdown::sign(sign), plain(&verdict)));
         let changed = self.changed();
-        if !changed.is_empty() {
-            comment.close("\n| | | |\n|---|---|---|\n");
-        }
-        let row = |it: &&StackChange| {
-            let sign = plain(it.sign.sign());
-            let (word, name) = (it.state.word(), code(&it.about.name));
-            format!("| {sign} {word} | {name} | {} |\n", plain(&it.verdict))
-        };
-        let rows: Vec<String> = changed.iter().map(row).collect();
-        comment.add_all(&rows, |count| format!("| | | and {count} more |\n"));
-        for it in changed.iter().filter(|it| !it.report.is_empty()) {
-            fold(&mut comment, &it.title(), &String::from_utf8_lossy(&it.report));
+        if changed.len() <= MAX_DETAILED {
+            for it in changed {
+                let (sign, title) = (plain(it.sign.sign()), plain(&it.title()));
+                comment.add(&format!("\n**{sign} {title}:** {}\n", with_code(&it.verdict)));
+                if !comment.add(&String::from_utf8_lossy(&it.body)) {
+                    comment.close("\nIts details are too long for a comment.\n");
+                }
+            }
+        } else {
+            Self::markdown_of_many(&changed, &mut comment);
         }
         comment.close(&not_checked::markdown(&self.not_checked()));
         write!(out, "{}", comment.into_text())
+    }
+
+    /// Adds a row for each stack, and its report as a collapsed section.
+    fn markdown_of_many(changed: &[&StackChange], comment: &mut Comment) {
+        comment.close("\n| | | |\n|---|---|---|\n");
+        let row = |it: &&StackChange| {
+            let sign = plain(it.sign.sign());
+            let (word, name) = (it.state.word(), code(&it.about.name));
+            format!("| {sign} {word} | {name} | {} |\n", with_code(&it.verdict))
+        };
+        let rows: Vec<String> = changed.iter().map(row).collect();
+        comment.add_all(&rows, |count| format!("| | | and {count} more |\n"));
+        for it in changed.iter().filter(|it| !it.body.is_empty()) {
+            fold(comment, &it.title(), String::from_utf8_lossy(&it.body).trim_start());
+        }
     }
 
     fn human(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {

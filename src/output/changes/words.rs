@@ -46,7 +46,7 @@ pub(super) fn verdict(diff: &Diff, plan: Option<&Plan>) -> String {
             ignored.name
         ));
     }
-    parts.join(", ") + &not_running(diff) + &unless(diff)
+    parts.join(", ") + &unless(diff) + &not_running(diff)
 }
 
 /// Returns a clause for the headline about services whose tasks are failing now, or an empty
@@ -59,12 +59,11 @@ fn not_running(diff: &Diff) -> String {
     });
     match found.collect::<Vec<_>>().as_slice() {
         [] => String::new(),
-        [(name, Remark::NotRunning { tasks: 0, .. })] => format!(", but no task of {name} runs"),
+        [(name, Remark::NotRunning { running: 0, .. })] => format!("; no task of {name} runs now"),
         [(name, Remark::NotRunning { running, tasks, .. })] => {
-            let verb = if *tasks == 1 { "runs" } else { "run" };
-            format!(", but {running} of {} of {name} {verb}", count(*tasks, "task"))
+            format!("; {name} runs only {running} of {} now", count(*tasks, "task"))
         }
-        more => format!(", but not all tasks of {} run", count(more.len(), "service")),
+        more => format!("; not all tasks of {} run now", count(more.len(), "service")),
     }
 }
 
@@ -211,7 +210,7 @@ pub(super) fn note(note: &Remark) -> Option<String> {
         // The text of the row already mentions this.
         Remark::RunsAgain => return None,
         Remark::RollbackLost { image } => {
-            format!("after this deploy, `docker service rollback` cannot go back to {image}")
+            format!("After this deploy, `docker service rollback` cannot go back to {image}.")
         }
         Remark::RenamedFrom { old, runs_on: true } => format!(
             "This looks like {old} with a new name. Docker does not rename services: {old} keeps \

@@ -19,7 +19,7 @@ pub(super) fn write(
     let verdict = words::verdict_with(plan, extras);
     let text = rich(&verdict.text) + &PlanExtras::usual_gaps(extras);
     writeln!(out, "### {} `{}`: {text}", sign(verdict.sign), code(plan.stack))?;
-    words::problems(plan).iter().try_for_each(|it| problem(it, out))?;
+    problems(plan, out)?;
     for (at, concern) in PlanExtras::shown(extras, plan).iter().enumerate() {
         write!(out, "{}{}", if at == 0 { "\n" } else { "" }, concern.markdown())?;
     }
@@ -75,6 +75,16 @@ pub(super) fn write(
         return Ok(());
     }
     details(out, "Capacity", |out| table(&human::capacities(plan), out))
+}
+
+/// Writes the problems of a plan with their reasons and fixes.
+pub(in crate::output) fn problems(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+    words::problems(plan).iter().try_for_each(|it| problem(it, out))
+}
+
+/// Writes the table of services and their nodes.
+pub(in crate::output) fn placement(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+    table(&human::services(plan), out)
 }
 
 fn sign(sign: Sign) -> &'static str {

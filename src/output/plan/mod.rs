@@ -16,6 +16,9 @@ pub(in crate::output) use html::{STYLE, escaped as escaped_html};
 pub(in crate::output) use human::{placement, problems};
 pub use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
+pub(in crate::output) use markdown::{
+    placement as markdown_placement, problems as markdown_problems,
+};
 pub(in crate::output) use page::{Cell, Page, Table};
 pub use view::{PlanSection, PlanView};
 pub(in crate::output) use words::{left_out, nowhere, resumes};

@@ -194,10 +194,11 @@ fn stops_all_tasks(change: &Change) -> bool {
     change.service_notes.contains(&ServiceNote::GlobalTasks { started: 0, stopped })
 }
 
-/// Notes that an update without changes overwrites the spec that a rollback would restore.
+/// Notes that an update that keeps the tasks overwrites the spec that a rollback would restore.
 fn note_lost_rollback(pair: &Pair, change: &mut Change) {
     let old = pair.old;
-    let Some(previous) = old.previous.as_ref().filter(|_| change.outcome == Outcome::None) else {
+    let keeps_tasks = matches!(change.outcome, Outcome::None | Outcome::InPlace | Outcome::Scale);
+    let Some(previous) = old.previous.as_ref().filter(|_| keeps_tasks) else {
         return;
     };
     let before = normal::service(previous, &old.spec).task_template;
