@@ -70,14 +70,14 @@ impl Stack {
 /// Flags of `docker stack deploy`, in Docker's syntax, such as `--detach=false`.
 #[derive(Clone, Debug, Args)]
 pub(super) struct DeployWords {
-    /// As in `docker stack deploy`: send the registry login to the nodes
-    #[arg(long, hide = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    /// Send the registry login to the nodes
+    #[arg(long, value_name = "BOOL", hide_possible_values = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub with_registry_auth: Option<bool>,
     /// Accepted as in `docker stack deploy`, but has no effect
     #[arg(short, long, hide = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub detach: Option<bool>,
-    /// As in `docker stack deploy`: when Docker reads the digest of an image from the registry
-    #[arg(long, value_name = "WHEN", hide = true)]
+    /// When Docker reads the digest of an image from the registry
+    #[arg(long, value_name = "WHEN")]
     pub resolve_image: Option<ResolveImage>,
     /// Read the images from their registries; `--images=false` also keeps `--live` from asking the
     /// manager about them
@@ -144,7 +144,7 @@ pub(super) enum PlanFormat {
     Human,
     /// JSON, with the schema that has the name of the command
     Json,
-    /// Markdown with diagrams, for a pull request
+    /// Markdown, for a pull request
     Markdown,
     /// An interactive HTML page
     Html,

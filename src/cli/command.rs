@@ -35,22 +35,22 @@ pub(super) struct Arguments {
 pub(super) enum Command {
     /// Find errors in stack files
     Check(check::Arguments),
-    /// Show where tasks run, and what an update or a node failure does
-    Plan(plan::Arguments),
     /// Show what `docker stack deploy` would change
     Diff(diff::Arguments),
+    /// Show where tasks run, and what an update or a node failure does
+    Plan(plan::Arguments),
     /// Follow a deploy until all services run, or cannot
     Watch(watch::Arguments),
     /// List the configs, secrets and networks that nothing needs
     Unused(unused::Arguments),
     /// Print a stack file for a running stack
     Export(export::Arguments),
-    /// List the ports between nodes, or write firewall rules
-    Ports(ports::Arguments),
     /// Export the inventory of a swarm, or check one
     Nodes(nodes::Arguments),
     /// Save the state of a swarm as JSON, without secrets
     Snapshot(snapshot::Arguments),
+    /// List the ports between nodes, or write firewall rules
+    Ports(ports::Arguments),
     /// Print the merged stack, like `docker stack config`
     Config(config::Arguments),
     /// Print the specs that a deploy sends, as JSON
@@ -59,14 +59,14 @@ pub(super) enum Command {
     Rules(rules::Arguments),
     /// Explain an error message from Docker
     Explain(explain::Arguments),
+    /// Create `swarm-plan.toml` and `nodes.yml`
+    Init(init::Arguments),
     /// Start the language server for editors
     Lsp {
         /// For editors that add it; the server always uses standard input and output
         #[arg(long, hide = true)]
         stdio: bool,
     },
-    /// Create `swarm-plan.toml` and `nodes.yml`
-    Init(init::Arguments),
     /// List the JSON schemas, or print one
     Schema(schema::Arguments),
     /// Print the completion script for a shell

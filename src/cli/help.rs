@@ -1,4 +1,4 @@
-//! The examples and the option groups in each command's `--help`.
+//! The examples, and the groups of commands and options, in each command's `--help`.
 
 use std::fmt::Write;
 
@@ -109,9 +109,18 @@ const EXAMPLES: &[(&str, &[Example])] = &[
     ("man", &[("Write one page for each command", "man -o man/man1")]),
 ];
 
+/// The heading of each group of commands, and the name of its first command.
+const COMMAND_GROUPS: &[(&str, &str)] = &[
+    ("Commands for each change", "check"),
+    ("Commands for a running swarm", "watch"),
+    ("Commands that look things up", "ports"),
+    ("Commands for the setup", "init"),
+];
+
 /// The heading of each group, and the long names of its options.
 const GROUPS: &[(&str, &[&str])] = &[
-    ("Stack", &["changed", "compose-file", "stack", "env-file", "prune", "skip-interpolation"]),
+    ("Stack", &["changed", "compose-file", "stack", "env-file", "skip-interpolation"]),
+    ("As in docker stack deploy", &["prune", "resolve-image", "with-registry-auth"]),
     ("Compare with", &["git", "snapshot", "check"]),
     ("Swarm", &["nodes", "live", "host", "context", "images"]),
     ("Simulation", &["down", "drain", "add", "assume"]),
@@ -123,7 +132,24 @@ const GROUPS: &[(&str, &[&str])] = &[
 
 /// Adds the examples and groups to the program's command and to all its subcommands.
 pub(super) fn complete(program: Command) -> Command {
-    complete_command(program, "swarm-plan")
+    let template = template(&program);
+    complete_command(program, "swarm-plan").help_template(template)
+}
+
+/// Returns the layout of the program's help. clap itself lists all commands under one heading.
+fn template(program: &Command) -> String {
+    let (header, literal) = (program.get_styles().get_header(), program.get_styles().get_literal());
+    let commands = || program.get_subcommands().filter(|it| !it.is_hide_set());
+    let width = commands().map(|it| it.get_name().len()).max().unwrap_or_default();
+    let mut text = "{about-with-newline}\n{usage-heading} {usage}\n".to_owned();
+    for command in commands() {
+        let (name, about) = (command.get_name(), command.get_about().cloned().unwrap_or_default());
+        if let Some((heading, _)) = COMMAND_GROUPS.iter().find(|(_, first)| *first == name) {
+            let _ = writeln!(text, "\n{header}{heading}:{header:#}");
+        }
+        let _ = writeln!(text, "  {literal}{name:width$}{literal:#}  {about}");
+    }
+    format!("{text}\n{header}Global options:{header:#}\n{{options}}{{after-help}}")
 }
 
 fn complete_command(command: Command, path: &str) -> Command {

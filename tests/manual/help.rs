@@ -9,8 +9,8 @@ use crate::support::{expect_file, root};
 /// Returns a command and all its subcommands, each with its help.
 fn help_texts(command: &str) -> Vec<(String, String)> {
     let help = String::from_utf8(run(&format!("{command} --help"), &root(), "").stdout).unwrap();
-    let list = help.split_once("\nCommands:\n").map_or("", |(_, list)| list);
-    let rows = list.lines().take_while(|it| !it.is_empty()).filter(|it| !it.starts_with("   "));
+    let lists = help.split("\n\n").filter(|it| it.starts_with("Commands"));
+    let rows = lists.flat_map(|it| it.lines().skip(1)).filter(|it| !it.starts_with("   "));
     let names = rows.filter_map(|it| it.split_whitespace().next()).filter(|it| *it != "help");
     let subcommands: Vec<_> = names.flat_map(|it| help_texts(&format!("{command} {it}"))).collect();
     [vec![(command.to_owned(), help)], subcommands].concat()
@@ -34,6 +34,23 @@ fn every_command_has_examples_that_work() {
         }
     }
     assert!(failures.is_empty(), "{failures:#?}");
+}
+
+#[test]
+fn the_commands_for_each_change_come_first() {
+    let help = String::from_utf8(run("swarm-plan --help", &root(), "").stdout).unwrap();
+    let groups: Vec<_> = help.split("\n\n").filter(|it| it.starts_with("Commands")).collect();
+    let names = groups[0].lines().skip(1).filter_map(|it| it.split_whitespace().next());
+    assert_eq!(names.collect::<Vec<_>>(), ["check", "diff", "plan"]);
+    assert!(groups.len() > 2 && groups.iter().all(|it| it.lines().count() <= 7), "{help}");
+}
+
+#[test]
+fn diff_lists_the_flags_of_a_deploy() {
+    let help = String::from_utf8(run("swarm-plan diff -h", &root(), "").stdout).unwrap();
+    for flag in ["--prune", "--resolve-image", "--with-registry-auth"] {
+        assert!(help.contains(flag), "{help}");
+    }
 }
 
 #[test]

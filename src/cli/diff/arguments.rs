@@ -27,8 +27,8 @@ pub(in crate::cli) struct Arguments {
     pub snapshot: Option<PathBuf>,
     #[command(flatten)]
     pub live: Live,
-    /// As in `docker stack deploy`: remove services that are not in the file any more
-    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    /// Remove services that are not in the file any more
+    #[arg(long, value_name = "BOOL", hide_possible_values = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub prune: Option<bool>,
     #[command(flatten)]
     pub deploy: args::DeployWords,
