@@ -409,7 +409,11 @@ fn truncated_and_endless_responses_are_errors() {
 
 #[test]
 fn a_stalled_server_causes_a_timeout() {
-    assert_fails("/nodes", b"STALL".to_vec(), "/nodes within 5s; the swarm may have lost its quorum");
+    assert_fails(
+        "/nodes",
+        b"STALL".to_vec(),
+        "/nodes within 5s; the swarm may have lost its quorum",
+    );
 }
 
 #[test]

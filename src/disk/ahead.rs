@@ -9,6 +9,9 @@ use rustc_hash::FxHashMap;
 use crate::disk::{Disk, absolute};
 use crate::source::Files;
 
+/// The size in bytes of the largest file that is kept. A larger one is read again instead of copied.
+const MAX_KEPT: usize = 1 << 20;
+
 /// The disk, with the cached content of some files by absolute path.
 #[derive(Debug, Default)]
 pub(crate) struct ReadAhead(FxHashMap<OsString, Vec<u8>>);
@@ -17,7 +20,10 @@ impl ReadAhead {
     /// Reads a regular file and returns its absolute path. For anything else, a later `read` gives the error.
     pub(crate) fn add(&mut self, path: &Path) -> Option<PathBuf> {
         let absolute = absolute(path).ok()?;
-        self.0.insert(absolute.clone().into(), Disk.read(path).ok()?);
+        let bytes = Disk.read(path).ok()?;
+        if bytes.len() <= MAX_KEPT {
+            self.0.insert(absolute.clone().into(), bytes);
+        }
         Some(absolute)
     }
 

@@ -16,6 +16,9 @@ use crate::source::{Files, Sources, Spanned};
 /// The name of the settings file.
 pub const NAME: &str = "swarm-plan.toml";
 
+/// The size in bytes of the largest settings file. It has room for 20,000 stacks.
+const MAX_SIZE: usize = 4 << 20;
+
 /// A parsed settings file. Invalid entries are omitted from `settings` and listed in `mistakes`.
 #[derive(Debug, Default)]
 pub struct SettingsFile {
@@ -60,7 +63,12 @@ impl SettingsFile {
     }
 
     fn read_all(path: PathBuf, files: &dyn Files) -> Result<(Self, DeploySettings), Unreadable> {
-        let text = decode(files.read(&path)?)?;
+        let bytes = files.read(&path)?;
+        if bytes.len() > MAX_SIZE {
+            let text = format!("larger than the {} MiB that are read", MAX_SIZE >> 20);
+            return Err(io::Error::new(ErrorKind::FileTooLarge, text).into());
+        }
+        let text = decode(bytes)?;
         let mut sources = Sources::default();
         let id = sources.add(path.display().to_string(), text);
         let (settings, deploys, mut mistakes) = settings::parse_all(id, &sources.get(id).text);

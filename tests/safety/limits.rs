@@ -59,3 +59,10 @@ fn a_large_stack_file_is_found() {
     repository.write("stack.yml", format!("{STACK}    imaeg: a\n#{}", "x".repeat(2 << 20)));
     assert!(both(&repository.shell("swarm-plan check")).contains("unknown key `imaeg`"));
 }
+
+#[test]
+fn the_settings_have_a_limit_of_size() {
+    let repository = Repository::new();
+    repository.write("swarm-plan.toml", format!("given = [{}]", "1,".repeat(3 << 20)));
+    assert!(check(&repository).contains("larger than the 4 MiB"));
+}

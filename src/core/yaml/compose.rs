@@ -110,8 +110,7 @@ pub(super) fn compose_json(text: &str) -> (Graph<'_>, ParseEnd) {
 
 fn compose_by<'t>(mut parser: Parser<'t>, text: &'t str) -> (Graph<'t>, ParseEnd) {
     let mut graph = Graph::default();
-    // A large text can be one value, or fail in its first line.
-    graph.nodes.reserve((text.len() / 8).min(MAX_NODES / 16));
+    graph.nodes.reserve((text.len() / 8).min(MAX_NODES));
     let failure = read_document(&mut parser, &mut graph).err();
     if failure.is_some() || graph.beyond.is_some() {
         graph.end = text.len() as u32;

@@ -183,13 +183,14 @@ pub fn parse(source: SourceId, text: &str) -> Document {
     // remove them.
     let known = graph.unknown;
     let mut repair = Repair::new(text);
-    repair.fix_failure(&end);
     if text.len() > MAX_RECOVERED {
+        repair.give_up(&end);
         let mut nothing = Graph::default();
         nothing.end = text.len() as u32;
         let guessed = vec![Span::new(source, 0, text.len())];
         return Document { guessed, ..repaired(source, text, &repair, &end, nothing, known) };
     }
+    repair.fix_failure(&end);
     loop {
         let (graph, end) = compose::compose(&repair.patch.text);
         // Build the graph in every round, so that the last round does not have to parse twice.

@@ -110,6 +110,12 @@ impl Repair {
         self.rounds == 0
     }
 
+    /// Records the failure in `end` without looking for its cause.
+    pub(super) fn give_up(&mut self, end: &ParseEnd) {
+        let fault = |it| original_fault(it, Cause::Unknown, &self.patch);
+        self.faults.extend(end.failure.as_deref().map(fault));
+    }
+
     /// Records the failure in `end`, and applies the best repair if there is one.
     pub(super) fn fix_failure(&mut self, end: &ParseEnd) {
         let patch = &mut self.patch;
