@@ -155,6 +155,9 @@ pub mod suppression;
 /// The tools that deploy stacks, and how each differs from `docker stack deploy`.
 mod tools;
 
+/// Which service calls which host, and what that host resolves to.
+mod calls;
+
 /// The definition of a rule.
 pub mod rule;
 

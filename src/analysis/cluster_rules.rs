@@ -25,7 +25,7 @@ pub(super) fn run(
     scope: Scope,
     found: &mut Found,
 ) {
-    let Prepared { stack, specs: all, context, .. } = prepared;
+    let Prepared { stack, specs: all, context, calls, .. } = prepared;
     let Some(cluster) = prepared.swarm.as_deref() else { return };
     let networks = scheduler::network_drivers(all, cluster);
     let options = Options { networks: networks.clone(), ..Options::default() };
@@ -62,7 +62,7 @@ pub(super) fn run(
     };
     let mut run = |subjects, deployment: Deployment| {
         for rule in rules::about(subjects).filter(|it| scope.includes(it) && !levels.is_off(it)) {
-            rule.run_on(&deployment, sources, levels.options(rule.id), found);
+            rule.run_on_with(&deployment, calls, sources, levels.options(rule.id), found);
         }
     };
     run(Subjects::CLUSTER, deployment);
@@ -94,7 +94,7 @@ pub(super) fn run(
         let deployment = Deployment { cluster, schedule: Some(&schedule), ..deployment };
         let rules = rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).is_of_pending);
         for rule in rules.filter(|it| !levels.is_off(it)) {
-            rule.run_on(&deployment, sources, levels.options(rule.id), found);
+            rule.run_on_with(&deployment, calls, sources, levels.options(rule.id), found);
         }
         drop_passing_waits(prepared, &deployment, found);
         for finding in found.listed_mut().iter_mut().filter(|it| is_of_pending(it)) {

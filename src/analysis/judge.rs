@@ -108,7 +108,8 @@ impl<'a> Trial<'a, '_> {
             return;
         }
         let options = levels.options(rule.id);
-        rule.run(&self.prepared.stack, self.sources, options, &mut self.found);
+        let Prepared { stack, calls, .. } = self.prepared;
+        rule.run_with(stack, calls, self.sources, options, &mut self.found);
         if !inventory.is_empty() {
             rule.run_over_inventory(inventory, self.sources, options, &mut self.found);
         }

@@ -3,11 +3,12 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 
 use crate::analysis::contents::Contents;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::{Request, adapt, clearance};
+use crate::calls::{self, Calls};
 use crate::cluster::Cluster;
 use crate::cluster::running::Running;
 use crate::plan::diff::{self, Circumstances, Diff};
@@ -58,6 +59,8 @@ pub(crate) struct Prepared<'a> {
     /// The swarm without those services.
     pub swarm: Option<Cow<'a, Cluster>>,
     stored: OnceCell<Specs>,
+    /// The table of calls, once something has asked for it.
+    pub(super) calls: OnceLock<Calls>,
 }
 
 /// Loads and converts a stack, and adapts its specs to the tool and the swarm. Env files are added to
@@ -89,6 +92,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
         removed,
         swarm,
         stored: OnceCell::new(),
+        calls: OnceLock::new(),
     }
 }
 
@@ -127,6 +131,7 @@ fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
     stack.surroundings = beside::Surroundings::read(stack, request.stack_name, request.disk);
+    stack.surroundings.config_contents = calls::config::contents(stack, request.disk);
     stack.neighbors = Arc::clone(context.neighbors);
     stack.beside.data_path_port =
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
@@ -144,6 +149,11 @@ impl Prepared<'_> {
     /// Docker's error, if it refuses the files before it changes anything in the swarm.
     pub(crate) fn refusal(&self) -> Option<&Verdict> {
         self.verdict.as_ref().filter(|it| it.step < Step::Networks)
+    }
+
+    /// Returns the calls of the stack, which was prepared with these sources.
+    pub(crate) fn calls(&self, sources: &Sources) -> &Calls {
+        self.calls.get_or_init(|| Calls::new(&self.stack, sources))
     }
 
     /// The specs that are compared with what runs. They invent no change for an unknown value.

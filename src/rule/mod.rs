@@ -13,9 +13,11 @@ pub use subject::Subjects;
 pub(crate) use traits::{Stops, Traits};
 
 use std::ops::Range;
+use std::sync::OnceLock;
 
 use globset::GlobSet;
 
+use crate::calls::{Call, Calls};
 use crate::cluster;
 use crate::diagnostic::{Diagnostic, Severity, Spot};
 use crate::edit::Site;
@@ -136,6 +138,8 @@ pub struct Findings<'a> {
     unknown: Option<&'a UnknownValues>,
     /// The last finding about such a value, which nobody reads.
     discarded: Option<Diagnostic>,
+    /// The stack and its table of calls, which the first rule that needs it fills.
+    calls: Option<(&'a Stack, &'a OnceLock<Calls>)>,
 }
 
 impl<'a> Findings<'a> {
@@ -159,6 +163,7 @@ impl<'a> Findings<'a> {
             is_full: false,
             unknown: None,
             discarded: None,
+            calls: None,
         }
     }
 
@@ -168,10 +173,25 @@ impl<'a> Findings<'a> {
     }
 
     /// Attaches the parsed stack files, which are needed to build fixes.
-    fn with_files(mut self, stack: &'a Stack) -> Self {
+    fn with_files(mut self, stack: &'a Stack, calls: &'a OnceLock<Calls>) -> Self {
+        self.calls = Some((stack, calls));
         self.files = &stack.files;
         self.unknown = Some(&stack.unknown_values).filter(|_| !self.rule.reads_written_text());
         self
+    }
+
+    /// Returns the addresses that the services of the stack name.
+    pub(crate) fn calls(&self) -> &'a [Call] {
+        self.table().map_or(&[], Calls::all)
+    }
+
+    /// Returns the addresses that one service names.
+    pub(crate) fn calls_of(&self, service: &Named<Service>) -> &'a [Call] {
+        self.table().map_or(&[], |it| it.of(&service.name))
+    }
+
+    fn table(&self) -> Option<&'a Calls> {
+        self.calls.map(|(stack, calls)| calls.get_or_init(|| Calls::new(stack, self.sources)))
     }
 
     /// Returns the mapping entry or list item at `span` for building a fix with [`crate::edit`].
@@ -215,6 +235,21 @@ impl<'a> Findings<'a> {
             ));
         }
         self.add(at, message)
+    }
+
+    /// Like [`Self::report`], for a finding about a call. Names the line if the host is in a config.
+    pub(crate) fn report_call(
+        &mut self,
+        call: &Call,
+        message: impl Into<String>,
+    ) -> &mut Diagnostic {
+        let finding = self.report(call, message);
+        finding.service = Some(call.caller.service.clone());
+        if let Some(file) = &call.file {
+            let name = file.path.rsplit(['/', '\\']).next().unwrap_or_default();
+            finding.note(format!("The host is in line {} of `{name}`.", file.line));
+        }
+        finding
     }
 
     /// Like [`Self::report`], for a finding that follows from the known part of a value, such as the
@@ -318,7 +353,19 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
-        let found = &mut Findings::of(self, sources, options, out).with_files(stack);
+        self.run_with(stack, &OnceLock::new(), sources, options, out);
+    }
+
+    /// Like [`Self::run`], with a table of calls that several rules share.
+    pub(crate) fn run_with(
+        &'static self,
+        stack: &Stack,
+        calls: &OnceLock<Calls>,
+        sources: &Sources,
+        options: &Options,
+        out: &mut Found,
+    ) {
+        let found = &mut Findings::of(self, sources, options, out).with_files(stack, calls);
         for check in self.checks() {
             match check {
                 Check::Problem(check) => {
@@ -376,7 +423,20 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
-        let found = &mut Findings::of(self, sources, options, out).with_files(deployment.stack);
+        self.run_on_with(deployment, &OnceLock::new(), sources, options, out);
+    }
+
+    /// Like [`Self::run_on`], with a table of calls that several rules share.
+    pub(crate) fn run_on_with(
+        &'static self,
+        deployment: &Deployment,
+        calls: &OnceLock<Calls>,
+        sources: &Sources,
+        options: &Options,
+        out: &mut Found,
+    ) {
+        let found =
+            &mut Findings::of(self, sources, options, out).with_files(deployment.stack, calls);
         for check in self.checks() {
             match check {
                 Check::Cluster(check) if deployment.diff.is_none() => {

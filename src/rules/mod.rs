@@ -55,7 +55,6 @@ mod files;
 mod fixes;
 mod former;
 mod health;
-mod hosts;
 mod inventory_facts;
 #[expect(clippy::allow_attributes, reason = "whether an import is unused differs between rules")]
 mod list;

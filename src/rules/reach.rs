@@ -1,39 +1,10 @@
 //! Which networks a reverse proxy shares with a service, also if the proxy is in another stack.
 
-use crate::rules::services::{DEFAULT_NETWORK, has_unknown_network, network, networks};
+use crate::calls::networks::{SwarmName, has_key, swarm_name};
+use crate::rules::services::{has_unknown_network, networks};
 use crate::source::Named;
-use crate::stack::field::Field;
 use crate::stack::neighbors::NeighborService;
 use crate::stack::{Service, Stack};
-
-/// The name that a network of the stack has in the swarm.
-enum SwarmName<'a> {
-    /// An external network, or one with `name`.
-    Exact(&'a str),
-    /// The name of the stack, `_`, and this key.
-    Prefixed(&'a str),
-    /// The network is not declared, or its name depends on an unset variable.
-    Unknown,
-}
-
-fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
-    let declared = network(stack, key);
-    let external = Field::of(declared.and_then(|it| it.external.as_ref()));
-    match Field::of(declared.and_then(|it| it.value.name.as_ref())) {
-        Field::Unknown(_) => SwarmName::Unknown,
-        Field::Known(name) => SwarmName::Exact(&name.value),
-        Field::Absent if external.is(|it| *it) => SwarmName::Exact(key),
-        Field::Absent if external.is_unknown() || declared.is_none() && key != DEFAULT_NETWORK => {
-            SwarmName::Unknown
-        }
-        Field::Absent => SwarmName::Prefixed(key),
-    }
-}
-
-/// Whether `name` is the name of any stack, `_`, and `key`.
-fn has_key(name: &str, key: &str) -> bool {
-    name.strip_suffix(key).is_some_and(|it| it.len() > 1 && it.ends_with('_'))
-}
 
 /// Whether the network with this key can have `name` in the swarm, under any name of the stack.
 pub(super) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
@@ -42,15 +13,6 @@ pub(super) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
         SwarmName::Prefixed(key) => has_key(name, key),
         SwarmName::Unknown => true,
     }
-}
-
-/// Whether all networks of a service belong to its stack alone.
-pub(super) fn is_isolated(service: &Service, stack: &Stack) -> bool {
-    networks(service).iter().all(|key| {
-        let is_attachable =
-            network(stack, key).is_some_and(|it| Field::of(&it.attachable).may_be(|it| *it));
-        !is_attachable && matches!(swarm_name(key, stack), SwarmName::Prefixed(_))
-    })
 }
 
 /// A service of this stack or of another stack in the swarm.
@@ -97,11 +59,6 @@ impl<'a> Peer<'a> {
                 peer.names.iter().any(|(network, _)| has_key(network, key))
             }
         }
-    }
-
-    /// Whether the peer can share a network with a service of `stack`.
-    pub(super) fn may_reach(self, service: &Service, stack: &Stack) -> bool {
-        networks(service).iter().any(|it| self.may_be_on(it, stack))
     }
 
     /// The peer's networks: their keys in this stack, or their names in the swarm.

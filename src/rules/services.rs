@@ -1,5 +1,7 @@
 //! Queries about a service that several rules share.
 
+pub(super) use crate::calls::networks::{DEFAULT_NETWORK, networks};
+
 use std::collections::BTreeMap;
 
 use crate::image::{self, Known};
@@ -11,9 +13,6 @@ use crate::stack::model::{Port, Text, UpdateConfig, text};
 use crate::stack::{Network, Service, Stack};
 use crate::value::constraint::{Constraint, Key, Operator};
 use crate::value::image::Image;
-
-/// The network of services that have no `networks` key.
-pub(super) const DEFAULT_NETWORK: &str = "default";
 
 /// Returns the image, or `None` if it is empty or unknown.
 pub(super) fn image(service: &Service) -> Option<&Text> {
@@ -119,14 +118,6 @@ pub(super) fn host_port(port: &Port) -> Option<u32> {
 /// Returns the location of a port's published number, or of the whole port if it has none.
 pub(super) fn published_at(port: &Port) -> Place {
     port.published.as_ref().filter(|it| it.value > 0).map_or(port.place, |it| it.place)
-}
-
-/// The names of the networks that a service is on.
-pub(super) fn networks(service: &Service) -> Vec<&str> {
-    if service.networks.is_empty() {
-        return vec![DEFAULT_NETWORK];
-    }
-    service.networks.iter().map(|it| it.name.value.as_str()).collect()
 }
 
 /// Whether the name of one of the service's networks is unknown, so that it may be on any network.

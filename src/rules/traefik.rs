@@ -1,5 +1,8 @@
 //! Queries about Traefik's labels and options that several rules share.
 
+pub(super) use crate::calls::routes::{labels, of_service, router};
+
+use crate::calls::routes::{PREFIX, is_true};
 use crate::image;
 use crate::rules::reach::Peer;
 use crate::rules::services::{command_line, image};
@@ -7,27 +10,6 @@ use crate::source::Named;
 use crate::stack::field::{Field, could_be_anything, could_start_with};
 use crate::stack::model::{Labels, Text};
 use crate::stack::{Service, Stack};
-
-/// The prefix of every Traefik label. Traefik ignores its case.
-const PREFIX: &str = "traefik.";
-
-/// Returns the Traefik labels among `all`.
-pub(super) fn labels(all: &Labels) -> impl Iterator<Item = &Named<Text>> {
-    all.iter().filter(|it| {
-        it.name.value.get(..PREFIX.len()).is_some_and(|it| it.eq_ignore_ascii_case(PREFIX))
-    })
-}
-
-/// Returns the Traefik labels in a service's `deploy.labels`, or nothing if `traefik.enable`
-/// disables the service.
-pub(super) fn of_service(service: &Service) -> Vec<&Named<Text>> {
-    let Some(deploy) = &service.deploy else { return Vec::new() };
-    let found: Vec<_> = labels(&deploy.labels).collect();
-    let is_off = |it: &&Named<Text>| {
-        it.name.value.eq_ignore_ascii_case("traefik.enable") && !is_true(&it.value.value)
-    };
-    if found.iter().any(is_off) { Vec::new() } else { found }
-}
 
 /// Whether a label in `deploy.labels` has an unknown name that could start with `prefix`.
 pub(super) fn could_have_label(service: &Service, prefix: &str) -> bool {
@@ -55,20 +37,6 @@ pub(super) fn hides(service: &Service, wants_label: bool) -> bool {
         Some(it) => Field::of(&it.value).is(|it| !is_true(it)),
         None => wants_label && !could_have_label(service, "traefik.enable"),
     }
-}
-
-/// Returns whether Go's `strconv.ParseBool` parses a string as true.
-fn is_true(text: &str) -> bool {
-    matches!(text, "true" | "True" | "TRUE" | "1" | "t" | "T")
-}
-
-/// The name of the router that a label is about, and the option that it sets.
-pub(super) fn router(label: &str) -> Option<(&str, &str)> {
-    let mut parts = label.splitn(5, '.');
-    let (_, protocol, section) = (parts.next()?, parts.next()?, parts.next()?);
-    let known = section.eq_ignore_ascii_case("routers")
-        && ["http", "tcp", "udp"].iter().any(|it| protocol.eq_ignore_ascii_case(it));
-    known.then_some((parts.next()?, parts.next().unwrap_or_default()))
 }
 
 /// Returns the major version of Traefik that a service runs, or `None` if it is not Traefik or the

@@ -6,7 +6,6 @@ use std::path::Path;
 use indexmap::IndexSet;
 
 use crate::image::quirks::keeps_newline;
-use crate::image::repository;
 use crate::secret::is_encrypted;
 use crate::source::{Files, Named};
 use crate::stack::Stack;
@@ -38,15 +37,16 @@ pub struct Beside {
 pub struct Surroundings {
     /// The name under which the stack is deployed.
     pub stack_name: String,
-    /// The contents of the configs that nginx services use, by the key of the config.
-    pub nginx_configs: BTreeMap<String, String>,
+    /// The contents of the configuration files that can name hosts, by their absolute paths. The caller of
+    /// [`Self::read`] sets them.
+    pub config_contents: BTreeMap<String, String>,
     /// The keys of the secrets whose file is one line with a final newline. Only the secrets of
     /// programs that keep the newline are read.
     pub secrets_with_newline: IndexSet<String>,
 }
 
 impl Surroundings {
-    /// Reads the files of the stack's configs and secrets. Skips those that cannot be read.
+    /// Reads the files of the stack's secrets. Skips those that cannot be read.
     pub fn read(stack: &Stack, stack_name: &str, disk: &dyn Files) -> Self {
         let content = |object: &Named<FileObject>, largest: u64| {
             let file = object.file.as_ref().filter(|_| !is_true(&object.external))?;
@@ -54,12 +54,6 @@ impl Surroundings {
             disk.size(path).ok().filter(|it| *it <= largest)?;
             String::from_utf8(disk.read(path).ok()?).ok()
         };
-        let nginx = stack.services.iter().filter(|service| {
-            service.image.as_ref().is_some_and(|it| NGINX.contains(&repository(&it.value)))
-        });
-        let references = nginx.flat_map(|it| &it.configs).filter_map(|it| it.source.as_ref());
-        let used: IndexSet<_> = references.map(|it| &it.value).collect();
-        let configs = stack.configs.iter().filter(|it| used.contains(&it.name.value));
         let has_newline = |secret: &&Named<FileObject>| {
             content(secret, LONGEST_TOKEN)
                 .is_some_and(|it| it.ends_with('\n') && it.trim_end().lines().count() == 1)
@@ -75,16 +69,11 @@ impl Surroundings {
             stack.secrets.iter().filter(|it| read.contains(&it.name.value)).filter(has_newline);
         Self {
             stack_name: stack_name.to_owned(),
-            nginx_configs: configs
-                .filter_map(|it| Some((it.name.value.clone(), content(it, LARGEST)?)))
-                .collect(),
+            config_contents: BTreeMap::new(),
             secrets_with_newline: secrets.map(|it| it.name.value.clone()).collect(),
         }
     }
 }
-
-/// The images that run nginx with its usual configuration files.
-const NGINX: &[&str] = &["nginx", "nginxinc/nginx-unprivileged", "openresty/openresty"];
 
 /// The size in bytes above which a secret is not a password or a token.
 const LONGEST_TOKEN: u64 = 4096;

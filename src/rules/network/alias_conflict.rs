@@ -43,7 +43,6 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::hosts::addresses;
 use crate::rules::services::networks;
 use crate::rules::words::code;
 use crate::source::{Named, Span};
@@ -117,6 +116,13 @@ fn elsewhere(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let at = alias.filter(|_| name != service.name.value).unwrap_or(&service.name);
         let other_stack =
             if other.stack.name.is_empty() { &other.stack.file } else { &other.stack.name };
+        // Most shared networks only connect services to a proxy, which does not resolve them by
+        // name.
+        let is_client = |client: &Named<Service>| {
+            names(client, stack).iter().any(|(network, _)| *network == key.0)
+                && found.calls_of(client).iter().any(|it| it.host == name)
+        };
+        let is_called = stack.services.iter().any(is_client);
         let finding = found.report(
             at,
             format!(
@@ -128,13 +134,7 @@ fn elsewhere(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         finding
             .note(format!("Requests on {} reach one of the 2 services.", code(&key.0)))
             .help("give the service another name, or a separate network");
-        // Most shared networks only connect services to a proxy, which does not resolve them by
-        // name.
-        let is_client = |client: &Named<Service>| {
-            names(client, stack).iter().any(|(network, _)| *network == key.0)
-                && addresses(client).iter().any(|it| it.host == name)
-        };
-        if other.tie < Tie::Nodes && !stack.services.iter().any(is_client) {
+        if other.tie < Tie::Nodes && !is_called {
             finding.at_most(Severity::Info);
         }
     }

@@ -39,7 +39,6 @@
 use crate::diagnostic::Severity;
 use crate::image::quirks::{refuses_underscore_in_address, refuses_underscore_in_request};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::hosts::{addresses, service_named};
 use crate::rules::services::{image, named};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -57,18 +56,20 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_strict = image(service).is_some_and(|it| refuses_underscore_in_address(&it.value));
-    for address in addresses(service).iter().filter(|it| it.host.contains('_')) {
-        let server = service_named(address.host, stack).filter(|server| {
-            matches!(address.scheme, "" | "http" | "https")
-                && image(server).is_some_and(|it| refuses_underscore_in_request(&it.value))
+    for call in found.calls_of(service).iter().filter(|it| it.host.contains('_')) {
+        if call.is_guess && call.port.is_none() {
+            continue;
+        }
+        let target = call.target().filter(|it| !it.is_in_other_stack);
+        // A proxy sends the host of its client's request.
+        let sends_host = call.file.is_none() && matches!(&*call.scheme, "" | "http" | "https");
+        let server = target.and_then(|it| stack.service(&it.service.service)).filter(|server| {
+            sends_host && image(server).is_some_and(|it| refuses_underscore_in_request(&it.value))
         });
         let Some(refuser) = is_strict.then_some(service).or(server) else { continue };
-        let (name, host) = (named(refuser), code(address.host));
+        let (name, host) = (named(refuser), code(&call.host));
         found
-            .report(
-                address.text,
-                format!("{name} refuses the host {host}, because it has an underscore"),
-            )
+            .report(call, format!("{name} refuses the host {host}, because it has an underscore"))
             .help("use the short name of the service, or a network alias without `_`");
     }
 }

@@ -36,9 +36,9 @@
 //!
 //! Reported in confluentinc/cp-docker-images#831.
 
+use crate::calls::{Call, Resolution};
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::hosts::{Address, addresses, is_name_of};
 use crate::rules::services::published_at;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let setting = |ending: &str| {
         let is_named = |name: &str| {
             let rest = name.strip_prefix("KAFKA_CFG_").or_else(|| name.strip_prefix("KAFKA_"));
@@ -69,17 +69,20 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Field::Known(listeners) = Field::of(&listeners.value) else {
         return;
     };
-    let all = addresses(service);
+    let all = found.calls_of(service);
     // The advertised address of the listener behind a port.
     let advertised_address = |port: &Port| {
         let target = format!(":{}", port.target.as_ref()?.value);
         let listener = listeners.value.split(',').find(|it| it.trim().ends_with(&target))?;
         let name = listener.trim().split("://").next()?;
         all.iter()
+            .filter(|it| !it.place.is_unset())
             .find(|it| it.setting == advertised.name.value && it.scheme.eq_ignore_ascii_case(name))
     };
-    let is_inside =
-        |address: &Address| !address.host.contains('.') && is_name_of(address.host, service, stack);
+    let is_inside = |call: &Call| {
+        let is_hostname = call.resolution == Resolution::Itself && !call.is_loopback();
+        !call.host.contains('.') && (is_hostname || call.own_service().is_some())
+    };
     let works = |port: &Port| {
         let published = port.published.as_ref().map(|it| it.value);
         advertised_address(port)
@@ -98,7 +101,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     else {
         return;
     };
-    let listener = code(address.scheme);
+    let listener = code(&address.scheme);
     let target = code(&format!("{}:{}", address.host, address.port.unwrap_or_default()));
     let (reason, help) = if is_inside(address) {
         ("only the swarm can resolve", "publish a listener that advertises an address of the nodes")
@@ -110,6 +113,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             published_at(port),
             format!("the listener {listener} sends clients to {target}, which {reason}"),
         )
-        .related(address.text.span(), "the advertised listeners")
+        .related(address.place.span, "the advertised listeners")
         .help(help);
 }

@@ -33,13 +33,12 @@
 //!
 //! Reported in 31z4/zookeeper-docker#27, moby/moby#30874 and moby/moby#30963.
 
+use crate::calls::{Answer, Role};
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::hosts::{addresses, is_name_of};
-use crate::rules::services::{command_line, may_skip_virtual_ip, named, variable};
+use crate::rules::services::{named, variable};
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::field::{Field, could_start_with};
 use crate::stack::model::{Text, text};
 use crate::stack::{Service, Stack};
 
@@ -53,40 +52,24 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Servers whose option `--host` is the address to listen on.
-const SERVERS: &[&str] = &["fastapi", "flask", "uvicorn"];
-
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let is_server = || command_line(service).any(|it| SERVERS.contains(&it.value.as_str()));
-    let listeners = addresses(service)
-        .into_iter()
-        .filter(|it| it.is_listener() || it.setting == "--host" && is_server())
-        .map(|it| (it.text, it.host));
-    for (value, host) in listeners.chain(own_zookeeper_entry(service)) {
-        if is_virtual(host, service, stack) {
-            let (name, host) = (named(service), code(host));
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    for call in found.calls_of(service) {
+        let is_own_entry = || {
+            own_zookeeper_entry(service)
+                .is_some_and(|(list, host)| list.place == call.place && host == call.host)
+        };
+        if call.own_service().is_some_and(|it| it.answer == Answer::VirtualAddress)
+            && (call.role == Role::Listen || is_own_entry())
+        {
+            let (name, host) = (named(service), code(&call.host));
             found
                 .report(
-                    value,
+                    call,
                     format!("{name} cannot listen on {host}, which is its virtual address"),
                 )
                 .help(format!("listen on `0.0.0.0`, or set `hostname` to {host}"));
         }
     }
-}
-
-/// Whether a host resolves to the virtual address of the service in its own containers.
-fn is_virtual(host: &str, service: &Named<Service>, stack: &Stack) -> bool {
-    let may_be_host_name = service.hostname.as_ref().is_some_and(|name| {
-        Field::of(name).is_unknown()
-            || name.value.contains("{{")
-            || name.value.split('.').next() == Some(host)
-    });
-    is_name_of(host, service, stack)
-        && !host.contains('.')
-        && !may_be_host_name
-        && !may_skip_virtual_ip(service)
-        && !service.extra_hosts.iter().any(|it| it.starts_with(host) || could_start_with(it, host))
 }
 
 /// Returns the list of servers and the host of this server in it, on which the server listens for

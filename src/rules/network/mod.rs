@@ -36,7 +36,6 @@ pub(super) mod traefik_provider_mismatch;
 pub(super) mod traefik_reference_unknown;
 pub(super) mod traefik_router_conflict;
 pub(super) mod traefik_router_without_rule;
-mod traefik_rule;
 pub(super) mod traefik_rule_invalid;
 pub(super) mod traefik_service_not_read;
 pub(super) mod traefik_without_docker;

@@ -43,12 +43,13 @@
 //!
 //! Docker manual, "Manage swarm service networks".
 
+use rustc_hash::FxHashSet;
+
+use crate::calls::NameKind;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{has_unknown_network, networks};
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::field::{Field, could_start_with};
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,58 +65,32 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let own = networks(service);
-    if own.contains(&"host") || has_unknown_network(service) {
-        return;
-    }
-    for variable in service.environment.iter().filter(|it| !it.from_shell) {
-        let Field::Known(value) = Field::of(&variable.value) else {
+    let mut reported = FxHashSet::default();
+    for call in found.calls_of(service).iter().filter(|it| it.is_connection()) {
+        let Some(target) = call.target().filter(|it| it.shares_network == Some(false)) else {
             continue;
         };
-        let Some(name) = host(&value.value) else { continue };
-        let Some(other) = stack.service(name).filter(|it| it.name.value != service.name.value)
-        else {
+        if call.stops_nginx() || !reported.insert(&target.service) {
             continue;
+        }
+        let (name, host) = (code(&service.name.value), code(&call.host));
+        let reason = if target.name == NameKind::Alias {
+            "that is an alias on another network"
+        } else {
+            "they do not share a network"
         };
-        let theirs = networks(other);
-        if own.iter().any(|it| theirs.contains(it)) || has_unknown_network(other) {
-            continue;
+        let finding =
+            found.report_call(call, format!("{name} cannot connect to {host}, because {reason}"));
+        if let Some(other) =
+            stack.service(&target.service.service).filter(|_| !target.is_in_other_stack)
+        {
+            finding.related(other.name.span(), "the other service");
         }
-        // Another service on a shared network may have the name as an alias.
-        let is_alias = stack.services.iter().flat_map(|it| &it.networks).any(|it| {
-            let aliases = it.value.iter().flat_map(|it| &it.aliases);
-            own.contains(&it.name.value.as_str())
-                && aliases.into_iter().any(|it| it.value == name || could_start_with(it, name))
-        });
-        if is_alias {
-            continue;
-        }
-        let finding = found
-            .report(
-                value,
-                format!(
-                    "{} cannot connect to {}, because they do not share a network",
-                    code(&service.name.value),
-                    code(name)
-                ),
-            )
-            .related(other.name.span(), "the other service")
-            .help("add both services to the same network");
+        finding.help("add both services to the same network");
         if stack.tool.adds_networks {
             finding
                 .note("The deploy tool can add a network, for example to a service with a domain.")
                 .at_most(Severity::Info);
         }
     }
-}
-
-/// Returns the host of a URL, without credentials, or of `host:port`.
-pub(crate) fn host(value: &str) -> Option<&str> {
-    let rest = if let Some((_, rest)) = value.split_once("://") {
-        rest.split(['/', '?', ',']).next()?.rsplit('@').next()?
-    } else {
-        value.split_once(':')?.1.parse::<u16>().ok()?;
-        value
-    };
-    rest.split(':').next().filter(|it| !it.is_empty())
 }

@@ -39,9 +39,9 @@
 //!
 //! Moby, `daemon/logger` and `volume/local/local_unix.go`: the daemon resolves the addresses. grafana/loki#6112.
 
+use crate::calls::first_host;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::network::no_common_network::host;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::field::known_items;
@@ -62,7 +62,8 @@ fn check(stack: &Stack, found: &mut Findings) {
     for service in &stack.services {
         let options = service.logging.iter().filter_map(|it| it.options.as_ref()).flatten();
         for option in options.filter(|it| is_address(&it.name.value)) {
-            let Some(name) = host(&option.value.value).filter(|it| is_service(it, stack)) else {
+            let Some(name) = first_host(&option.value.value).filter(|it| is_service(it, stack))
+            else {
                 continue;
             };
             let finding = report(name, "send logs", &option.value, found);

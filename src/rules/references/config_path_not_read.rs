@@ -151,7 +151,7 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
         Unread::End(_) => {
             // Scripts for the first start load data, and nginx reads certificates and snippets.
             let is_data = matches!(ending(name), Some("backup" | "csv" | "dump" | "json" | "tsv"));
-            stack.surroundings.nginx_configs.values().any(|it| it.contains(name))
+            stack.surroundings.config_contents.values().any(|it| it.contains(name))
                 || others.any(|it| it.ends_with("/nginx.conf") || is_data && holds(directory, &it))
         }
     }

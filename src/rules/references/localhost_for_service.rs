@@ -35,11 +35,11 @@
 //!
 //! [Networking overview](https://docs.docker.com/engine/network/).
 
+use crate::calls::{Call, Resolution, Role, Source};
 use crate::diagnostic::Severity;
 use crate::image::{Kind, Known};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::hosts::{Address, addresses};
-use crate::rules::services::{known, named, networks, program};
+use crate::rules::services::{known, named, program};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -54,54 +54,48 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Parts of the names of settings with an address that others use to reach the service.
-const FOR_OTHERS: &[&str] = &["ADVERTISE", "BROWSER", "EXTERNAL", "ORIGIN", "PUBLIC"];
-
 /// The schemes of URLs, and their default ports.
 const SCHEMES: &[(&str, u16)] =
     &[("amqp", 5672), ("mongodb", 27017), ("mysql", 3306), ("postgres", 5432), ("redis", 6379)];
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for address in addresses(service) {
+    for call in found.calls_of(service) {
         // The deploy can replace the default of a variable.
-        if !matches!(address.host, "localhost" | "127.0.0.1")
-            || address.text.place.is_interpolated()
-            || address.is_listener()
-            || address.setting_has(FOR_OTHERS)
+        if !call.is_loopback()
+            || call.resolution != Resolution::Itself
+            || call.role != Role::Connect
+            || call.place.is_interpolated()
+            // Health checks and scripts also ask servers that run in the same container.
+            || call.source.is_health_check()
+            || call.source == Source::Script
         {
             continue;
         }
-        let is_server = |it: &Service| known(it).is_some_and(|known| serves(&known, it, &address));
-        if is_server(service)
-            || networks(service).contains(&"host")
-            || service.network_mode.is_some()
-        {
+        let is_server = |it: &Service| known(it).is_some_and(|known| serves(&known, it, call));
+        if is_server(service) || service.network_mode.is_some() {
             continue;
         }
         let Some(server) = stack.services.iter().find(|it| is_server(it)) else { continue };
-        let (host, name) = (code(address.host), named(server));
+        let (host, name) = (code(&call.host), named(server));
         found
-            .report(
-                address.text,
-                format!("{host} is the container of {}, not {name}", named(service)),
-            )
+            .report_call(call, format!("{host} is the container of {}, not {name}", named(service)))
             .related(server.name.span(), "the other service")
             .help(format!("replace {host} with {name}"));
     }
 }
 
 /// Whether the port, the scheme or the name of the setting points to the server that a service runs.
-fn serves(known: &Known, service: &Service, address: &Address) -> bool {
+fn serves(known: &Known, service: &Service, call: &Call) -> bool {
     let product = known.product;
-    let of_scheme = SCHEMES.iter().find(|(scheme, _)| address.scheme.contains(scheme));
-    if let Some(port) = address.port.or(of_scheme.map(|(_, port)| *port)) {
+    let of_scheme = SCHEMES.iter().find(|(scheme, _)| call.scheme.contains(scheme));
+    if let Some(port) = call.port.or(of_scheme.map(|(_, port)| *port)) {
         return product.ports.contains(&port.into());
     }
-    let is_named = |name: &str| address.setting_has(&[&name.to_ascii_uppercase()]);
+    let is_named = |name: &str| call.setting_has(&[&name.to_ascii_uppercase()]);
     let is_sql = product.kind == Kind::Database && product.speaks.contains("SQL");
-    address.scheme.is_empty()
+    call.scheme.is_empty()
         && !product.ports.is_empty()
         && (is_named(product.speaks)
             || program(service).is_some_and(is_named)
-            || is_sql && matches!(address.setting, "DB_HOST" | "DATABASE_HOST"))
+            || is_sql && matches!(&*call.setting, "DB_HOST" | "DATABASE_HOST"))
 }

@@ -36,13 +36,11 @@
 //!
 //! Docker's manual, "Networking with overlay networks".
 
+use crate::calls::{Call, Resolution, Role};
 use crate::diagnostic::Severity;
-use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::hosts::{Address, addresses, may_resolve_otherwise, service_named};
-use crate::rules::reach::is_isolated;
 use crate::rules::services::{known, program};
-use crate::rules::words::{change_to, code, guess};
+use crate::rules::words::{code, guess};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
 
@@ -63,40 +61,27 @@ pub(crate) const TRAITS: Traits =
 /// by chance.
 const SHORTEST_TYPO: usize = 5;
 
-/// Parts of the names of settings whose host is not looked up in Docker's DNS server.
-const NOT_RESOLVED: &[&str] = &["ALLOWED", "EXTERNAL", "PUBLIC", "VHOST", "VIRTUAL"];
-
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for address in addresses(service) {
-        let host = address.host;
-        // An argument such as `redis:7` can be an image, and `HOSTNAME` is usually only displayed.
-        let is_address = !address.scheme.is_empty() || !matches!(address.setting, "" | "HOSTNAME");
-        if host.contains('.')
+    for call in found.calls_of(service) {
+        let host = call.host.as_str();
+        // An argument such as `redis:7` can be an image.
+        let is_address = !call.is_guess || !call.setting.is_empty() && call.port.is_some();
+        if !matches!(call.resolution, Resolution::Missing | Resolution::Unseen)
             || !is_address
-            || address.setting_has(NOT_RESOLVED)
-            || address.setting_has(&["IMAGE"])
-            || service_named(host, stack).is_some()
-            || may_resolve_otherwise(host, service, stack)
+            || host.contains('.')
+            || call.role == Role::Public
+            || call.stops_nginx() && call.resolution == Resolution::Missing
         {
             continue;
         }
         let others = || stack.services.iter().filter(|it| it.name.value != service.name.value);
         let same = others().find(|it| is_other_spelling(host, it, stack));
-        let similar = || others().find(|it| is_typo(host, &it.name.value) || runs(&address, it));
-        let Some(meant) = same.or_else(similar).map(|it| it.name.value.as_str()) else { continue };
-        let start = address.text.value.rfind(&format!("@{host}")).map(|it| it + 1);
-        let start = start.or_else(|| Some(address.text.value.find(&format!("//{host}"))? + 2));
-        let start = start.or_else(|| address.text.value.find(host)).unwrap_or_default();
-        let is_whole = found
-            .text(address.text.span())
-            .trim_matches(['"', '\''])
-            .ends_with(&address.text.value);
-        let patch = Patch::part(address.text.place, &(start..start + host.len()), meant);
+        let similar = || others().find(|it| is_typo(host, &it.name.value) || runs(call, it));
+        let Some(meant) = same.or_else(similar) else { continue };
         let finding = found
-            .report(address.text, format!("there is no service {} in this stack", code(host)))
-            .help(guess(meant))
-            .fix(Patch::risky(patch.filter(|_| is_whole), change_to(Some(meant))));
-        if same.is_none() && !is_isolated(service, stack) {
+            .report_call(call, format!("there is no service {} in this stack", code(host)))
+            .help(guess(&meant.name.value));
+        if same.is_none() && call.resolution == Resolution::Unseen {
             finding.at_most(Severity::Info);
         }
     }
@@ -127,11 +112,11 @@ fn is_typo(host: &str, name: &str) -> bool {
 }
 
 /// Whether the host is the name of the server that a service runs, such as `postgres`.
-fn runs(address: &Address, service: &Service) -> bool {
+fn runs(call: &Call, service: &Service) -> bool {
     known(service).is_some_and(|known| {
         let product = known.product;
-        let is_named = program(service) == Some(address.host)
-            || product.speaks.eq_ignore_ascii_case(address.host);
+        let is_named =
+            program(service) == Some(&call.host) || product.speaks.eq_ignore_ascii_case(&call.host);
         is_named && !product.ports.is_empty()
     })
 }

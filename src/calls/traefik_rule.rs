@@ -2,21 +2,21 @@
 
 /// One matcher, such as ``Host(`example.com`)``.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Matcher<'a> {
+pub(crate) struct Matcher<'a> {
     pub name: &'a str,
     pub values: Vec<&'a str>,
 }
 
 /// An unquoted argument of a matcher.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Unquoted<'a>(pub &'a str);
+pub(crate) struct Unquoted<'a>(pub &'a str);
 
 /// Parses the matchers of a rule, ignoring the operators between them.
 ///
 /// # Errors
 ///
 /// Returns the first unquoted value, which Traefik cannot parse.
-pub(super) fn matchers(rule: &str) -> Result<Vec<Matcher<'_>>, Unquoted<'_>> {
+pub(crate) fn matchers(rule: &str) -> Result<Vec<Matcher<'_>>, Unquoted<'_>> {
     let mut found = Vec::new();
     let mut rest = rule;
     while let Some(open) = rest.find('(') {

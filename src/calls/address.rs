@@ -1,0 +1,220 @@
+//! Finds network addresses in a text: URLs, `host:port`, connection strings, and lists of them.
+
+use std::net::Ipv4Addr;
+use std::ops::Range;
+
+use crate::calls::call::TASKS;
+
+/// An address, as byte ranges of the text that has it.
+#[derive(Clone, Debug)]
+pub(super) struct Address {
+    /// Empty unless the address is a URL.
+    pub scheme: Range<usize>,
+    pub host: Range<usize>,
+    pub port: Option<u16>,
+    /// Whether the text may just as well be something else.
+    pub is_guess: bool,
+}
+
+/// What the context of a text says about its content.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Expect {
+    /// A single word is a host.
+    Host,
+    /// `word:number` is an address, and a single word may be a host.
+    Address,
+    /// Only a URL is certainly an address.
+    Anything,
+}
+
+/// The characters that separate the items of a list.
+const SEPARATORS: &[char] = &[',', ';', '"', '\'', '[', ']', '(', ')', '|', '`'];
+
+/// The keys of the host in connection strings, such as `Server=db;Database=shop`.
+const HOST_KEYS: &[&str] = &["addr", "address", "host", "hostname", "server", "source"];
+
+/// The values of switches, whose names often end like those of hosts.
+const SWITCHES: &[&str] = &["auto", "false", "no", "none", "null", "off", "on", "true", "yes"];
+
+/// The schemes of URLs whose authority is not a host.
+const HOSTLESS: &[&str] = &["azblob", "file", "gs", "npipe", "s3", "s3a", "sqlite", "unix"];
+
+/// Returns the host of the first URL or `host:port` in a text.
+pub(crate) fn first_host(text: &str) -> Option<&str> {
+    let mut all = addresses(text, Expect::Address).into_iter();
+    all.find(|it| !it.is_guess).map(|it| &text[it.host])
+}
+
+/// Returns the addresses in a text. A host with an unknown part, which is written `${NAME}`, is left out.
+pub(super) fn addresses(text: &str, expect: Expect) -> Vec<Address> {
+    let mut scanner = Scanner { text, found: Vec::new() };
+    if expect == Expect::Anything && !text.contains([':', '=']) && !text.contains(TASKS) {
+        return scanner.found;
+    }
+    // The words of a sentence are not hosts.
+    let is_sentence = text.trim().contains(' ') && !text.contains(", ");
+    let expect = if is_sentence && expect == Expect::Host { Expect::Address } else { expect };
+    for mut word in text.split_whitespace() {
+        while let Some((before, rest)) = word.split_once("://") {
+            let (list, scheme) = split_scheme(before);
+            scanner.list(list, expect);
+            let end = url_end(rest);
+            scanner.url(scheme, &rest[..end]);
+            word = &rest[end..];
+        }
+        scanner.list(word, expect);
+    }
+    scanner.found
+}
+
+/// Returns the byte range of `part`, which must be a slice of `text`.
+pub(super) fn range_in(text: &str, part: &str) -> Range<usize> {
+    let start = part.as_ptr().addr() - text.as_ptr().addr();
+    start..start + part.len()
+}
+
+/// Splits the text before `://` into the earlier items of a list and the scheme.
+fn split_scheme(before: &str) -> (&str, &str) {
+    let rest =
+        before.trim_end_matches(|it: char| it.is_ascii_alphanumeric() || "+-_.".contains(it));
+    (&before[..rest.rfind(SEPARATORS).unwrap_or(0)], &before[rest.len()..])
+}
+
+/// Returns the length of a URL after its `://`. It ends where the next URL of a list starts.
+fn url_end(rest: &str) -> usize {
+    let next = rest.split_once("://").and_then(|(before, _)| before.rfind(SEPARATORS));
+    next.unwrap_or(rest.len())
+}
+
+/// Splits `host:port`. The port is `Some` if there is a colon.
+fn split_port(authority: &str) -> (&str, Option<&str>) {
+    authority.split_once(':').map_or((authority, None), |(host, port)| (host, Some(port)))
+}
+
+fn is_host(name: &str) -> bool {
+    // MinIO writes a range of hosts as `store{1...4}`.
+    name.starts_with(|it: char| it.is_ascii_alphanumeric())
+        && name.len() <= 253
+        && name.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-{}".contains(&it))
+        && (name.contains(|it: char| it.is_ascii_alphabetic()) || name.parse::<Ipv4Addr>().is_ok())
+}
+
+struct Scanner<'a> {
+    text: &'a str,
+    found: Vec<Address>,
+}
+
+impl Scanner<'_> {
+    fn add(&mut self, scheme: &str, host: &str, port: Option<u16>, is_guess: bool) {
+        if is_host(host) {
+            let (scheme, host) = (range_in(self.text, scheme), range_in(self.text, host));
+            self.found.push(Address { scheme, host, port, is_guess });
+        }
+    }
+
+    /// Adds the hosts of a URL. `rest` follows `://`.
+    fn url(&mut self, scheme: &str, rest: &str) {
+        let head = rest.split(['/', '?', '#']).next().unwrap_or(rest);
+        let has_number = split_port(head).1.is_some_and(|it| it.parse::<u16>().is_ok());
+        let rest = match rest.rsplit_once('@') {
+            // The `@` is in the path.
+            Some(_) if !head.contains([':', '@']) => rest,
+            // `word:number` is a host before such a path, or the start of a password with a slash.
+            Some(_) if has_number => return,
+            Some((_, rest)) => rest,
+            None => rest,
+        };
+        if HOSTLESS.contains(&scheme) {
+            return;
+        }
+        let is_end = |it: char| "/?#\\".contains(it) || it != ',' && SEPARATORS.contains(&it);
+        for (at, authority) in rest.split(is_end).next().unwrap_or(rest).split(',').enumerate() {
+            let (host, port) = split_port(authority);
+            let number = port.and_then(|it| it.parse().ok());
+            if number.is_some() || port.is_none_or(|it| it.is_empty() || it.starts_with('$')) {
+                self.add(scheme, host, number, at > 0 && port.is_none());
+            }
+        }
+    }
+
+    /// Adds the addresses of a list without URLs.
+    fn list(&mut self, list: &str, expect: Expect) {
+        // What precedes `@` is a user and a password, which may have any character.
+        let has_user = list.split_once('@').is_some_and(|(user, _)| user.contains(':'));
+        let hosts = if has_user { list.rsplit('@').next().unwrap_or(list) } else { list };
+        let is_settings = list.contains('=');
+        for item in hosts.split(SEPARATORS).filter(|it| !it.is_empty()) {
+            let (key, value) = item.rsplit_once('=').unwrap_or(("", item));
+            let address = value.rsplit('@').next().unwrap_or(value);
+            let authority = address.split('/').next().unwrap_or(address);
+            let mut parts = authority.split(':');
+            let (host, port) = (parts.next().unwrap_or(authority), parts.next());
+            let number = port.and_then(|it| it.parse().ok());
+            let is_plain = !has_user && authority.len() == item.len() && parts.next().is_none();
+            let may_be_host = HOST_KEYS.iter().any(|it| it.eq_ignore_ascii_case(key))
+                || host.starts_with(TASKS)
+                || expect != Expect::Anything && !is_settings && !has_user && address == value;
+            let is_guess = match port {
+                Some(_) if number.is_some() => expect == Expect::Anything,
+                Some(port) if !port.starts_with('$') => continue,
+                _ if !may_be_host || SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host)) => {
+                    continue;
+                }
+                _ => expect != Expect::Host,
+            };
+            self.add(&host[..0], host, number, is_guess || !is_plain);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Expect, addresses};
+
+    fn found(text: &str, expect: Expect) -> String {
+        let all = addresses(text, expect).into_iter().map(|it| {
+            let port = it.port.map(|it| format!(":{it}")).unwrap_or_default();
+            format!("{}{port}{}", &text[it.host], if it.is_guess { "?" } else { "" })
+        });
+        all.collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn urls_lists_and_connection_strings_have_hosts() {
+        for (text, expected) in [
+            ("jdbc:postgresql://db:5432/shop?ssl=true", "db:5432"),
+            ("mongodb://one:27017,two:27017/shop", "one:27017 two:27017"),
+            ("INSIDE://:9094,OUT_SIDE://broker:19092", "broker:19092"),
+            (r#"["http://one:9200","http://two:9200"]"#, "one:9200 two:9200"),
+            ("https://cdn.example.org/chart@4/index.js", "cdn.example.org"),
+            ("postgres://app:${PASSWORD}@db:${PORT}/shop", "db"),
+            ("Server=db;Database=shop", "db?"),
+            ("host=db port=5432", "db?"),
+            ("app:word@tcp(db:3306)/shop", "db:3306?"),
+            ("1@one:9093,2@two:9093", "one:9093? two:9093?"),
+            ("server.1=one:2888:3888;2181", "one:2888?"),
+            ("http://${PREFIX}db http://db${SUFFIX} unix:///run/x.sock s3://bucket", ""),
+            ("1000:1000 12:30 é://é", ""),
+        ] {
+            assert_eq!(found(text, Expect::Anything), expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_single_word_needs_a_setting_for_hosts() {
+        assert_eq!(found("one, two:80", Expect::Host), "one two:80");
+        assert_eq!(found("one,two:80", Expect::Address), "one? two:80");
+        assert_eq!(found("one,two:80", Expect::Anything), "two:80?");
+        assert_eq!(found("true", Expect::Host), "");
+    }
+
+    #[test]
+    fn no_part_of_a_password_is_an_address() {
+        for password in ["12;ab", "12,ab:34", "a@b/c", "a/b", "a#b", "a@b", "a(b:1)", "12/ab"] {
+            for text in [format!("redis://app:{password}@db"), format!("app:{password}@db")] {
+                let found = found(&text, Expect::Host);
+                assert!(matches!(found.as_str(), "db" | ""), "{text}: {found}");
+            }
+        }
+    }
+}

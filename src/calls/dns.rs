@@ -1,0 +1,366 @@
+//! Resolves hosts as Docker does in a task: first `/etc/hosts`, then the names on the task's networks.
+
+use std::borrow::Cow;
+use std::cell::OnceCell;
+use std::net::Ipv4Addr;
+
+use rustc_hash::FxHashMap;
+
+use crate::calls::call::{Answer, Call, NameKind, Resolution, ServiceId, TASKS, Target};
+use crate::calls::networks::{SwarmName, has_key, is_isolated, networks, swarm_name};
+use crate::source::Named;
+use crate::stack::field::{Field, could_start_with};
+use crate::stack::model::Text;
+use crate::stack::neighbors::{NeighborService, NeighborStack};
+use crate::stack::{Service, Stack};
+
+/// The ends of domains that can follow `tasks.`, and are unlikely as the name of a service.
+const TOP_LEVEL_DOMAINS: &[&str] =
+    &["com", "home", "internal", "io", "lan", "local", "localhost", "net", "org", "test"];
+
+/// A service of the checked stack or of another stack in its swarm.
+#[derive(Clone, Copy)]
+pub(super) struct Member<'a> {
+    pub service: &'a Named<Service>,
+    home: Home<'a>,
+}
+
+#[derive(Clone, Copy)]
+enum Home<'a> {
+    Own(&'a Stack),
+    Neighbor(&'a NeighborStack, &'a NeighborService),
+}
+
+/// A network that a service is on.
+pub(super) struct Joined<'a> {
+    /// Its key in the checked stack.
+    key: Option<&'a str>,
+    /// Its name in the swarm, if that is known.
+    pub name: Option<Cow<'a, str>>,
+}
+
+impl<'a> Member<'a> {
+    pub(super) fn own(service: &'a Named<Service>, stack: &'a Stack) -> Self {
+        Self { service, home: Home::Own(stack) }
+    }
+
+    fn stack_name(self) -> &'a str {
+        match self.home {
+            Home::Own(stack) => &stack.surroundings.stack_name,
+            Home::Neighbor(stack, _) => &stack.name,
+        }
+    }
+
+    pub(super) fn id(self) -> ServiceId {
+        ServiceId { stack: self.stack_name().to_owned(), service: self.service.name.value.clone() }
+    }
+
+    fn is_in_stack_of(self, other: Self) -> bool {
+        match (self.home, other.home) {
+            (Home::Own(_), Home::Own(_)) => true,
+            (Home::Neighbor(one, _), Home::Neighbor(other, _)) => std::ptr::eq(one, other),
+            _ => false,
+        }
+    }
+
+    /// Returns the networks of the service, or only those on which it has an alias.
+    pub(super) fn networks(self, alias: Option<&str>) -> Vec<Joined<'a>> {
+        let is_wanted = |name: &str| alias.is_none_or(|it| it.eq_ignore_ascii_case(name));
+        let prefixed = |key: &str| Cow::Owned(format!("{}_{key}", self.stack_name()));
+        match self.home {
+            Home::Own(stack) => {
+                let has_alias = |key: &&str| {
+                    let attached = self.service.networks.iter().filter(|it| it.name.value == *key);
+                    attached
+                        .flat_map(|it| &it.value)
+                        .flat_map(|it| &it.aliases)
+                        .any(|it| is_wanted(it))
+                };
+                let keys = networks(self.service).into_iter();
+                let joined = keys.filter(|it| alias.is_none() || has_alias(it)).map(|key| {
+                    let name = match swarm_name(key, stack) {
+                        SwarmName::Exact(name) => Some(name.into()),
+                        SwarmName::Prefixed(key) => Some(prefixed(key)),
+                        SwarmName::Unknown => None,
+                    };
+                    Joined { key: Some(key), name }
+                });
+                joined.collect()
+            }
+            Home::Neighbor(_, neighbor) => {
+                let names = neighbor.names.iter().filter(|it| is_wanted(&it.1));
+                let names = names.map(|it| (!it.0.is_empty()).then(|| it.0.as_str().into()));
+                // A stack need not declare its default network.
+                let is_on_default = alias.is_none() && networks(self.service).contains(&"default");
+                let names = names.chain(is_on_default.then(|| Some(prefixed("default"))));
+                names.map(|name| Joined { key: None, name }).collect()
+            }
+        }
+    }
+
+    fn aliases(self) -> impl Iterator<Item = &'a Text> {
+        self.service.value.networks.iter().flat_map(|it| &it.value).flat_map(|it| &it.aliases)
+    }
+
+    /// Returns which of the service's names `name` is.
+    fn name_kind(self, name: &str) -> Option<NameKind> {
+        let is_name = |it: &str| it.eq_ignore_ascii_case(name);
+        let key = self.service.name.as_str();
+        let has_alias = || match self.home {
+            Home::Own(_) => self.aliases().any(|it| Field::of(it).is(|it| is_name(it))),
+            Home::Neighbor(_, neighbor) => neighbor.names.iter().any(|it| is_name(&it.1)),
+        };
+        match () {
+            () if is_name(key) => Some(NameKind::Short),
+            () if without_stack(name, self.stack_name())
+                .is_some_and(|it| it.eq_ignore_ascii_case(key)) =>
+            {
+                Some(NameKind::Full)
+            }
+            () if has_alias() => Some(NameKind::Alias),
+            () => {
+                Field::of(&self.service.hostname).is(|it| is_name(it)).then_some(NameKind::Hostname)
+            }
+        }
+    }
+
+    /// Whether a name with a template or an unknown part can become `host`.
+    fn could_be_called(self, name: &Text, host: &str) -> bool {
+        if !is_open(name) {
+            return false;
+        }
+        let name = name.replace("{{.Service.Name}}", &self.id().full_name());
+        let Some((start, end)) = name.find(['{', '$']).zip(name.rfind('}')) else {
+            // An unset variable leaves no trace in the name.
+            return !name.starts_with(&self.id().full_name()) || name == host;
+        };
+        host.starts_with(&name[..start]) && host.ends_with(&name[end + 1..])
+    }
+}
+
+/// Whether a name has a template or an unknown part.
+fn is_open(name: &Text) -> bool {
+    Field::of(name).is_unknown() || name.contains("{{")
+}
+
+/// Returns what follows the name of a stack and `_`.
+fn without_stack<'n>(name: &'n str, stack: &str) -> Option<&'n str> {
+    let (start, rest) = name.split_at_checked(stack.len())?;
+    rest.strip_prefix('_').filter(|_| start.eq_ignore_ascii_case(stack))
+}
+
+/// Whether two lists have a network in common. `None` if an unknown name decides.
+fn have_common(one: &[Joined], other: &[Joined]) -> Option<bool> {
+    let is_same = |a: &Joined, b: &Joined| {
+        a.key.is_some() && a.key == b.key || a.name.is_some() && a.name == b.name
+    };
+    if one.iter().any(|a| other.iter().any(|b| is_same(a, b))) {
+        return Some(true);
+    }
+    one.iter().chain(other).all(|it| it.name.is_some()).then_some(false)
+}
+
+/// A host without the parts that only select among the answers.
+pub(super) struct Query<'h> {
+    /// The name of a service, in lower case.
+    pub name: &'h str,
+    /// Whether `tasks.` precedes it.
+    pub wants_tasks: bool,
+}
+
+impl<'h> Query<'h> {
+    /// Parses a host in lower case. It can end with the name of one of the caller's networks.
+    pub(super) fn parse(host: &'h str, networks: &[Joined]) -> Self {
+        let host = host.strip_suffix('.').unwrap_or(host);
+        let mut names = networks.iter().filter_map(|it| it.name.as_deref());
+        let name = names.find_map(|it| host.strip_suffix(it)?.strip_suffix('.'));
+        let name = name.filter(|it| *it != "tasks").unwrap_or(host);
+        let of_tasks = name.strip_prefix(TASKS);
+        Self { name: of_tasks.unwrap_or(name), wants_tasks: of_tasks.is_some() }
+    }
+
+    fn is_domain(&self) -> bool {
+        self.name.contains('.') || self.wants_tasks && TOP_LEVEL_DOMAINS.contains(&self.name)
+    }
+}
+
+/// The names in the swarm of a stack.
+pub(super) struct Dns<'a> {
+    stack: &'a Stack,
+    index: OnceCell<Index<'a>>,
+}
+
+/// The services of the checked stack by their names.
+#[derive(Default)]
+struct Index<'a> {
+    /// By key, alias and host name, in lower case.
+    by_name: FxHashMap<String, Vec<Member<'a>>>,
+    /// Those with a name that has a template or an unknown part.
+    open: Vec<Member<'a>>,
+}
+
+impl<'a> Dns<'a> {
+    pub(super) fn new(stack: &'a Stack) -> Self {
+        Self { stack, index: OnceCell::new() }
+    }
+
+    pub(super) fn neighbors(&self) -> impl Iterator<Item = Member<'a>> + use<'a> {
+        self.stack.neighbors.0.iter().map(|it| &*it.stack).flat_map(|stack| {
+            let all = stack.services.iter();
+            all.map(move |it| Member { service: &it.service, home: Home::Neighbor(stack, it) })
+        })
+    }
+
+    fn index(&self) -> &Index<'a> {
+        self.index.get_or_init(|| {
+            let mut index = Index::default();
+            for service in &self.stack.services {
+                let member = Member::own(service, self.stack);
+                let names = std::iter::once(&service.name).chain(&service.hostname);
+                for name in names.chain(member.aliases()) {
+                    let all = if is_open(name) {
+                        &mut index.open
+                    } else {
+                        index.by_name.entry(name.to_ascii_lowercase()).or_default()
+                    };
+                    if all.last().is_none_or(|it| !std::ptr::eq(it.service, service)) {
+                        all.push(member);
+                    }
+                }
+            }
+            index
+        })
+    }
+
+    /// Sets the resolution of the calls of one service.
+    pub(super) fn resolve_all(&self, caller: Member<'a>, calls: &mut [Call]) {
+        let networks = caller.networks(None);
+        let is_on_host =
+            networks.iter().any(|it| [it.key, it.name.as_deref()].contains(&Some("host")));
+        for call in calls {
+            let host = call.host.to_ascii_lowercase();
+            let is_local = call.is_loopback() || host == "0.0.0.0";
+            call.resolution = match from_hosts_file(caller.service, &host) {
+                _ if is_local && is_on_host => Resolution::Outside,
+                _ if is_local && networks.iter().any(|it| it.name.is_none()) => Resolution::Unknown,
+                _ if is_local => Resolution::Itself,
+                _ if host.parse::<Ipv4Addr>().is_ok() => Resolution::Outside,
+                Some(resolution) => resolution,
+                None if host.contains('{') => Resolution::Unknown,
+                // Such a task asks the name servers of its node.
+                None if is_on_host && host.contains('.') => Resolution::Outside,
+                None if is_on_host => Resolution::Unknown,
+                None => self.look_up(caller, &networks, &Query::parse(&host, &networks)),
+            };
+            call.is_guess &= !is_local && !matches!(call.resolution, Resolution::Service(_));
+        }
+    }
+
+    fn look_up(&self, caller: Member<'a>, networks: &[Joined], query: &Query) -> Resolution {
+        let target = |member| target(caller, networks, member, query);
+        let key = without_stack(query.name, &self.stack.surroundings.stack_name);
+        let named = |name: &str| self.index().by_name.get(name).into_iter().flatten().copied();
+        let own = named(query.name).chain(key.into_iter().flat_map(named));
+        let mut targets: Vec<Target> = own.filter_map(target).collect();
+        let is_reached = |it: &Target| it.shares_network == Some(true);
+        if !targets.iter().any(|it| is_reached(it) && !it.is_in_other_stack) {
+            targets.extend(self.neighbors().filter_map(target));
+        }
+        targets
+            .sort_by_key(|it| (!is_reached(it), it.is_in_other_stack, it.name != NameKind::Short));
+        targets.dedup();
+        if let Some((first, rest)) = targets.split_first().filter(|it| is_reached(it.0)) {
+            let others = rest.iter().filter(|it| is_reached(it)).map(|it| it.service.clone());
+            return Resolution::Service(Target { others: others.collect(), ..first.clone() });
+        }
+        // Many stacks have a service with the same short name.
+        let is_meant = |it: &Target| !it.is_in_other_stack || it.name == NameKind::Full;
+        let has_open_alias =
+            |it: &Member| it.aliases().any(|name| it.could_be_called(name, query.name));
+        if targets.iter().any(|it| !is_meant(it) && it.shares_network.is_none())
+            || self.index().open.iter().any(has_open_alias) && !query.is_domain()
+        {
+            return Resolution::Unknown;
+        }
+        match targets.into_iter().find(is_meant) {
+            Some(target) => Resolution::Service(target),
+            None if query.is_domain() => Resolution::Outside,
+            None => self.without_service(caller, query),
+        }
+    }
+
+    /// Resolves a name that is no domain, and that no known service has.
+    fn without_service(&self, caller: Member<'a>, query: &Query) -> Resolution {
+        let stack = self.stack;
+        let open = self.index().open.iter().filter(|_| !query.wants_tasks);
+        let hostnames = open.filter_map(|it| {
+            it.service.hostname.as_ref().filter(|name| it.could_be_called(name, query.name))
+        });
+        let (of_nodes, others): (Vec<_>, Vec<_>) =
+            hostnames.partition(|it| it.replace(' ', "") == "{{.Node.Hostname}}");
+        let has_full_name = |it: &Named<Service>| has_key(query.name, &it.name);
+        if !others.is_empty()
+            || caller.service.dns_search.is_some()
+            || stack.unknown.name && stack.services.iter().any(has_full_name)
+            || self.neighbors().any(|it| it.stack_name().is_empty() && has_full_name(it.service))
+        {
+            return Resolution::Unknown;
+        }
+        let is_closed = matches!(caller.home, Home::Own(_))
+            && is_isolated(caller.service, stack)
+            && !stack.tool.adds_networks
+            && stack.unknown.partial.is_none()
+            && caller.service.dns.is_none()
+            && of_nodes.is_empty()
+            // Under the real name of the stack, another may have joined one of its networks.
+            && !(stack.unknown.name && self.neighbors().any(|it| it.name_kind(query.name).is_some()));
+        if is_closed { Resolution::Missing } else { Resolution::Unseen }
+    }
+}
+
+/// Resolves a host that the `/etc/hosts` of a service's containers may have.
+fn from_hosts_file(service: &Service, host: &str) -> Option<Resolution> {
+    let has_host = |entry: &str, separators: &[char]| {
+        entry.split(separators).next().is_some_and(|it| it.eq_ignore_ascii_case(host))
+    };
+    let hostname = Field::of(&service.hostname);
+    if service.extra_hosts.iter().any(|it| has_host(it, &[':', '='])) {
+        Some(Resolution::Outside)
+    } else if service.extra_hosts.iter().any(|it| could_start_with(it, host)) {
+        Some(Resolution::Unknown)
+    } else {
+        hostname.is(|it| has_host(it, &[]) || has_host(it, &['.'])).then_some(Resolution::Itself)
+    }
+}
+
+/// Returns `member` as the target of a query, if it has that name on any network.
+fn target(caller: Member, networks: &[Joined], member: Member, query: &Query) -> Option<Target> {
+    let name = member.name_kind(query.name)?;
+    if name == NameKind::Hostname && query.wants_tasks {
+        return None;
+    }
+    let service = member.service;
+    let may_be_own_hostname =
+        std::ptr::eq(caller.service, service) && service.hostname.as_ref().is_some_and(is_open);
+    let answer = match service.endpoint_mode() {
+        _ if query.wants_tasks || name == NameKind::Hostname => Answer::Tasks,
+        Field::Known(mode) if mode.value == "dnsrr" => Answer::Tasks,
+        Field::Unknown(_) => Answer::Unknown,
+        _ if may_be_own_hostname => Answer::Unknown,
+        _ => Answer::VirtualAddress,
+    };
+    let theirs = member.networks((name == NameKind::Alias).then_some(query.name));
+    // The default network of another stack can be any network.
+    let is_vague =
+        |it: Member| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
+    let shares_network = have_common(networks, &theirs)
+        .filter(|it| *it || name != NameKind::Full || !is_vague(caller) && !is_vague(member));
+    Some(Target {
+        service: member.id(),
+        is_in_other_stack: !member.is_in_stack_of(caller),
+        name,
+        answer,
+        shares_network,
+        others: Vec::new(),
+    })
+}

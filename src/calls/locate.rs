@@ -1,0 +1,51 @@
+//! Finds the host of a value in the text of its file.
+
+use std::ops::Range;
+
+use crate::source::{Place, Sources, Span};
+
+/// The size in bytes of the largest value in which a host is searched.
+const MAX_SEARCHED: usize = 16 << 10;
+
+/// Returns the span of the bytes `host` of a value. `None` if they come from a variable, or if it is not
+/// certain which of several occurrences they are.
+pub(super) fn span(
+    value: &str,
+    host: &Range<usize>,
+    place: Place,
+    sources: &Sources,
+) -> Option<Span> {
+    let (file, name) = (&sources.get(place.span.source).text, &value[host.clone()]);
+    let verbatim = place.part(host.start, host.end);
+    if file.get(verbatim.range()) == Some(name) {
+        return Some(verbatim);
+    }
+    let written = file.get(place.span.range()).filter(|it| it.len() <= MAX_SEARCHED)?;
+    let (mut in_file, in_value) = (occurrences(written, name), occurrences(value, name));
+    let start = if in_file.len() == in_value.len() {
+        in_file[in_value.iter().position(|it| *it == host.start)?]
+    } else {
+        // The words of a command that is one string share its place.
+        let (before, after) =
+            (value[..host.start].chars().last(), value[host.end..].chars().next());
+        in_file.retain(|at| {
+            before.is_none_or(|it| written[..*at].ends_with(it))
+                && after.is_none_or(|it| written[at + name.len()..].starts_with(it))
+        });
+        let [only] = in_file[..] else { return None };
+        only
+    };
+    Some(place.span.part(start, start + name.len()))
+}
+
+/// Returns the offsets at which `name` is a whole word that no variable extends.
+fn occurrences(text: &str, name: &str) -> Vec<usize> {
+    let is_of_name = |it: char| it.is_alphanumeric() || "._-${".contains(it);
+    let is_whole = |at: &usize| {
+        let before = &text[..*at];
+        // `:-` precedes the default of a variable.
+        (before.ends_with(":-") || !before.ends_with(|it| is_of_name(it) || it == '}'))
+            && !text[at + name.len()..].starts_with(is_of_name)
+    };
+    text.match_indices(name).map(|it| it.0).filter(is_whole).collect()
+}

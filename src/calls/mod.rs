@@ -1,0 +1,90 @@
+//! The table of calls: which service names which host, where that is written, and what Swarm's DNS
+//! server answers.
+//!
+//! [`settings`] and [`config`] find the addresses, and [`dns`] resolves them.
+
+mod address;
+mod call;
+pub(crate) mod config;
+mod dns;
+mod locate;
+pub(crate) mod networks;
+pub(crate) mod routes;
+mod script;
+mod settings;
+pub(crate) mod traefik_rule;
+
+pub(crate) use address::first_host;
+pub(crate) use call::{
+    Answer, Balancing, Call, FilePart, NameKind, Resolution, Role, ServiceId, Source, TASKS, Target,
+};
+pub(crate) use config::Program;
+pub(crate) use routes::{Route, routes};
+
+use std::ops::Range;
+
+use rustc_hash::FxHashMap;
+
+use crate::calls::dns::{Dns, Member};
+use crate::source::Sources;
+use crate::stack::Stack;
+
+/// The addresses that the services of one stack name.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Calls {
+    calls: Vec<Call>,
+    /// The part of `calls` that belongs to each service that has any.
+    by_service: FxHashMap<String, Range<usize>>,
+}
+
+impl Calls {
+    /// Finds and resolves the calls of a stack whose surroundings and neighbors are set.
+    pub(crate) fn new(stack: &Stack, sources: &Sources) -> Self {
+        let (mut table, dns) = (Self::default(), Dns::new(stack));
+        for service in &stack.services {
+            let (caller, start) = (Member::own(service, stack), table.calls.len());
+            settings::read(caller, Some(sources), &mut table.calls);
+            settings::read_image(caller, stack, &mut table.calls);
+            config::read(caller, stack, &mut table.calls);
+            if start < table.calls.len() {
+                dns.resolve_all(caller, &mut table.calls[start..]);
+                table.by_service.insert(service.name.value.clone(), start..table.calls.len());
+            }
+        }
+        table
+    }
+
+    /// Returns all calls in the order of the services, with listeners, public names and guesses.
+    pub(crate) fn all(&self) -> &[Call] {
+        &self.calls
+    }
+
+    /// Like [`Self::all`], for the service with this key.
+    pub(crate) fn of(&self, service: &str) -> &[Call] {
+        self.by_service.get(service).map_or(&[], |it| &self.calls[it.clone()])
+    }
+
+    /// Returns the addresses that services connect to.
+    pub(crate) fn connections(&self) -> impl Iterator<Item = &Call> {
+        self.calls.iter().filter(|it| it.is_connection())
+    }
+}
+
+/// Returns the addresses that the services of the other stacks connect to, as their stack files name
+/// them. The places of these calls are not valid in the sources of `stack`.
+pub(crate) fn of_neighbors(stack: &Stack) -> Vec<Call> {
+    let mut calls = all_of_neighbors(stack);
+    calls.retain(Call::is_connection);
+    calls
+}
+
+/// Like [`of_neighbors`], with listeners, public names and guesses.
+fn all_of_neighbors(stack: &Stack) -> Vec<Call> {
+    let (mut calls, dns) = (Vec::new(), Dns::new(stack));
+    for caller in dns.neighbors() {
+        let start = calls.len();
+        settings::read(caller, None, &mut calls);
+        dns.resolve_all(caller, &mut calls[start..]);
+    }
+    calls
+}

@@ -1,0 +1,57 @@
+//! The names that the networks of a stack have in the swarm.
+
+use crate::stack::field::Field;
+use crate::stack::{Network, Service, Stack};
+
+/// The network of services that have no `networks` key.
+pub(crate) const DEFAULT_NETWORK: &str = "default";
+
+/// The name that a network of the stack has in the swarm.
+pub(crate) enum SwarmName<'a> {
+    /// An external network, or one with `name`.
+    Exact(&'a str),
+    /// The name of the stack, `_`, and this key.
+    Prefixed(&'a str),
+    /// The network is not declared, or its name depends on an unset variable.
+    Unknown,
+}
+
+/// The keys of the networks that a service is on.
+pub(crate) fn networks(service: &Service) -> Vec<&str> {
+    if service.networks.is_empty() {
+        return vec![DEFAULT_NETWORK];
+    }
+    service.networks.iter().map(|it| it.name.value.as_str()).collect()
+}
+
+fn declared<'a>(key: &str, stack: &'a Stack) -> Option<&'a Network> {
+    stack.networks.iter().find(|it| it.name.value == key).map(|it| &it.value)
+}
+
+pub(crate) fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
+    let declared = declared(key, stack);
+    let external = Field::of(declared.and_then(|it| it.external.as_ref()));
+    match Field::of(declared.and_then(|it| it.name.as_ref())) {
+        Field::Unknown(_) => SwarmName::Unknown,
+        Field::Known(name) => SwarmName::Exact(&name.value),
+        Field::Absent if external.is(|it| *it) => SwarmName::Exact(key),
+        Field::Absent if external.is_unknown() || declared.is_none() && key != DEFAULT_NETWORK => {
+            SwarmName::Unknown
+        }
+        Field::Absent => SwarmName::Prefixed(key),
+    }
+}
+
+/// Whether `name` is the name of any stack, `_`, and `key`.
+pub(crate) fn has_key(name: &str, key: &str) -> bool {
+    name.strip_suffix(key).is_some_and(|it| it.len() > 1 && it.ends_with('_'))
+}
+
+/// Whether all networks of a service belong to its stack alone.
+pub(super) fn is_isolated(service: &Service, stack: &Stack) -> bool {
+    networks(service).iter().all(|key| {
+        let is_attachable =
+            declared(key, stack).is_some_and(|it| Field::of(&it.attachable).may_be(|it| *it));
+        !is_attachable && matches!(swarm_name(key, stack), SwarmName::Prefixed(_))
+    })
+}
