@@ -27,6 +27,9 @@ pub(super) enum Expect {
     Anything,
 }
 
+/// The most addresses that are taken from one value.
+pub(super) const MAX_ADDRESSES: usize = 256;
+
 /// The characters that separate the items of a list.
 const SEPARATORS: &[char] = &[',', ';', '"', '\'', '[', ']', '(', ')', '|', '`'];
 
@@ -106,7 +109,7 @@ struct Scanner<'a> {
 
 impl Scanner<'_> {
     fn add(&mut self, scheme: &str, host: &str, port: Option<u16>, is_guess: bool) {
-        if is_host(host) {
+        if is_host(host) && self.found.len() < MAX_ADDRESSES {
             let (scheme, host) = (range_in(self.text, scheme), range_in(self.text, host));
             self.found.push(Address { scheme, host, port, is_guess });
         }

@@ -5,7 +5,8 @@ use std::ops::Range;
 use crate::calls::address::Address;
 use crate::calls::config::Program;
 use crate::diagnostic::Spot;
-use crate::source::{Place, Span};
+use crate::source::{Named, Place, Span};
+use crate::stack::{Service, Stack};
 
 /// A service of the swarm.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -17,6 +18,16 @@ pub(crate) struct ServiceId {
 }
 
 impl ServiceId {
+    /// Returns the service, which is in `stack` or in one of its neighbors.
+    pub(crate) fn find<'a>(&self, stack: &'a Stack) -> Option<&'a Named<Service>> {
+        if self.stack == stack.surroundings.stack_name {
+            return stack.service(&self.service);
+        }
+        let stacks = stack.neighbors.0.iter().filter(|it| it.stack.name == self.stack);
+        let mut services = stacks.flat_map(|it| &it.stack.services).map(|it| &it.service);
+        services.find(|it| it.name.value == self.service)
+    }
+
     /// Returns the name that the service has in the swarm.
     pub(crate) fn full_name(&self) -> String {
         match self.stack.as_str() {

@@ -39,6 +39,13 @@ pub(super) struct Joined<'a> {
     pub name: Option<Cow<'a, str>>,
 }
 
+impl<'a> Joined<'a> {
+    /// Returns the network that has this name in the swarm.
+    pub(super) fn named(name: &'a str) -> Self {
+        Self { key: None, name: Some(name.into()) }
+    }
+}
+
 impl<'a> Member<'a> {
     pub(super) fn own(service: &'a Named<Service>, stack: &'a Stack) -> Self {
         Self { service, home: Home::Own(stack) }

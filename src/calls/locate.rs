@@ -20,7 +20,8 @@ pub(super) fn span(
     if file.get(verbatim.range()) == Some(name) {
         return Some(verbatim);
     }
-    let written = file.get(place.span.range()).filter(|it| it.len() <= MAX_SEARCHED)?;
+    let written =
+        file.get(place.span.range()).filter(|it| it.len().max(value.len()) <= MAX_SEARCHED)?;
     let (mut in_file, in_value) = (occurrences(written, name), occurrences(value, name));
     let start = if in_file.len() == in_value.len() {
         in_file[in_value.iter().position(|it| *it == host.start)?]

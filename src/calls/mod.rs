@@ -3,7 +3,10 @@
 //!
 //! [`settings`] and [`config`] find the addresses, and [`dns`] resolves them.
 
+#![allow(dead_code, unused_imports, reason = "the views of the table follow")]
+
 mod address;
+pub(crate) mod broken;
 mod call;
 pub(crate) mod config;
 mod dns;
@@ -29,6 +32,10 @@ use crate::calls::dns::{Dns, Member};
 use crate::source::Sources;
 use crate::stack::Stack;
 
+/// The number of calls after which the remaining services of a stack are not read. YAML aliases can repeat
+/// a long list of hosts for each service.
+const MAX_CALLS: usize = 200_000;
+
 /// The addresses that the services of one stack name.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Calls {
@@ -43,6 +50,9 @@ impl Calls {
         let (mut table, dns) = (Self::default(), Dns::new(stack));
         for service in &stack.services {
             let (caller, start) = (Member::own(service, stack), table.calls.len());
+            if start > MAX_CALLS {
+                break;
+            }
             settings::read(caller, Some(sources), &mut table.calls);
             settings::read_image(caller, stack, &mut table.calls);
             config::read(caller, stack, &mut table.calls);
@@ -79,10 +89,13 @@ pub(crate) fn of_neighbors(stack: &Stack) -> Vec<Call> {
 }
 
 /// Like [`of_neighbors`], with listeners, public names and guesses.
-fn all_of_neighbors(stack: &Stack) -> Vec<Call> {
+pub(crate) fn all_of_neighbors(stack: &Stack) -> Vec<Call> {
     let (mut calls, dns) = (Vec::new(), Dns::new(stack));
     for caller in dns.neighbors() {
         let start = calls.len();
+        if start > MAX_CALLS {
+            break;
+        }
         settings::read(caller, None, &mut calls);
         dns.resolve_all(caller, &mut calls[start..]);
     }

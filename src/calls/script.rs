@@ -1,8 +1,8 @@
 //! Finds the addresses in shell scripts and in the commands of health checks.
 
-use crate::calls::address::{Address, Expect, addresses, range_in};
+use crate::calls::address::{Address, Expect, MAX_ADDRESSES, addresses, range_in};
 
-/// Programs whose arguments are hosts. Names that start with `wait` count too.
+/// Programs whose arguments are hosts. Scripts with names such as `wait-for` count too.
 const CLIENTS: &[&str] =
     &["curl", "dig", "getent", "nc", "ncat", "netcat", "nslookup", "ping", "telnet", "wget"];
 
@@ -44,7 +44,8 @@ impl<'a> Script<'a> {
     /// Returns the addresses in the next part of the command, each with the option that it follows.
     pub(super) fn read(&mut self, text: &'a str) -> Vec<(&'a str, Address)> {
         let mut found = Vec::new();
-        let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
+        let lines = text.lines().filter(|it| !it.starts_with('#'));
+        let lines = lines.map(|it| it.split_once(" #").map_or(it, |it| it.0));
         for command in lines.flat_map(|it| it.split([';', '|', '&', '(', '`'])) {
             if range_in(text, command).start > 0 {
                 *self = Self::default();
@@ -60,6 +61,13 @@ impl<'a> Script<'a> {
                 }));
             }
         }
+        // A password can contain the operators of a shell.
+        let is_user = |end: usize| {
+            let rest = text[end..].split(|it: char| it.is_whitespace() || it == '/').next();
+            rest.is_some_and(|it| it.contains('@'))
+        };
+        found.truncate(MAX_ADDRESSES);
+        found.retain(|it| !is_user(it.1.host.end));
         found
     }
 
@@ -69,7 +77,12 @@ impl<'a> Script<'a> {
         let previous = std::mem::replace(&mut self.previous, word);
         let program = word.rsplit('/').next().unwrap_or(word);
         self.is_text |= TEXT_TOOLS.contains(&word);
-        if !word.contains(':') && (CLIENTS.contains(&program) || program.starts_with("wait")) {
+        // `ping` is also a command of many clients.
+        let is_program = program != "ping" || matches!(previous, "" | "!" | "until" | "while");
+        if is_program
+            && !word.contains(':')
+            && (CLIENTS.contains(&program) || program.starts_with("wait") && program != "wait")
+        {
             self.is_client = true;
             return ("", &word[..0]);
         }
@@ -112,6 +125,9 @@ mod tests {
             ("until nc -z db 5432; do sleep 1; done; exec server", "db"),
             ("pg_isready -U app -h db", "db"),
             ("./wait-for-it.sh db:5432 && run", "db"),
+            ("sleep 5; wait web # curl http://db", ""),
+            ("mysqladmin ping --silent db", ""),
+            ("redis-cli --uri 'redis://app:12&ab@db'", ""),
             ("exec 3<>/dev/tcp/db/5432", "db"),
             ("curl -u app:1234 -H 'Origin: http://web' localhost/up | grep db:1", "localhost"),
             ("# curl http://old\necho see http://web", ""),

@@ -1,5 +1,7 @@
 //! Finds the addresses in the variables, the command and the health check of a service.
 
+use rustc_hash::FxHashMap;
+
 use crate::calls::address::{Address, Expect, addresses};
 use crate::calls::call::{Call, Role, Source};
 use crate::calls::dns::Member;
@@ -88,6 +90,10 @@ struct Reader<'a> {
 impl Reader<'_> {
     fn variables(&mut self) {
         let all = &self.caller.service.value.environment;
+        let ports = all.iter().filter_map(|it| {
+            Some((it.name.strip_suffix("PORT")?, known_items(&it.value).next()?.parse().ok()?))
+        });
+        let ports: FxHashMap<&str, u16> = ports.collect();
         // The values of the shell differ between the machines that deploy.
         for variable in all.iter().filter(|it| !it.from_shell) {
             let Some(text) = &variable.value else { continue };
@@ -96,8 +102,7 @@ impl Reader<'_> {
             self.setting(name, text, 0, source);
             // `DB_PORT` belongs to `DB_HOST`.
             if let ([call], Some(prefix)) = (&mut self.calls[first..], name.strip_suffix("HOST")) {
-                let port = all.iter().find(|it| it.name.strip_prefix(prefix) == Some("PORT"));
-                call.port = call.port.or_else(|| known_items(&port?.value).next()?.parse().ok());
+                call.port = call.port.or(ports.get(prefix).copied());
             }
         }
     }
@@ -183,6 +188,10 @@ fn role(name: &str, service: &Service) -> Role {
         "-B" => Role::Listen,
         "--HOST" if is_server() => Role::Listen,
         "HOSTNAME" | "--HOSTNAME" => Role::Public,
+        // Traefik 1 only saves these options for other instances.
+        "--DOCKER.ENDPOINT" if command_line(service).any(|it| it.value == "storeconfig") => {
+            Role::Public
+        }
         _ if has(PUBLIC) => Role::Public,
         _ => Role::Connect,
     }

@@ -1,5 +1,7 @@
 //! The health check of a service as rules see it: from the stack file, the image, or both.
 
+use crate::calls::Call;
+use crate::rule::Findings;
 use crate::rules::services::head;
 use crate::source::{Named, Place};
 use crate::stack::{Service, Stack};
@@ -40,17 +42,28 @@ impl<'a> HealthCommand<'a> {
         self.words().any(|it| it.rsplit('/').next() == Some(program))
     }
 
-    /// Returns the words that can be a host to connect to, without scheme, port and path.
-    /// Values of HTTP headers are left out.
-    pub(super) fn hosts(&self) -> impl Iterator<Item = &str> {
-        let previous = std::iter::once("").chain(self.words());
-        let is_header = |previous: &str| {
-            previous.ends_with(':') || ["-H", "--header", "-e", "--referer"].contains(&previous)
+    /// Returns whether the check may pass although one of its commands fails.
+    pub(super) fn has_alternative(&self) -> bool {
+        let fails = |rest: &str| {
+            let mut words =
+                rest.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
+            match words.next() {
+                Some("exit") => words.next() != Some("0"),
+                other => matches!(other, Some("false" | "kill")),
+            }
         };
-        let words = previous.zip(self.words()).filter(move |(previous, _)| !is_header(previous));
-        words.filter_map(|(_, word)| {
-            let address = word.split_once("://").map_or(word, |(_, rest)| rest);
-            address.split(['/', '?']).next()?.rsplit('@').next()?.split(':').next()
-        })
+        !self.line.split("||").skip(1).all(fails)
+            || self.line.trim_end().ends_with("exit 0")
+            || self
+                .words()
+                .any(|it| matches!(it, "if" | "--resolve" | "--connect-to" | "--unix-socket"))
     }
+}
+
+/// Returns the addresses in the health check of a service.
+pub(super) fn health_calls<'a>(
+    service: &Named<Service>,
+    found: &Findings<'a>,
+) -> impl Iterator<Item = &'a Call> + use<'a> {
+    found.calls_of(service).iter().filter(|it| it.source.is_health_check())
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use crate::image::{self, Known};
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::words::code;
-use crate::source::{Named, Place};
+use crate::source::{Named, Place, Span};
 use crate::stack::field::{Field, could_start_with, has_unknown, known_items, known_start};
 use crate::stack::model::{Port, Text, UpdateConfig, text};
 use crate::stack::{Network, Service, Stack};
@@ -37,6 +37,12 @@ pub(super) fn known(service: &Service) -> Option<Known<'_>> {
 /// Returns the location for a finding about a whole service: its image, or else its name.
 pub(super) fn head(service: &Named<Service>) -> Place {
     service.image.as_ref().map_or(service.name.place, |it| it.place)
+}
+
+/// Returns the location for a finding about a service that the stack lacks: the key `services`.
+pub(super) fn services_key(stack: &Stack) -> Option<Span> {
+    let root = &stack.files.first()?.document.root;
+    Some(root.as_map().and_then(|it| it.entry("services")).map_or(root.span(), |it| it.key.span))
 }
 
 /// Returns the service's name in backticks.

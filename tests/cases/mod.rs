@@ -50,3 +50,8 @@ fn unknown_values_cause_no_guess_and_hide_no_fault() {
 fn stacks_are_checked_with_the_others_of_their_swarm() {
     run_set("swarms");
 }
+
+#[test]
+fn hosts_lead_where_their_authors_think() {
+    run_set("connections");
+}

@@ -17,6 +17,7 @@ mod live;
 mod loss;
 mod marked;
 mod mutants;
+mod names;
 mod outcome;
 mod placement;
 mod planned;

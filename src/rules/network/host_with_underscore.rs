@@ -60,10 +60,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if call.is_guess && call.port.is_none() {
             continue;
         }
-        let target = call.target().filter(|it| !it.is_in_other_stack);
         // A proxy sends the host of its client's request.
         let sends_host = call.file.is_none() && matches!(&*call.scheme, "" | "http" | "https");
-        let server = target.and_then(|it| stack.service(&it.service.service)).filter(|server| {
+        let server = call.target().and_then(|it| it.service.find(stack)).filter(|server| {
             sends_host && image(server).is_some_and(|it| refuses_underscore_in_request(&it.value))
         });
         let Some(refuser) = is_strict.then_some(service).or(server) else { continue };

@@ -3,7 +3,7 @@
 //! ## Why
 //!
 //! Services find each other by name only on a network that both are on. Otherwise the name is
-//! unknown, or it belongs to something else.
+//! unknown, or it belongs to something else. An alias holds only on the network under which it is written.
 //!
 //! ## Example
 //!
@@ -43,11 +43,10 @@
 //!
 //! Docker manual, "Manage swarm service networks".
 
-use rustc_hash::FxHashSet;
-
 use crate::calls::NameKind;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::references::{called_service_removed, nginx_upstream_unresolved};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -59,20 +58,17 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Service(check),
+    covered_by: &[called_service_removed::RULE.id, nginx_upstream_unresolved::RULE.id],
     ..Rule::USUAL
 };
 
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let mut reported = FxHashSet::default();
     for call in found.calls_of(service).iter().filter(|it| it.is_connection()) {
         let Some(target) = call.target().filter(|it| it.shares_network == Some(false)) else {
             continue;
         };
-        if call.stops_nginx() || !reported.insert(&target.service) {
-            continue;
-        }
         let (name, host) = (code(&service.name.value), code(&call.host));
         let reason = if target.name == NameKind::Alias {
             "that is an alias on another network"

@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! In a swarm, Traefik cannot detect the port of a service. Without the label, it logs "port is
-//! missing" and ignores the service, even if the router uses `api@internal`.
+//! missing" and ignores the service, even if the router uses `api@internal`. It also drops the
+//! middlewares that the service defines, and with them every router that uses one.
 //!
 //! ## Example
 //!
@@ -37,7 +38,7 @@
 use crate::diagnostic::Severity;
 use crate::image::facts::ImageConfig;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{has_open_label, of_service, router};
+use crate::rules::traefik::{has_open_label, hides, of_service, router, wants_label};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::model::Text;
@@ -65,21 +66,24 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let name = it.name.value.to_ascii_lowercase();
         matches!(name.rsplit('.').next(), Some("port")) || name.ends_with(".server.url")
     };
-    if let (Some(first), false) = (routes, labels.iter().any(names_port) || has_open_label(service))
-    {
-        let exposed: Vec<u32> =
-            stack.images.config(service).into_iter().flat_map(ImageConfig::tcp_ports).collect();
-        let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };
-        found
-            .report(
-                first.name.place,
-                format!(
-                    "Traefik ignores {name}, because no label sets its port",
-                    name = code(&service.name.value)
-                ),
-            )
-            .help(format!(
-                "add the label `traefik.http.services.NAME.loadbalancer.server.port={port}`"
-            ));
+    let middleware = || {
+        let first = labels.iter().find(|it| it.name.to_ascii_lowercase().contains(".middlewares."));
+        first.filter(|_| !hides(service, wants_label(stack)))
+    };
+    let Some(first) = routes.or_else(middleware) else { return };
+    if labels.iter().any(names_port) || has_open_label(service) {
+        return;
     }
+    let exposed: Vec<u32> =
+        stack.images.config(service).into_iter().flat_map(ImageConfig::tcp_ports).collect();
+    let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };
+    let (name, part) = (code(&service.name.value), routes.map_or("the middlewares of ", |_| ""));
+    found
+        .report(
+            first.name.place,
+            format!("Traefik ignores {part}{name}, because no label sets its port"),
+        )
+        .help(format!(
+            "add the label `traefik.http.services.NAME.loadbalancer.server.port={port}`"
+        ));
 }

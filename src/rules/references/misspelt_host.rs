@@ -51,6 +51,10 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Service(check),
+    covered_by: &[
+        super::called_service_removed::RULE.id,
+        super::nginx_upstream_unresolved::RULE.id,
+    ],
     ..Rule::USUAL
 };
 
@@ -70,7 +74,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             || !is_address
             || host.contains('.')
             || call.role == Role::Public
-            || call.stops_nginx() && call.resolution == Resolution::Missing
         {
             continue;
         }

@@ -1,5 +1,6 @@
 //! Rules for references to things that do not exist, and for unused definitions.
 
+pub(super) mod called_service_removed;
 pub(super) mod config_must_be_writable;
 pub(super) mod config_path_not_read;
 pub(super) mod localhost_for_service;
@@ -9,6 +10,7 @@ pub(super) mod nginx_upstream_unresolved;
 pub(super) mod script_not_executable;
 pub(super) mod script_with_windows_lines;
 pub(super) mod secret_file_path_mismatch;
+pub(super) mod tasks_of_no_service;
 pub(super) mod undefined_service;
 mod unused;
 pub(super) mod unused_config;

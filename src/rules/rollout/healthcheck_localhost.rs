@@ -40,7 +40,7 @@
 use crate::diagnostic::Severity;
 use crate::image;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::health::HealthCommand;
+use crate::rules::health::{HealthCommand, health_calls};
 use crate::rules::services;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -64,8 +64,9 @@ const DUAL_STACK_RUNTIMES: &[&str] = &["amazoncorretto", "eclipse-temurin", "gol
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
-    let has_alternative = command.runs("curl") || command.hosts().any(|it| it == "127.0.0.1");
-    if !command.runs("wget") || has_alternative || !command.hosts().any(|it| it == "localhost") {
+    let asks = |host: &str| health_calls(service, found).any(|it| it.host == host);
+    let has_alternative = command.runs("curl") || asks("127.0.0.1");
+    if !command.runs("wget") || has_alternative || !asks("localhost") {
         return;
     }
     let base = stack.images.config(service).and_then(|it| it.base.as_deref());

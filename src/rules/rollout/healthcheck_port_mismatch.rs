@@ -34,6 +34,7 @@
 //! This is a guess: a program can have a separate port for health checks. Reported in
 //! ned-kelly/ha-monitor-api#4.
 
+use crate::calls::Source;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
@@ -53,19 +54,15 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let targets: Vec<u32> =
         service.ports.iter().filter_map(|it| it.target.as_ref()).map(|it| it.value).collect();
-    let Some(it) = service.healthcheck.as_ref().filter(|_| !targets.is_empty()) else { return };
-    for word in &it.test {
-        let asked =
-            ["localhost:", "127.0.0.1:"].iter().find_map(|host| word.value.split_once(host));
-        let Some((_, rest)) = asked else { continue };
-        let end = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
-        let Ok(port) = rest[..end].parse::<u32>() else { continue };
+    for call in found.calls_of(service).iter().filter(|_| !targets.is_empty()) {
+        let is_own = call.source == Source::HealthCheck && call.is_loopback();
+        let Some(port) = call.port.filter(|_| is_own).map(u32::from) else { continue };
         let is_exposed =
             stack.images.config(service).is_some_and(|it| it.tcp_ports().any(|it| it == port));
         if !targets.contains(&port) && !is_exposed {
             found
                 .report(
-                    word,
+                    call,
                     format!(
                         "the health check uses port {port}, which {} does not publish",
                         code(&service.name.value)

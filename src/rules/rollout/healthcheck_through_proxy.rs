@@ -40,14 +40,14 @@
 //!
 //! moby/moby#35451. Reported in AUBGTheHUB/monolith#946.
 
+use crate::calls::Resolution;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::health::HealthCommand;
+use crate::rules::health::{HealthCommand, health_calls};
 use crate::rules::traefik;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::field::known_items;
-use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,12 +71,15 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let is_local = |host: &str| {
-        text(service.hostname.as_ref()) == host
-            || host.ends_with(".localhost")
+        host.ends_with(".localhost")
             || service.extra_hosts.iter().any(|it| it.value.split([':', '=']).next() == Some(host))
     };
     let is_public = |host: &&str| names.iter().any(|it| it.eq_ignore_ascii_case(host));
-    let Some(host) = command.hosts().filter(is_public).find(|it| !is_local(it)) else { return };
+    let outside = health_calls(service, found).filter(|it| it.resolution == Resolution::Outside);
+    let Some(host) = outside.map(|it| it.host.as_str()).filter(is_public).find(|it| !is_local(it))
+    else {
+        return;
+    };
     let subject =
         if command.is_inherited() { "the image's health check" } else { "the health check" };
     found

@@ -41,6 +41,7 @@
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Diff, Object, Remark};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::services::services_key;
 use crate::rules::words::code;
 use crate::value::shell;
 
@@ -57,10 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::USUAL };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let top = deployment.stack.files.first().map(|it| {
-        let services = it.document.root.as_map().and_then(|it| it.entry("services"));
-        services.map_or(it.document.root.span(), |it| it.key.span)
-    });
+    let top = services_key(deployment.stack);
     for left in diff.left.iter().filter(|it| it.object == Object::Service) {
         let renamed = diff.changes().find(|it| {
             let is_it =

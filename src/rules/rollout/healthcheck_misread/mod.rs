@@ -12,7 +12,8 @@
 //! - `[CMD]` alone crashes the Docker daemon of the node at the first check. `[CMD-SHELL]` alone,
 //!   or the string `NONE`, always fails.
 //! - Other tasks can find a task by name only after its health check passes. A check that uses the
-//!   name of its own service therefore always fails.
+//!   name of its own service therefore always fails. Checks of several services that call each
+//!   other fail too, once all of these services are down.
 //! - Docker refuses a check that has both `disable: true` and a `test`, and Swarm refuses times
 //!   shorter than 1ms.
 //!

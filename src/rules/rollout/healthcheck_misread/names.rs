@@ -1,12 +1,18 @@
 //! Reports health checks that depend on DNS names which resolve only after the check passes.
 
+use std::collections::VecDeque;
+
+use rustc_hash::FxHashSet;
+
+use crate::calls::{Answer, Call, Source};
 use crate::diagnostic::Severity;
 use crate::image::Kind;
 use crate::rule::Findings;
+use crate::rules::health::HealthCommand;
 use crate::rules::services::{known, replicas};
-use crate::rules::words::code;
+use crate::rules::words::{code, together};
 use crate::source::Named;
-use crate::stack::model::{Text, text};
+use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
 /// Endpoints and commands that succeed only after a majority of a cluster's members have found each
@@ -23,19 +29,11 @@ const OF_CLUSTER: &[&str] = &[
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for service in &stack.services {
-        let Some(check) = &service.healthcheck else { continue };
+        let asks_itself = check_names(service, stack, found);
+        let Some(check) = service.healthcheck.as_ref().filter(|_| !asks_itself) else { continue };
         let line: Vec<_> = check.test.iter().map(|it| it.value.as_str()).collect();
         let line = line.join(" ");
-        if let Some(word) = check.test.iter().find(|it| asks_itself(service, &it.value)) {
-            let name = code(&service.name.value);
-            found
-                .report(
-                    word,
-                    format!("this health check always fails, because it uses the name {name}"),
-                )
-                .note("Docker publishes the name of a task only after its health check passes.")
-                .help("use `localhost`");
-        } else if let Some(sign) = OF_CLUSTER.iter().find(|it| line.contains(**it))
+        if let Some(sign) = OF_CLUSTER.iter().find(|it| line.contains(**it))
             && is_member(service, stack)
         {
             found
@@ -52,16 +50,80 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Returns whether a word has a URL whose host is the service's own name, unless that is also the
-/// container's host name.
-fn asks_itself(service: &Named<Service>, word: &str) -> bool {
-    let name = service.name.value.as_str();
-    let is_other =
-        |it: &str| !it.starts_with(|c: char| c.is_ascii_alphanumeric() || "-_.".contains(c));
-    let mut hosts = word.split("://").skip(1);
-    text(service.hostname.as_ref()) != name
-        && name != "localhost"
-        && hosts.any(|it| it.strip_prefix(name).is_some_and(is_other))
+/// The most services in a circle of health checks that is reported.
+const LONGEST_CIRCLE: usize = 8;
+
+/// Reports a check that waits for its own service, directly or through the checks of others. Returns
+/// whether it does.
+fn check_names(service: &Named<Service>, stack: &Stack, found: &mut Findings) -> bool {
+    let Some((call, circle)) = circle(service, stack, found) else { return false };
+    let note = "Docker publishes the name of a task only after its health check passes.";
+    if circle.is_empty() {
+        let message = format!(
+            "this health check always fails, because it uses the name {}",
+            code(&call.host)
+        );
+        let finding = found.report(call, message).note(note).help("use `localhost`");
+        // Only the program knows whether it connects to a plain word.
+        if call.scheme.is_empty() || call.source == Source::ImageHealthCheck {
+            finding.at_most(Severity::Warning);
+        }
+    } else if circle.iter().all(|it| it.caller > call.caller) {
+        let names = std::iter::once(call)
+            .chain(circle.iter().copied())
+            .map(|it| it.caller.service.as_str());
+        let finding = found
+            .report_call(
+                call,
+                format!("the health checks of {} wait for each other", together(names)),
+            )
+            .note(format!("{note} None of them starts while all are down."))
+            .help("check only whether this one process answers")
+            .at_most(Severity::Warning);
+        for other in circle {
+            finding.related(other.place.span, format!("this check calls {}", code(&other.host)));
+        }
+    }
+    true
+}
+
+/// Returns the call of a service's health check that starts the shortest circle back to it, and the other
+/// calls of that circle.
+fn circle<'a>(
+    service: &Named<Service>,
+    stack: &Stack,
+    found: &Findings<'a>,
+) -> Option<(&'a Call, Vec<&'a Call>)> {
+    let mut paths: VecDeque<_> =
+        awaited(service, stack, found).map(|it| (it, Vec::new())).collect();
+    let mut seen = FxHashSet::default();
+    while let Some((first, rest)) = paths.pop_front() {
+        let key = &rest.last().unwrap_or(&first).target()?.service.service;
+        if *key == service.name.value {
+            return Some((first, rest));
+        }
+        if rest.len() + 1 < LONGEST_CIRCLE && seen.insert(key) {
+            let next = awaited(stack.service(key)?, stack, found);
+            paths.extend(next.map(|it| (first, [&rest[..], &[it]].concat())));
+        }
+    }
+    None
+}
+
+/// Returns the calls to services of the stack without which the health check of a service fails.
+fn awaited<'a>(
+    service: &Named<Service>,
+    stack: &Stack,
+    found: &Findings<'a>,
+) -> impl Iterator<Item = &'a Call> {
+    let is_awaited = |call: &&Call| {
+        call.source.is_health_check()
+            && call.target().is_some_and(|it| {
+                !it.is_in_other_stack && it.others.is_empty() && it.answer != Answer::Unknown
+            })
+            && HealthCommand::for_service(service, stack).is_some_and(|it| !it.has_alternative())
+    };
+    found.calls_of(service).iter().filter(is_awaited).collect::<Vec<_>>().into_iter()
 }
 
 /// Whether the service is one of several members of a cluster.

@@ -1,0 +1,107 @@
+//! Address does not lead to the Docker API.
+//!
+//! ## Why
+//!
+//! In a container, `127.0.0.1` is the container itself and not its node, unless the service is on the
+//! network `host`. Port 2377 of a manager is for the nodes of the swarm, and does not serve the Docker API.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   scheduler:
+//!     image: example/scheduler:1.2
+//!     environment: {DOCKER_HOST: "tcp://manager.example.org:2377"}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   proxy:
+//!     image: traefik:v3.7
+//!     command: ["--providers.swarm.endpoint=tcp://127.0.0.1:2375"]
+//! ```
+//!
+//! ## Fix
+//!
+//! Use a socket proxy that runs on a manager, or mount the socket:
+//!
+//! ```yaml good
+//! services:
+//!   scheduler:
+//!     image: example/scheduler:1.2
+//!     environment: {DOCKER_HOST: "tcp://socket:2375"}
+//! ```
+//!
+//! ## Source
+//!
+//! Docker manual, "Getting started with Swarm mode": port 2377 is for communication with and between
+//! manager nodes.
+
+use crate::calls::{Call, Resolution, Role};
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::services::{command_line, named, program};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::model::text;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "docker-api-unreachable",
+    summary: "address does not lead to the Docker API",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+
+/// The port on which managers listen for the other nodes.
+const CLUSTER_PORT: u16 = 2377;
+
+/// The ends of the names of settings for the Docker API, without their separators.
+const SETTINGS: &[&str] = &["dockerendpoint", "dockerhost", "dockerurl", "swarmendpoint"];
+
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    for call in found.calls_of(service).iter().filter(|it| is_for_docker(it)) {
+        let is_own = call.is_loopback() && call.resolution == Resolution::Itself;
+        let message = if is_own && !may_serve_api(service) {
+            format!(
+                "{} is the container of {}, which has no Docker API",
+                code(&call.host),
+                named(service)
+            )
+        } else if call.port == Some(CLUSTER_PORT) && call.resolution == Resolution::Outside {
+            format!("port {CLUSTER_PORT} is for the nodes of the swarm, and has no Docker API")
+        } else {
+            continue;
+        };
+        found
+            .report_call(call, message)
+            .help("use a socket proxy, or mount `/var/run/docker.sock`");
+    }
+}
+
+/// Whether a service expects the Docker API at an address.
+fn is_for_docker(call: &Call) -> bool {
+    if call.role != Role::Connect || call.port.is_none() && call.scheme != "tcp" {
+        return false;
+    }
+    let letters = call.setting.replace(['-', '.', '_'], "").to_ascii_lowercase();
+    SETTINGS.iter().any(|it| letters.ends_with(it))
+        || call.scheme == "tcp"
+            && matches!(&*call.setting, "-H" | "--host")
+            && matches!(call.port, Some(2375..=CLUSTER_PORT))
+}
+
+/// Whether the container may run a Docker daemon, or a tunnel to one.
+fn may_serve_api(service: &Service) -> bool {
+    let serves = |word: &str| {
+        ["dind", "dockerd", "podman", "socat", "ssh"].iter().any(|it| word.contains(it))
+    };
+    program(service).is_none_or(|it| it == "docker" || it.contains("socket-proxy"))
+        || serves(text(service.image.as_ref()))
+        || command_line(service).any(|it| serves(it))
+}

@@ -1,0 +1,131 @@
+//! Caller needs single tasks, but gets one virtual address.
+//!
+//! ## Why
+//!
+//! The name of a service resolves to one virtual address, and Swarm sends each new connection to the next
+//! task. Prometheus then stores the metrics of changing tasks as one series, and never sees the others. A
+//! proxy with sticky sessions sees one upstream, so it cannot send a client to the same task again.
+//!
+//! ## Example
+//!
+//! The rule applies to services with several replicas, and to global services that can run on several nodes.
+//!
+//! ```yaml prometheus.yml
+//! scrape_configs:
+//!   - job_name: api
+//!     static_configs: [{targets: ["api:8080"]}]
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   metrics:
+//!     image: example/prometheus:3.5
+//!     configs: [{source: scrape, target: /etc/prometheus/prometheus.yml}]
+//!   api:
+//!     image: example/api:1.2
+//!     deploy: {replicas: 3}
+//! configs:
+//!   scrape: {file: ./prometheus.yml}
+//! ```
+//!
+//! ## Fix
+//!
+//! `tasks.NAME` resolves to the address of each task. Let the caller look it up again and again:
+//!
+//! ```yaml prometheus.yml good
+//! scrape_configs:
+//!   - job_name: api
+//!     dns_sd_configs: [{names: [tasks.api], type: A, port: 8080}]
+//! ```
+//!
+//! | Proxy | Setting |
+//! |---|---|
+//! | nginx | `server tasks.api:8080 resolve`, with `zone` and `resolver 127.0.0.11` |
+//! | Caddy | `dynamic a tasks.api 8080` |
+//! | HAProxy | `server-template api 10 tasks.api:8080`, with `resolvers` |
+//! | Traefik | labels on the service, without `lbswarm` |
+//!
+//! ## Source
+//!
+//! Docker manual, "Manage swarm service networks". Reported in vegasbrianc/prometheus#79.
+
+use crate::calls::{Answer, Balancing, Program, Source};
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::services::{may_have_one_node, may_skip_virtual_ip, mode, named, replicas};
+use crate::rules::traefik::{is_true, of_service};
+use crate::rules::words::code;
+use crate::source::Named;
+use crate::stack::field::Field;
+use crate::stack::model::Text;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "virtual-address-hides-tasks",
+    summary: "caller needs single tasks, but gets one virtual address",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Several(&[Check::Stack(check), Check::Service(check_labels)]),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+
+fn check(stack: &Stack, found: &mut Findings) {
+    for call in found.calls().iter().filter(|it| it.balancing != Balancing::Any) {
+        let Some(target) = call.target().filter(|it| it.shares_network == Some(true)) else {
+            continue;
+        };
+        if target.answer != Answer::VirtualAddress
+            || !target.service.find(stack).is_some_and(|it| has_several_tasks(it))
+        {
+            continue;
+        }
+        let (caller, host) = (code(&call.caller.service), code(&call.host));
+        let message = match call.balancing {
+            Balancing::Scrape => format!("{caller} mixes the metrics of the tasks of {host}"),
+            _ => format!("{caller} cannot keep a client on one task of {host}"),
+        };
+        let tasks = code(&format!("tasks.{}", call.host));
+        let help = match call.source {
+            Source::Config(Program::Prometheus) => {
+                format!("use {tasks} with `dns_sd_configs` of `type: A`")
+            }
+            Source::Config(Program::Caddy) => format!("use {tasks} with `dynamic a`"),
+            Source::Config(Program::HaProxy) => format!("use {tasks} with `server-template`"),
+            Source::Config(Program::Nginx) => format!("use {tasks} with the option `resolve`"),
+            _ => "use labels on the service, so that Traefik finds its tasks".to_owned(),
+        };
+        found
+            .report_call(call, message)
+            .note("The name is one virtual address, and each new connection goes to the next task.")
+            .help(help);
+    }
+}
+
+/// Reports sticky sessions of a service that tells Traefik to use its virtual address.
+fn check_labels(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    if !has_several_tasks(service) || may_skip_virtual_ip(service) {
+        return;
+    }
+    let labels = of_service(service);
+    let find = |part: &str, is_set: fn(&String) -> bool| {
+        let has_part = |it: &Named<Text>| it.name.to_ascii_lowercase().contains(part);
+        labels.iter().find(|it| has_part(it) && Field::of(&it.value).is(is_set))
+    };
+    let Some(switch) = find(".lbswarm", |it| is_true(it)) else { return };
+    let Some(sticky) = find(".loadbalancer.sticky", |it| it != "false") else { return };
+    found
+        .report(
+            &switch.name,
+            format!("Traefik cannot keep a client on one task of {}", named(service)),
+        )
+        .related(sticky.name.span(), "the sticky sessions")
+        .help("remove this label, so that Traefik connects to the tasks");
+}
+
+fn has_several_tasks(service: &Service) -> bool {
+    replicas(service).is_some_and(|it| it > 1)
+        || mode(service) == "global" && !may_have_one_node(service)
+}

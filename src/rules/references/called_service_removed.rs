@@ -1,0 +1,159 @@
+//! Change removes a service that another still calls.
+//!
+//! ## Why
+//!
+//! If a deploy removes or renames a service, drops one of its aliases or takes it off a network, the name
+//! no longer resolves for its callers in this and other stacks. They often fail only at their next
+//! connection, long after the deploy has succeeded. Without `--prune`, the old service answers until
+//! someone removes it.
+//!
+//! ## Example
+//!
+//! ```yaml old.yml
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment: {QUEUE_URL: "amqp://queue:5672"}
+//!   queue:
+//!     image: example/queue:2.0
+//! ```
+//!
+//! ```yaml bad also orphaned-service
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment: {QUEUE_URL: "amqp://queue:5672"}
+//! ```
+//!
+//! ## Fix
+//!
+//! Change the callers in the same deploy or before it:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment: {QUEUE_URL: "amqp://queue.example.org:5672"}
+//! ```
+//!
+//! A renamed service can keep its old name as an alias:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment: {QUEUE_URL: "amqp://queue:5672"}
+//!   broker:
+//!     image: example/queue:2.0
+//!     networks:
+//!       default: {aliases: [queue]}
+//! ```
+//!
+//! ## Source
+//!
+//! Docker manual, "Manage swarm service networks".
+
+use rustc_hash::FxHashSet;
+
+use crate::calls::broken::{LostName, lost_names};
+use crate::calls::{Call, all_of_neighbors};
+use crate::diagnostic::Severity;
+use crate::plan::diff::{Diff, Object, Outcome, Remark};
+use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::services::services_key;
+use crate::rules::words::code;
+use crate::source::Span;
+use crate::stack::Stack;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "called-service-removed",
+    summary: "change removes a service that another still calls",
+    group: Group::References,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let (lost, stack) = (lost_names(diff), deployment.stack);
+    if lost.is_empty() {
+        return;
+    }
+    let outside = all_of_neighbors(stack);
+    let own = found.calls().iter().map(|it| (it, true));
+    let mut reported = FxHashSet::default();
+    for (call, is_own) in own.chain(outside.iter().map(|it| (it, false))) {
+        let Some(name) = lost.iter().find(|it| it.breaks(call, stack, diff.running)) else {
+            continue;
+        };
+        let Some(loss) = Loss::of(name, diff, stack) else { continue };
+        let (host, caller) = (code(&call.host), code(&call.caller.full_name()));
+        let message = format!("{caller} still calls {host}{}, but {}", origin(call), loss.clause);
+        let finding = match loss.span.or_else(|| services_key(stack)) {
+            _ if is_own => found.report_call(call, message),
+            Some(span) if reported.insert((&call.caller, name.service)) => {
+                found.report(span, message)
+            }
+            _ => continue,
+        };
+        if loss.runs_on {
+            finding.note("Without `--prune`, the old service answers until someone removes it.");
+        }
+        finding.help(loss.help);
+    }
+}
+
+/// Returns the words that name the variable or option of a call.
+fn origin(call: &Call) -> String {
+    match call.setting.as_str() {
+        _ if call.source.is_health_check() => " in its health check".to_owned(),
+        setting if setting.is_empty() || call.file.is_some() => String::new(),
+        setting => format!(" in {}", code(setting)),
+    }
+}
+
+/// The change through which a service loses a name.
+struct Loss {
+    clause: String,
+    help: &'static str,
+    /// The service in the stack file, if it is still there under any name.
+    span: Option<Span>,
+    /// Whether the deploy leaves the old service running.
+    runs_on: bool,
+}
+
+impl Loss {
+    /// Returns `None` if the service is only missing because of an error in the stack file.
+    fn of(name: &LostName, diff: &Diff, stack: &Stack) -> Option<Self> {
+        let service = code(name.service);
+        let runs_on =
+            diff.left.iter().any(|it| it.object == Object::Service && it.name == name.service);
+        let changes = || diff.changes().filter(|it| it.object == Object::Service);
+        let is_renamed =
+            |it: &Remark| matches!(it, Remark::RenamedFrom { old, .. } if old == name.service);
+        if let Some(new) = changes().find(|it| it.remarks.iter().any(is_renamed)) {
+            let clause = format!("{service} is renamed to {}", code(&new.name));
+            let help = "use the new name, or add the old one to the `aliases` of the service";
+            return Some(Self { clause, help, span: new.span, runs_on });
+        }
+        let Some((key, spec)) = diff.specs.services.iter().find(|it| it.1.name == name.service)
+        else {
+            let is_deleted =
+                changes().any(|it| it.name == name.service && it.outcome == Outcome::Delete);
+            let (clause, help) =
+                (format!("{service} is removed"), "change the caller, or keep the service");
+            return (runs_on || is_deleted).then_some(Self { clause, help, span: None, runs_on });
+        };
+        let (clause, help) =
+            if spec.task_template.networks.iter().any(|it| it.target == name.network) {
+                (format!("{service} loses that name"), "change the caller, or keep the name")
+            } else {
+                let clause = format!("{service} leaves {}", code(name.network));
+                (clause, "keep both services on a common network")
+            };
+        Some(Self { clause, help, span: stack.service(key).map(|it| it.name.span()), runs_on })
+    }
+}

@@ -1,0 +1,76 @@
+//! Name with `tasks.` belongs to no service.
+//!
+//! ## Why
+//!
+//! Swarm answers `tasks.NAME` with the addresses of a service's tasks, where `NAME` is its short name, its
+//! full name or an alias. No other name server knows such names, so the lookup fails after the service is
+//! renamed. A caller on an external or attachable network is not reported, because another stack can have
+//! the service.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   node-agent:
+//!     image: example/agent:1.2
+//!     environment: {CLUSTER_ADDR: tasks.agent}
+//!     deploy: {mode: global}
+//! ```
+//!
+//! ## Fix
+//!
+//! Write the name of the service:
+//!
+//! ```yaml good
+//! services:
+//!   node-agent:
+//!     image: example/agent:1.2
+//!     environment: {CLUSTER_ADDR: tasks.node-agent}
+//!     deploy: {mode: global}
+//! ```
+//!
+//! ## Source
+//!
+//! Docker manual, "Manage swarm service networks". Reported in portainer/portainer#1891.
+
+use crate::calls::{Resolution, Role, TASKS};
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::words::{code, guess, nearest};
+use crate::stack::Stack;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "tasks-of-no-service",
+    summary: "name with `tasks.` belongs to no service",
+    group: Group::References,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    covered_by: &[
+        super::called_service_removed::RULE.id,
+        super::nginx_upstream_unresolved::RULE.id,
+    ],
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits =
+    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::USUAL };
+
+fn check(stack: &Stack, found: &mut Findings) {
+    for call in found.calls().iter().filter(|it| it.resolution == Resolution::Missing) {
+        // Python modules have such names too.
+        let is_address = (!call.is_guess || call.port.is_some()) && call.role != Role::Public;
+        let Some(name) = call.host.strip_prefix(TASKS).filter(|_| is_address) else { continue };
+        let keys = || stack.services.iter().map(|it| it.name.as_str());
+        let meant = nearest(name, keys()).or_else(|| keys().find(|it| it.contains(name)));
+        let message = format!(
+            "{} does not resolve, because there is no service {}",
+            code(&call.host),
+            code(name)
+        );
+        found.report_call(call, message).help(meant.map_or_else(
+            || "write the name of a service after `tasks.`, or remove the address".into(),
+            |it| guess(&format!("{TASKS}{it}")),
+        ));
+    }
+}
