@@ -118,7 +118,8 @@ impl Scanner<'_> {
     /// Adds the hosts of a URL. `rest` follows `://`.
     fn url(&mut self, scheme: &str, rest: &str) {
         let head = rest.split(['/', '?', '#']).next().unwrap_or(rest);
-        let has_number = split_port(head).1.is_some_and(|it| it.parse::<u16>().is_ok());
+        let has_number =
+            !head.contains('@') && split_port(head).1.is_some_and(|it| it.parse::<u16>().is_ok());
         let rest = match rest.rsplit_once('@') {
             // The `@` is in the path.
             Some(_) if !head.contains([':', '@']) => rest,
@@ -191,6 +192,7 @@ mod tests {
             (r#"["http://one:9200","http://two:9200"]"#, "one:9200 two:9200"),
             ("https://cdn.example.org/chart@4/index.js", "cdn.example.org"),
             ("postgres://app:${PASSWORD}@db:${PORT}/shop", "db"),
+            ("postgres://app@db:5432/shop", "db:5432"),
             ("Server=db;Database=shop", "db?"),
             ("host=db port=5432", "db?"),
             ("app:word@tcp(db:3306)/shop", "db:3306?"),
