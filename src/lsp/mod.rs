@@ -18,6 +18,7 @@ mod files;
 mod flow;
 mod format;
 mod hints;
+mod hosts;
 mod hover;
 mod navigate;
 mod outline;

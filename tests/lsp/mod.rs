@@ -6,6 +6,7 @@ pub mod client;
 mod corrections;
 mod findings;
 mod fuzz;
+mod hosts;
 mod inventory_and_settings;
 mod layout;
 mod lens;

@@ -1,0 +1,131 @@
+//! Finds the hosts that lead to a service, in the files of its stack and of the stacks around it.
+
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+use crate::analysis;
+use crate::calls::{Call, NameKind, ServiceId};
+use crate::deploy::{Deploy, Workspace, neighbors};
+use crate::lsp::check::MAX_NEIGHBORS;
+use crate::lsp::convert::clean;
+use crate::lsp::project::Job;
+use crate::lsp::server::Server;
+use crate::source::Span;
+
+/// A host in a file, as one service uses it. Several services can share one through an anchor or a file.
+#[derive(Clone, Debug)]
+pub(super) struct Host {
+    pub path: PathBuf,
+    /// The bytes of the host, or of the whole value if the host comes from a variable.
+    pub range: Range<usize>,
+    /// The services that answer to it.
+    pub services: Vec<ServiceId>,
+    /// The bytes of the service's name, if the host is that name and can mean nothing else.
+    pub name: Option<Range<usize>>,
+    /// Whether the host stops working if the service gets another name. An alias does not.
+    pub uses_name: bool,
+}
+
+/// The stacks that include a file, and the other stacks of their swarms.
+pub(super) struct Stacks {
+    own: Vec<Deploy>,
+    around: Vec<Deploy>,
+    workspace: Workspace,
+}
+
+impl Stacks {
+    /// Finds the stacks for the file at `path`, as `check` does.
+    pub(super) fn of(server: &Server, path: &Path) -> Self {
+        let files = server.files();
+        let workspace = server.projects.workspace(&files, &server.environment);
+        let own = server.projects.stacks_of(path, &files);
+        let mut others = server.projects.all(path, &files);
+        others.retain(|other| own.iter().all(|it| it.key != other.key));
+        if others.len() > MAX_NEIGHBORS {
+            others.clear();
+        }
+        let deploys = |jobs: Vec<Job>| jobs.into_iter().map(|it| it.deploy).collect::<Vec<_>>();
+        let (mut own, mut around) = (deploys(own), deploys(others));
+        neighbors::introduce(&mut own, &around, &workspace);
+        around.retain(|other| own.iter().any(|it| is_neighbor(it, other)));
+        Self { own, around, workspace }
+    }
+
+    /// Returns the service with this key in each stack that includes the file.
+    pub(super) fn services_named(&self, key: &str) -> Vec<ServiceId> {
+        let id = |it: &Deploy| ServiceId { stack: it.stack_name(), service: key.to_owned() };
+        self.own.iter().map(id).collect()
+    }
+
+    /// Returns the bytes of `key` in a host, if it means that service for all services that use the
+    /// same text. `own` are the results of [`Self::own_hosts`].
+    pub(super) fn certain_name(
+        &self,
+        host: &Host,
+        key: &str,
+        own: &[Host],
+    ) -> Option<Range<usize>> {
+        let services = self.services_named(key);
+        let mut same = own.iter().filter(|it| it.path == host.path && it.range == host.range);
+        let means_it =
+            |it: &Host| it.name == host.name && it.services.iter().any(|it| services.contains(it));
+        host.name.clone().filter(|_| same.all(means_it))
+    }
+
+    /// Returns the files of the stacks with this name.
+    pub(super) fn files_of(&self, stack: &str) -> Vec<PathBuf> {
+        let named = self.own.iter().chain(&self.around).filter(|it| it.stack_name() == stack);
+        named.flat_map(|it| it.files.iter().cloned()).collect()
+    }
+
+    /// Returns the hosts of the stacks that include the file.
+    pub(super) fn own_hosts(&self) -> Vec<Host> {
+        self.own.iter().flat_map(|it| hosts(it, &self.workspace)).collect()
+    }
+
+    /// Returns the hosts that lead to one of the `services`, among the `own` ones and those of the other
+    /// stacks, sorted by their places.
+    pub(super) fn callers(&self, services: &[ServiceId], own: Vec<Host>) -> Vec<Host> {
+        let mut around = if services.is_empty() { Vec::new() } else { self.around.clone() };
+        if !around.is_empty() {
+            neighbors::introduce(&mut around, &self.own, &self.workspace);
+        }
+        let mut all = own;
+        all.extend(around.iter().flat_map(|it| hosts(it, &self.workspace)));
+        all.retain(|host| host.services.iter().any(|it| services.contains(it)));
+        all.sort_by_key(|it| (it.path.clone(), it.range.start));
+        all.dedup_by(|one, other| one.path == other.path && one.range == other.range);
+        all
+    }
+}
+
+fn is_neighbor(deploy: &Deploy, other: &Deploy) -> bool {
+    let name = other.stack_name();
+    !deploy.is_apart_from(other) && deploy.neighbors.0.iter().any(|it| it.stack.name == name)
+}
+
+fn hosts(deploy: &Deploy, workspace: &Workspace) -> Vec<Host> {
+    // An editor's workspace skips what it cannot read, so this does not fail.
+    let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
+    let mut sources = inputs.sources.clone();
+    let prepared = analysis::prepare(&mut sources, inputs.context());
+    let path_of = |name: &str| clean(&inputs.working_dir.join(name));
+    let host = |call: &Call| {
+        let span = call.span.unwrap_or(call.place.span);
+        let (path, range) = match &call.file {
+            Some(part) => (path_of(&part.path), part.range.clone()),
+            None => (path_of(&sources.get(span.source).name), span.range()),
+        };
+        let target = call.target();
+        let services =
+            target.into_iter().flat_map(|it| [&it.service].into_iter().chain(&it.others));
+        Host {
+            path,
+            range,
+            services: services.cloned().collect(),
+            name: call.service_name_span().map(Span::range),
+            uses_name: target.is_some_and(|it| matches!(it.name, NameKind::Short | NameKind::Full)),
+        }
+    };
+    prepared.calls(&sources).all().iter().map(host).collect()
+}
