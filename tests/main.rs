@@ -19,6 +19,7 @@
 #[cfg(unix)]
 mod action;
 #[cfg(unix)]
+mod affected;
 mod bad_input;
 #[cfg(target_os = "linux")]
 mod cases;

@@ -71,6 +71,11 @@ const pictures = {
     await page.setContent(run(copy("plan/healthy", "plan"), "plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", "shop", "--format", "html"));
     await page.screenshot({ path: join(here, "plan.png") });
   },
+  async map() {
+    await page.setContent(run(copy("plan/connected", "map"), "plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", "shop", "--format", "html"));
+    await page.addStyleTag({ content: "#map { padding: 1px 16px 16px } #map h2 { margin-top: 12px }" });
+    await page.locator("#map").screenshot({ path: join(here, "map.png") });
+  },
 };
 for (const name of names) await pictures[name]?.();
 await browser.close();

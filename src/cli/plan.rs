@@ -180,6 +180,7 @@ fn of_swarm(
             sign,
             assumed: &assumed,
             concerns: &concerns,
+            connections: &together.connections,
         };
         format.write_with(&plan, &view, Some(extras), out)?;
     }

@@ -6,7 +6,7 @@ use crate::analysis::contents::running;
 use crate::analysis::outcome::starts_tasks;
 use crate::analysis::{self, Contents, Context, Outcome, Prepared, Scope, Simulation};
 use crate::deploy::old_state::OldState;
-use crate::deploy::{Inputs, digests, lookups, review};
+use crate::deploy::{Inputs, connections, digests, lookups, review};
 use crate::engine::may_hide_objects;
 use crate::not_checked::{Kind, NotChecked};
 use crate::output::{Checked, Comparison, Review, Reviewed};
@@ -91,6 +91,13 @@ pub(crate) fn compare<T>(
         let comparison = Comparison { diff, plan, sources, hidden: secrets };
         let review = Review {
             concerns: review::describe(outcome, sources, is_masked.then_some(&hidden), inputs),
+            connections: connections::describe(
+                prepared,
+                sources,
+                is_masked.then_some(&hidden),
+                inputs,
+                &[],
+            ),
             image_reasons: digests::reasons(prepared, &old.running),
             is_old_refused: old.stack.as_ref().is_some_and(|it| it.is_refused),
             not_checked: not_checked(inputs, old, &prepared.stack, &comparison),
@@ -100,7 +107,7 @@ pub(crate) fn compare<T>(
 }
 
 /// Shows a stack as unchanged without reading its earlier version, which the caller knows to be the
-/// same. `is_same` is asked after the stack has read its files.
+/// same. `is_same` is asked after the stack has read its files. The calls are listed only `with_calls`.
 ///
 /// Returns `None` if it is not the same, or has a finding that concerns a deploy. Only [`compare`] can
 /// describe such a stack.
@@ -108,6 +115,7 @@ pub(crate) fn unchanged<T>(
     inputs: &Inputs,
     old_name: &str,
     is_same: impl FnOnce() -> bool,
+    with_calls: bool,
     options: Options,
     show: impl FnOnce(&Reviewed) -> T,
 ) -> Option<T> {
@@ -132,7 +140,13 @@ pub(crate) fn unchanged<T>(
     // No value is shown, so there is nothing to mask.
     let comparison =
         Comparison { diff, plan: outcome.plan.as_ref(), sources: &sources, hidden: Some(&[]) };
-    Some(show(&Reviewed { comparison, review: &Review::default() }))
+    let mut review = Review::default();
+    if with_calls {
+        let hidden = (!options.show_secrets).then(|| inputs.secrets(&sources, &prepared.stack));
+        review.connections =
+            connections::describe(&prepared, &sources, hidden.as_ref(), inputs, &[]);
+    }
+    Some(show(&Reviewed { comparison, review: &review }))
 }
 
 /// Returns the checks that could not be made for the services that change.

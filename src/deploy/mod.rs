@@ -8,6 +8,7 @@
 //! so they cannot disagree.
 
 pub(crate) mod compare;
+mod connections;
 mod digests;
 pub(crate) mod drift;
 pub(crate) mod earlier;

@@ -6,9 +6,9 @@ use crate::analysis::outcome::{self, Sign};
 use crate::analysis::{self, Prepared, Scope, clearance};
 use crate::cluster::Cluster;
 use crate::deploy::compare::Refused;
-use crate::deploy::{Deploy, Error, Inputs, review};
+use crate::deploy::{Deploy, Error, Inputs, connections, review};
 use crate::not_checked::NotChecked;
-use crate::output::ShownConcern;
+use crate::output::{Connections, ShownConcern};
 use crate::plan::{self, Plan, Policy};
 use crate::scheduler::{self, Options};
 use crate::swarm::facts::SpecFacts;
@@ -44,6 +44,7 @@ pub(crate) struct Together {
     /// The specs of all members. With several members, the keys of the services only give the order.
     pub specs: Specs,
     pub facts: SpecFacts,
+    pub connections: Connections,
 }
 
 impl Together {
@@ -59,7 +60,8 @@ impl Together {
     ) -> Result<Self, Error> {
         let (mut members, mut rejected) = (Vec::new(), Vec::new());
         let (mut facts, mut removed) = (SpecFacts::default(), BTreeSet::new());
-        let mut jobs = BTreeSet::new();
+        let (mut jobs, mut connections) = (BTreeSet::new(), Connections::default());
+        let names: Vec<String> = deploys.iter().map(Deploy::stack_name).collect();
         for deploy in deploys {
             let inputs = deploy.read_for(cluster)?;
             let mut sources = inputs.sources.clone();
@@ -74,6 +76,13 @@ impl Together {
             let sign = outcome::sign(judged.diff.as_ref(), None, signs);
             let hidden = (!show_secrets).then(|| inputs.secrets(&sources, &prepared.stack));
             let concerns = review::describe(&judged, &sources, hidden.as_ref(), &inputs);
+            connections.extend(connections::describe(
+                &prepared,
+                &sources,
+                hidden.as_ref(),
+                &inputs,
+                &names,
+            ));
             let not_checked = inputs.not_checked(&prepared.stack, &sources, true);
             let specs = prepared.stored_specs().clone();
             facts.extend(&prepared.facts);
@@ -82,7 +91,7 @@ impl Together {
             members.push(Member { inputs, specs, sign, concerns, not_checked });
         }
         let cluster = clearance::without(cluster, &removed, &jobs).into_owned();
-        Ok(Self { specs: merge(&members), members, rejected, cluster, facts })
+        Ok(Self { specs: merge(&members), members, rejected, cluster, facts, connections })
     }
 
     /// The names of the stacks.

@@ -73,7 +73,7 @@ const tests = {
       assert.equal(await page.locator(".node").count(), facts.nodes.length, story);
       assert.equal(await page.locator("[data-update]").count(), facts.update.length, story);
       assert.equal(await page.locator("[data-pending]").count(), facts.pending.length, story);
-      const chips = await page.locator(".nodes .task").allInnerTexts();
+      const chips = await page.locator(".nodes .task:not(.came)").allInnerTexts();
       const shown = chips.map((it) => Number((it.match(/×(\d+)$/) || [0, 1])[1])).reduce((sum, it) => sum + it, 0);
       assert.equal(shown, facts.placement.filter((it) => it.message === null && it.node !== null).length, story);
       assert.equal(await page.locator("#services tbody tr").count(), facts.services.filter((it) => it.key !== null).length, story);
@@ -151,7 +151,7 @@ const tests = {
   async "the page can be used with only the keyboard"() {
     const { page, done } = await open("keyboard", plan(join(stories, "node-lost"), "html"));
     await page.keyboard.press("Escape");
-    for (let presses = 0; presses < 30 && !(await page.evaluate(() => document.activeElement.matches(".node"))); presses++) await page.keyboard.press("Tab");
+    for (let presses = 0; presses < 60 && !(await page.evaluate(() => document.activeElement.matches(".node"))); presses++) await page.keyboard.press("Tab");
     const focused = () => page.evaluate(() => document.activeElement.dataset.node);
     assert.equal(await focused(), "m1");
     await page.keyboard.press("ArrowRight");
@@ -225,6 +225,99 @@ const tests = {
     assert.match(await page.locator("[data-lost]").innerText(), /Without <img src=x onerror=alert\(1\)>/);
     await done();
     await drawn(plan(work, "markdown"), "hostile");
+  },
+
+  async "the map marks the deploy and a failure, and lists the calls of a service"() {
+    const { page, done } = await open("map", plan(join(stories, "connected"), "html"));
+    const box = (name, kind = "service") => page.locator(`[data-box="${kind}"][data-name="shop_${name}"]`);
+    const marks = () => page.locator(".box").evaluateAll((them) => Object.fromEntries(them.filter((it) => it.lastChild.innerText)
+      .map((it) => [it.querySelector("b").innerText, it.lastChild.innerText])));
+    const arrows = (kind) => page.locator(`#map g${kind}`).evaluateAll((them) => them.map((it) => `${it.dataset.from} ${it.dataset.to}`.replaceAll("shop_", "")).sort());
+    assert.equal(await box("traefik", "port").innerText(), "ports 80, 443");
+    assert.deepEqual(await box("api").locator(".networks > span").allInnerTexts(), ["app", "data", "edge"]);
+    assert.deepEqual(await marks(), {
+      "api": "↻ no downtime\n! needs cache", "cache": "↻ down for 12s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
+    });
+    await page.locator("#map select").selectOption({ label: "without w1" });
+    assert.equal((await marks()).db, "✗ stays down");
+    assert.match((await marks()).worker, /! needs db$/);
+    assert.equal((await marks())["grafana.example.com"], undefined);
+    assert.equal(await page.locator('[data-node="w1"]').getAttribute("aria-pressed"), "true");
+    await page.keyboard.press("Escape");
+    assert.deepEqual(await arrows(".cut"), ["api cache"]);
+    await box("db").focus();
+    await page.keyboard.press("Enter");
+    assert.deepEqual(await arrows(".chosen"), ["api db", "worker db"]);
+    assert.match(await page.locator("#map .details").innerText(), /api calls it as db:5432 DATABASE_URL, stack\.yml:\d+[^]*affects shop_api and shop_worker/);
+    await page.locator('[data-network="shop_edge"]').click();
+    assert.deepEqual((await page.locator(".box.service:not(.faint) b").allInnerTexts()).sort(), ["api", "grafana", "traefik", "web"]);
+    await done();
+  },
+
+  async "a map of 30 services with cycles has no overlap, and its arrows meet their boxes"() {
+    const name = (at) => (at === 7 ? "a-service-with-a-very-long-name-that-does-not-fit" : `s${at}`);
+    const services = Array.from({ length: 30 }, (_, at) => {
+      const called = [...(at < 20 ? [at + 10, 10 * Math.floor(at / 10) + 10 + ((at * 3 + 1) % 10)] : []), ...(at % 9 === 2 && at > 9 ? [at - 10] : [])];
+      const labels = at < 4 ? { "traefik.http.routers.r.rule": `Host(\`${name(at)}.example.org\`)` } : {};
+      return [name(at), { image: "app:1", environment: called.map((it) => `S${it}_URL=http://${name(it)}:80`), deploy: { labels } }];
+    });
+    writeFileSync(join(work, "nodes.yml"), "nodes: {m1: {role: manager}, w1: {}}\n");
+    writeFileSync(join(work, "stack.yml"), JSON.stringify({ services: Object.fromEntries(services) }));
+    const { page, done } = await open("thirty", plan(work, "html"));
+    assert.equal(await page.locator(".box.service").count(), 30);
+    assert.equal(await page.locator("#map g").count(), 4 + services.flatMap((it) => it[1].environment).length);
+    for (const width of [1280, 390, 1200]) {
+      await page.setViewportSize({ width, height: 800 });
+      await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(resolve)))));
+      assert.equal(await page.locator(".part.column").count() > 0, width === 390, `${width}`);
+      const problems = await page.evaluate(() => {
+        const boxes = [...document.querySelectorAll(".box")].map((it) => ({ it, area: it.getBoundingClientRect() }));
+        const meet = (a, b) => a.left <= b.right + 1 && b.left <= a.right + 1 && a.top <= b.bottom && b.top <= a.bottom;
+        const cut = boxes.filter(({ it, area }) => area.left < 0 || area.right > innerWidth || it.scrollWidth > it.clientWidth);
+        const covered = boxes.filter((one) => boxes.some((other) => other !== one && meet(one.area, other.area)));
+        const astray = [...document.querySelectorAll("#map g")].filter((arrow) =>
+          !boxes.some(({ it, area }) => it.dataset.name === arrow.dataset.to && it.dataset.box === "service" && meet(area, arrow.lastChild.getBoundingClientRect())));
+        return [...cut.map(({ it }) => `cut off: ${it.dataset.name}`), ...covered.map(({ it }) => `covered: ${it.dataset.name}`), ...astray.map((it) => `astray: ${it.dataset.to}`)];
+      });
+      assert.deepEqual(problems, [], `${width}`);
+    }
+    await done();
+  },
+
+  async "a large map can be searched"() {
+    const services = Array.from({ length: 50 }, (_, at) => `  web${at}: {image: "web:1", ports: ["${8000 + at}:80"]}\n`);
+    writeFileSync(join(work, "nodes.yml"), "nodes: {m1: {role: manager}}\n");
+    writeFileSync(join(work, "stack.yml"), `services:\n${services.join("")}`);
+    const { page, done } = await open("large", plan(work, "html"));
+    assert.ok((await page.locator(".map").boundingBox()).height < 900);
+    await page.locator("#map input").fill("web42");
+    assert.deepEqual(await page.locator(".box:visible b").allInnerTexts(), ["port 8042", "web42"]);
+    await done();
+  },
+
+  async "markup in routes and networks is shown as text"() {
+    const [host, network] = ["</script><img src=x>", `<i>"net"</i>`];
+    const web = { image: "web:1", networks: ["outer"], deploy: { labels: { "traefik.http.routers.r.rule": `Host(\`${host}\`)` } } };
+    writeFileSync(join(work, "nodes.yml"), "nodes: {m1: {role: manager}}\n");
+    writeFileSync(join(work, "stack.yml"), JSON.stringify({ services: { web }, networks: { outer: { external: true, name: network } } }));
+    const { page, done } = await open("markup", plan(work, "html"));
+    await page.locator(".box.route").click();
+    assert.equal(await page.locator(".box.route").innerText(), host);
+    assert.equal(await page.locator("#map .details code").innerText(), host);
+    assert.equal(await page.locator("[data-network]").innerText(), network);
+    assert.equal(await page.locator("#map img, #map i").count(), 0);
+    await done();
+  },
+
+  async "with several stacks, services keep the names of their stacks"() {
+    const folder = mkdtempSync(join(work, "stacks-"));
+    writeFileSync(join(folder, "nodes.yml"), "nodes: {m1: {role: manager}, w1: {}}\n");
+    writeFileSync(join(folder, "deploy.sh"), "docker stack deploy -c a.yml shop\ndocker stack deploy -c b.yml blog\n");
+    for (const file of ["a.yml", "b.yml"]) writeFileSync(join(folder, file), "services: {db: {image: 'db:1', deploy: {placement: {constraints: [node.hostname == w1]}}}}\n");
+    const { page, done } = await open("stacks", spawnSync(program, ["plan", "--down", "w1", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout);
+    assert.deepEqual(await page.locator("#nowhere .task").allInnerTexts(), ["shop_db", "blog_db"]);
+    assert.doesNotMatch(await page.locator("main").innerText(), /`|(?<!_)\bdb\b/);
+    await done();
   },
 
   async "Mermaid renders every diagram in the Markdown reports"() {

@@ -82,7 +82,7 @@ pub(super) fn compare<T>(
         let is_shown = if_same != IfSame::Count;
         let options = Options { simulation: simulation.filter(|_| is_shown), ..options };
         let shown = |it: &Reviewed| if is_shown { show(it) } else { Ok(Compared::Same) };
-        match compare::unchanged(&inputs, name, ask, options, shown) {
+        match compare::unchanged(&inputs, name, ask, is_shown, options, shown) {
             Some(compared) => return compared,
             None if args.changed && answer.get() == Some(&true) => return Ok(Compared::Same),
             None => {}

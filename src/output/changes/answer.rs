@@ -6,12 +6,13 @@ use crate::output::changes::document::{self, Document};
 use crate::output::changes::value::{SAVED_AS_HASH, SecretFilter, duration, pair, written};
 use crate::output::changes::{Reviewed, advice, left, words};
 use crate::output::concern::ShownConcern;
+use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
 use crate::plan::diff::{self, Object, Outcome, Reach};
 use crate::plan::effect::Unit;
 use crate::plan::{Plan, Update};
 use crate::plural::count;
-use crate::swarm::spec::{ServiceSpec, UpdateConfig};
+use crate::swarm::spec::{Mode, ServiceSpec, UpdateConfig};
 use crate::value::image;
 
 use serde_json::Value;
@@ -63,7 +64,9 @@ pub(super) struct Entry {
 impl Answer {
     pub(super) fn of(reviewed: &Reviewed, document: &Document, veil: &SecretFilter) -> Self {
         let diff = reviewed.diff;
-        let builder = RowBuilder { comparison: reviewed, has_files: has_files(document) };
+        let dependents = reviewed.review.connections.dependents();
+        let builder =
+            RowBuilder { comparison: reviewed, has_files: has_files(document), dependents };
         let mut answer = Self {
             sign: reviewed.sign().into(),
             stack: diff.name.to_owned(),
@@ -178,6 +181,7 @@ fn has_files(document: &Document) -> bool {
 struct RowBuilder<'w, 'a> {
     comparison: &'w Reviewed<'a>,
     has_files: bool,
+    dependents: Dependents<'a>,
 }
 
 impl RowBuilder<'_, '_> {
@@ -220,7 +224,8 @@ impl RowBuilder<'_, '_> {
         let is_sure = if change.outcome == Outcome::Fails { "error" } else { "possible error" };
         let error = error.map(|it| format!("Docker's {is_sure}: {it}"));
         let fix = shown.advice.as_ref().map(|it| format!("Fix: {it}"));
-        let notes = error.into_iter().chain(notes).chain(fix).collect();
+        let affected = self.is_down(change).then(|| self.dependents.of(&change.name).sentence());
+        let notes = error.into_iter().chain(notes).chain(affected.flatten()).chain(fix).collect();
         Row { sign, word, name: change.name.clone(), text, place, fields, notes }
     }
 
@@ -238,25 +243,47 @@ impl RowBuilder<'_, '_> {
         if change.outcome != Outcome::Restart || change.remarks.contains(&diff::Remark::RunsAgain) {
             return text;
         }
-        let plan = self.comparison.plan;
-        if let Some((plan, update)) =
-            plan.and_then(|it| Some((it, planned_update(it, &change.name)?)))
-        {
-            // The plan assumes that all tasks run the service's current spec. Use its times only if
-            // it replaces as many tasks as the diff does.
-            let planned =
-                plan.services[update.service].change.as_ref().map(|it| it.replaced as u64);
-            if planned.is_none() || planned == change.replaced() {
-                return simulated_update(plan, update);
-            }
+        if let Some((plan, update)) = self.simulation(change) {
+            return simulated_update(plan, update);
         }
-        let key = change.key.as_ref();
-        let spec = key.and_then(|key| self.comparison.diff.specs.services.get(key));
-        let spec = spec.filter(|_| change.replaced() != Some(0));
+        let spec = self.spec(change).filter(|_| change.replaced() != Some(0));
         format!(
             "{text}{}",
             spec.map(|it| configured_update(it, change.replaced())).unwrap_or_default()
         )
+    }
+
+    fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
+        self.comparison.diff.specs.services.get(change.key.as_ref()?)
+    }
+
+    /// Returns the simulation of a service's update. The plan assumes that all tasks run the service's
+    /// current spec, so it counts only if it replaces as many tasks as the diff does.
+    fn simulation(&self, change: &diff::Change) -> Option<(&Plan<'_>, &Update)> {
+        let plan = self.comparison.plan?;
+        let update = planned_update(plan, &change.name)?;
+        let planned = plan.services[update.service].change.as_ref().map(|it| it.replaced as u64);
+        (planned.is_none() || planned == change.replaced()).then_some((plan, update))
+    }
+
+    /// Whether a service runs no task for some time during or after the deploy.
+    fn is_down(&self, change: &diff::Change) -> bool {
+        let spec = self.spec(change).filter(|_| change.object == Object::Service);
+        let Some(spec) = spec.filter(|it| !it.mode.is_job()) else { return false };
+        let is_stopped = matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
+        let is_not_running =
+            |it: &diff::Remark| matches!(it, diff::Remark::NotRunning { running: 0, .. });
+        match (change.outcome, self.simulation(change)) {
+            _ if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) => true,
+            _ if change.remarks.iter().any(is_not_running) => true,
+            (Outcome::Scale | Outcome::Restart, _) if is_stopped => true,
+            (Outcome::Restart, Some((_, update))) => update.course.min_running == 0,
+            (Outcome::Restart, None) => {
+                change.replaced() != Some(0)
+                    && configured_update(spec, change.replaced()).ends_with(DOWNTIME)
+            }
+            _ => false,
+        }
     }
 
     fn entries(&self, shown: &document::Change) -> Vec<Entry> {
@@ -326,11 +353,12 @@ fn configured_update(spec: &ServiceSpec, tasks: Option<u64>) -> String {
     match (parallelism.order == "start-first", is_all_at_once) {
         (true, true) => format!("{text}, the new one starts first"),
         (true, false) => format!("{text}, new ones start first"),
-        (false, true) => format!("{text}, with downtime"),
+        (false, true) => format!("{text}{DOWNTIME}"),
         (false, false) => text,
     }
 }
 
+const DOWNTIME: &str = ", with downtime";
 const ALL: &str = ", all at the same time";
 
 fn at_once(parallelism: u64, tasks: Option<u64>) -> String {

@@ -13,11 +13,11 @@ use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Reviewed, advice, left, words};
 use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::escape::write_json;
-use crate::output::place;
 use crate::output::plan::PlanJson;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::service_note;
+use crate::output::{Connections, place};
 use crate::plan::diff::{self, Object};
 use crate::plan::effect::Unit;
 use crate::source::Span;
@@ -56,6 +56,8 @@ pub(super) struct Document<'a> {
     earlier_findings: Vec<ShownConcern>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     not_checked: &'a NotChecked,
+    #[serde(flatten)]
+    connections: &'a Connections,
     /// The version of each running service, if known.
     versions: BTreeMap<&'a str, u64>,
     /// The plan for the nodes, with the schema `plan`; null without nodes.
@@ -258,6 +260,7 @@ impl<'a> Document<'a> {
             findings,
             earlier_findings,
             not_checked: &it.review.not_checked,
+            connections: &it.review.connections,
             versions: diff.running.versions(),
             plan: it.plan.map(PlanJson),
             undeclared: Vec::new(),

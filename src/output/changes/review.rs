@@ -6,7 +6,7 @@ use std::ops::Deref;
 use crate::analysis::outcome::{self, Sign};
 use crate::not_checked::NotChecked;
 use crate::output::changes::{Comparison, words};
-use crate::output::{ShownConcern, counted};
+use crate::output::{Connections, ShownConcern, counted};
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +18,7 @@ pub(crate) struct Review {
     /// Whether Docker refuses the old stack files, so that all services count as new.
     pub is_old_refused: bool,
     pub not_checked: NotChecked,
+    pub connections: Connections,
 }
 
 /// The outcome of a deploy as `diff` shows it.

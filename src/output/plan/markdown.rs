@@ -25,9 +25,13 @@ pub(super) fn write(
     }
     if let Some(failure) = &plan.what_if {
         writeln!(out, "\nIf {}:\n", plain(&words::lost(plan, &failure.lost)))?;
+        let dependents = PlanExtras::dependents(extras);
         for hit in &failure.hits {
             let (name, text) = (plan.services[hit.service].name, words::hit(plan, failure, hit));
             writeln!(out, "- {}: {}", plain(name), rich(&text))?;
+            if let Some(text) = words::affected(plan, hit, &dependents) {
+                writeln!(out, "  - {}", plain(&text))?;
+            }
         }
         if let Some(text) = words::chance(plan) {
             writeln!(out, "\n{}", plain(&text))?;

@@ -29,8 +29,9 @@ use termcolor::{Color, WriteColor};
 
 use crate::analysis::outcome;
 use crate::not_checked::NotChecked;
+use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
-use crate::output::{ShownConcern, not_checked};
+use crate::output::{Connections, ShownConcern, not_checked};
 use crate::plan::{Cause, Plan};
 
 /// Returns the color, sign and text of the plan's problems, for display below the headline of a
@@ -111,9 +112,15 @@ pub(crate) struct PlanExtras<'a> {
     pub assumed: &'a [String],
     /// The findings that affect the verdict.
     pub concerns: &'a [ShownConcern],
+    pub connections: &'a Connections,
 }
 
 impl<'a> PlanExtras<'a> {
+    /// Returns the calls and routes that lead to each service.
+    fn dependents(extras: Option<Self>) -> Dependents<'a> {
+        extras.map(|it| it.connections.dependents()).unwrap_or_default()
+    }
+
     /// Returns the end of the verdict, such as `; images not checked`.
     fn usual_gaps(extras: Option<Self>) -> String {
         extras.map(|it| not_checked::clause(it.not_checked)).unwrap_or_default()

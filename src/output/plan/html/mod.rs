@@ -1,4 +1,7 @@
-//! The plan as a self-contained HTML page, with interactive node failures and update timelines.
+//! The plan as a self-contained HTML page, with a map, interactive node failures and update
+//! timelines.
+
+mod map;
 
 use std::io;
 
@@ -6,6 +9,7 @@ use serde_json::{Value, json};
 use termcolor::{NoColor, WriteColor};
 
 use crate::output::not_checked;
+use crate::output::plan::html::map::Map;
 use crate::output::plan::words::{self, Advice, ProblemText};
 use crate::output::plan::{Cell, PlanExtras, PlanView, human, json};
 use crate::output::signs::Sign;
@@ -13,7 +17,13 @@ use crate::plan::Plan;
 
 const PAGE: &str = include_str!("page.html");
 pub(in crate::output) const STYLE: &str = include_str!("page.css");
-const SCRIPT: &str = include_str!("page.js");
+const MAP_STYLE: &str = include_str!("map.css");
+const SCRIPT: &str = concat!(
+    "\"use strict\";\n",
+    include_str!("layout.js"),
+    include_str!("map.js"),
+    include_str!("page.js")
+);
 
 pub(super) fn write(
     plan: &Plan,
@@ -28,14 +38,14 @@ pub(super) fn write(
     let text = String::from_utf8_lossy(text.get_ref());
     // Escape `<`, so that a name cannot close the enclosing script element.
     let data = data.replace('<', "\\u003c");
-    let answer = answer(plan).to_string().replace('<', "\\u003c");
+    let answer = answer(plan, extras).to_string().replace('<', "\\u003c");
     let mut rest = PAGE;
     while let Some((before, after)) = rest.split_once("{{") {
         let (name, after) = after.split_once("}}").unwrap_or((after, ""));
         write!(out, "{before}")?;
         match name {
             "title" => write!(out, "{}", escaped(plan.stack))?,
-            "style" => write!(out, "{STYLE}")?,
+            "style" => write!(out, "{STYLE}{MAP_STYLE}")?,
             "script" => write!(out, "{SCRIPT}")?,
             "data" => write!(out, "{data}")?,
             "answer" => write!(out, "{answer}")?,
@@ -48,8 +58,8 @@ pub(super) fn write(
     write!(out, "{rest}")
 }
 
-/// Returns the problems and the service table for the page's script, worded as in the terminal.
-fn answer(plan: &Plan) -> Value {
+/// Returns the problems, the service table and the map for the page's script, worded as in the terminal.
+fn answer(plan: &Plan, extras: Option<PlanExtras>) -> Value {
     let fix = |it: &Advice| json!({ "text": it.text, "commands": it.commands });
     let problem = |it: ProblemText| {
         let fixes: Vec<Value> = it.fixes.iter().map(fix).collect();
@@ -61,6 +71,7 @@ fn answer(plan: &Plan) -> Value {
     let row = |it: &Vec<Cell>| it.iter().map(cell).collect::<Value>();
     json!({
         "problems": described.map(problem).collect::<Value>(),
+        "map": extras.and_then(|it| Map::of(plan, it.connections)),
         "heads": services.heads,
         "rows": services.rows.iter().map(row).collect::<Value>(),
         "risks": if plan.succeeds() { words::unrecovered(plan) } else { Vec::new() },

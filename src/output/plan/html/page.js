@@ -1,4 +1,3 @@
-"use strict";
 (() => {
   const plan = JSON.parse(document.getElementById("data").textContent);
   const answer = JSON.parse(document.getElementById("answer").textContent);
@@ -9,7 +8,7 @@
 
   /** Creates an element with attributes and children. Strings are never parsed as HTML. */
   function make(name, attributes, ...children) {
-    const drawn = ["svg", "path", "line"].includes(name);
+    const drawn = ["svg", "g", "path", "line"].includes(name);
     const it = drawn ? document.createElementNS(document.querySelector("svg").namespaceURI, name) : document.createElement(name);
     for (const [key, value] of Object.entries(attributes || {})) {
       if (key.startsWith("on")) it.addEventListener(key.slice(2), value);
@@ -102,6 +101,8 @@
     const counts = it.message === null && here.get(it.node);
     if (counts) counts.set(it.service, (counts.get(it.service) || 0) + 1);
   }
+  const map = answer.map && buildMap(plan, answer.map, { make, few, short, time, failures, choose });
+  if (map) section("map", "Map", ...map.elements);
   let lost = null;
   let wanted = "";
   function choose(failure) {
@@ -206,6 +207,7 @@
     const all = counted(waiting.concat(stranded));
     nowhere.replaceChildren(...(all.length ? [make("div", { class: "card nowhere", id: "nowhere" }, make("b", { class: "bad" }, "Without a node"),
       make("div", { class: "chips" }, all.map(([name, count]) => chip(name, count, "waits"))))] : []));
+    if (map) map.show(lost);
     failureCard.replaceChildren(...(lost ? [describe(lost)] : []));
     if (focused) {
       const again = [...stage.querySelectorAll("[data-node]")].find((it) => it.getAttribute("data-node") === focused);

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::io;
 
+use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words::{self, Line};
@@ -16,7 +17,7 @@ use crate::value::shell;
 const MOST: usize = 40;
 
 /// Writes the effect of `--down` and `--drain` on each service.
-pub(super) fn write_asked(plan: &Plan, page: &mut Page) -> io::Result<()> {
+pub(super) fn write_asked(plan: &Plan, dependents: &Dependents, page: &mut Page) -> io::Result<()> {
     let is_affected = |it: &&Failure| !it.has_quorum || !it.hits.is_empty();
     let Some(failure) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
     page.blank()?;
@@ -29,9 +30,11 @@ pub(super) fn write_asked(plan: &Plan, page: &mut Page) -> io::Result<()> {
         format!(", the managers have no quorum ({} of {all}){end}", failure.managers)
     };
     page.title(&format!("If {lost}{what}"))?;
-    let row =
-        |hit: &Hit| (plan.services[hit.service].name.to_owned(), words::hit(plan, failure, hit));
-    let rows: Vec<(String, String)> = failure.hits.iter().take(MOST).map(row).collect();
+    let mut rows = Vec::new();
+    for hit in failure.hits.iter().take(MOST) {
+        rows.push((plan.services[hit.service].name.to_owned(), words::hit(plan, failure, hit)));
+        rows.extend(words::affected(plan, hit, dependents).map(|it| (String::new(), it)));
+    }
     page.items(2, &rows, 30)?;
     if failure.hits.len() > MOST {
         page.line(2, &format!("and {} more services", failure.hits.len() - MOST))?;

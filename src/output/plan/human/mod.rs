@@ -42,7 +42,7 @@ pub(super) fn write(
         page.blank()?;
         concern.write(Some(view.width), page.out)?;
     }
-    failure::write_asked(plan, page)?;
+    failure::write_asked(plan, &PlanExtras::dependents(extras), page)?;
     service::write(plan, view.is_whole(), page)?;
     if verdict.sign != Sign::Fails {
         risks(plan, view, page)?;

@@ -13,6 +13,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::not_checked::NotChecked;
+use crate::output::Connections;
 use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::escape::write_json;
 use crate::output::plan::json::failure::Failure;
@@ -43,6 +44,8 @@ struct Document<'a> {
     /// The findings of `check` that affect the verdict.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     findings: &'a [ShownConcern],
+    #[serde(flatten)]
+    connections: &'a Connections,
 }
 
 /// The fields that the output of `plan` shares with the plan in the output of `diff`.
@@ -174,7 +177,9 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let verdict = words::verdict_with(plan, extras);
+    let none = Connections::default();
     let document = Document {
+        connections: extras.map_or(&none, |it| it.connections),
         plan: plan_fields(plan, &verdict),
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
         not_checked: extras.map(|it| it.not_checked),

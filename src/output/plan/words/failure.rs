@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
 use crate::output::plan::words::loss::{reason, starts_with_empty_volume};
 use crate::output::text::{either, few, listed};
@@ -65,6 +66,15 @@ pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) ->
         0 => text,
         _ => format!("{text}: {}", reasons.into_iter().collect::<Vec<_>>().join("; ")),
     }
+}
+
+/// Names who depends on a service, if the failure leaves it without a task for some time.
+pub(in crate::output::plan) fn affected(
+    plan: &Plan,
+    hit: &Hit,
+    dependents: &Dependents,
+) -> Option<String> {
+    (hit.at_once == 0).then(|| dependents.of(plan.services[hit.service].name).sentence())?
 }
 
 /// Names the services that `--down` or `--drain` can leave pending, if that depends on Swarm's

@@ -15,7 +15,7 @@ mod update;
 mod verdict;
 mod why;
 
-pub(super) use failure::{breach, breaches, chance, hit, limit, lost, lost_short};
+pub(super) use failure::{affected, breach, breaches, chance, hit, limit, lost, lost_short};
 pub(super) use fix::{Advice, advice, remedy};
 pub(super) use holder::holders;
 pub(super) use lack::{constraint, lack, lacks, needs};
@@ -25,7 +25,7 @@ pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::{example, near, order};
 pub(super) use problem::{ProblemText, problems, waiting};
 pub(super) use quorum::{lost_nodes, quorum, shared};
-pub(super) use row::{Row, RowAfter, replaces, rows, rows_after, unrecovered};
+pub(super) use row::{Row, RowAfter, replaces, rows, rows_after, task_count, unrecovered};
 pub(super) use update::{
     assumed, availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
 };

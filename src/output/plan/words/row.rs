@@ -42,7 +42,7 @@ pub(in crate::output::plan) fn rows(plan: &Plan) -> Vec<Row> {
 
 fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
     let service = &plan.services[at];
-    let tasks = tasks(plan, at);
+    let tasks = task_count(plan, at);
     let update = update(plan, at, is_deploy);
     // Jobs have no failure cell: they are not meant to keep running, and Swarm does not move their
     // tasks.
@@ -66,7 +66,7 @@ fn running(service: &Service) -> usize {
 }
 
 /// Returns the running and the desired number of tasks, such as `2/4`.
-pub(in crate::output::plan) fn tasks(plan: &Plan, at: usize) -> Cell {
+pub(in crate::output::plan) fn task_count(plan: &Plan, at: usize) -> Cell {
     let service = &plan.services[at];
     let count = format!("{}/{}", running(service), service.wanted());
     let waits = plan.job_of(at).is_some_and(|it| it.done_at.is_some());
@@ -90,7 +90,7 @@ pub(in crate::output::plan) struct RowAfter {
 /// The rows of the stack's services after a failure, those with a problem first.
 pub(in crate::output::plan) fn rows_after(plan: &Plan, failure: &Failure) -> Vec<RowAfter> {
     let row = |(at, service): (usize, &Service)| {
-        let (before, moves) = (tasks(plan, at), failure.moves_of(at));
+        let (before, moves) = (task_count(plan, at), failure.moves_of(at));
         let kept = nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
         let moved = moves.iter().filter(|_| !service.is_rejected());
         let moved = moved.filter_map(|it| match it.outcome {

@@ -1,0 +1,36 @@
+//! Describes the calls of a deploy for a report.
+
+use std::path::Path;
+
+use crate::analysis::Prepared;
+use crate::deploy::Inputs;
+use crate::deploy::paths::relative;
+use crate::disk;
+use crate::hidden::Hidden;
+use crate::output::{CallingStack, Checked, Connections};
+use crate::source::Sources;
+
+/// Returns the calls and routes of a deploy, with the `hidden` secrets masked. Those of the stacks in
+/// `others` are left out, because the report has their own tables.
+pub(super) fn describe(
+    prepared: &Prepared,
+    sources: &Sources,
+    hidden: Option<&Hidden>,
+    inputs: &Inputs,
+    others: &[String],
+) -> Connections {
+    let file_name = |name: &str| match Path::new(name) {
+        path if path.is_absolute() => relative(disk::clean(path)).display().to_string(),
+        _ => name.to_owned(),
+    };
+    let hidden = hidden.map(|hidden| Checked { hidden, ..Checked::new(sources, &[]) });
+    let own = CallingStack {
+        name: &inputs.name,
+        stack: &prepared.stack,
+        calls: prepared.calls(sources),
+        sources,
+        file_name: &file_name,
+        hidden: hidden.as_ref(),
+    };
+    Connections::of(own, |name| others.iter().any(|it| it == name))
+}

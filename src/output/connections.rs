@@ -1,0 +1,276 @@
+//! The calls and public routes of a swarm as reports show them, and who depends on a service.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::Serialize;
+
+use crate::calls::{self, Balancing, Call, Calls, Resolution, ServiceId};
+use crate::image;
+use crate::output::mask::veil;
+use crate::output::text::few;
+use crate::output::{Checked, place};
+use crate::plural::plural;
+use crate::source::Sources;
+use crate::stack::{Service, Stack};
+
+/// Who calls whom, with the services by their names in the swarm.
+#[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct Connections {
+    /// The addresses that the services connect to, and the calls of other stacks to these services.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(default))]
+    pub(in crate::output) calls: Vec<ShownCall>,
+    /// The public hosts in the Traefik labels of the services and of their callers.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(default))]
+    pub(in crate::output) routes: Vec<ShownRoute>,
+}
+
+/// An address that a service connects to.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(in crate::output) struct ShownCall {
+    /// The name of the calling service in the swarm, such as `shop_web`.
+    pub caller: String,
+    pub host: String,
+    pub port: Option<u16>,
+    /// What Swarm's DNS answers: the `virtual-address` of a service, its `tasks`, either of these
+    /// (`service`), the container `itself`, a host `outside` the swarm, nothing (`missing`), or
+    /// `unknown`.
+    pub resolution: &'static str,
+    /// The services that answer to the host.
+    pub services: Vec<String>,
+    /// Whether the caller shares a network with the first of these; null if unknown, or if there is
+    /// none.
+    pub shares_network: Option<bool>,
+    /// The kind of text that has the address: `variable`, `env-file`, `command`, `health-check` or `config`.
+    pub source: &'static str,
+    /// The variable, option or directive. Can be empty.
+    pub setting: String,
+    /// Where the address is written; null for a caller in a stack that the report does not cover.
+    pub place: Option<Line>,
+    /// Whether the call only collects metrics, so that the caller works without it.
+    #[serde(skip)]
+    is_scrape: bool,
+}
+
+/// A line of a file.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(in crate::output) struct Line {
+    file: String,
+    /// Starts at 1.
+    line: usize,
+}
+
+/// A public address that Traefik forwards to a service.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(in crate::output) struct ShownRoute {
+    host: String,
+    path: Option<String>,
+    /// The name of the service in the swarm.
+    pub service: String,
+    /// The service that runs Traefik; null unless exactly one is known.
+    pub proxy: Option<String>,
+}
+
+impl ShownRoute {
+    /// Returns the host with the path, such as `example.org/api`.
+    pub(in crate::output) fn address(&self) -> String {
+        format!("{}{}", self.host, self.path.as_deref().unwrap_or_default())
+    }
+}
+
+/// A stack with its table of calls.
+#[derive(Clone, Copy)]
+pub(crate) struct CallingStack<'a> {
+    pub name: &'a str,
+    pub stack: &'a Stack,
+    pub calls: &'a Calls,
+    pub sources: &'a Sources,
+    /// Returns the name under which the report shows a file.
+    pub file_name: &'a dyn Fn(&str) -> String,
+    /// The secrets to mask, or `None` with `--show-secrets`.
+    pub hidden: Option<&'a Checked<'a>>,
+}
+
+impl Connections {
+    /// Collects the calls and routes of a stack, and those of other stacks that lead to it. The stacks
+    /// for which `has_own_table` holds are left to [`Self::extend`].
+    pub(crate) fn of(own: CallingStack, has_own_table: impl Fn(&str) -> bool) -> Self {
+        let neighbors = || own.stack.neighbors.0.iter().map(|it| &it.stack);
+        let mut calls: Vec<ShownCall> =
+            own.calls.connections().map(|it| ShownCall::of(it, Some(own.line(it)))).collect();
+        if neighbors().any(|it| !has_own_table(&it.name)) {
+            let others = calls::of_neighbors(own.stack).into_iter().filter(|it| {
+                !has_own_table(&it.caller.stack) && targets(it).any(|it| it.stack == own.name)
+            });
+            calls.extend(others.map(|it| ShownCall::of(&it, None)));
+        }
+        let services = own.stack.services.iter().map(|it| (own.name, it));
+        let others = neighbors()
+            .flat_map(|stack| stack.services.iter().map(|it| (stack.name.as_str(), &it.service)));
+        let all: Vec<(&str, String, &Service)> = (services.chain(others))
+            .map(|(stack, it)| {
+                (
+                    stack,
+                    ServiceId { stack: stack.to_owned(), service: it.name.value.clone() }
+                        .full_name(),
+                    &it.value,
+                )
+            })
+            .collect();
+        let proxies: Vec<_> = all.iter().filter(|it| is_traefik(it.2)).collect();
+        let proxy = proxies.first().filter(|_| proxies.len() == 1);
+        let has_proxy = proxy.is_some_and(|it| it.0 == own.name);
+        let callers: BTreeSet<&str> = calls.iter().map(|it| it.caller.as_str()).collect();
+        let mut routes = Vec::new();
+        for (stack, name, service) in &all {
+            let is_related = has_proxy || callers.contains(name.as_str());
+            if *stack == own.name || (is_related && !has_own_table(stack)) {
+                routes.extend(calls::routes(service).into_iter().map(|it| ShownRoute {
+                    host: it.host,
+                    path: it.path,
+                    service: name.clone(),
+                    proxy: proxy.map(|it| it.1.clone()),
+                }));
+            }
+        }
+        let mut connections = Self::default();
+        connections.extend(Self { calls, routes }.masked(own.hidden));
+        connections
+    }
+
+    fn masked(mut self, hidden: Option<&Checked>) -> Self {
+        let is_empty = self.calls.is_empty() && self.routes.is_empty();
+        let Some(mask) = hidden.filter(|_| !is_empty).map(veil) else { return self };
+        let calls = self.calls.iter_mut().flat_map(|it| [&mut it.host, &mut it.setting]);
+        let routes = self.routes.iter_mut().flat_map(|it| it.path.iter_mut().chain([&mut it.host]));
+        for text in calls.chain(routes) {
+            *text = mask(text);
+        }
+        self
+    }
+
+    /// Adds the calls and routes of another stack of the swarm.
+    pub(crate) fn extend(&mut self, other: Self) {
+        self.calls.extend(other.calls);
+        self.calls.sort();
+        self.calls.dedup();
+        self.routes.extend(other.routes);
+        self.routes.sort();
+        self.routes.dedup();
+    }
+
+    /// Indexes the connections by the service that they lead to.
+    pub(in crate::output) fn dependents(&self) -> Dependents<'_> {
+        let mut index = Dependents::default();
+        for call in self.calls.iter().filter(|it| it.shares_network != Some(false)) {
+            for service in call.services.iter().filter(|it| **it != call.caller) {
+                index.calls.entry(service).or_default().push(call);
+            }
+        }
+        for route in &self.routes {
+            for service in route.proxy.iter().chain([&route.service]) {
+                index.routes.entry(service).or_default().push(route);
+            }
+        }
+        index
+    }
+}
+
+impl CallingStack<'_> {
+    fn line(&self, call: &Call) -> Line {
+        if let Some(part) = &call.file {
+            return Line { file: (self.file_name)(&part.path), line: part.line };
+        }
+        let span = call.span.unwrap_or(call.place.span);
+        let file = (self.file_name)(&self.sources.get(span.source).name);
+        Line { file, line: place(self.sources, span, span.start()).0 }
+    }
+}
+
+fn is_traefik(service: &Service) -> bool {
+    service.image.as_ref().is_some_and(|it| image::repository(&it.value) == "traefik")
+}
+
+/// Returns the services that answer to the host of a call.
+fn targets(call: &Call) -> impl Iterator<Item = &ServiceId> {
+    call.target().into_iter().flat_map(|it| [&it.service].into_iter().chain(&it.others))
+}
+
+impl ShownCall {
+    /// Whether no service can answer to the host.
+    pub(in crate::output) fn is_missing(&self) -> bool {
+        self.resolution == Resolution::Missing.name()
+    }
+
+    fn of(call: &Call, place: Option<Line>) -> Self {
+        Self {
+            caller: call.caller.full_name(),
+            host: call.host.clone(),
+            port: call.port,
+            resolution: call.resolution.name(),
+            services: targets(call).map(ServiceId::full_name).collect(),
+            shares_network: call.target().and_then(|it| it.shares_network),
+            source: call.source.name(),
+            setting: call.setting.clone(),
+            place,
+            is_scrape: call.balancing == Balancing::Scrape,
+        }
+    }
+}
+
+/// The calls and routes that lead to each service.
+#[derive(Default)]
+pub(in crate::output) struct Dependents<'a> {
+    calls: BTreeMap<&'a str, Vec<&'a ShownCall>>,
+    routes: BTreeMap<&'a str, Vec<&'a ShownRoute>>,
+}
+
+/// Who notices that a service is down.
+pub(in crate::output) struct Affected<'a> {
+    /// The services that call it themselves.
+    pub callers: BTreeSet<&'a str>,
+    /// The addresses of the routes that lead to it, also through other services. The nearest come first.
+    pub routes: Vec<String>,
+}
+
+impl<'a> Dependents<'a> {
+    /// Returns who depends on the service with this name in the swarm.
+    pub(in crate::output) fn of(&self, service: &str) -> Affected<'a> {
+        let calls = |name: &str| self.calls.get(name).into_iter().flatten().copied();
+        let (mut reached, mut seen) = (vec![service], BTreeSet::from([service]));
+        let (mut routes, mut addresses) = (Vec::new(), BTreeSet::new());
+        let mut next = 0;
+        while let Some(&name) = reached.get(next).filter(|_| !self.routes.is_empty()) {
+            // Traefik serves its other routes without the services that it calls.
+            let own = self.routes.get(name).into_iter().flatten();
+            let own = own.filter(|it| next == 0 || it.service == name).map(|it| it.address());
+            routes.extend(own.filter(|it| addresses.insert(it.clone())));
+            let callers = calls(name).filter(|it| !it.is_scrape).map(|it| it.caller.as_str());
+            reached.extend(callers.filter(|it| seen.insert(it)));
+            next += 1;
+        }
+        Affected { callers: calls(service).map(|it| it.caller.as_str()).collect(), routes }
+    }
+}
+
+impl Affected<'_> {
+    /// Returns a line such as `Affects shop_api, which calls it, and the route shop.example.org.`, or
+    /// `None` if nothing is known to depend on the service.
+    pub(in crate::output) fn sentence(&self) -> Option<String> {
+        let names = few(&self.callers.iter().collect::<Vec<_>>());
+        let callers =
+            format!("{names}, which {} it", if self.callers.len() == 1 { "calls" } else { "call" });
+        let routes = format!("the {} {}", plural(self.routes.len(), "route"), few(&self.routes));
+        match (self.callers.is_empty(), self.routes.is_empty()) {
+            (true, true) => None,
+            (true, false) => Some(format!("Affects {routes}.")),
+            (false, true) => Some(format!("Affects {callers}.")),
+            (false, false) => Some(format!("Affects {callers}, and {routes}.")),
+        }
+    }
+}

@@ -1,0 +1,180 @@
+/**
+ * Builds the map of routes, ports, services, networks and calls. `page` has the helpers of the page, and `choose`, which selects
+ * one of its `failures`. Returns the `elements`, and `show`, which draws them for a failure or `null` once they are in the document.
+ */
+function buildMap(plan, { boxes, arrows }, page) {
+  const { make, few, short, failures, choose } = page;
+  /** The widths of a box and of the gap between two columns, in pixels. */
+  const [NARROWEST, WIDEST, GAP] = [128, 210, 44];
+  /** A map with more boxes than this scrolls, and has a search field. Only the networks with the most services get buttons. */
+  const [MANY_BOXES, NETWORK_BUTTONS] = [80, 8];
+  const isLarge = boxes.length > MANY_BOXES;
+  const isEntrance = (box) => ["route", "port"].includes(boxes[box].kind);
+  const label = (it) => (it.kind === "port" ? `${it.lines.length === 1 ? "port" : "ports"} ${few(it.lines, 6)}` : it.kind === "route" ? few(it.lines, 3) : short(it.name));
+  const networkName = (name) => (!plan.stacks && name.startsWith(`${plan.stack}_`) ? name.slice(plan.stack.length + 1) : name);
+  const uses = grouped(boxes.flatMap((it) => it.networks).sort(), (it) => it);
+  const networks = [...uses.keys()].sort((one, other) => uses.get(other).length - uses.get(one).length);
+  const networkStyle = (name) => `--h:${(200 + networks.indexOf(name) * 137) % 360}`;
+  const out = grouped(arrows, (it) => it.from);
+  /** Lets a long name break after its separators. */
+  const breakable = (text) => text.split(/(?<=[._/])/).map((it, at) => [at ? make("wbr") : null, it]);
+  let [chosen, network, failure] = [null, null, null];
+
+  const elements = boxes.map((it, box) => {
+    const called = isEntrance(box) ? [] : (out.get(box) || []).map((arrow) => label(boxes[arrow.to]));
+    const lines = it.kind === "route" ? it.lines.slice(0, 3).map((line) => make("b", null, breakable(line))) : make("b", null, breakable(label(it)));
+    return make("button", { type: "button", "data-box": it.kind, "data-name": it.name, onclick: () => { [chosen, network] = [chosen === box ? null : box, null]; paint(); } },
+      make("span", { class: "title" }, make("span", null, lines, it.kind === "route" && it.lines.length > 3 ? `and ${it.lines.length - 3} more` : null),
+        it.tasks ? make("span", { class: "soft" }, it.tasks) : null),
+      { other: make("span", { class: "soft" }, "in another stack"), missing: make("span", { class: "bad" }, "no such service") }[it.kind],
+      it.networks.length ? make("span", { class: "networks" }, it.networks.map((name) => make("span", { style: networkStyle(name) }, breakable(networkName(name))))) : null,
+      called.length ? make("span", { class: "called soft" }, `calls ${few(called, 6)}`) : null,
+      make("span", { class: "mark" }));
+  });
+  const parts = connectedParts(boxes.length, arrows, isEntrance);
+  const alone = parts.filter((it) => !it.arrows.length).map((it) => it.boxes[0]).sort((one, other) => one - other);
+  const lines = new Map(arrows.map((it) => [it, make("g", { "data-from": boxes[it.from].name, "data-to": boxes[it.to].name }, make("path"), make("path", { class: "head" }))]));
+  const drawings = parts.filter((it) => it.arrows.length).map((part) => ({
+    part,
+    element: make("div", { class: "part" }, make("div", { class: "drawing" },
+      make("svg", { "aria-hidden": "true" }, part.arrows.map((it) => lines.get(it))), inOneColumn(part, isEntrance).order.map((it) => elements[it]))),
+  }));
+  const details = make("div", { class: "details", "aria-live": "polite" });
+  const menu = make("select", { "aria-label": "what the map marks", onchange: () => choose(failures[menu.value] || null) },
+    make("option", { value: "" }, "this deploy"), failures.map((it, at) => make("option", { value: at }, it.kind === "asked" ? `if ${it.lost}` : `without ${it.lost}`)));
+  const networkButtons = networks.slice(0, NETWORK_BUTTONS).map((name) => make("button", {
+    class: "small network", type: "button", style: networkStyle(name), "data-network": name, onclick: () => { [chosen, network] = [null, network === name ? null : name]; paint(); },
+  }, networkName(name)));
+  const canvas = make("div", { class: `card map${isLarge ? " large" : ""}` }, drawings.map((it) => it.element),
+    alone.length ? make("div", { class: "part" }, make("p", { class: "soft" }, "No route, port or call between services was found for these:"), make("div", { class: "alone" }, alone.map((it) => elements[it]))) : null, details);
+
+  const position = (box, left, width) => Object.assign(elements[box].style, { left: `${left}px`, width: `${width}px` });
+  function trace(arrow, path, [x, y], direction) {
+    const [line, head] = lines.get(arrow).children;
+    line.setAttribute("d", path);
+    head.setAttribute("d", `M${x} ${y}l${-7 * direction} -4v8z`);
+  }
+  function drawColumns(part, column, width, step) {
+    for (const box of part.boxes) position(box, column.get(box) * step, width);
+    const { top, height, stops } = inColumns(part, column, (box) => elements[box].offsetHeight);
+    for (const box of part.boxes) elements[box].style.top = `${top(box)}px`;
+    for (const [arrow, slots] of stops) {
+      // The arrow back in a cycle runs below the arrow forward.
+      const isBack = column.get(arrow.from) > column.get(arrow.to);
+      const y = (slot) => slot.y + (isBack && slot.height ? 10 : 0);
+      const start = [slots[0].column * step + width, y(slots[0])];
+      const path = slots.slice(1).map((slot, at) => {
+        const [x, bend] = [slot.column * step, (step - width) / 2];
+        return `C${x - bend} ${y(slots[at])} ${x - bend} ${y(slot)} ${x - 6} ${y(slot)}H${slot.height ? x : x + width}`;
+      });
+      trace(arrow, `M${start.join(" ")}${path.join("")}`, isBack ? start : [slots.at(-1).column * step, y(slots.at(-1))], isBack ? -1 : 1);
+    }
+    return height;
+  }
+  function drawOneColumn(part, room) {
+    const { order, lane, lanes } = inOneColumn(part, isEntrance);
+    const step = Math.min(9, room / 3 / lanes);
+    const left = Math.round(lanes * step + 12);
+    for (const box of order) position(box, left, Math.min(room - left, 520));
+    const heights = order.map((box) => elements[box].offsetHeight);
+    const tops = new Map();
+    const height = order.reduce((top, box, at) => { tops.set(box, top); return top + heights[at] + 8; }, 0) - 8;
+    for (const box of order) elements[box].style.top = `${tops.get(box)}px`;
+    for (const arrow of part.arrows) {
+      const [from, to] = [tops.get(arrow.from) + heights[order.indexOf(arrow.from)] - 11, tops.get(arrow.to) + 12];
+      const [x, turn] = [left - 18 - lane.get(arrow.from) * step, to > from ? 6 : -6];
+      trace(arrow, `M${left} ${from}H${x + 6}Q${x} ${from} ${x} ${from + turn}V${to - turn}Q${x} ${to} ${x + 6} ${to}H${left}`, [left, to], 1);
+    }
+    return height;
+  }
+  /** Draws each part in columns if they fit, and else as one column with the arrows beside it. */
+  function arrange() {
+    for (const { part, element } of drawings.filter((it) => !it.element.hidden)) {
+      const room = element.clientWidth;
+      const column = columnsOf(part, isEntrance);
+      const first = Math.min(...column.values());
+      for (const [box, at] of column) column.set(box, at - first);
+      const count = Math.max(...column.values()) + 1;
+      const width = Math.min(WIDEST, Math.floor((room - (count - 1) * GAP) / count));
+      const fits = width >= NARROWEST;
+      element.classList.toggle("column", !fits);
+      element.firstChild.style.height = `${fits ? drawColumns(part, column, width, Math.min(width + 110, (room - width) / (count - 1))) : drawOneColumn(part, room)}px`;
+    }
+  }
+
+  /** Hides the parts in which no name, route or network contains the text. */
+  function find(text) {
+    const matches = (box) => [boxes[box].name, ...boxes[box].lines, ...boxes[box].networks].some((it) => it.includes(text));
+    for (const { part, element } of drawings) element.hidden = !part.boxes.some(matches);
+    for (const box of alone) elements[box].hidden = !matches(box);
+    arrange();
+  }
+
+  /** Returns what the chosen failure, or else the deploy, does to a service. */
+  function markOf(it) {
+    const hit = failure && it.kind !== "missing" && failure.services.find((other) => other.service === it.name);
+    if (!hit) return failure && it.mark && it.mark.kind !== "down" ? null : it.mark;
+    const hasData = !failure.moves.some((move) => move.service === it.name && move.outcome === "moved" && move.left_behind.length);
+    if (hit.after === 0) return { kind: "down", text: "✗ stays down" };
+    if (hit.at_once === 0) return { kind: "down", text: `✗ down for ${page.time(hit.back_after_ms)}${hasData ? "" : ", then without data"}` };
+    return { kind: "fewer", text: `! ${hit.at_once} of ${hit.before} run${hit.after > hit.at_once ? `, then ${hit.after}` : ""}${hasData ? "" : " without data"}` };
+  }
+  function paint() {
+    const marks = boxes.map((it, box) => (isEntrance(box) ? null : markOf(it)));
+    const down = boxes.filter((_, box) => marks[box] && marks[box].kind.includes("down"));
+    const near = new Set(arrows.filter((it) => it.from === chosen || it.to === chosen).flatMap((it) => [it.from, it.to]));
+    boxes.forEach((it, box) => {
+      const causes = down.filter((other) => (it.kind === "route" ? it.lines.some((line) => other.routes.includes(line))
+        : it.kind === "port" ? other.name === it.name : other.callers.includes(it.name)));
+      const needs = causes.length ? `! needs ${few(causes.map(label), 2)}` : "";
+      const mark = marks[box];
+      const isFaint = chosen !== null ? chosen !== box && !near.has(box) : network !== null && !it.networks.includes(network);
+      elements[box].className = ["box", it.kind, mark ? mark.kind : needs && "affected", isFaint && "faint"].filter(Boolean).join(" ");
+      elements[box].setAttribute("aria-pressed", String(chosen === box));
+      elements[box].lastChild.replaceChildren(...[mark && make("span", null, mark.text), needs && !down.includes(it) && make("span", { class: "doubtful" }, needs)].filter(Boolean));
+    });
+    for (const [arrow, line] of lines) {
+      const isChosen = arrow.from === chosen || arrow.to === chosen;
+      const kinds = [arrow.is_broken && "broken", down.includes(boxes[arrow.to]) && "cut", isChosen ? "chosen" : (chosen !== null || network !== null) && "faint"];
+      line.setAttribute("class", kinds.filter(Boolean).join(" "));
+      // Arrows share parts of their way, so those in a color have to lie on top.
+      if (line.matches(chosen === null ? ".cut, .broken" : ".chosen")) line.parentNode.append(line);
+    }
+    networkButtons.forEach((it, at) => it.setAttribute("aria-pressed", String(networks[at] === network)));
+    details.replaceChildren(...(chosen === null ? [] : describe(boxes[chosen])));
+  }
+  /** Lists the calls from and to a box, each with the place where it is written. */
+  function describe(it) {
+    const calls = plan.calls || [];
+    const NOTES = { outside: "outside the swarm", missing: "no such service", unknown: "not known here" };
+    const entry = (lead) => (call) => make("li", null, lead(call), make("code", null, call.port === null ? call.host : `${call.host}:${call.port}`), " ",
+      make("span", { class: "soft" }, [call.shares_network === false ? "no shared network" : NOTES[call.resolution], call.setting || call.source, call.place && `${call.place.file}:${call.place.line}`].filter(Boolean).join(", ")));
+    const isService = ["service", "other"].includes(it.kind);
+    const from = calls.filter((call) => isService && call.caller === it.name && call.resolution !== "itself");
+    const to = calls.filter((call) => (isService ? call.caller !== it.name && call.services.includes(it.name) : it.kind === "missing" && call.host === it.name && call.resolution === "missing"));
+    const proxy = it.kind === "route" && plan.routes.find((route) => route.service === it.name).proxy;
+    return [make("header", null, make("b", null, it.kind === "missing" ? it.name : short(it.name)), make("button", { class: "small", type: "button", onclick: () => { chosen = null; paint(); } }, "close")),
+      make("ul", null, it.lines.map((line) => make("li", null, `${it.kind} `, make("code", null, line), proxy ? make("span", { class: "soft" }, ` through ${short(proxy)}`) : null)),
+        from.map(entry(() => "calls ")), to.map(entry((call) => `${short(call.caller)} calls it as `))),
+      make("p", null, it.affects ? `If it is down: ${it.affects.replace(/^A/, "a")}` : it.kind === "service" ? "No caller and no route was found." : "")];
+  }
+  let room = 0;
+  new ResizeObserver(() => {
+    // Changing the height inside the observer would trigger it again.
+    if (room !== canvas.clientWidth) requestAnimationFrame(arrange);
+    room = canvas.clientWidth;
+  }).observe(canvas);
+  matchMedia("print").addEventListener("change", arrange);
+  return {
+    elements: [make("div", { class: "bar" }, make("span", { class: "soft" }, "Arrows point from the caller. Choose a box for its calls."),
+      isLarge ? make("input", { type: "search", placeholder: "find a service", "aria-label": "find a service, route or network", oninput: (event) => find(event.target.value.trim()) }) : null,
+      make("label", null, "Mark ", menu)),
+      networks.length ? make("div", { class: "bar" }, "Networks", networkButtons, networks.length > NETWORK_BUTTONS ? `and ${networks.length - NETWORK_BUTTONS} more` : null) : null, canvas].filter(Boolean),
+    show(lost) {
+      failure = lost;
+      menu.value = lost ? failures.indexOf(lost) : "";
+      paint();
+      arrange();
+    },
+  };
+}
