@@ -96,6 +96,8 @@ mod settings;
 #[cfg(unix)]
 mod shells;
 #[cfg(unix)]
+mod signal;
+#[cfg(unix)]
 mod stacks;
 mod support;
 #[cfg(unix)]

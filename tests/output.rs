@@ -59,8 +59,8 @@ fn repeated_findings_are_grouped() {
     let printed = Case::of(text).check().report(CheckFormat::Human);
     assert!(printed.contains(" = also in lines 3 and 4\n"), "{printed}");
     assert!(printed.contains(" = also in lines 3 (`x/b`) and 4 (`x/c`)\n"), "{printed}");
-    assert_eq!(printed.matches("warning: ").count(), 2, "{printed}");
-    assert!(printed.ends_with("\n\n6 warnings in stack.yml\n"), "{printed}");
+    assert_eq!(printed.matches("-->").count(), 2, "{printed}");
+    assert!(printed.ends_with("\n\n3 warnings and 3 info in stack.yml\n"), "{printed}");
 }
 
 /// Findings whose help differs only in names are grouped, but different spelling suggestions are

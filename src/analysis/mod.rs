@@ -39,6 +39,7 @@ use crate::suppression::Silenced;
 use crate::swarm::convert::Existing;
 use crate::swarm::spec::Specs;
 use crate::tools::{Flags, Method};
+use crate::value::shared_paths::SharedPaths;
 
 /// The inputs for analyzing one stack.
 #[derive(Clone, Copy)]
@@ -116,7 +117,7 @@ pub fn analyze_among(
 
 /// Like [`analyze_among`] for several independent stacks, which is faster than one by one.
 pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<Analysis> {
-    let method = &Method::default();
+    let (method, shared_paths) = (&Method::default(), &SharedPaths::NONE);
     let deploy = |Subject { sources, request, neighbors }: Subject<'a>| {
         let (flags, contents) = (Flags::DOCKER, Contents::IfCompared);
         (
@@ -124,6 +125,7 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
             Context {
                 request,
                 neighbors,
+                shared_paths,
                 method,
                 flags,
                 contents,

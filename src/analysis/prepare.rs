@@ -20,6 +20,8 @@ use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
 use crate::swarm::{convert, manager, newer, unknown};
 use crate::tools::{Flags, Method};
+use crate::value::constraint::Role;
+use crate::value::shared_paths::SharedPaths;
 
 /// The inputs of a deploy.
 #[derive(Clone, Copy)]
@@ -28,6 +30,8 @@ pub(crate) struct Context<'a> {
     pub request: Request<'a>,
     /// The other stacks of the swarm, as far as they are known.
     pub neighbors: &'a Arc<Neighbors>,
+    /// The directories that all nodes mount.
+    pub shared_paths: &'a SharedPaths,
     /// The resources that stacks deployed before this one reserve.
     pub reserved: Option<&'a super::Reserved>,
     /// The tool that deploys.
@@ -70,6 +74,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     let loaded = context.loaded.and_then(|it| it.lock().ok()?.take());
     let mut stack = loaded.unwrap_or_else(|| crate::analysis::load(sources, request, true));
     let mut facts = SpecFacts::default();
+    facts.shared_paths.clone_from(context.shared_paths);
     let (mut specs, verdict) = convert(&mut stack, &mut facts, &context);
     read_surroundings(&mut stack, sources, &context);
     adapt::adapt(&mut specs, &mut facts, &stack, &context);
@@ -130,8 +135,16 @@ fn convert(
 fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
-    stack.surroundings = beside::Surroundings::read(stack, request.stack_name, request.disk);
-    stack.surroundings.config_contents = calls::config::contents(stack, request.disk);
+    let nodes = request.cluster.map_or(&[][..], |it| &it.nodes);
+    stack.surroundings = beside::Surroundings {
+        config_contents: calls::config::contents(stack, request.disk),
+        has_one_node: nodes.len() == 1,
+        has_only_managers: !nodes.is_empty()
+            && nodes.iter().all(|it| it.role.value == Role::Manager),
+        shared_paths: context.shared_paths.clone(),
+        built_images: Arc::clone(&context.method.built_images),
+        ..beside::Surroundings::read(stack, request.stack_name, request.disk)
+    };
     stack.neighbors = Arc::clone(context.neighbors);
     stack.beside.data_path_port =
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);

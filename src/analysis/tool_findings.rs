@@ -40,10 +40,12 @@ pub(super) fn adjust_findings(found: &mut Found, stack: &Stack) {
     }
 }
 
-/// Returns whether a fix removes something that Swarm ignores, or changes one of the `dependencies`.
+/// Returns whether a fix removes something that only Swarm ignores or refuses, or changes one of the `dependencies`.
 fn changes_compose(fix: &Fix, dependencies: &FxHashSet<Span>) -> bool {
     let removes = !fix.changes.is_empty() && fix.edits.iter().any(|it| it.replacement.is_empty());
+    let only_removes = removes && fix.edits.iter().all(|it| it.replacement.is_empty());
     removes && fix.effect == Effect::None
+        || only_removes && fix.safety == Safety::Unsafe
         || fix.changes.iter().any(|it| dependencies.contains(&it.span))
 }
 

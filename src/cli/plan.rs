@@ -122,7 +122,11 @@ fn of_swarm(
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);
     }
-    let mut cluster = swarm::nodes(&deploys, &args.stack, &args.live, projects, global)?.cluster;
+    let swarm::Nodes { mut cluster, shared_paths, .. } =
+        swarm::nodes(&deploys, &args.stack, &args.live, projects, global)?;
+    for deploy in &mut deploys {
+        deploy.shared_paths.clone_from(&shared_paths);
+    }
     let manager = match cluster.running.as_deref().filter(|_| args.live.live) {
         Some(running) => Some((args.live.engine.target()?, running.clone())),
         None => None,

@@ -15,12 +15,15 @@ use crate::deploy::together::{Rejected, Together};
 use crate::deploy::{Deploy, Workspace, neighbors};
 use crate::output::escaped;
 use crate::output::few;
+use crate::value::shared_paths::SharedPaths;
 
 /// The nodes of a swarm.
 pub(super) struct Nodes {
     pub cluster: Cluster,
     /// The inventory; `None` for the running swarm.
     pub path: Option<PathBuf>,
+    /// The directories that all nodes mount.
+    pub shared_paths: SharedPaths,
 }
 
 /// Reads the running swarm if `--live` asks for it, and otherwise the one inventory of the deploys.
@@ -37,10 +40,12 @@ pub(super) fn nodes(
 ) -> Result<Nodes, Error> {
     let live = live::wanted(live, global)?;
     let path = if live.is_some() { None } else { Some(inventory(deploys, args, projects)?) };
-    let inputs = Deploy { nodes: path.clone(), live, ..Deploy::default() }.read()?;
+    // The running swarm does not know the shared paths.
+    let nodes = path.clone().or_else(|| inventory(deploys, args, projects).ok());
+    let inputs = Deploy { nodes, live, ..Deploy::default() }.read()?;
     let is_usable = refusal::check_inventory(&inputs);
     let cluster = inputs.cluster.filter(|_| is_usable).ok_or(Error::Told)?;
-    Ok(Nodes { cluster, path })
+    Ok(Nodes { cluster, path, shared_paths: inputs.deploy.shared_paths })
 }
 
 fn inventory(deploys: &[Deploy], args: &Stack, projects: &mut Projects) -> Result<PathBuf, Error> {

@@ -91,6 +91,7 @@ impl Inputs {
         Context {
             request: self.request(),
             neighbors: &deploy.neighbors,
+            shared_paths: &deploy.shared_paths,
             method: &deploy.method,
             flags: deploy.flags(),
             contents: Contents::IfCompared,

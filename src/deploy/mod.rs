@@ -48,6 +48,7 @@ use crate::stack::environment::Given;
 use crate::stack::neighbors::Neighbors;
 use crate::stack::unknown::Unknown;
 use crate::tools::{Flags, Method};
+use crate::value::shared_paths::SharedPaths;
 
 /// The deploy of one stack. Paths are as the user sees them, and `-` is standard input.
 #[derive(Clone, Debug, Default)]
@@ -92,6 +93,8 @@ pub(crate) struct Deploy {
     pub listed_nodes: Option<ListedNodes>,
     /// The running swarm, which replaces the inventory.
     pub live: Option<Arc<Swarm>>,
+    /// The directories that all nodes mount. Reading the deploy adds those of the inventory.
+    pub shared_paths: SharedPaths,
     /// The other stacks of the swarm, as far as they are known.
     pub neighbors: Arc<Neighbors>,
     /// What the deploys of those stacks create before this one runs.

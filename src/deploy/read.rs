@@ -4,13 +4,14 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use crate::cluster::inventory::read_with_shared_paths;
 use crate::cluster::{self, Cluster};
 use crate::deploy::{Deploy, Error, Inputs, variables};
 use crate::disk::decode::decode;
 use crate::disk::{self, Disk};
 use crate::engine::may_hide_objects;
 use crate::output::redact;
-use crate::source::{Files, Sources};
+use crate::source::{Files, SourceId, Sources};
 use crate::stack::environment::Environment;
 use crate::swarm::convert::Existing;
 
@@ -97,7 +98,7 @@ impl Deploy {
     /// # Errors
     ///
     /// As [`Deploy::read`], but never in an editor.
-    pub(crate) fn read_from(self, workspace: &Workspace) -> Result<Inputs, Error> {
+    pub(crate) fn read_from(mut self, workspace: &Workspace) -> Result<Inputs, Error> {
         let working_dir = workspace.directory(&self)?;
         let name = self.name.clone().unwrap_or_else(|| disk::stack_name(&working_dir));
         let environment = variables::of_deploy(&self, &name, workspace)?;
@@ -135,18 +136,29 @@ impl Deploy {
 
     /// Reads the running swarm or the inventory, and adds its text to the sources.
     fn read_nodes(
-        &self,
+        &mut self,
         workspace: &Workspace,
         sources: &mut Sources,
     ) -> Result<Option<(Cluster, Vec<cluster::Problem>)>, Error> {
-        if let Some(swarm) = &self.live {
+        if let Some(swarm) = self.live.clone() {
+            self.read_shared_paths(workspace);
             return Ok(Some(swarm.cluster(sources)));
         }
         let Some(path) = &self.nodes else { return Ok(None) };
         Ok(workspace.text(path, &*workspace.inventories)?.map(|text| {
             let source = sources.add(path.display().to_string(), text);
-            cluster::inventory::read(source, &sources.get(source).text)
+            read_with_shared_paths(source, &sources.get(source).text, &mut self.shared_paths)
         }))
+    }
+
+    /// Keeps the `shared-paths` of the inventory, before a swarm or a snapshot replaces it. Docker does
+    /// not know them. An inventory that cannot be read has none.
+    pub(crate) fn read_shared_paths(&mut self, workspace: &Workspace) {
+        // A stream can be read only once.
+        let file = self.nodes.as_ref().filter(|it| !is_stdin(it) && !disk::is_handed_over(it));
+        if let Some(Ok(text)) = file.map(|it| read_from(it, &*workspace.inventories)) {
+            read_with_shared_paths(SourceId::default(), &text, &mut self.shared_paths);
+        }
     }
 }
 

@@ -1,12 +1,12 @@
 //! Selects fixes that can be applied together. If two overlap, the earlier one is selected and the
-//! other waits for the next round.
+//! other waits for the next round. New entries of the same mapping do not overlap.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnostic::{Change, Diagnostic, Edit, Effect, Safety};
 use crate::fix::Applied;
 use crate::sentence::Sentence;
-use crate::source::{SourceId, Sources};
+use crate::source::{SourceId, Sources, Span};
 
 /// A fix, and the findings that it resolves.
 #[derive(Clone, Debug)]
@@ -26,6 +26,19 @@ pub(super) struct Candidate {
 }
 
 impl Candidate {
+    /// Returns the place of the edit, the mapping and the key, if the fix only inserts an entry that
+    /// other entries can directly follow.
+    fn new_entry(&self) -> Option<(Span, Span, &str)> {
+        let ([edit], Some(change)) = (self.edits.as_slice(), self.changes.first()) else {
+            return None;
+        };
+        let text = &edit.replacement;
+        let is_separated = text.ends_with('\n') || text.starts_with([',', '\r', '\n']);
+        let key =
+            change.adds.as_deref().filter(|_| is_separated && edit.span.range().is_empty())?;
+        Some((edit.span, change.span, key))
+    }
+
     pub(super) fn into_applied(self) -> Applied {
         let source = self.edits.first().map(|it| it.span.source).unwrap_or_default();
         let rule = self.findings.first().map_or("", |it| it.0);
@@ -77,7 +90,17 @@ pub(super) fn select(
         chosen.insert(edits, candidate);
     }
     let mut claimed = ClaimedRanges::default();
-    chosen.into_values().filter(|it| claimed.claim(&it.edits)).collect()
+    // The mapping and its new keys for each place at which entries are inserted.
+    let mut inserted: BTreeMap<Span, (Span, BTreeSet<String>)> = BTreeMap::new();
+    let fits = |it: &Candidate| {
+        let Some((at, mapping, key)) = it.new_entry() else { return claimed.claim(&it.edits) };
+        if let Some((other, keys)) = inserted.get_mut(&at) {
+            return *other == mapping && keys.insert(key.to_owned());
+        }
+        claimed.claim(&it.edits)
+            && inserted.insert(at, (mapping, [key.to_owned()].into())).is_none()
+    };
+    chosen.into_values().filter(fits).collect()
 }
 
 /// The byte ranges claimed by selected fixes, as a map from source and start to end.

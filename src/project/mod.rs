@@ -236,7 +236,9 @@ fn complete_stacks(
     stacks: &mut [Discovered],
 ) {
     let with_examples = gather::with_examples(world.tree);
+    let built_images = std::sync::Arc::new(facts.built_images.clone());
     for Discovered { stack, facts: own, .. } in stacks {
+        own.method.built_images.clone_from(&built_images);
         gather::complete(world, facts, &own.method, &with_examples, stack);
         own.method.compose_use = heuristics::compose_use(stack, context);
         let from_contents = || stack.files.iter().find_map(|file| tools.get(file).copied());

@@ -31,6 +31,8 @@ pub(super) struct ScriptFacts {
     pub(super) handed_on: Vec<(String, String)>,
     /// Files that Compose starts.
     pub(super) started: Vec<Source>,
+    /// The images that `docker build` names, without their tags.
+    pub(super) built_images: BTreeSet<String>,
     /// Commands that can edit a YAML file in place.
     pub(super) edits: Vec<FileEdit>,
     /// The logins so far in the file that is being read.

@@ -6,7 +6,7 @@ use crate::source::Named;
 use crate::stack::field::{
     Field, could_be_anything, could_start_with, has_unknown, known_items, known_start,
 };
-use crate::stack::model::{Labels, Mount, Text, is_true, text};
+use crate::stack::model::{Mount, Text, is_true, text};
 use crate::stack::{Service, Stack, Volume};
 
 /// Returns the top-level declaration of a volume.
@@ -15,22 +15,14 @@ pub(super) fn volume<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Volum
 }
 
 /// Returns the volume's name if the mount uses a volume that is local to each node. Returns `None`
-/// for external volumes and those that may be shared between nodes.
+/// for external volumes, those that may be shared between nodes, and those that mount a directory.
 pub(super) fn local_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<&'a Text> {
     let source = volume_source(mount)?;
     let volume = volume(stack, &source.value).filter(|it| !may_be_per_task(it))?;
-    let plain = volume.driver_opts.as_ref().is_none_or(|it| it.is_empty() || is_directory(it));
+    let plain = volume.driver_opts.as_ref().is_none_or(Vec::is_empty);
     let driver = text(volume.driver.as_ref());
     let is_local = plain && matches!(driver, "" | "local") && !is_true(&volume.external);
     (is_local && volume.cluster_spec.is_none()).then_some(source)
-}
-
-/// Whether the options of a volume name a directory of the node.
-fn is_directory(options: &Labels) -> bool {
-    let option = |name: &str| {
-        options.iter().find(|it| it.name.value == name).map_or("", |it| it.value.value.as_str())
-    };
-    matches!(option("type"), "none" | "bind") && option("device").starts_with('/')
 }
 
 /// Returns whether a volume's name may be a template, which gives each task or node its own volume.

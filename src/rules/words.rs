@@ -45,6 +45,23 @@ pub(super) fn did_you_mean<'a>(
     nearest(word, candidates).map(guess)
 }
 
+/// Like [`nearest`] for the name of a network, volume, secret or config. A name with another number,
+/// such as `key_v2` next to `key`, is a new object and not a typo.
+pub(super) fn nearest_object<'a>(name: &str, known: &'a [String]) -> Option<&'a str> {
+    let stem = without_number(name);
+    let is_sibling = |it: &str| stem != name && without_number(it) == stem;
+    nearest(name, known.iter().map(String::as_str).filter(|it| !is_sibling(it)))
+}
+
+/// Removes a number or version from the end of a name, such as `2`, `-v2` or `_2026-01`.
+fn without_number(name: &str) -> &str {
+    if !name.ends_with(|it: char| it.is_ascii_digit()) {
+        return name;
+    }
+    let stem = name.trim_end_matches(|it: char| it.is_ascii_digit() || "._-".contains(it));
+    ["_v", "-v", ".v"].iter().find_map(|it| stem.strip_suffix(it)).unwrap_or(stem)
+}
+
 /// Suggests an existing object for a name that the swarm does not have: the same name with another
 /// stack's prefix, or else a similar spelling.
 pub(super) fn did_you_mean_of_swarm(name: &str, known: &[String]) -> Option<Sentence> {
@@ -53,7 +70,7 @@ pub(super) fn did_you_mean_of_swarm(name: &str, known: &[String]) -> Option<Sent
     };
     match known.iter().filter(of_stack).min() {
         Some(it) => Some(Sentence::from(format!("did you mean {} of another stack?", code(it)))),
-        None => did_you_mean(name, known.iter().map(String::as_str)),
+        None => nearest_object(name, known).map(guess),
     }
 }
 

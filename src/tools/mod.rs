@@ -13,7 +13,7 @@ mod table;
 pub(crate) mod template;
 mod tree;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -147,6 +147,8 @@ pub(crate) struct Method {
     pub(crate) lost_variables: Vec<LostVariable>,
     /// Whether Compose runs the stack files too.
     pub(crate) compose_use: ComposeUse,
+    /// The images that scripts of the repository build, without their tags.
+    pub(crate) built_images: Arc<BTreeSet<String>>,
 }
 
 impl Method {

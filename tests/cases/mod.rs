@@ -55,3 +55,8 @@ fn stacks_are_checked_with_the_others_of_their_swarm() {
 fn hosts_lead_where_their_authors_think() {
     run_set("connections");
 }
+
+#[test]
+fn warnings_and_fixes_fit_the_swarm_and_the_repository() {
+    run_set("signal");
+}

@@ -8,9 +8,9 @@ use std::process::{Command, Output, Stdio};
 use tempfile::TempDir;
 
 const UNFIXED: &str =
-    "services:\n  web:\n    image: nginx:1.27\n    labels: {on: true}\n    privileged: true\n";
+    "services:\n  web:\n    image: nginx:1.27\n    labels: {on: true}\n    shm_size: 1g\n";
 const FIXED: &str =
-    "services:\n  web:\n    image: nginx:1.27\n    labels: {on: \"true\"}\n    privileged: true\n";
+    "services:\n  web:\n    image: nginx:1.27\n    labels: {on: \"true\"}\n    shm_size: 1g\n";
 
 fn folder() -> TempDir {
     let folder = tempfile::tempdir().unwrap();
@@ -50,7 +50,7 @@ fn fixes_files_in_place_and_reports_the_remaining_findings() {
     assert_eq!(output.status.code(), Some(0));
 
     let output = run(folder.path(), &["--fix", "--unsafe-fixes", "--format", "short"], "");
-    assert_eq!(text(&file), FIXED.replace("    privileged: true\n", ""));
+    assert!(text(&file).starts_with(&FIXED.replace("shm_size: 1g\n", "volumes:\n")));
     assert_eq!(err(&output), "fixed 1 problem in 1 file\n");
     let output = run(folder.path(), &["--fix", "--unsafe-fixes", "-q"], "");
     assert_eq!((out(&output), err(&output)), ("", ""));
@@ -66,7 +66,7 @@ fn diff_does_not_modify_files() {
     let name = out(&output).lines().next().unwrap().strip_prefix("--- ").unwrap().to_owned();
     let expected = format!(
         "--- {name}\n+++ {name}\n@@ -1,5 +1,5 @@\n services:\n   web:\n     image: nginx:1.27\n\
-         -    labels: {{on: true}}\n+    labels: {{on: \"true\"}}\n     privileged: true\n"
+         -    labels: {{on: true}}\n+    labels: {{on: \"true\"}}\n     shm_size: 1g\n"
     );
     assert_eq!(out(&output), expected);
     assert_eq!(err(&output), "would fix 1 problem in 1 file; 1 more with `--fix --unsafe-fixes`\n");
@@ -95,7 +95,7 @@ fn prints_fixed_standard_input() {
     let folder = folder();
     let output = run(folder.path(), &["--fix", "-"], UNFIXED);
     assert_eq!(out(&output), FIXED);
-    assert!(err(&output).contains("Swarm ignores `privileged`"), "{}", err(&output));
+    assert!(err(&output).contains("Swarm ignores `shm_size`"), "{}", err(&output));
     let output = run(folder.path(), &["--fix", "-"], "services: {}\n");
     assert_eq!(out(&output), "services: {}\n");
 }

@@ -62,7 +62,7 @@ fn silenced_findings_are_not_fixed() {
 
 #[test]
 fn keeps_a_value_whose_anchor_is_in_use() {
-    let text = "services:\n  a:\n    image: a:1\n    privileged: &yes true\n  b:\n    image: b:1\n    init: *yes\n";
+    let text = "services:\n  a:\n    image: a:1\n    privileged: &yes false\n  b:\n    image: b:1\n    init: *yes\n";
     assert_eq!(fixed(text, Safety::Unsafe), text);
 }
 
@@ -71,14 +71,14 @@ fn applies_hundreds_of_fixes_in_one_run() {
     let mut text = "services:\n".to_owned();
     for at in 0..300 {
         let service = format!(
-            "  s{at}:\n    image: a:1\n    mem_limit: 50M\n    privileged: true\n    labels: {{on: true}}\n    networks: [n{at}]\n"
+            "  s{at}:\n    image: a:1\n    mem_limit: 50M\n    container_name: c{at}\n    labels: {{on: true}}\n    networks: [n{at}]\n"
         );
         text.push_str(&service);
     }
     let after = fixed(&text, Safety::Unsafe);
     assert_eq!(after.matches("\"true\"").count(), 300);
     assert_eq!(after.matches("          memory: 50M\n").count(), 300);
-    assert_eq!(after.matches("privileged").count(), 0);
+    assert_eq!(after.matches("container_name").count(), 0);
 }
 
 #[test]

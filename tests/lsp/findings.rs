@@ -22,7 +22,7 @@ fn findings_are_updated_after_each_edit() {
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.open(&uri, STACK);
-    let before = ["2:11 warning image-latest-tag", "3:15 error undefined-network"];
+    let before = ["2:11 info image-latest-tag", "3:15 error undefined-network"];
     assert_eq!(client.short(&uri), before);
     let at = json!({ "line": 2, "character": 16 });
     client.change(&uri, &json!([{ "range": { "start": at, "end": at }, "text": ":1.27" }]));
@@ -68,7 +68,7 @@ fn files_of_one_stack_are_checked_together() {
     let mut client = Client::in_folder(&folder);
     let (web, networks) = (folder.uri("web.yml"), folder.uri("networks.yml"));
     client.open(&web, STACK);
-    assert_eq!(client.short(&web), ["2:11 warning image-latest-tag"]);
+    assert_eq!(client.short(&web), ["2:11 info image-latest-tag"]);
     // The open document takes precedence over the file on disk.
     client.open(&networks, NETWORKS);
     assert_eq!(client.short(&networks), [""; 0]);

@@ -58,9 +58,9 @@ fn lenses_show_the_effect_of_a_deploy() {
         ("nginx:1.27", "nginx:1.28", "restarts 3 tasks: image changed", "no changes"),
         (
             "busybox:1.36",
-            "busybox",
+            "shopfront:1.4",
             "no changes",
-            "! restarts all tasks: image changed; warning: `busybox` has no tag, so Docker uses `busybox:latest`; add a version: `busybox:VERSION`",
+            "! restarts all tasks: image changed; warning: `shopfront` is not on Docker Hub, so other nodes cannot pull it; push the image to a registry and use its full name: `REGISTRY/shopfront`",
         ),
         ("replicas: 3", "replicas: 5", "starts 2 more tasks, no restart", "no changes"),
         ("replicas: 3", "replicas: 2", "stops 1 task, no restart", "no changes"),

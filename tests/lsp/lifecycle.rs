@@ -71,7 +71,7 @@ fn invalid_messages_are_rejected_or_ignored() {
     client.send(&json!({ "jsonrpc": "2.0", "method": "textDocument/didOpen" }));
     client.send(&json!([1, 2]));
     client.open(&uri, STACK);
-    assert_eq!(client.short(&uri), ["2:11 warning image-latest-tag"]);
+    assert_eq!(client.short(&uri), ["2:11 info image-latest-tag"]);
     assert_eq!(client.shut_down().code(), Some(0));
 }
 

@@ -11,7 +11,7 @@ use crate::cli::error::shown;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::{self, Deploy, Inputs};
-use crate::diagnostic::{Diagnostic, Safety};
+use crate::diagnostic::{Diagnostic, Safety, Severity};
 use crate::fix::{self, Applied, Fixed};
 use crate::hidden::{Clues, Hidden};
 use crate::output;
@@ -34,6 +34,8 @@ pub(super) enum StdoutContent {
 pub(super) struct Fixer {
     /// The riskiest kind of fix to apply.
     max_safety: Safety,
+    /// The lowest severity that the report shows. Findings below it are not fixed.
+    least: Severity,
     diff: bool,
     show_secrets: bool,
     quiet: bool,
@@ -51,10 +53,11 @@ pub(super) struct Fixer {
 
 impl Fixer {
     /// Returns `None` unless `--fix` or `--diff` was given.
-    pub(super) fn from_args(args: &Arguments, global: &Global) -> Option<Self> {
+    pub(super) fn from_args(args: &Arguments, global: &Global, least: Severity) -> Option<Self> {
         let named = args.paths.iter().chain(&args.stack.files);
         (args.fix || args.diff).then(|| Self {
             max_safety: if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe },
+            least,
             diff: args.diff,
             show_secrets: args.stack.show_secrets,
             quiet: global.quiet,
@@ -91,7 +94,13 @@ impl Fixer {
         let mut inputs = deploy.read()?;
         let before = std::mem::take(&mut inputs.sources);
         let files = inputs.files.clone();
-        let mut analyze = |sources: &mut Sources| inputs.analyze(sources);
+        let mut analyze = |sources: &mut Sources| {
+            let mut analysis = inputs.analyze(sources);
+            for finding in analysis.diagnostics.iter_mut().filter(|it| it.severity < self.least) {
+                finding.fix = None;
+            }
+            analysis
+        };
         let mut fixed = fix::fix(&before, &files, self.max_safety, &mut analyze);
         // Validate all paths before writing any, so that a refused path leaves the whole stack
         // unchanged.

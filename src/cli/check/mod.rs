@@ -63,7 +63,10 @@ pub(super) fn run(
     let started = std::time::Instant::now();
     let count = selection.deploys.len();
     let bar = Bar::new("checking stacks", count, global.quiet || count < 2);
-    let mut fixer = Fixer::from_args(args, global);
+    let shows = |it| global.verbose || args.show.iter().any(|at| [it, Section::All].contains(at));
+    let least = if shows(Section::All) { Severity::Hint } else { fail_on.min(Severity::Warning) };
+    let least_listed = if shows(Section::Info) { Severity::Hint } else { least };
+    let mut fixer = Fixer::from_args(args, global, least_listed);
     let changed =
         if args.changed && fixer.is_none() { selection.deploys.clone() } else { Vec::new() };
     let deploys = selection.deploys.into_iter().zip(0..).map(|(it, at)| (it, loaded.remove(&at)));
@@ -89,7 +92,6 @@ pub(super) fn run(
     repeated_findings::show_once(&mut checked);
     let stacks: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
     let about: Vec<_> = checked.iter().map(|it| &it.about).collect();
-    let shows = |it| global.verbose || args.show.iter().any(|at| [it, Section::All].contains(at));
     let again = repeated_options::collect(args, global);
     let report = CheckView {
         about: &about,
@@ -97,7 +99,7 @@ pub(super) fn run(
         below: &relative_to_root(&folder),
         width: terminal.room(),
         whole: shows(Section::All),
-        least: if shows(Section::All) { Severity::Hint } else { fail_on.min(Severity::Warning) },
+        least,
         show: Show { info: shows(Section::Info), stacks: shows(Section::Stacks) },
         // With `--fix`, the summary of the fixes replaces the suggested commands.
         again: (!global.quiet && fixer.is_none()).then_some(&again),

@@ -5,7 +5,7 @@ use std::path::Path;
 use clap::ValueEnum;
 
 use crate::cli::args::Global;
-use crate::cli::check::Arguments;
+use crate::cli::check::{Arguments, Section};
 use crate::output::Again;
 
 /// Returns the paths and options that select the stacks, the swarm and the rules.
@@ -27,6 +27,11 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
         if !rules.is_empty() {
             add(name, &rules.join(","));
         }
+    }
+    // `--fix` changes only what the report shows.
+    let sections = args.show.iter().filter(|it| matches!(it, Section::Info | Section::All));
+    if global.verbose || sections.count() > 0 {
+        add("--show", "info");
     }
     let flags =
         [("--live", args.live.live), ("--changed", args.changed), ("--strict", global.strict)];

@@ -10,7 +10,6 @@ use rustc_hash::FxHashSet;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::deleted::staged_deletions;
-use crate::cli::check::fix::Fixer;
 use crate::cli::check::rule_selection::RuleSelection;
 use crate::cli::check::{changed_files, ineffective_overrides, left_out};
 use crate::cli::choose;
@@ -85,8 +84,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     if selection.deploys.is_empty() && selection.failed {
         return Err(Error::Told);
     }
-    let only_reads =
-        !args.changed && args.paths.is_empty() && Fixer::from_args(args, global).is_none();
+    let only_reads = !args.changed && args.paths.is_empty() && !args.fix && !args.diff;
     if selection.deploys.is_empty() && args.live.live && only_reads {
         selection.deploys =
             running_stacks::deploys(name, &args.live.engine, &mut projects, global)?;

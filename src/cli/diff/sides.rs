@@ -114,6 +114,7 @@ fn swarm(deploys: &mut [Deploy], args: &Arguments, global: &Global) -> Result<Ol
             Error::usage(format!("{} is not a snapshot: {reason}", shown(path)))
         })?;
         for deploy in deploys {
+            deploy.read_shared_paths(&deploy::Workspace::disk());
             deploy.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
         }
         return Ok(Old::Snapshot(Arc::new(snapshot), path.clone()));

@@ -198,7 +198,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         }
         let facts = |it: &Service| ServiceFacts {
             running: it.running(),
-            left_behind: left_behind(it.spec),
+            left_behind: left_behind(it.spec, &conditions.facts.shared_paths),
         };
         Self {
             settled,

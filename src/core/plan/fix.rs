@@ -95,6 +95,16 @@ impl<'a> PendingFixes<'a> {
     /// Returns the number of pending tasks of service `name` on this cluster, optionally with a
     /// changed spec.
     fn count_pending(&self, name: &str, spec: Option<&ServiceSpec>, empty: &EmptyCluster) -> usize {
+        self.pending(name, spec, empty).0
+    }
+
+    /// Like [`Self::count_pending`], and also returns the number of pending tasks of other services.
+    fn pending(
+        &self,
+        name: &str,
+        spec: Option<&ServiceSpec>,
+        empty: &EmptyCluster,
+    ) -> (usize, usize) {
         let wanted: Vec<&ServiceSpec> = self
             .wanted
             .iter()
@@ -181,7 +191,8 @@ impl<'a> PendingFixes<'a> {
         remedies
     }
 
-    /// Returns the largest multiple of `step` that can be reserved without pending tasks, if any.
+    /// Returns the largest multiple of `step` that can be reserved without pending tasks, if any. It
+    /// does not take the room of other services.
     fn largest_reservation(
         &self,
         service: &Service,
@@ -189,13 +200,15 @@ impl<'a> PendingFixes<'a> {
         step: i64,
         set: impl Fn(&mut Reservations, i64),
     ) -> Option<i64> {
+        let (_, others_before) = self.pending(service.name, None, &self.empty);
         largest_fitting(now, step, |most| {
             let mut spec = service.spec.clone();
             let resources = spec.task_template.resources.as_mut();
             if let Some(it) = resources.and_then(|it| it.reservations.as_mut()) {
                 set(it, most);
             }
-            self.count_pending(service.name, Some(&spec), &self.empty) == 0
+            let (own, others) = self.pending(service.name, Some(&spec), &self.empty);
+            own == 0 && others <= others_before
         })
     }
 

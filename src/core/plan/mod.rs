@@ -62,7 +62,7 @@ pub use fix::{Fix, Remedy};
 pub use job::Job;
 pub use load::{Load, Share};
 #[doc(hidden)]
-pub use local_data::local_volumes;
+pub use local_data::{host_directory, local_volumes};
 pub use order::Waits;
 pub use pending::{Pending, Reason, grouped};
 pub use policy::{Breach, Policy, Survive};

@@ -89,14 +89,15 @@ pub(super) fn place_on<'a>(
     Placed { services, settled, existing, timeline, random_timelines: Vec::new() }
 }
 
-/// Returns the number of pending tasks of service `name`, without building the resulting cluster.
+/// Returns the numbers of pending tasks of service `name` and of all other services, without building
+/// the resulting cluster.
 pub(super) fn waiting(
     name: &str,
     wanted: &[&ServiceSpec],
     empty: &EmptyCluster,
     options: &Options,
     conditions: Conditions,
-) -> usize {
+) -> (usize, usize) {
     let cluster = empty.cluster;
     let (wanted, existing) = accepted_specs(wanted, cluster, conditions);
     let first = empty.try_out(&wanted, options, Choice::ByName);
@@ -105,12 +106,14 @@ pub(super) fn waiting(
         && cluster.tasks.as_ref().is_none_or(Vec::is_empty)
         && let Some(service) = wanted.iter().position(|it| it.name == name)
     {
-        return first.pending(service);
+        let others = (0..wanted.len()).filter(|it| *it != service);
+        return (first.pending(service), others.map(|it| first.pending(it)).sum());
     }
     let first = first.finish();
     let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
     let (services, _) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
-    services.iter().find(|it| it.name == name).map_or(0, Service::waiting)
+    let (own, others): (Vec<_>, Vec<_>) = services.into_iter().partition(|it| it.name == name);
+    (own.iter().map(Service::waiting).sum(), others.iter().map(Service::waiting).sum())
 }
 
 /// Returns the specs that are in effect after the deploy, and the services that were already

@@ -8,6 +8,7 @@ use crate::plan::pending::Reason;
 use crate::plan::timeline_index::TimelineIndex;
 use crate::rollout::{self, Course, DeadEnd, DeadEndKind, Place};
 use crate::swarm::spec::ServiceSpec;
+use crate::value::shared_paths::SharedPaths;
 
 /// The rolling update of one service.
 #[derive(Clone, Debug)]
@@ -61,7 +62,7 @@ impl Update {
             at_once: if at_once == 0 { all } else { at_once.min(all) },
             steps: timeline.steps(&spec.name, all),
             tracks: timeline.tracks(&spec.name),
-            shared: if overlaps { left_behind(spec) } else { Vec::new() },
+            shared: if overlaps { left_behind(spec, &SharedPaths::NONE) } else { Vec::new() },
             course,
             dead_ends,
             crash,

@@ -1,7 +1,8 @@
 //! Facts from files next to the stack file, such as `.env` and the contents of configs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use std::sync::Arc;
 
 use indexmap::IndexSet;
 
@@ -12,6 +13,7 @@ use crate::stack::Stack;
 use crate::stack::model::{FileObject, is_true, text};
 use crate::value::env_file;
 use crate::value::sha256::sha256;
+use crate::value::shared_paths::SharedPaths;
 
 /// Facts about `.env` and the files of the stack's configs and secrets.
 #[derive(Clone, Debug, Default)]
@@ -43,6 +45,14 @@ pub struct Surroundings {
     /// The keys of the secrets whose file is one line with a final newline. Only the secrets of
     /// programs that keep the newline are read.
     pub secrets_with_newline: IndexSet<String>,
+    /// Whether the inventory has exactly one node, so that no task can start on another.
+    pub has_one_node: bool,
+    /// Whether the inventory has nodes, and all of them are managers.
+    pub has_only_managers: bool,
+    /// The directories that all nodes mount.
+    pub shared_paths: SharedPaths,
+    /// The images that scripts of the repository build, without their tags.
+    pub built_images: Arc<BTreeSet<String>>,
 }
 
 impl Surroundings {
@@ -71,6 +81,7 @@ impl Surroundings {
             stack_name: stack_name.to_owned(),
             config_contents: BTreeMap::new(),
             secrets_with_newline: secrets.map(|it| it.name.value.clone()).collect(),
+            ..Self::default()
         }
     }
 }

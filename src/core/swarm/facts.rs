@@ -4,10 +4,16 @@ use std::collections::BTreeMap;
 
 use crate::swarm::spec::{HealthConfig, ServiceSpec};
 use crate::swarm::unknown::Unknowns;
+use crate::value::shared_paths::SharedPaths;
 
-/// The facts about the services of one or more deploys, by their names in the swarm.
+/// The facts about the services of one or more deploys.
 #[derive(Clone, Debug, Default)]
-pub struct SpecFacts(BTreeMap<String, ServiceFacts>);
+pub struct SpecFacts {
+    /// The facts about each service, by its name in the swarm.
+    services: BTreeMap<String, ServiceFacts>,
+    /// The directories that a task finds on every node.
+    pub shared_paths: SharedPaths,
+}
 
 /// The facts about one service. With the default, its spec says everything.
 #[derive(Clone, Debug, Default)]
@@ -42,20 +48,22 @@ impl ServiceFacts {
 
 impl SpecFacts {
     /// No facts about any service.
-    pub const NONE: &Self = &Self(BTreeMap::new());
+    pub const NONE: &Self = &Self { services: BTreeMap::new(), shared_paths: SharedPaths::NONE };
 
     /// Returns the facts about a service.
     pub fn of(&self, spec: &ServiceSpec) -> &ServiceFacts {
-        self.0.get(&spec.name).unwrap_or(&NO_FACTS)
+        self.services.get(&spec.name).unwrap_or(&NO_FACTS)
     }
 
     /// Returns the facts about a service, to add to them.
     pub fn entry(&mut self, spec: &ServiceSpec) -> &mut ServiceFacts {
-        self.0.entry(spec.name.clone()).or_default()
+        self.services.entry(spec.name.clone()).or_default()
     }
 
     /// Adds the facts of another deploy.
     pub fn extend(&mut self, other: &Self) {
-        self.0.extend(other.0.iter().map(|(name, facts)| (name.clone(), facts.clone())));
+        self.services
+            .extend(other.services.iter().map(|(name, facts)| (name.clone(), facts.clone())));
+        self.shared_paths.extend(&other.shared_paths);
     }
 }

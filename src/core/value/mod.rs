@@ -25,6 +25,8 @@ pub mod quote;
 pub mod release;
 pub mod restart;
 pub mod sha256;
+#[doc(hidden)]
+pub mod shared_paths;
 pub mod shell;
 pub mod shlex;
 pub mod signal;

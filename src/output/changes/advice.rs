@@ -35,7 +35,7 @@ pub(super) fn advice(diff: &Diff, change: &Change, message: Option<&str>) -> Opt
 }
 
 /// Returns the kind and the name of the external secret or config that Docker's error misses.
-pub(super) fn missing_object(message: &str) -> Option<(&'static str, &str)> {
+fn missing_object(message: &str) -> Option<(&'static str, &str)> {
     let name = |object| Some((object, message.split_once(&format!(": {object} not found: "))?.1));
     name("secret").or_else(|| name("config"))
 }

@@ -4,7 +4,7 @@
 use crate::not_checked::NotChecked;
 use crate::output::changes::document::{self, Document};
 use crate::output::changes::value::{SAVED_AS_HASH, SecretFilter, duration, pair, written};
-use crate::output::changes::{Reviewed, advice, left, words};
+use crate::output::changes::{Reviewed, left, words};
 use crate::output::concern::ShownConcern;
 use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
@@ -189,11 +189,6 @@ impl RowBuilder<'_, '_> {
         let (sign, word) = words::sign(change);
         let mut text = self.text(change);
         let mut fields = self.entries(shown);
-        // The spec has no reference to an object that does not exist, which looks like a removal.
-        if let Some((object, _)) = shown.message.as_deref().and_then(advice::missing_object) {
-            let key = format!("{object}s ");
-            fields.retain(|it| !(it.name.starts_with(&key) && it.text.starts_with("removed")));
-        }
         // Show a note once, even if several fields have it or the row's text already contains it.
         let mut notes: Vec<String> = Vec::new();
         let explained =

@@ -27,7 +27,8 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
             let one = Again { paths: vec![file], ..again.clone() };
             offer(one.with(&[]), "show the findings of one stack");
         }
-        let (safe, others) = fixable(all());
+        let (safe, others) =
+            fixable(all().filter(|it| report.show.info || it.severity >= report.least));
         if safe > 0 {
             offer(again.with(&["--fix"]), &format!("fix {}", plural::count(safe, "finding")));
         }

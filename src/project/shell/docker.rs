@@ -1,5 +1,6 @@
 //! Interprets Docker commands, and records the files that they deploy, render or start.
 
+use crate::image::repository;
 use crate::project::path;
 use crate::project::placeholder::{self, Part};
 use crate::project::script::budget::SEARCH;
@@ -48,6 +49,10 @@ impl Runner<'_, '_> {
         if let Some(at) = subcommand(words, &["docker"], &["login"]) {
             self.facts.logins.push(login(&words[at..]));
             return Some(vec![state.clone()]);
+        }
+        if let Some(at) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
+            let images = options(&words[at..], &["-t", "--tag"]);
+            self.facts.built_images.extend(images.iter().map(|it| repository(it).to_owned()));
         }
         let is_standalone =
             |word: &str| path::name(word).trim_end_matches(".exe") == "docker-compose";

@@ -38,24 +38,29 @@
 //!     image: example/shop:${TAG:-latest}
 //! ```
 //!
+//! This is a warning for a database or another known image that keeps data, because a new major
+//! version can refuse that data, or convert it for good. For other images it is info. An image that
+//! the stack or a deploy script builds is not reported.
+//!
 //! ## Source
 //!
 //! Docker's manual, `docker pull`: without a tag, Docker uses `latest`; `docker stack deploy`:
 //! Docker reads the digest during the deploy, unless the option is `--resolve-image never`.
 
 use crate::diagnostic::Severity;
-use crate::image::repository;
+use crate::image::{keeping, repository};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::reference;
+use crate::rules::services::{known, reference};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::known_items;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-latest-tag",
     summary: "image has no version, or the tag `latest`",
     group: Group::Image,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     preset: Preset::Default,
     check: Check::Service(check),
     formerly: &["image-without-tag"],
@@ -64,40 +69,43 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service).filter(|it| it.1.digest.is_none()) else {
         return;
     };
     if written.place.is_interpolated() && ends_with_default(found.text(written.span()), written) {
         return;
     }
-    match &image.tag {
-        None => {
-            let with = |tag: &str| code(&format!("{}:{tag}", written.value));
-            let name = code(&written.value);
-            found
-                .report(written, format!("{name} has no tag, so Docker uses {}", with("latest")))
-                .note("Each deploy can start a different version.")
-                .help(format!("add a version: {}", with("VERSION")));
-        }
-        Some(tag) if tag.text == "latest" => {
-            let at = written.place.part(tag.range.start, tag.range.end);
-            found
-                .report(
-                    at,
-                    format!(
-                        "{} can be a different version after each deploy",
-                        code(&written.value)
-                    ),
-                )
-                .note("A new major version can arrive although the file did not change.")
-                .help(format!(
-                    "replace `latest` with a version: {}",
-                    code(&format!("{}:VERSION", repository(&written.value)))
-                ));
-        }
-        Some(_) => {}
+    let name = repository(&written.value);
+    if stack.images.is_built(service) || stack.surroundings.built_images.contains(name) {
+        return;
     }
+    let (shown, with) = (code(&written.value), |tag: &str| code(&format!("{name}:{tag}")));
+    let finding = match &image.tag {
+        None => found
+            .report(written, format!("{shown} has no tag, so Docker uses {}", with("latest")))
+            .note("Each deploy can start a different version.")
+            .help(format!("add a version: {}", with("VERSION"))),
+        Some(tag) if tag.text == "latest" => found
+            .report(
+                written.place.part(tag.range.start, tag.range.end),
+                format!("{shown} can be a different version after each deploy"),
+            )
+            .note("A new major version can arrive although the file did not change.")
+            .help(format!("replace `latest` with a version: {}", with("VERSION"))),
+        Some(_) => return,
+    };
+    // The rule has the lower level, so that a level in the settings applies to all images.
+    if keeps_data(service) {
+        finding.severity = Severity::Warning;
+    }
+}
+
+/// Whether the image is known to keep data, or mounts the data directory of one that is.
+fn keeps_data(service: &Service) -> bool {
+    let mut targets = known_items(service.volumes.iter().flat_map(|it| &it.target));
+    known(service).is_some_and(|it| it.is_keeper())
+        || targets.any(|it| keeping(it.value.trim_end_matches('/')).is_some())
 }
 
 /// Returns whether the interpolated `value` ends with the default of the variable at the end of

@@ -51,7 +51,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     // A service that is pinned to one node can use an image that was built on that node.
-    if image.domain != "docker.io" || written.value.contains('/') || may_be_pinned(service) {
+    let is_pinned = stack.surroundings.has_one_node || may_be_pinned(service);
+    if image.domain != "docker.io" || written.value.contains('/') || is_pinned {
         return;
     }
     if service.build.is_none() && stack.images.facts(service).is_some_and(ImageFacts::exists) {

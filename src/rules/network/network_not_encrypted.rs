@@ -55,6 +55,9 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(stack: &Stack, found: &mut Findings) {
+    if stack.surroundings.has_one_node {
+        return;
+    }
     let used = users(stack);
     for network in stack.networks.iter().filter(|it| !is_true(&it.external)) {
         let is_overlay = matches!(text(network.value.driver.as_ref()), "" | "overlay");

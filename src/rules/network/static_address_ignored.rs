@@ -37,8 +37,7 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/convert/service.go`: only aliases and driver options are sent.
 
-use crate::diagnostic::{Fix, Severity};
-use crate::edit::{Patch, Site};
+use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -59,20 +58,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let Some(attachment) = &network.value else { continue };
         let addresses = [&attachment.ipv4_address, &attachment.ipv6_address];
         for address in addresses.into_iter().flatten().filter(|it| !it.value.is_empty()) {
-            let site = found.site(address.span());
-            let patch = site.filter(|it| !is_only(it)).and_then(|it| it.remove());
             found
                 .report(address, format!("Docker ignores the address {}", code(&address.value)))
                 .note("Swarm gives each task the next free address of the network.")
-                .help("remove the address, and use the name of the service or an alias")
-                .fix(Patch::risky(patch, "remove the address").map(Fix::without_effect));
+                .help("remove the address, and use the name of the service or an alias");
         }
     }
-}
-
-/// Returns whether the address is the only option of the network. Removing it would remove the
-/// network's entry too.
-fn is_only(address: &Site) -> bool {
-    let options = address.container().and_then(|it| it.as_map());
-    options.is_some_and(|it| it.entries.len() == 1)
 }

@@ -49,7 +49,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    if stack.surroundings.has_one_node {
+        return;
+    }
     for it in parsed_constraints(service) {
         let one = matches!(it.constraint.key, Key::Id | Key::Hostname);
         if one && it.constraint.operator == Operator::Equal {

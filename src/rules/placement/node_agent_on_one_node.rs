@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Directories with the logs and the state of a node.
 const OF_NODE: &[&str] = &["/", "/proc", "/sys", "/var/lib/docker", "/var/log", "/run/log/journal"];
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
     let reads_node = service.volumes.iter().filter_map(bind_source).any(|source| {
         OF_NODE.iter().any(|it| {
@@ -58,7 +58,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 || source.value.strip_prefix(it).is_some_and(|rest| rest.starts_with('/'))
         })
     });
-    if may_be_global(service)
+    if stack.surroundings.has_one_node
+        || may_be_global(service)
         || may_have_one_node(service)
         || !is_node_agent(&image.value, reads_node)
     {

@@ -44,12 +44,14 @@
 //! [Manage swarm service networks](https://docs.docker.com/engine/swarm/networking/). Reported in
 //! moby/moby#50011.
 
+use std::collections::BTreeMap;
+
 use crate::cluster::subnet::{Subnet, overlaps};
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::{node_in, real_name};
 use crate::rules::words::code;
-use crate::source::Place;
+use crate::source::{Place, Span};
 use crate::stack::field::known_items;
 use crate::stack::neighbors::Tie;
 
@@ -75,30 +77,34 @@ struct DeclaredSubnet {
     is_new: bool,
 }
 
+/// The networks that each subnet overlaps, by its index. Each has a span if it is in one of the sources.
+type Conflicts = BTreeMap<usize, Vec<(String, Option<Span>)>>;
+
 fn check(deployment: &Deployment, found: &mut Findings) {
     let all = subnets(deployment);
     let subnets: Vec<Subnet> = all.iter().map(|it| it.subnet).collect();
+    let mut conflicts = with_other_stacks(deployment, &all);
     for (one, other) in overlaps(&subnets) {
         let rank = |it: usize| (all[it].is_new, all[it].place.span);
-        let (at, with) = if rank(one) > rank(other) { (one, other) } else { (other, one) };
-        let (at, with) = (&all[at], &all[with]);
+        let (at, with) =
+            if rank(one) > rank(other) { (one, &all[other]) } else { (other, &all[one]) };
         // The deploy cannot change networks that both exist.
-        if at.network == with.network || !at.is_new {
-            continue;
+        if all[at].network != with.network && all[at].is_new {
+            conflicts.entry(at).or_default().push((code(&with.network), Some(with.place.span)));
         }
-        found
-            .report(
-                at.place,
-                format!(
-                    "the subnet of {} overlaps the subnet of {}",
-                    code(&at.network),
-                    code(&with.network)
-                ),
-            )
-            .related(with.place.span, "the other subnet")
-            .help(HELP);
     }
-    check_other_stacks(deployment, &all, found);
+    for (at, others) in conflicts {
+        let Some((first, span)) = others.first() else { continue };
+        let which = match others.len() {
+            1 => format!("the subnet of {first}"),
+            count => format!("the subnets of {first} and {} more", count - 1),
+        };
+        let message = format!("the subnet of {} overlaps {which}", code(&all[at].network));
+        let finding = found.report(all[at].place, message).help(HELP);
+        if let Some(span) = span {
+            finding.related(*span, "the other subnet");
+        }
+    }
     for it in &all {
         let Some(node) = node_in(it.subnet, deployment.cluster) else { continue };
         found
@@ -116,27 +122,22 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
-/// Reports overlaps with the subnets of other stacks on the same nodes.
-fn check_other_stacks(deployment: &Deployment, all: &[DeclaredSubnet], found: &mut Findings) {
+/// Returns the overlaps with the subnets of other stacks on the same nodes.
+fn with_other_stacks(deployment: &Deployment, all: &[DeclaredSubnet]) -> Conflicts {
+    let mut conflicts = Conflicts::new();
     for neighbor in deployment.stack.neighbors.0.iter().filter(|it| it.tie == Tie::Nodes) {
         for (network, subnet) in &neighbor.stack.subnets {
             let is_known = all.iter().any(|it| it.network == *network);
             let Some(subnet) = Subnet::read(subnet).filter(|_| !is_known) else { continue };
-            for it in all.iter().filter(|it| it.is_new && it.subnet.overlaps(subnet)) {
-                found
-                    .report(
-                        it.place,
-                        format!(
-                            "the subnet of {} overlaps the subnet of {} of {}",
-                            code(&it.network),
-                            code(network),
-                            code(&neighbor.stack.file)
-                        ),
-                    )
-                    .help(HELP);
+            for at in
+                (0..all.len()).filter(|it| all[*it].is_new && all[*it].subnet.overlaps(subnet))
+            {
+                let name = format!("{} of {}", code(network), code(&neighbor.stack.file));
+                conflicts.entry(at).or_default().push((name, None));
             }
         }
     }
+    conflicts
 }
 
 /// Returns the subnets of existing overlay networks, followed by those that the deploy creates.

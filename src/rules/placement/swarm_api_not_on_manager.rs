@@ -70,7 +70,7 @@ const PROGRAMS: &[&str] = &[
 /// Variables of a socket proxy that enable API endpoints which only managers serve.
 const MANAGER_ENDPOINTS: &[&str] = &["NODES", "SERVICES", "SWARM", "TASKS"];
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(name) = image(service).map(|it| repository(&it.value)) else { return };
     let socket = |it: &str| it.ends_with("/docker.sock");
     let mounted = service.volumes.iter().any(|it| socket(text(it.source.as_ref())));
@@ -99,7 +99,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         return;
     }
     // A label can also keep the service on managers.
-    if service.deploy.as_ref().is_some_and(|it| !it.placement.constraints.is_empty()) {
+    if stack.surroundings.has_only_managers || !service.constraints().is_empty() {
         return;
     }
     let site = found.site(service.name.span());

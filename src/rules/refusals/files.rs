@@ -4,10 +4,10 @@ use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::amounts::bytes;
 use crate::rules::fixes::declare;
-use crate::rules::near;
 use crate::rules::refusals::{Words, words};
 use crate::rules::words::{
-    self as word, change_to, code, correct, did_you_mean, did_you_mean_of_swarm, unreadable,
+    self as word, change_to, code, correct, did_you_mean_of_swarm, guess, nearest_object,
+    unreadable,
 };
 use crate::source::{Span, Unreadable};
 use crate::stack::problem::Object;
@@ -63,19 +63,20 @@ pub(super) fn undeclared(
     known: &[String],
     found: &Findings,
 ) -> Words {
-    let (section, known) = (format!("{}s", object.word()), || known.iter().map(String::as_str));
+    let (section, meant) = (format!("{}s", object.word()), nearest_object(name, known));
     let fix = if found.text(span).contains('$') {
         // The name comes from a variable, which can have another value in the next deploy.
         None
-    } else if let Some(meant) = near(name, known()) {
+    } else if let Some(meant) = meant {
         Patch::risky(found.corrected(span, name, meant), change_to(Some(meant)))
     } else {
         let patch = declare(found, span.source, &section, name);
         Patch::risky(patch, "declare it at the top level")
     };
-    let help = did_you_mean(name, known()).unwrap_or_else(|| {
+    let general = || {
         format!("add {} under the top-level `{section}`, or correct the name", code(name)).into()
-    });
+    };
+    let help = meant.map_or_else(general, guess);
     words(format!("{} {} is not declared in this stack", object.word(), code(name)), help).fix(fix)
 }
 

@@ -155,7 +155,10 @@ fn wrong_type(
 fn alone(item: &Site) -> Option<Patch> {
     let path = item.child("path")?;
     let comments = item.as_written().contains('#');
-    let fits = path.is_single() && !comments && item.key().is_none();
+    // Docker needs each file, and reads it in one format.
+    let is_required = item.node().get("required").is_none_or(|it| it.as_bool() == Some(true));
+    let is_usual = is_required && item.node().get("format").is_none();
+    let fits = is_usual && path.is_single() && !comments && item.key().is_none();
     fits.then(|| Patch::raw(item.node().span(), path.as_written()))
 }
 

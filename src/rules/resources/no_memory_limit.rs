@@ -5,6 +5,9 @@
 //! Without a limit, one program can use all memory of its node. The kernel then stops other
 //! processes, possibly Docker itself.
 //!
+//! A service with its own command that restarts only after a failure is often a short setup step, so
+//! it is reported as info.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -51,9 +54,9 @@
 //! Docker's manual, "Resource constraints". Swarm ignores limits when it chooses a node, and uses
 //! only reservations.
 
-use crate::diagnostic::Severity;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{head, may_be_job};
+use crate::rules::services::{command_line, head, may_be_job};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
@@ -75,12 +78,15 @@ fn check(stack: &Stack, found: &mut Findings) {
         return;
     }
     for service in stack.services.iter().filter(|it| !has_limit(it) && !may_run_once(it)) {
-        report(service, found);
+        let finding = report(service, found);
+        if may_be_setup_step(service) {
+            finding.at_most(Severity::Info);
+        }
     }
 }
 
 /// Reports that a service has no memory limit.
-pub(super) fn report(service: &Named<Service>, found: &mut Findings) {
+pub(super) fn report<'f>(service: &Named<Service>, found: &'f mut Findings) -> &'f mut Diagnostic {
     found
         .report(
             head(service),
@@ -90,7 +96,7 @@ pub(super) fn report(service: &Named<Service>, found: &mut Findings) {
             ),
         )
         .note("If the memory runs out, the kernel stops other processes, possibly Docker itself.")
-        .help("add `deploy.resources.limits.memory: 512M`");
+        .help("add `deploy.resources.limits.memory: 512M`")
 }
 
 /// Returns whether most long-running services, and at least two, have a memory limit. A service
@@ -107,6 +113,12 @@ pub(super) fn most_have_limits(stack: &Stack) -> bool {
 /// Whether a service may be a job, or may not be restarted after it ends.
 fn may_run_once(service: &Service) -> bool {
     may_be_job(service) || service.restart_condition().may_be(|it| it == "none")
+}
+
+/// Whether a service may be a command that prepares something and ends, such as `chown`.
+fn may_be_setup_step(service: &Service) -> bool {
+    command_line(service).next().is_some()
+        && service.restart_condition().may_be(|it| it == "on-failure")
 }
 
 /// Whether a service has a memory limit.

@@ -38,7 +38,6 @@
 //! The manuals of the databases, about shutdown; SwarmKit's `defaultOldTaskTimeout`.
 
 use crate::diagnostic::Severity;
-use crate::edit::{New, Patch};
 use crate::image::Known;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::data_mount;
@@ -63,9 +62,6 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if !service.stop_grace_period().is_absent() || data_mount(service, &known).is_none() {
         return;
     }
-    let patch = found
-        .site(service.place.span)
-        .and_then(|it| it.insert(&["stop_grace_period"], New::text("1m")));
     found
         .report(
             head(service),
@@ -75,6 +71,5 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             ),
         )
         .note("The database might have to repair its data at the next start.")
-        .help("add `stop_grace_period: 1m`")
-        .fix(Patch::risky(patch, "add `stop_grace_period: 1m`"));
+        .help("add `stop_grace_period: 1m`");
 }

@@ -35,7 +35,6 @@
 //! SwarmKit, `manager/orchestrator/restart/restart.go`.
 
 use crate::diagnostic::Severity;
-use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::is_writable;
 use crate::rules::services::may_start_first;
@@ -66,9 +65,7 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
     let message = format!(
         "Swarm starts a new task of {name} after 1m, even if the old one is still stopping"
     );
-    let patch = found.site(grace.span()).and_then(|it| it.replace("1m"));
     let finding = found.report(grace, message);
-    finding.fix(Patch::risky(patch, "use `1m`"));
     finding.help("use `1m` or less, or make sure that 2 tasks can run at the same time");
     let writes = service.volumes.iter().any(|it| {
         let has_source = it.source.as_ref().is_some_and(|it| !it.value.is_empty());

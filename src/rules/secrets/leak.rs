@@ -5,9 +5,9 @@ use crate::image::file_variable;
 use crate::rule::Findings;
 use crate::rules::words::{advice, code};
 use crate::secret::{Confidence, Gravity, LeakKind};
-use crate::stack::Stack;
 use crate::stack::exposure::{Exposure, Section};
 use crate::stack::model::text;
+use crate::stack::{Stack, VariableUse};
 
 /// The help message for images whose support for secrets is unknown.
 pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run/secrets/NAME`";
@@ -16,6 +16,7 @@ pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run
 /// settings allow the leak's name.
 pub(super) fn report<'f>(
     exposure: &Exposure,
+    stack: &Stack,
     found: &'f mut Findings,
 ) -> Option<&'f mut Diagnostic> {
     let leak = &exposure.leak;
@@ -25,9 +26,21 @@ pub(super) fn report<'f>(
     let finding = found.report(exposure.span, message(exposure));
     finding.note(readers(exposure));
     if !is_certain(exposure) {
-        finding.at_most(Severity::Warning);
+        let is_replaced = leak.in_default && may_replace_default(exposure, stack);
+        finding.at_most(if is_replaced { Severity::Info } else { Severity::Warning });
     }
     Some(finding)
+}
+
+/// Whether the deploy may set the variable whose default is exposed.
+fn may_replace_default(exposure: &Exposure, stack: &Stack) -> bool {
+    let Exposure { span, .. } = exposure;
+    let is_around = |it: &&VariableUse| {
+        it.span.source == span.source
+            && it.span.start() < span.end()
+            && span.start() < it.span.end()
+    };
+    stack.unknown.variables || stack.variables.iter().filter(is_around).any(|it| it.is_set)
 }
 
 /// Values with fewer characters are often settings, unless the name says that they are passwords.

@@ -49,11 +49,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(exposure: &Exposure, _: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::BuildArg {
         return;
     }
-    if let Some(finding) = report(exposure, found) {
+    if let Some(finding) = report(exposure, stack, found) {
         finding.help("pass the secret to the build with `docker build --secret`");
     }
 }

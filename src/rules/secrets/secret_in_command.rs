@@ -48,11 +48,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(exposure: &Exposure, _: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::Command {
         return;
     }
-    if let Some(finding) = report(exposure, found) {
+    if let Some(finding) = report(exposure, stack, found) {
         finding
             .help("create a Docker secret, and read `/run/secrets/NAME` when the container starts");
     }

@@ -58,11 +58,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(exposure: &Exposure, _: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::DriverOption {
         return;
     }
-    if let Some(finding) = report(exposure, found) {
+    if let Some(finding) = report(exposure, stack, found) {
         finding.help("use a file with the credentials, if the driver supports this");
     }
 }

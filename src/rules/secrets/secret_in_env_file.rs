@@ -65,7 +65,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::EnvFile {
         return;
     }
-    if let Some(finding) = report(exposure, found) {
+    if let Some(finding) = report(exposure, stack, found) {
         finding.help(variable_help(exposure, stack));
     }
 }

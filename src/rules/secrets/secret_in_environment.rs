@@ -32,8 +32,9 @@
 //!     external: true
 //! ```
 //!
-//! A password is an error, also if it is easy to guess. A placeholder such as `<password>`, or a
-//! sample as the default of a variable, is a warning.
+//! A password is an error, also if it is easy to guess. A placeholder such as `<password>` is a
+//! warning. So is a sample as the default of a variable, but it is info if the deploy can set that
+//! variable.
 //!
 //! ## Source
 //!
@@ -64,7 +65,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         return;
     }
     let patch = as_secret(exposure, stack, found);
-    if let Some(finding) = report(exposure, found) {
+    if let Some(finding) = report(exposure, stack, found) {
         finding.help(variable_help(exposure, stack));
         finding.fix(Patch::risky(patch, "move the value into a Docker secret"));
     }

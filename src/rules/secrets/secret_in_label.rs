@@ -50,11 +50,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(exposure: &Exposure, _: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::Label {
         return;
     }
-    if let Some(finding) = report(exposure, found) {
+    if let Some(finding) = report(exposure, stack, found) {
         let name = exposure.leak.name.as_deref().unwrap_or_default().to_ascii_lowercase();
         finding.help(if name.ends_with(".basicauth.users") {
             "use `basicauth.usersfile`, and store the file as a Docker secret"

@@ -43,11 +43,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(exposure: &Exposure, _: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if !matches!(exposure.section, Section::Other | Section::Comment) {
         return;
     }
-    if let Some(finding) = report(exposure, found) {
+    if let Some(finding) = report(exposure, stack, found) {
         finding.help(match exposure.section {
             Section::Comment => "remove the line, and replace the secret with a new one",
             _ => "use a Docker secret instead",

@@ -16,8 +16,8 @@
 //! ```
 //!
 //! ## Fix
+//!
 //! Do not publish the port. Let programs that need the API use the network of the proxy:
-//! Publish nothing; who needs the API shares a network with the proxy:
 //!
 //! ```yaml good
 //! services:

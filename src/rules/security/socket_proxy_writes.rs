@@ -32,7 +32,6 @@
 //! The README of Tecnativa/docker-socket-proxy: `POST`.
 
 use crate::diagnostic::Severity;
-use crate::edit::Patch;
 use crate::image::is_socket_proxy;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::image;
@@ -57,12 +56,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let is_on = |it: &str| matches!(it, "1" | "true" | "yes" | "on");
     let post = service.environment.iter().find(|it| it.name.value == "POST");
     if let Some(value) = post.and_then(|it| it.value.as_ref()).filter(|it| is_on(&it.value)) {
-        let patch = Patch::part(value.place, &(0..value.value.len()), "0");
         found
             .report(value, "with `POST` every service that reaches this proxy can change the swarm")
             .help(
                 "remove `POST`, or use a separate proxy and network for the service that needs it",
-            )
-            .fix(Patch::risky(patch, "turn `POST` off"));
+            );
     }
 }

@@ -27,13 +27,16 @@
 //!       placement: {constraints: [node.labels.site == true]}
 //! ```
 //!
+//! The same holds for a volume with `o: bind`. A path under the `shared-paths` of the inventory is not
+//! reported.
+//!
 //! ## Source
 //!
 //! The Engine says "bind source path does not exist"; moby/moby#29219.
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::{bind_source, holds};
+use crate::rules::mounts::{holds, host_path};
 use crate::rules::services::{may_be_global, may_have_one_node, named};
 use crate::rules::words::path;
 use crate::source::Named;
@@ -76,16 +79,17 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if may_have_one_node(service) || may_be_global(service) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    if stack.surroundings.has_one_node || may_have_one_node(service) || may_be_global(service) {
         return;
     }
     let mut needed: Vec<(&Text, &str)> =
         service.volumes.iter().filter_map(|it| in_variable(it, found)).collect();
-    for source in service.volumes.iter().filter_map(bind_source) {
+    for source in service.volumes.iter().filter_map(|it| host_path(it, stack)) {
         let written = found.text(source.span()).trim_start_matches(['"', '\'']);
         let is_system = SYSTEM.iter().any(|it| holds(it, &source.value)) || source.value == "/";
-        if written.starts_with('/') && !is_system {
+        let is_shared = stack.surroundings.shared_paths.holds(&source.value);
+        if written.starts_with('/') && !is_system && !is_shared {
             needed.push((source, &source.value));
         }
     }
@@ -96,6 +100,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 format!("every node that can run {} must have {}", named(service), path(directory)),
             )
             .note("Swarm does not create or copy it. Without it, the node rejects the task.")
+            .note("If all nodes mount it, list it under `shared-paths` in `nodes.yml`.")
             .help(format!(
                 "add a placement constraint for the nodes that have it, such as \
                  `node.labels.{} == true`",

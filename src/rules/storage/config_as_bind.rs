@@ -55,12 +55,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| is_true(&it.read_only)) {
         let (Some(source), Some(target)) = (bind_source(mount), &mount.target) else { continue };
         let is_file = ending(&target.value).is_some_and(|it| FILES.contains(&it));
-        if is_file && ending(&source.value) == ending(&target.value) {
-            let message = if has_one_node(service) {
+        let is_shared = stack.surroundings.shared_paths.holds(&source.value);
+        if is_file && !is_shared && ending(&source.value) == ending(&target.value) {
+            let message = if stack.surroundings.has_one_node || has_one_node(service) {
                 format!("the node of {} must have {}", named(service), path(&source.value))
             } else {
                 format!(

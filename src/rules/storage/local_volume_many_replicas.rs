@@ -61,7 +61,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let one_each = may_have_one_per_node(service);
-    if one_each || may_have_one_node(service) || second_writer(service, stack).is_some() {
+    let are_together = stack.surroundings.has_one_node || may_have_one_node(service);
+    if one_each || are_together || second_writer(service, stack).is_some() {
         return;
     }
     let written = service.volumes.iter().filter(|it| is_writable(it));

@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let moves = replicas(service).is_some_and(|it| it == 1) && !may_have_one_node(service);
-    if !moves {
+    if !moves || stack.surroundings.has_one_node {
         return;
     }
     // Caches and proxies can recreate their files.

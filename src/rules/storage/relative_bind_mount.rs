@@ -67,6 +67,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_bind = text(mount.kind.as_ref()) == "bind";
         let source = mount.source.as_ref().filter(|_| is_bind);
         let Some(source) = source.or_else(|| bound_directory(mount, stack)) else { continue };
+        if stack.surroundings.shared_paths.holds(&source.value) {
+            continue;
+        }
         let written = source_part(found.text(source.span()));
         let message = if is_of_shell(written) && Field::of(source).is_unknown() {
             format!(
@@ -86,7 +89,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         } else {
             "use a named volume, or an absolute path that exists on every node"
         });
-        if may_have_one_node(service) {
+        if stack.surroundings.has_one_node || may_have_one_node(service) {
             finding.at_most(Severity::Info);
         }
     }

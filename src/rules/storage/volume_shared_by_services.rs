@@ -67,6 +67,9 @@ pub(crate) const RULE: Rule = Rule {
 type VolumeUser<'a> = (&'a Named<Service>, &'a Mount);
 
 fn check(stack: &Stack, found: &mut Findings) {
+    if stack.surroundings.has_one_node {
+        return;
+    }
     let mut users: BTreeMap<&str, Vec<VolumeUser>> = BTreeMap::new();
     for service in &stack.services {
         for mount in &service.volumes {

@@ -47,10 +47,15 @@ const MTU: Shape = Shape::Number(68, 65535);
 const COUNT: Shape = Shape::Number(0, i64::MAX as u64);
 
 /// The top-level keys.
-pub(super) static ROOT: [Key; 9] = [
+pub(super) static ROOT: [Key; 10] = [
     key("cluster", Shape::Record(&CLUSTER), "Settings of the whole swarm."),
     key("defaults", Shape::Record(&DEFAULTS), "Default values for all nodes."),
     key("nodes", Shape::Map(&NODE), "The nodes of the swarm, each with a name of your choice."),
+    key(
+        "shared-paths",
+        Shape::Texts,
+        "The absolute directories that all nodes mount from the same storage, such as a NAS.",
+    ),
     key(
         "secrets",
         Shape::Texts,

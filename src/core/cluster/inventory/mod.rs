@@ -22,12 +22,23 @@ use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
 use crate::cluster::{Cluster, Defaults, Kind, Problem, Settings, Twice, inspect};
 use crate::source::{SourceId, Span, Spanned};
+use crate::value::shared_paths::SharedPaths;
 use crate::yaml::{self, Value};
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 /// Reads an inventory. Never fails: returns the usable part, and the problems in the order of the text.
 pub fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
+    read_with_shared_paths(source, text, &mut SharedPaths::default())
+}
+
+/// Like [`read`], and adds the inventory's `shared-paths` to `shared`.
+#[doc(hidden)]
+pub fn read_with_shared_paths(
+    source: SourceId,
+    text: &str,
+    shared: &mut SharedPaths,
+) -> (Cluster, Vec<Problem>) {
     if let Some(problem) = inspect::unusable_output(source, text) {
         return (Cluster::default(), vec![problem]);
     }
@@ -44,7 +55,7 @@ pub fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
         reader.problems.extend(problems);
         cluster
     } else {
-        root(&mut reader, &document.root)
+        root(&mut reader, &document.root, shared)
     };
     for (key, first, again) in document.duplicates {
         let is_node = cluster
@@ -68,11 +79,20 @@ pub fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
     (cluster, problems)
 }
 
-fn root(reader: &mut Reader, node: &yaml::Node) -> Cluster {
+fn root(reader: &mut Reader, node: &yaml::Node, shared: &mut SharedPaths) -> Cluster {
     let root = reader.record("the inventory", node, &keys::ROOT);
     let mut cluster = Cluster { settings: settings(reader, root), ..Cluster::default() };
     cluster.defaults = defaults(reader, root);
     cluster.nodes = node::all(reader, root.get("nodes"), &cluster.defaults);
+    for path in reader.texts("shared-paths", root.get("shared-paths")) {
+        if path.value.starts_with('/') {
+            shared.add(&path.value);
+        } else {
+            let message = format!("`shared-paths` needs absolute paths, not `{}`", path.value);
+            let kind = Kind::BadValue { key: "shared-paths".to_owned(), text: path.value };
+            reader.problems.push(Problem::new(kind, path.place.span).with_message(message));
+        }
+    }
     let names =
         |reader: &mut Reader, key: &str| root.has(key).then(|| reader.texts(key, root.raw(key)));
     cluster.secrets = names(reader, "secrets");

@@ -1,12 +1,13 @@
 //! The alternative spellings of keys, keywords and units that an inventory accepts.
 
 /// Aliases of keys, each with its canonical name.
-const KEYS: [(&str, &str); 5] = [
+const KEYS: [(&str, &str); 6] = [
     ("cpu", "cpus"),
     ("cores", "cpus"),
     ("ram", "memory"),
     ("mem", "memory"),
     ("name", "hostname"),
+    ("shared_paths", "shared-paths"),
 ];
 
 /// Aliases of states, availabilities and roles, including those that `docker node ls` prints.

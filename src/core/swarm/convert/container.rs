@@ -157,9 +157,9 @@ impl Converter<'_> {
                 self.refuse(fact, it.place);
                 continue;
             }
-            if self.exists(object, &name, it.place) {
-                found.push((name, file));
-            }
+            // A missing object stays in the spec, so that a diff shows what the file asks for.
+            self.exists(object, &name, it.place);
+            found.push((name, file));
         }
         found.sort_by(|a, b| a.0.cmp(&b.0));
         found

@@ -1,13 +1,14 @@
 //! Reports ignored keys for which Docker prints a warning.
 
 use crate::diagnostic::{Fix, Severity};
-use crate::edit::{Patch, Site};
+use crate::edit::{New, Patch, Site};
 use crate::rule::Findings;
 use crate::rules::compose::key_ignored::is_default;
 use crate::rules::storage::device_as_bind;
 use crate::rules::words::code;
 use crate::stack::fact::Fact;
 use crate::stack::problem::Problem;
+use crate::value::size;
 use crate::yaml::Node;
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
@@ -18,19 +19,42 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     };
     // `docker compose build` may read `build` from the same file.
     let site = found.site(problem.span).filter(|_| key != "build");
-    let patch = site.as_ref().and_then(Site::remove);
     let value = found.seen(problem.span).map(|it| it.node());
     let is_default = value.is_some_and(is_default);
     let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
+    // Removing a key that the service needs would only hide that Swarm ignores it.
+    let fix = if is_harmless {
+        let patch = site.as_ref().and_then(Site::remove);
+        Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect)
+    } else {
+        let patch = site.filter(|_| key == "shm_size").and_then(|it| as_tmpfs(&it));
+        Patch::risky(patch, "mount a `tmpfs` at `/dev/shm`")
+    };
     let finding = found.report(problem, format!("Swarm ignores {}", code(key)));
     let help = value
         .and_then(|it| instead(key, it))
         .filter(|_| !is_default)
         .map_or_else(|| format!("remove {}", code(key)), str::to_owned);
-    finding.help(help);
-    finding.fix(Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect));
+    finding.help(help).fix(fix);
     if is_harmless {
         finding.at_most(Severity::Info);
+    }
+}
+
+/// Replaces `shm_size` with a mount of that size. Returns `None` if the size has a variable, or if the
+/// service has such a mount.
+fn as_tmpfs(shm_size: &Site) -> Option<Patch> {
+    let bytes = size::read(shm_size.as_written().trim_matches(['"', '\''])).ok()?;
+    let entry = |key: &str, value: New| (key.to_owned(), value);
+    let mount = New::Map(vec![
+        entry("type", New::text("tmpfs")),
+        entry("target", New::text("/dev/shm")),
+        entry("tmpfs", New::Map(vec![entry("size", New::Inline(bytes.to_string()))])),
+    ]);
+    match shm_size.up()?.child("volumes") {
+        Some(volumes) if volumes.as_written().contains("/dev/shm") => None,
+        Some(volumes) => shm_size.remove()?.and(volumes.append(mount)?),
+        None => shm_size.move_as(&["volumes"], New::List(vec![mount])),
     }
 }
 

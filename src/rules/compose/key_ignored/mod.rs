@@ -25,7 +25,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the key. If Swarm has a replacement, the finding shows it:
+//! Remove the key. If Swarm has a replacement, the finding shows it. `--fix --unsafe-fixes` replaces
+//! `shm_size`, and removes only keys that the service does not need:
 //!
 //! ```yaml good
 //! services:

@@ -16,9 +16,8 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let is_default = found.seen(problem.span).is_some_and(|it| is_default(it.node()));
     let is_harmless =
         is_default || service.is_some_and(|it| restarts(it.node()) || starts_later(it.node()));
-    // Do not offer to remove `tmpfs`: the service needs the mounts, and Swarm supports them in
-    // another form.
-    let site = found.site(problem.span).filter(|_| key != "tmpfs" || is_default);
+    // Removing a key that the service needs would only hide that Swarm ignores it.
+    let site = found.site(problem.span).filter(|_| is_harmless);
     let patch = site.and_then(|it| it.remove());
     let name = problem.service.as_deref().map_or_else(|| "the service".to_owned(), code);
     let help = match key.as_str() {

@@ -20,7 +20,9 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         if known.contains(&key) || key.starts_with("x-") {
             return;
         }
-        let patch = found.site(entry.key.span).and_then(|it| it.remove());
+        // Without this key, the directory would still be missing.
+        let site = found.site(entry.key.span).filter(|_| key != "create_host_path");
+        let patch = site.and_then(|it| it.remove());
         found
             .report(entry.key.span, format!("Docker ignores {}", code(key)))
             .note("Docker prints no warning about this key.")

@@ -1,6 +1,5 @@
 //! Reports unknown keys in a service's reference to a secret or config.
 
-use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::texts::{self, Item};
 use crate::rules::words::{code, did_you_mean};
@@ -16,16 +15,12 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         if KEYS.contains(&key) || key.starts_with("x-") {
             return;
         }
-        let patch = found.site(entry.key.span).and_then(|it| it.remove());
         let help = did_you_mean(key, KEYS.iter().copied());
         found
             .report(entry.key.span, format!("Docker ignores {}", code(key)))
             .note("Docker prints no warning about this key.")
-            .help(
-                help.unwrap_or_else(|| {
-                    "use one of `source`, `target`, `uid`, `gid` and `mode`".into()
-                }),
-            )
-            .fix(Patch::risky(patch, format!("remove {}", code(key))));
+            .help(help.unwrap_or_else(|| {
+                "use one of `source`, `target`, `uid`, `gid` and `mode`".into()
+            }));
     });
 }

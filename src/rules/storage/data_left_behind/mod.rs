@@ -51,8 +51,9 @@ mod restart;
 
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Change, Diff, FieldNote, Object, Outcome, Remark};
+use crate::plan::host_directory;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::mounts::{data_mount, local_volume};
+use crate::rules::mounts::{data_mount, host_path, local_volume};
 use crate::rules::services;
 use crate::rules::words::code;
 use crate::source::{Named, Spanned};
@@ -104,6 +105,11 @@ fn mounts(spec: &ServiceSpec) -> &[Mount] {
     &spec.task_template.container_spec.mounts
 }
 
+/// Returns the directory or the volume that holds the files of a mount.
+fn storage(mount: &Mount) -> &str {
+    host_directory(mount).unwrap_or(&mount.source).trim_end_matches('/')
+}
+
 /// Reports each path whose volume is replaced by another one, or by none.
 fn replaced_mounts(
     old: &ServiceSpec,
@@ -118,7 +124,7 @@ fn replaced_mounts(
         let is_unknown = Field::of(written.and_then(|it| it.source.as_ref())).is_unknown();
         // Most bind mounts hold configuration or sockets, and no data.
         let holds_data = before.kind == "volume" || before.kind == "bind" && is_data;
-        let is_kept = mounts(new).iter().any(|it| it.source == before.source);
+        let is_kept = mounts(new).iter().any(|it| storage(it) == storage(before));
         if !holds_data || is_kept || is_unknown || before.source.contains('$') {
             continue;
         }
@@ -138,7 +144,7 @@ fn replaced_mounts(
     }
 }
 
-/// Reports a local volume that stays on a node which the new constraints exclude. Returns whether it did.
+/// Reports a local volume or a data directory that stays on a node which the new constraints exclude. Returns whether it did.
 fn moved(
     change: &Change,
     (old, new): (&ServiceSpec, &ServiceSpec),
@@ -150,12 +156,17 @@ fn moved(
     let Some(added) = after.iter().position(|it| !before.iter().any(|old| is_same(old, it))) else {
         return false;
     };
-    let mut kept = service.volumes.iter().filter(|mount| {
+    let kept = service.volumes.iter().filter(|mount| {
         let is_old = |it: &Mount| it.target == text(mount.target.as_ref()) && !it.read_only;
         mounts(old).iter().any(is_old)
     });
-    let Some(volume) = kept.find_map(|it| local_volume(it, stack)) else { return false };
-    if matches!(new.mode, Mode::Global(_)) {
+    let data = services::known(service).and_then(|known| data_mount(service, &known));
+    let directory = data.filter(|data| kept.clone().any(|it| std::ptr::eq(it, *data)));
+    let directory = directory.and_then(|it| host_path(it, stack));
+    let directory = directory.filter(|it| !stack.surroundings.shared_paths.holds(&it.value));
+    let volume = kept.clone().find_map(|it| local_volume(it, stack));
+    let Some(storage) = volume.or(directory) else { return false };
+    if matches!(new.mode, Mode::Global(_)) || stack.surroundings.has_one_node {
         return false;
     }
     let excludes = after.iter().any(|new| before.iter().any(|old| contradicts(old, new)));
@@ -169,16 +180,20 @@ fn moved(
         (false, Some(false)) => return false,
         (false, _) => "might start",
     };
+    let kind = if volume.is_some() { "volume" } else { "directory" };
     let message = format!(
-        "{} {verb} on another node without its data: the volume {} stays where it is",
+        "{} {verb} on another node without its data: the {kind} {} stays where it is",
         code(&service.name.value),
-        code(&volume.value)
+        code(&storage.value)
     );
     let written = service.deploy.as_ref().and_then(|it| it.placement.constraints.get(added));
     let finding = found.report(written.map_or(service.name.span(), Spanned::span), message);
     finding.service = Some(service.name.value.clone());
-    finding.note("Each node has its own local volume of this name, and a new one is empty.");
-    finding.help("copy the volume to the new node before the deploy");
+    finding.note(match volume {
+        Some(_) => "Each node has its own local volume of this name, and a new one is empty.",
+        None => "If all nodes mount it, list it under `shared-paths` in `nodes.yml`.",
+    });
+    finding.help(format!("copy the {kind} to the new node before the deploy"));
     true
 }
 
