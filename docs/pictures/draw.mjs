@@ -73,7 +73,7 @@ const pictures = {
   },
   async map() {
     await page.setContent(run(copy("plan/connected", "map"), "plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", "shop", "--format", "html"));
-    await page.addStyleTag({ content: "#map { padding: 1px 16px 16px } #map h2 { margin-top: 12px }" });
+    await page.addStyleTag({ content: "#map { margin-top: 16px; padding: 1px 16px 16px } #map h2 { margin-top: 12px }" });
     await page.locator("#map").screenshot({ path: join(here, "map.png") });
   },
 };
