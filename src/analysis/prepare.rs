@@ -165,7 +165,6 @@ impl Prepared<'_> {
     }
 
     /// Returns the calls of the stack, which was prepared with these sources.
-    #[expect(dead_code, reason = "the views of the table follow")]
     pub(crate) fn calls(&self, sources: &Sources) -> &Calls {
         self.calls.get_or_init(|| Calls::new(&self.stack, sources))
     }

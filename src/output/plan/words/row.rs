@@ -92,8 +92,8 @@ pub(in crate::output::plan) fn rows_after(plan: &Plan, failure: &Failure) -> Vec
     let row = |(at, service): (usize, &Service)| {
         let (before, moves) = (task_count(plan, at), failure.moves_of(at));
         let kept = nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
-        let moved = moves.iter().filter(|_| !service.is_rejected());
-        let moved = moved.filter_map(|it| match it.outcome {
+        let started = moves.iter().filter(|_| !service.is_rejected());
+        let started = started.filter_map(|it| match it.outcome {
             Outcome::To(node) => Some(node),
             _ => None,
         });
@@ -113,7 +113,7 @@ pub(in crate::output::plan) fn rows_after(plan: &Plan, failure: &Failure) -> Vec
                 }
             }
         };
-        let nodes = places(plan, kept.chain(moved));
+        let nodes = places(plan, kept.chain(started));
         RowAfter { name: service.name.to_owned(), before, after, nodes }
     };
     let own = plan.services.iter().enumerate().filter(|it| it.1.key.is_some());
