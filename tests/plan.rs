@@ -713,7 +713,10 @@ fn two_stacks(blog: &str, shop: &str) -> Folder {
 fn headline_fails_if_one_of_several_stacks_is_refused() {
     for (blog, headline) in [
         (WEB, "blog_web and shop_web both publish port 80"),
-        ("services: {web: {image: 'nginx:1.27', replica: 2}}\n", "Docker refuses the stack blog"),
+        (
+            "services: {web: {image: 'nginx:1.27', replica: 2}}\n",
+            "Docker refuses the other stack blog",
+        ),
     ] {
         let folder = two_stacks(blog, WEB);
         for (options, sign) in [("", "✗"), (" -q", "✗"), (" --format markdown", "### ⛔")] {

@@ -36,7 +36,7 @@ pub(super) struct Arguments {
     pub stack: Stack,
     #[command(flatten)]
     pub deploy: DeployWords,
-    /// As in `docker stack deploy`: remove services that are not in the file any more
+    /// Remove services that are not in the file any more
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub prune: Option<bool>,
     #[command(flatten)]
@@ -213,7 +213,7 @@ fn refusals(requested: &[String], together: &Together) -> Vec<String> {
     let mut clauses = Vec::new();
     if !refused.is_empty() {
         let stacks = plural(refused.len(), "stack");
-        clauses.push(format!("Docker refuses the {stacks} {}", few(&refused)));
+        clauses.push(format!("Docker refuses the other {stacks} {}", few(&refused)));
     }
     for (port, holder, service) in together.port_conflicts() {
         clauses.push(format!("{holder} and {service} both publish port {port}"));

@@ -77,7 +77,7 @@ pub(super) fn run(
     let out = terminal.out();
     match (args.format, exact) {
         (ListFormat::Json, _) => {
-            json(&chosen.iter().copied().map(Row::of).collect::<Vec<_>>(), out)?
+            json(&chosen.iter().copied().map(Row::of).collect::<Vec<_>>(), out)?;
         }
         (ListFormat::Human, Some(entry)) => page(entry, width, out)?,
         (ListFormat::Human, None) if is_gone => {

@@ -27,7 +27,7 @@ pub(super) fn docker_note(problem: &Problem) -> Option<Sentence> {
         }
         Step::Networks => format!("{stops} Nothing is created yet."),
         Step::Secrets | Step::Configs | Step::Services => {
-            format!("{stops} Docker has created the networks, but no service.")
+            format!("{stops} It creates the networks, but no service.")
         }
         Step::Manager => format!("{stops} Other parts of the stack can already be deployed."),
     };

@@ -102,7 +102,11 @@ fn compares_the_whole_swarm_with_a_repository() {
     manager.folder.write("deploy.sh", "docker stack deploy -c stack.yml shop\n");
     manager.state().task("shop_web.1 n1 running running");
     let command = "diff --live --exit-code";
-    expect(&manager.run(command), 0, &["the swarm runs what the files say"]);
+    expect(
+        &manager.run(command),
+        0,
+        &["the swarm runs what the files say", "Not checked:", "variable TAG"],
+    );
     manager.state().set_last("failed");
     manager.state().task("shop_web.1 - pending running no suitable node");
     expect(&manager.run(command), 1, &["0 of 1 task runs: no suitable node", "not: ✓"]);
