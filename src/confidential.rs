@@ -61,6 +61,11 @@ pub(crate) fn is_outside(text: &str) -> bool {
     with_outside(|it| it.paths.contains_key(text))
 }
 
+/// Returns whether a file outside the repository may have set a variable.
+pub(crate) fn is_outside_variable(name: &str) -> bool {
+    with_outside(|it| it.names.contains(name))
+}
+
 /// Returns the files outside the repository that were read.
 pub(crate) fn outside_files() -> Vec<PathBuf> {
     with_outside(|it| it.paths.values().cloned().collect())
@@ -106,7 +111,7 @@ impl<'a> Confidential<'a> {
             // A deploy tool has variables of its own.
             None => secret::is_secret_name(name),
         };
-        is_secret || with_outside(|it| it.names.contains(name))
+        is_secret || is_outside_variable(name)
     }
 
     /// Whether a stack file or an env file is outside the repository.

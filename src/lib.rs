@@ -155,6 +155,9 @@ pub mod suppression;
 /// The tools that deploy stacks, and how each differs from `docker stack deploy`.
 mod tools;
 
+/// The values that the author of a stack must not learn.
+mod confidential;
+
 /// Which service calls which host, and what that host resolves to.
 mod calls;
 
@@ -166,9 +169,6 @@ pub mod rules;
 
 /// Explanations of Docker's error messages.
 pub mod explain;
-
-/// The values that the author of a stack must not learn.
-mod confidential;
 
 /// A team's own rules, as JSON Schemas.
 mod policy;

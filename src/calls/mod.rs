@@ -10,6 +10,7 @@ pub(crate) mod broken;
 mod call;
 pub(crate) mod config;
 mod dns;
+mod hide;
 mod locate;
 pub(crate) mod networks;
 pub(crate) mod routes;
@@ -29,6 +30,7 @@ use std::ops::Range;
 use rustc_hash::FxHashMap;
 
 use crate::calls::dns::{Dns, Member};
+use crate::calls::hide::HiddenPlaces;
 use crate::source::Sources;
 use crate::stack::Stack;
 
@@ -48,6 +50,7 @@ impl Calls {
     /// Finds and resolves the calls of a stack whose surroundings and neighbors are set.
     pub(crate) fn new(stack: &Stack, sources: &Sources) -> Self {
         let (mut table, dns) = (Self::default(), Dns::new(stack));
+        let hidden = HiddenPlaces::new(stack, sources);
         for service in &stack.services {
             let (caller, start) = (Member::own(service, stack), table.calls.len());
             if start > MAX_CALLS {
@@ -57,6 +60,7 @@ impl Calls {
             settings::read_image(caller, stack, &mut table.calls);
             config::read(caller, stack, &mut table.calls);
             if start < table.calls.len() {
+                table.calls[start..].iter_mut().for_each(|it| hidden.apply(it));
                 dns.resolve_all(caller, &mut table.calls[start..]);
                 table.by_service.insert(service.name.value.clone(), start..table.calls.len());
             }
@@ -97,6 +101,8 @@ pub(crate) fn all_of_neighbors(stack: &Stack) -> Vec<Call> {
             break;
         }
         settings::read(caller, None, &mut calls);
+        // The variables of another stack are not known, so each may be secret.
+        calls[start..].iter_mut().filter(|it| it.place.is_interpolated()).for_each(hide::reduce);
         dns.resolve_all(caller, &mut calls[start..]);
     }
     calls

@@ -90,10 +90,13 @@ struct Reader<'a> {
 impl Reader<'_> {
     fn variables(&mut self) {
         let all = &self.caller.service.value.environment;
+        // A port from a variable or from another file may be a hidden value.
         let ports = all.iter().filter_map(|it| {
-            Some((it.name.strip_suffix("PORT")?, known_items(&it.value).next()?.parse().ok()?))
+            let prefix = it.name.strip_suffix("PORT")?;
+            let port = it.value.as_ref().filter(|it| !it.place.is_interpolated())?;
+            Some(((prefix, port.span().source), port.parse().ok()?))
         });
-        let ports: FxHashMap<&str, u16> = ports.collect();
+        let ports: FxHashMap<_, u16> = ports.collect();
         // The values of the shell differ between the machines that deploy.
         for variable in all.iter().filter(|it| !it.from_shell) {
             let Some(text) = &variable.value else { continue };
@@ -102,7 +105,7 @@ impl Reader<'_> {
             self.setting(name, text, 0, source);
             // `DB_PORT` belongs to `DB_HOST`.
             if let ([call], Some(prefix)) = (&mut self.calls[first..], name.strip_suffix("HOST")) {
-                call.port = call.port.or(ports.get(prefix).copied());
+                call.port = call.port.or(ports.get(&(prefix, text.span().source)).copied());
             }
         }
     }

@@ -77,11 +77,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let exposed: Vec<u32> =
         stack.images.config(service).into_iter().flat_map(ImageConfig::tcp_ports).collect();
     let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };
-    let (name, part) = (code(&service.name.value), routes.map_or("the middlewares of ", |_| ""));
+    let (name, subject) = (code(&service.name.value), routes.map_or("the middlewares of ", |_| ""));
     found
         .report(
             first.name.place,
-            format!("Traefik ignores {part}{name}, because no label sets its port"),
+            format!("Traefik ignores {subject}{name}, because no label sets its port"),
         )
         .help(format!(
             "add the label `traefik.http.services.NAME.loadbalancer.server.port={port}`"

@@ -78,15 +78,15 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let (lost, stack) = (lost_names(diff), deployment.stack);
-    if lost.is_empty() {
+    let (names, stack) = (lost_names(diff), deployment.stack);
+    if names.is_empty() {
         return;
     }
     let outside = all_of_neighbors(stack);
     let own = found.calls().iter().map(|it| (it, true));
     let mut reported = FxHashSet::default();
     for (call, is_own) in own.chain(outside.iter().map(|it| (it, false))) {
-        let Some(name) = lost.iter().find(|it| it.breaks(call, stack, diff.running)) else {
+        let Some(name) = names.iter().find(|it| it.breaks(call, stack, diff.running)) else {
             continue;
         };
         let Some(loss) = Loss::of(name, diff, stack) else { continue };
