@@ -186,18 +186,6 @@ pub(crate) enum NameKind {
     Hostname,
 }
 
-impl NameKind {
-    /// Returns the name that machine-readable output uses.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::Short => "short",
-            Self::Full => "full",
-            Self::Alias => "alias",
-            Self::Hostname => "hostname",
-        }
-    }
-}
-
 /// The addresses that Docker returns for a name of a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Answer {

@@ -3,8 +3,6 @@
 //!
 //! [`settings`] and [`config`] find the addresses, and [`dns`] resolves them.
 
-#![allow(dead_code, unused_imports, reason = "the views of the table follow")]
-
 mod address;
 pub(crate) mod broken;
 mod call;
@@ -20,10 +18,10 @@ pub(crate) mod traefik_rule;
 
 pub(crate) use address::first_host;
 pub(crate) use call::{
-    Answer, Balancing, Call, FilePart, NameKind, Resolution, Role, ServiceId, Source, TASKS, Target,
+    Answer, Balancing, Call, NameKind, Resolution, Role, ServiceId, Source, TASKS,
 };
 pub(crate) use config::Program;
-pub(crate) use routes::{Route, routes};
+pub(crate) use routes::routes;
 
 use std::ops::Range;
 

@@ -1,20 +1,17 @@
 //! The Traefik labels of a service, and the public routes that they define.
 
 use crate::calls::traefik_rule::matchers;
-use crate::source::{Named, Place};
+use crate::source::Named;
 use crate::stack::Service;
 use crate::stack::model::{Labels, Text};
 
 /// A host under which Traefik sends requests to a service.
 #[derive(Clone, Debug)]
 pub(crate) struct Route {
-    pub router: String,
     /// The host, with `${NAME}` for each unknown part.
     pub host: String,
     /// The first path or path prefix that the router asks for.
     pub path: Option<String>,
-    /// The location of the router's rule.
-    pub place: Place,
 }
 
 /// Returns the routes of a service in the order of its labels. Routers for the same host and path, as for
@@ -23,7 +20,7 @@ pub(crate) fn routes(service: &Service) -> Vec<Route> {
     let mut found: Vec<Route> = Vec::new();
     for label in of_service(service) {
         let router = router(&label.name).filter(|it| it.1.eq_ignore_ascii_case("rule"));
-        let (Some((router, _)), Ok(matchers)) = (router, matchers(&label.value)) else { continue };
+        let (Some(_), Ok(matchers)) = (router, matchers(&label.value)) else { continue };
         let values = |names: [&'static str; 2]| {
             matchers.iter().filter(move |it| names.contains(&it.name)).flat_map(|it| &it.values)
         };
@@ -32,10 +29,8 @@ pub(crate) fn routes(service: &Service) -> Vec<Route> {
         for host in values(["Host", "HostSNI"]).filter(|it| !matches!(**it, "" | "*")) {
             if !found.iter().any(|it| it.host == *host && it.path.as_deref() == path.copied()) {
                 found.push(Route {
-                    router: router.to_owned(),
                     host: (*host).to_owned(),
                     path: path.map(|it| (*it).to_owned()),
-                    place: label.value.place,
                 });
             }
         }

@@ -1,4 +1,4 @@
-//! The servers of HAProxy.
+//! The servers in `haproxy.cfg`.
 
 use crate::calls::config::{Upstream, lines, make_sticky};
 

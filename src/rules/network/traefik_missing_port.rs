@@ -38,7 +38,9 @@
 use crate::diagnostic::Severity;
 use crate::image::facts::ImageConfig;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{has_open_label, hides, of_service, router, wants_label};
+use crate::rules::traefik::{
+    could_have_option, has_open_label, of_service, only_reader_around, router, wants_label,
+};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::model::Text;
@@ -68,7 +70,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     };
     let middleware = || {
         let first = labels.iter().find(|it| it.name.to_ascii_lowercase().contains(".middlewares."));
-        first.filter(|_| !hides(service, wants_label(stack)))
+        first.filter(|_| is_read(&labels, stack))
     };
     let Some(first) = routes.or_else(middleware) else { return };
     if labels.iter().any(names_port) || has_open_label(service) {
@@ -86,4 +88,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .help(format!(
             "add the label `traefik.http.services.NAME.loadbalancer.server.port={port}`"
         ));
+}
+
+/// Whether Traefik certainly reads the labels of a service that they do not turn off.
+fn is_read(labels: &[&Named<Text>], stack: &Stack) -> bool {
+    let reads_all = |proxy| !could_have_option(proxy, "providers.") && !wants_label(stack);
+    labels.iter().any(|it| it.name.eq_ignore_ascii_case("traefik.enable"))
+        || only_reader_around(stack, |it| it.services).is_some_and(reads_all)
 }

@@ -42,7 +42,7 @@
 //! |---|---|
 //! | nginx | `server tasks.api:8080 resolve`, with `zone` and `resolver 127.0.0.11` |
 //! | Caddy | `dynamic a tasks.api 8080` |
-//! | HAProxy | `server-template api 10 tasks.api:8080`, with `resolvers` |
+//! | `haproxy` | `server-template api 10 tasks.api:8080`, with `resolvers` |
 //! | Traefik | labels on the service, without `lbswarm` |
 //!
 //! ## Source
@@ -78,7 +78,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         };
         if target.answer != Answer::VirtualAddress
-            || !target.service.find(stack).is_some_and(|it| has_several_tasks(it))
+            || !target.service.find(stack).is_some_and(|it| has_several_tasks(it, stack))
         {
             continue;
         }
@@ -105,8 +105,8 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Reports sticky sessions of a service that tells Traefik to use its virtual address.
-fn check_labels(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if !has_several_tasks(service) || may_skip_virtual_ip(service) {
+fn check_labels(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    if !has_several_tasks(service, stack) || may_skip_virtual_ip(service) {
         return;
     }
     let labels = of_service(service);
@@ -125,7 +125,9 @@ fn check_labels(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         .help("remove this label, so that Traefik connects to the tasks");
 }
 
-fn has_several_tasks(service: &Service) -> bool {
+fn has_several_tasks(service: &Service, stack: &Stack) -> bool {
     replicas(service).is_some_and(|it| it > 1)
-        || mode(service) == "global" && !may_have_one_node(service)
+        || mode(service) == "global"
+            && !stack.surroundings.has_one_node
+            && !may_have_one_node(service)
 }
