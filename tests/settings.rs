@@ -224,7 +224,7 @@ fn the_baseline_of_the_settings_applies_in_every_directory() {
     let below = below.args(["check", "stack.yml"]).current_dir(folder.path().join("shop"));
     assert!(below.output().unwrap().status.success());
 
-    folder.write("shop/stack.yml", stack.replace("}", ", API_TOKEN: r8Zp2Lk6Wq9Tn4Bx}"));
+    folder.write("shop/stack.yml", stack.replace('}', ", API_TOKEN: r8Zp2Lk6Wq9Tn4Bx}"));
     assert_eq!(folder.run("check shop/stack.yml").code, 1);
 }
 

@@ -101,7 +101,7 @@ fn a_label_with_an_unset_value_still_defines_its_middleware() {
 fn an_undeclared_network_fails_unless_another_file_may_declare_it() {
     let repository = Repository::new(&[("stack.yml", &stack("    networks: [back]\n"))]);
     assert_eq!(repository.errors(), ["undefined-network"]);
-    repository.0.write("db/stack.yml", &stack("networks:\n  back:\n"));
+    repository.0.write("db/stack.yml", stack("networks:\n  back:\n"));
     assert!(repository.errors().is_empty());
     assert!(repository.rules("check", "warning").contains(&"undefined-network".to_owned()));
     repository.0.write(DEPLOY.0, DEPLOY.1);
@@ -141,7 +141,7 @@ fn a_missing_file_is_an_error_only_if_it_should_be_here() {
     ] {
         let repository = Repository::new(&[DEPLOY, ("stack.yml", &text(path)), evidence]);
         assert!(repository.errors().is_empty(), "{path}");
-        repository.0.write("stack.yml", &text("other.yml"));
+        repository.0.write("stack.yml", text("other.yml"));
         assert_eq!(repository.errors(), ["missing-file"]);
     }
 }
@@ -180,7 +180,7 @@ fn a_file_of_the_same_name_is_not_the_base() {
     assert_eq!(repository.stacks(), ["b/stack.yml"]);
     assert!(!repository.run("check --fix --diff").contains("-version"));
     repository.0.write(".gitignore", "a/stack.yml\n");
-    repository.0.write("a/stack.yml", &stack(""));
+    repository.0.write("a/stack.yml", stack(""));
     git(repository.0.path(), &["add", "-f", "."]);
     assert_eq!(repository.stacks(), ["a/stack.yml+a/ours.yml", "b/stack.yml"]);
 }
@@ -188,7 +188,7 @@ fn a_file_of_the_same_name_is_not_the_base() {
 #[test]
 fn a_committed_stack_counts_although_git_would_ignore_it() {
     let repository = Repository::new(&[("stack.yml", &stack("")), (".gitignore", "*.yml\n")]);
-    repository.0.write("scratch/stack.yml", &stack(""));
+    repository.0.write("scratch/stack.yml", stack(""));
     assert_eq!(repository.stacks(), ["stack.yml"]);
 }
 
@@ -282,9 +282,9 @@ fn files_may_exist_where_the_stack_file_is_copied() {
 
     let script = |files: &str| format!("scp -r {files} m1:\nssh m1 {}", DEPLOY.1);
     let repository = Repository::new(&[("stack.yml", &text), ("conf/other.yml", "a: 1\n")]);
-    repository.0.write("deploy.sh", &script("stack.yml"));
+    repository.0.write("deploy.sh", script("stack.yml"));
     assert!(repository.errors().is_empty());
-    repository.0.write("deploy.sh", &script("stack.yml conf"));
+    repository.0.write("deploy.sh", script("stack.yml conf"));
     assert_eq!(repository.errors(), ["missing-file"]);
 }
 
@@ -321,7 +321,7 @@ fn diff_refuses_no_stack_that_another_file_may_complete() {
     assert!(repository.errors().is_empty());
     let warnings = repository.rules("check", "warning");
     assert_eq!(warnings.iter().filter(|it| *it == "undefined-network").count(), 1);
-    repository.0.write("stack.yml", &own.replace("web:1.4", "web:1.5"));
+    repository.0.write("stack.yml", own.replace("web:1.4", "web:1.5"));
     git(
         repository.0.path(),
         &["-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "a"],
