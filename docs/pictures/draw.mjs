@@ -69,7 +69,7 @@ const pictures = {
   },
   async plan() {
     await page.setContent(run(copy("plan/healthy", "plan"), "plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", "shop", "--format", "html"));
-    await page.screenshot({ path: join(here, "plan.png") });
+    await page.screenshot({ path: join(here, "plan.png"), fullPage: true, clip: { x: 0, y: 0, width: 1100, height: 1275 } });
   },
   async map() {
     await page.setContent(run(copy("plan/connected", "map"), "plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", "shop", "--format", "html"));
