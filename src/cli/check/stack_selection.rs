@@ -106,6 +106,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
         choose::with_options(deploy, &options);
         deploy.requested_flags = args.deploy.flags(args.prune);
         if args.live.live {
+            deploy.read_shared_paths(&deploy::Workspace::disk());
             deploy.nodes = None;
         }
         if global.verbose {
