@@ -43,7 +43,6 @@ use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{command_line, named, program};
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::field::Field;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
@@ -102,7 +101,8 @@ fn may_serve_api(service: &Service) -> bool {
     let serves = |word: &str| {
         ["dind", "dockerd", "podman", "socat", "ssh"].iter().any(|it| word.contains(it))
     };
-    Field::of(&service.image).is_unknown()
+    // An unknown tag may be `dind`.
+    text(service.image.as_ref()).contains("${")
         || program(service).is_none_or(|it| it == "docker" || it.contains("socket-proxy"))
         || serves(text(service.image.as_ref()))
         || command_line(service).any(|it| serves(it))
