@@ -79,7 +79,7 @@ fn a_file_that_compose_runs_keeps_the_keys_that_swarm_ignores() {
     let text = format!("{GLOBAL}    container_name: web\n");
     for (command, is_kept) in [("docker compose -f shop.yml up", true), ("true", false)] {
         let folder = folder(&[DEPLOY, ("shop.yml", &text), ("try.sh", command)]);
-        folder.run("check --fix --unsafe-fixes");
+        folder.run("check --fix --unsafe-fixes --show info");
         let fixed = fs::read_to_string(folder.path().join("shop.yml")).unwrap();
         assert_eq!(fixed.contains("container_name"), is_kept, "{fixed}");
     }
