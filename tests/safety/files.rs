@@ -119,7 +119,7 @@ fn a_preview_shows_only_the_lines_that_a_fix_changes() {
         let rest = "    secrets: [pg_password]\nsecrets:\n  pg_password: {external: true}\n";
         let mistake = if fix.is_empty() { STACK.replace("2}", "\"2\"}") } else { STACK.to_owned() };
         repository.write("stack.yml", format!("{mistake}    {line}\n{rest}"));
-        let out = repository.run("check --diff --unsafe-fixes stack.yml").out;
+        let out = repository.run("check --diff --unsafe-fixes --show info stack.yml").out;
         let mut changed = out.lines().skip(2).filter(|it| it.starts_with(['-', '+'])).peekable();
         assert!(changed.peek().is_some() && out.contains(fix), "{out}");
         assert!(changed.all(|it| !it.contains("secrets")), "{out}");

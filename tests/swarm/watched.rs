@@ -145,7 +145,10 @@ fn watched(
         ["watch", "--format", "json", "--timeout", "4m", "-H", host, "--", "docker", "-H", docker];
     let deploy =
         ["stack", "deploy", "--resolve-image", "never", "-c", file.to_str().unwrap(), row.name];
-    let done = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
+    // Linux divides the CPU among process sessions. In a shared one, all cases would get as little as
+    // one daemon of the lab.
+    let done = Command::new("setsid")
+        .args(["--wait", env!("CARGO_BIN_EXE_swarm-plan")])
         .args([&words[..], &deploy].concat())
         .current_dir(file.parent().unwrap())
         .output()
