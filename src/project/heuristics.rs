@@ -193,7 +193,8 @@ pub(super) fn stacks(
 
 /// Returns the names of the external networks that a file declares.
 fn external_networks(world: &World, file: &str) -> Vec<String> {
-    let root = yaml::parse(SourceId::default(), &world.tree.text(file).unwrap_or_default()).root;
+    let root =
+        yaml::parse(SourceId::default(), &world.tree.text_to_guess(file).unwrap_or_default()).root;
     let networks = root.get("networks").and_then(Node::as_map).map_or(&[][..], |it| &it.entries);
     let external = networks.iter().filter(|it| it.node.get("external").is_some());
     external

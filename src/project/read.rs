@@ -17,9 +17,6 @@ use crate::tools::{DOKPLOY_NETWORK, Tool};
 
 const THREADS: usize = 4;
 
-/// The size in bytes above which only the name of a file decides whether it is a stack file.
-const MAX_PARSED: u64 = 4 << 20;
-
 #[derive(Debug, Default)]
 pub(super) struct ClassifiedFiles {
     pub(super) stack_files: BTreeMap<String, StackFile>,
@@ -80,8 +77,7 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> 
     let named = discover::kind_of(path::name(path).as_ref());
     let size = if is_script { 0 } else { tree.texts.size(&tree.path(path)).unwrap_or(0) };
     if size > MAX_SCRIPT as u64 {
-        let stack_file =
-            named.filter(|_| size <= MAX_PARSED).and_then(|_| StackFile::read(&tree.text(path)?));
+        let stack_file = named.and_then(|_| StackFile::read(&tree.text_to_guess(path)?));
         let is_stack = named == Some(discover::Kind::Stack);
         let stack_file = stack_file.or_else(|| is_stack.then(StackFile::broken))?;
         return Some((path.to_owned(), FileClass::StackFile(stack_file, None)));

@@ -30,6 +30,13 @@ impl<'a> Tree<'a> {
         source::decode(self.texts.read(&self.path(path)).ok()?).ok()
     }
 
+    /// Like [`Self::text`], but `None` for a file that is too large to be searched for hints.
+    pub(super) fn text_to_guess(&self, path: &str) -> Option<String> {
+        const MAX_BYTES: u64 = 4 << 20;
+        let is_large = self.texts.size(&self.path(path)).is_ok_and(|it| it > MAX_BYTES);
+        if is_large { None } else { self.text(path) }
+    }
+
     /// Converts a path relative to the root to an absolute path.
     pub fn path(&self, path: &str) -> PathBuf {
         self.root.join(Path::new(path))

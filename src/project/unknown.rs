@@ -67,7 +67,7 @@ pub(super) fn record(
             |it: &&String| world.stack_files.get(*it).is_some_and(|it| it.is_unreadable);
         for file in stack.files.iter().filter(|_| is_guessed).filter(is_broken) {
             // YAML has no anchors across files, so a tool has to concatenate them.
-            let text = tree.text(file).unwrap_or_default();
+            let text = tree.text_to_guess(file).unwrap_or_default();
             let own: FxHashSet<_> = names_after('&', &text).collect();
             for alias in names_after('*', &text).filter(|it| !own.contains(it)) {
                 if let Some(path) = anchors.get_or_init(|| shared_anchors(world)).get(alias) {
@@ -123,7 +123,7 @@ fn runs_elsewhere(scripts: &[&Script], stack: &Deployment) -> bool {
 fn suspected_marks(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<String> {
     let mut found = Vec::new();
     for file in &stack.files {
-        let text = world.tree.text(file).unwrap_or_default();
+        let text = world.tree.text_to_guess(file).unwrap_or_default();
         found.extend(marks::suspected_marks(&text).into_iter().map(str::to_owned));
         let mut keys = marks::variable_keys(&text).peekable();
         let renders = |line: &str| line.contains(path::name(file)) && line.contains("template");
@@ -198,7 +198,7 @@ fn shared_anchors(world: &World) -> FxHashMap<String, String> {
     for file in &world.tree.files {
         let is_yaml = matches!(file.rsplit_once('.'), Some((_, "yml" | "yaml")));
         if is_yaml && world.stack_files.get(file).is_none_or(|it| !it.has_services) {
-            let text = world.tree.text(file).unwrap_or_default();
+            let text = world.tree.text_to_guess(file).unwrap_or_default();
             anchors.extend(names_after('&', &text).map(|it| (it.to_owned(), file.clone())));
         }
     }

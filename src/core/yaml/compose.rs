@@ -17,6 +17,9 @@ pub(super) const NONE: Id = u32::MAX;
 /// The maximum number of nodes in a document, and of comments. A tree of this size needs about 150 MB.
 pub(super) const MAX_NODES: usize = 1_000_000;
 
+/// The most nodes for which room is made in advance. A large text may be a single value.
+const MANY_NODES: usize = MAX_NODES / 8;
+
 /// The maximum number of aliases with an unknown anchor that are recorded.
 const MAX_UNKNOWN: usize = 1000;
 
@@ -110,7 +113,7 @@ pub(super) fn compose_json(text: &str) -> (Graph<'_>, ParseEnd) {
 
 fn compose_by<'t>(mut parser: Parser<'t>, text: &'t str) -> (Graph<'t>, ParseEnd) {
     let mut graph = Graph::default();
-    graph.nodes.reserve((text.len() / 8).min(MAX_NODES));
+    graph.nodes.reserve((text.len() / 8).min(MANY_NODES));
     let failure = read_document(&mut parser, &mut graph).err();
     if failure.is_some() || graph.beyond.is_some() {
         graph.end = text.len() as u32;
@@ -165,6 +168,10 @@ fn read_nodes<'t>(
             EventKind::ListStart { flow } => Shape::List { flow, first: NONE, len: 0 },
             EventKind::MapStart { flow } => Shape::Map { flow, first: NONE, len: 0 },
         };
+        // Growing by steps would need twice the memory at the limit.
+        if graph.nodes.len() == MANY_NODES {
+            graph.nodes.reserve_exact(MAX_NODES - MANY_NODES);
+        }
         if graph.nodes.len() >= MAX_NODES {
             graph.beyond = Some((start, end));
             return Ok(true);
