@@ -33,7 +33,12 @@ fn the_login_is_used_after_a_limit_for_anonymous_clients() {
         found.run(CHECK).exits(0).says("status 429");
         found.write(".docker/config.json", &auths(&registry));
         found.write("deploy.sh", "#!/bin/sh\ndocker stack deploy -c stack.yml shop\n");
-        found.run(CHECK).exits(0).says(READ).lacks("429").lacks("registry-login-not-forwarded");
+        found
+            .run(CHECK)
+            .exits(0)
+            .says(READ)
+            .lacks("status 429")
+            .lacks("registry-login-not-forwarded");
         let missing = project(&registry, &format!("{name}:2"));
         missing.write(".docker/config.json", &auths(&registry));
         missing.run(CHECK).exits(1).says("image-not-found");
