@@ -1,4 +1,4 @@
-//! Finds network addresses in a text: URLs, `host:port`, connection strings, and lists of them.
+//! Finds network addresses in a string: URLs, `host:port`, connection strings, and lists of them.
 
 use std::net::Ipv4Addr;
 use std::ops::Range;
@@ -16,7 +16,7 @@ pub(super) struct Address {
     pub is_guess: bool,
 }
 
-/// What the context of a text says about its content.
+/// The kind of value that a string is expected to hold, given where it is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Expect {
     /// A single word is a host.
@@ -42,13 +42,13 @@ const SWITCHES: &[&str] = &["auto", "false", "no", "none", "null", "off", "on", 
 /// The schemes of URLs whose authority is not a host.
 const HOSTLESS: &[&str] = &["azblob", "file", "gs", "npipe", "s3", "s3a", "sqlite", "unix"];
 
-/// Returns the host of the first URL or `host:port` in a text.
+/// Returns the host of the first URL or `host:port` in `text`.
 pub(crate) fn first_host(text: &str) -> Option<&str> {
     let mut all = addresses(text, Expect::Address).into_iter();
     all.find(|it| !it.is_guess).map(|it| &text[it.host])
 }
 
-/// Returns the addresses in a text. A host with an unknown part, which is written `${NAME}`, is left out.
+/// Returns the addresses in `text`. Skips hosts that contain an unknown value such as `${NAME}`.
 pub(super) fn addresses(text: &str, expect: Expect) -> Vec<Address> {
     let mut scanner = Scanner { text, found: Vec::new() };
     if expect == Expect::Anything && !text.contains([':', '=']) && !text.contains(TASKS) {
@@ -143,7 +143,7 @@ impl Scanner<'_> {
 
     /// Adds the addresses of a list without URLs.
     fn list(&mut self, list: &str, expect: Expect) {
-        // What precedes `@` is a user and a password, which may have any character.
+        // The password before `@` can contain any character, including another `@`.
         let has_user = list.split_once('@').is_some_and(|(user, _)| user.contains(':'));
         let hosts = if has_user { list.rsplit('@').next().unwrap_or(list) } else { list };
         let is_settings = list.contains('=');

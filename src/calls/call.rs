@@ -105,12 +105,12 @@ impl Source {
     }
 }
 
-/// What a service does with an address.
+/// How a service uses an address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {
     Connect,
     Listen,
-    /// It tells its peers or clients to connect there.
+    /// The service advertises the address to its peers or clients.
     Advertise,
     /// It only shows or compares the name, or gives it to a browser.
     Public,
@@ -127,7 +127,7 @@ pub(crate) enum Balancing {
     Sticky,
 }
 
-/// What a host means in the containers of the caller.
+/// The result of resolving a host name in the caller's containers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Resolution {
     Service(Target),

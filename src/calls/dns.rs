@@ -296,7 +296,7 @@ impl<'a> Dns<'a> {
         }
     }
 
-    /// Resolves a name that is no domain, and that no known service has.
+    /// Resolves a name that is neither a domain nor the name of a known service.
     fn without_service(&self, caller: Member<'a>, query: &Query) -> Resolution {
         let stack = self.stack;
         let open = self.index().open.iter().filter(|_| !query.wants_tasks);

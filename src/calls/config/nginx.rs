@@ -27,7 +27,7 @@ pub(super) fn groups(content: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Returns the addresses that requests are passed to. `groups` are names that are no hosts.
+/// Returns the addresses that nginx passes requests to. The names in `groups` are not hosts.
 ///
 /// The setting is `resolve` or `set` for an address that nginx does not resolve when it starts.
 pub(super) fn upstreams<'a>(content: &'a str, groups: &FxHashSet<&str>) -> Vec<Upstream<'a>> {
