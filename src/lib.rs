@@ -123,110 +123,48 @@
 
 #![cfg_attr(test, expect(clippy::disallowed_methods, reason = "tests read recorded answers"))]
 
-// The modules are in the order of the data flow, and each uses only those above it.
-// `tests/project.rs` enforces this.
+// Each folder uses only those above it. `tests/conventions.rs` enforces this.
 #[doc(inline)]
 pub use swarm_plan_core::{
     cluster, hidden, image, plan, ports, rollout, scheduler, secret, sentence, source, stack,
     swarm, unused, value, watch, yaml,
 };
+use swarm_plan_core::{parallel, plural};
 
-/// Counts with the right form of their noun.
-mod plural;
+mod secrecy;
 
-/// The progress bar of long commands.
-mod progress;
+mod deployers;
 
-/// Findings, each with a message, its locations and an optional fix.
-pub mod diagnostic;
-
-/// Explains errors that are caused by invisible characters.
-mod invisible;
-
-/// Edits of YAML files that preserve the formatting. Rules build their fixes from them.
-pub mod edit;
-
-/// Collects the findings of a stack, up to a limit for each rule.
-pub mod found;
-
-/// Comments in a stack file that silence rules.
-pub mod suppression;
-
-/// The tools that deploy stacks, and how each differs from `docker stack deploy`.
-mod tools;
-
-/// The values that the author of a stack must not learn.
-mod confidential;
-
-/// Which service calls which host, and what that host resolves to.
-mod calls;
-
-/// The definition of a rule.
-pub mod rule;
-
-/// All rules, each with its messages and its page in one file.
 pub mod rules;
+#[doc(inline)]
+pub use rules::framework::{diagnostic, edit, found, rule, suppression};
 
-/// Explanations of Docker's error messages.
-pub mod explain;
-
-/// A team's own rules, as JSON Schemas.
-mod policy;
-
-/// The settings file, which selects rules and their severities.
-pub mod settings;
-
-/// Loads a stack and runs the rules on it.
 pub mod analysis;
+#[doc(inline)]
+pub use analysis::{fix, settings};
 
-/// Applies fixes, and verifies that they change nothing else.
-pub mod fix;
+mod repository;
+#[doc(inline)]
+pub use repository::{disk, project};
 
-/// The checks that a report could not make.
-mod not_checked;
+#[expect(clippy::disallowed_methods, reason = "requests have a time limit, and need logins")]
+mod remote;
+#[doc(inline)]
+pub use remote::engine;
 
-/// Reports in all formats.
-pub mod output;
-
-/// Writes a stack file for a running stack.
-mod export;
-
-/// Access to the file system and to Git.
-#[expect(clippy::disallowed_methods, reason = "this module reads the disk for the others")]
-pub mod disk;
-
-/// Finds the stacks of a repository from its deploy scripts, its settings and its file names.
-pub mod project;
-
-/// Runs work on all CPUs.
-mod parallel;
-
-/// A read-only client for the Docker Engine API.
-#[expect(clippy::disallowed_methods, reason = "requests have a time limit")]
-pub mod engine;
-
-/// Manifests and configs of images, read from registries.
-#[expect(clippy::disallowed_methods, reason = "it reads Docker's logins and a cache")]
-mod registry;
-
-/// Looks up the images of a deploy at the manager and in registries.
-#[expect(clippy::disallowed_methods, reason = "lookups have a time limit")]
-mod images;
-
-/// One deploy, the same for all commands and for the language server.
 #[expect(clippy::disallowed_methods, reason = "the inputs of a deploy are files and variables")]
 mod deploy;
 
-/// One side of a comparison: a stack and the specs that its deploy sends.
-pub mod side;
+pub mod output;
+#[doc(inline)]
+pub use output::explain;
 
-/// The language server.
 #[expect(clippy::disallowed_methods, reason = "the server reads the files of a workspace")]
 pub mod lsp;
 
-/// The command line.
 #[expect(clippy::disallowed_methods, reason = "commands read and write files")]
 pub mod cli;
 
-/// Deprecated items of earlier releases.
 mod compat;
+#[doc(inline)]
+pub use compat::side;

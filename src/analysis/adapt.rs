@@ -3,13 +3,13 @@
 
 use crate::analysis::prepare::Context;
 use crate::cluster::running::Running;
+use crate::deployers::Flags;
 use crate::image::facts::{Access, ImageFacts};
 use crate::stack::Stack;
 use crate::swarm::convert::IMAGE_LABEL;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::images::{self, with_tag};
 use crate::swarm::spec::Specs;
-use crate::tools::Flags;
 
 /// Adapts the specs, and adds the facts that they have no fields for.
 pub(super) fn adapt(specs: &mut Specs, facts: &mut SpecFacts, stack: &Stack, context: &Context) {

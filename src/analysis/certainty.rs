@@ -15,7 +15,7 @@ use crate::yaml::Node;
 
 /// How much of a finding holds for every value of the unknown inputs.
 #[derive(Debug)]
-enum Verdict {
+enum Certainty {
     Certain,
     /// It holds for the likely values. The string is a note that says what was assumed.
     Likely(String),
@@ -62,13 +62,13 @@ impl<'a> Uncertainty<'a> {
             let Some(rule) = rules::find(finding.rule).map(|it| it.rule) else {
                 return !self.stack.is_unknown(finding.span);
             };
-            match self.verdict(rule, finding.span, finding.severity) {
-                Verdict::Unfounded => return false,
-                Verdict::Likely(note) if finding.severity == Severity::Error => {
+            match self.certainty(rule, finding.span, finding.severity) {
+                Certainty::Unfounded => return false,
+                Certainty::Likely(note) if finding.severity == Severity::Error => {
                     finding.at_most(Severity::Warning).note(note);
                     finding.fix = None;
                 }
-                Verdict::Likely(_) | Verdict::Certain => {}
+                Certainty::Likely(_) | Certainty::Certain => {}
             }
             if !self.is_fix_right(rule, finding) {
                 finding.fix = None;
@@ -77,12 +77,12 @@ impl<'a> Uncertainty<'a> {
         });
         found.unlisted_mut().retain_mut(|finding| {
             let rule = rules::find(finding.rule);
-            match rule.map_or(Verdict::Certain, |it| {
-                self.verdict(it.rule, finding.span, finding.severity)
+            match rule.map_or(Certainty::Certain, |it| {
+                self.certainty(it.rule, finding.span, finding.severity)
             }) {
-                Verdict::Unfounded => return false,
-                Verdict::Likely(_) => finding.severity = finding.severity.min(Severity::Warning),
-                Verdict::Certain => {}
+                Certainty::Unfounded => return false,
+                Certainty::Likely(_) => finding.severity = finding.severity.min(Severity::Warning),
+                Certainty::Certain => {}
             }
             true
         });
@@ -134,24 +134,24 @@ impl<'a> Uncertainty<'a> {
         found.listed_mut().push(first);
     }
 
-    fn verdict(&self, rule: &Rule, span: Span, severity: Severity) -> Verdict {
+    fn certainty(&self, rule: &Rule, span: Span, severity: Severity) -> Certainty {
         if rules::is_about_written_text(rule) {
-            return Verdict::Certain;
+            return Certainty::Certain;
         }
         if self.has_suspected_mark(rule, span) {
             let note = "This looks like a placeholder, which the deploy may replace.";
-            return Verdict::Likely(note.to_owned());
+            return Certainty::Likely(note.to_owned());
         }
         if let Some(variable) = self.uses_at(span).find(|_| !self.stack.is_unknown(span)) {
             let from = if variable.is_set { "the value in `.env`" } else { "the default" };
             let name = &variable.name;
-            return Verdict::Likely(format!(
+            return Certainty::Likely(format!(
                 "This assumes {from} for `{name}`. The deploy may set another value."
             ));
         }
-        let Some(partial) = &self.stack.unknown.partial else { return Verdict::Certain };
+        let Some(partial) = &self.stack.unknown.partial else { return Certainty::Certain };
         if self.is_fault_of_file(span) {
-            return Verdict::Certain;
+            return Certainty::Certain;
         }
         // Without a deploy command, the other file may just as well be a stack of its own.
         let has_unseen_file = !matches!(partial, Partial::SuppliedBy(_));
@@ -159,9 +159,9 @@ impl<'a> Uncertainty<'a> {
         if has_unseen_file
             && (rules::is_of_absence(rule) || severity == Severity::Error && !is_of_secret)
         {
-            return Verdict::Unfounded;
+            return Certainty::Unfounded;
         }
-        Verdict::Likely(format!("The deployed stack may differ: {}.", partial.reason()))
+        Certainty::Likely(format!("The deployed stack may differ: {}.", partial.reason()))
     }
 
     /// Returns whether a finding is about a value that a deploy outside the repository may rewrite.

@@ -4,9 +4,9 @@ use rustc_hash::FxHashMap;
 
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::found::{Found, Unlisted};
-use crate::invisible;
 use crate::rule::Group;
 use crate::rules;
+use crate::rules::framework::invisible;
 use crate::settings::Levels;
 use crate::source::{SourceId, Sources};
 use crate::stack::Stack;

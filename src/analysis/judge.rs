@@ -4,7 +4,8 @@ use crate::analysis::certainty::Uncertainty;
 use crate::analysis::filters::{
     apply_severity, drop_covered, explain_invisible, limit_syntax_errors,
 };
-use crate::analysis::outcome::{Outcome, Report};
+use crate::analysis::outcome::{Judgment, Report};
+use crate::analysis::policy;
 use crate::analysis::suppressions::{classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Request, cluster_rules};
@@ -13,7 +14,6 @@ use crate::cluster::running::Running;
 use crate::found::{self, Found, place};
 use crate::plan::diff::Diff;
 use crate::plan::{self, Assumptions, Plan, Policy, WhatIf};
-use crate::policy;
 use crate::rule::{Rule, Stops, Subjects};
 use crate::rules;
 use crate::scheduler;
@@ -55,7 +55,7 @@ pub(crate) fn judge<'a>(
     prepared: &'a Prepared,
     sources: &Sources,
     scope: Scope<'a>,
-) -> Outcome<'a> {
+) -> Judgment<'a> {
     judge_all([(prepared, sources)], scope).pop().unwrap_or_default()
 }
 
@@ -64,7 +64,7 @@ pub(crate) fn judge<'a>(
 pub(crate) fn judge_all<'a, 's>(
     deploys: impl IntoIterator<Item = (&'a Prepared<'a>, &'s Sources)>,
     scope: Scope<'a>,
-) -> Vec<Outcome<'a>> {
+) -> Vec<Judgment<'a>> {
     let trial = |(prepared, sources)| Trial { prepared, sources, scope, found: Found::default() };
     let mut trials: Vec<_> = deploys.into_iter().map(trial).collect();
     let available = trials.iter().map(Trial::subjects).fold(Subjects::default(), Subjects::and);
@@ -115,10 +115,10 @@ impl<'a> Trial<'a, '_> {
         }
     }
 
-    fn finish(self) -> Outcome<'a> {
+    fn finish(self) -> Judgment<'a> {
         let (diff, plan) = (self.prepared.diff(), self.plan());
         let report = self.report(diff.as_ref());
-        Outcome::new(diff, plan, report)
+        Judgment::new(diff, plan, report)
     }
 
     /// Simulates the deploy, if that is wanted and the swarm is known well enough.

@@ -8,19 +8,23 @@ pub(crate) mod clearance;
 mod cluster_rules;
 pub(crate) mod contents;
 mod filters;
+pub mod fix;
 pub(crate) mod judge;
+pub(crate) mod not_checked;
 pub(crate) mod outcome;
-mod prepare;
+pub(crate) mod policy;
+pub(crate) mod prepare;
 mod problems;
 mod reserved;
+pub mod settings;
 mod suppressions;
 mod tool_findings;
 mod unparsed;
 
 pub(crate) use contents::Contents;
 pub(crate) use judge::{Scope, Simulation, judge};
-pub(crate) use outcome::Outcome;
-pub(crate) use prepare::{Context, Prepared, prepare};
+pub(crate) use outcome::Judgment;
+pub(crate) use prepare::{Context, Prepared, prepare, refusal};
 pub(crate) use reserved::{Claims, Reserved};
 
 use std::path::Path;
@@ -28,6 +32,7 @@ use std::sync::Arc;
 
 use crate::analysis::outcome::Report;
 use crate::cluster::{self, Cluster};
+use crate::deployers::{Flags, Method};
 use crate::diagnostic::Diagnostic;
 use crate::found::Unlisted;
 use crate::settings::Levels;
@@ -38,7 +43,6 @@ use crate::stack::{self, Input, Stack};
 use crate::suppression::Silenced;
 use crate::swarm::convert::Existing;
 use crate::swarm::spec::Specs;
-use crate::tools::{Flags, Method};
 use crate::value::shared_paths::SharedPaths;
 
 /// The inputs for analyzing one stack.
@@ -94,7 +98,7 @@ pub(crate) fn load(sources: &mut Sources, request: &Request, interpolate: bool) 
     let mut stack =
         stack::load(sources, &Input { files, working_dir, environment, interpolate, disk });
     if let Some(pattern) = request.levels.object_names() {
-        crate::tools::names::give(&mut stack, pattern, request.stack_name, working_dir, disk);
+        crate::deployers::names::give(&mut stack, pattern, request.stack_name, working_dir, disk);
     }
     stack
 }

@@ -12,7 +12,7 @@ use crate::suppression::Silenced;
 
 /// Everything that is known about a deploy. Each command shows a part of it.
 #[derive(Debug, Default)]
-pub(crate) struct Outcome<'a> {
+pub(crate) struct Judgment<'a> {
     /// The changes, if the state before the deploy is known and Docker reads the files.
     pub diff: Option<Diff<'a>>,
     /// The simulation on the nodes, if it was asked for and they are known.
@@ -36,7 +36,7 @@ pub(crate) struct Report {
 
 /// How a deploy ends, from best to worst.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Sign {
+pub(crate) enum DeploySign {
     #[default]
     Works,
     /// Data is left behind, a change has no effect, a warning is new, something is down, or the result
@@ -50,11 +50,11 @@ pub(crate) enum Sign {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Concern<'a> {
     pub finding: &'a Diagnostic,
-    pub sign: Sign,
+    pub sign: DeploySign,
     pub is_new: bool,
 }
 
-impl<'a> Outcome<'a> {
+impl<'a> Judgment<'a> {
     pub(super) fn new(diff: Option<Diff<'a>>, plan: Option<Plan<'a>>, report: Report) -> Self {
         let is_new = report.diagnostics.iter().map(is_about_change).collect();
         Self { diff, plan, report, is_new }
@@ -70,7 +70,7 @@ impl<'a> Outcome<'a> {
             let is_idle = finding.service.as_deref().is_some_and(|it| idle.contains(it));
             Concern { finding, sign: sign_of_finding(finding, is_new, is_idle), is_new }
         });
-        let mut concerns: Vec<_> = concerns.filter(|it| it.sign > Sign::Works).collect();
+        let mut concerns: Vec<_> = concerns.filter(|it| it.sign > DeploySign::Works).collect();
         concerns.sort_by_key(|it| std::cmp::Reverse((it.finding.severity, it.sign)));
         concerns
     }
@@ -81,15 +81,16 @@ impl<'a> Outcome<'a> {
 pub(crate) fn sign(
     diff: Option<&Diff>,
     plan: Option<&Plan>,
-    concerns: impl IntoIterator<Item = Sign>,
-) -> Sign {
+    concerns: impl IntoIterator<Item = DeploySign>,
+) -> DeploySign {
     let changes = diff.into_iter().flat_map(Diff::changes).map(sign_of_change);
     let problems = plan.into_iter().flat_map(Plan::problems);
-    let problems = problems.map(|it| if it.cause.is_fatal() { Sign::Fails } else { Sign::Risk });
+    let problems =
+        problems.map(|it| if it.cause.is_fatal() { DeploySign::Fails } else { DeploySign::Risk });
     changes.chain(problems).chain(concerns).max().unwrap_or_default()
 }
 
-fn sign_of_change(change: &Change) -> Sign {
+fn sign_of_change(change: &Change) -> DeploySign {
     // A task without an error is still starting.
     let is_down = |it: &Remark| matches!(it, Remark::NotRunning { error: Some(_), .. });
     let is_doubt = |it: &ServiceNote| {
@@ -100,33 +101,33 @@ fn sign_of_change(change: &Change) -> Sign {
     let is_open =
         (change.outcome == diff::Outcome::Unknown || change.may_fail()) && !change.is_unread();
     if change.outcome == diff::Outcome::Fails {
-        Sign::Fails
+        DeploySign::Fails
     } else if is_open
         || change.fields.iter().any(|it| it.outcome == diff::Outcome::Ignored)
         || change.remarks.iter().any(is_down)
         || change.service_notes.iter().any(is_doubt)
     {
-        Sign::Risk
+        DeploySign::Risk
     } else {
-        Sign::Works
+        DeploySign::Works
     }
 }
 
 /// Returns the sign that a finding gives a deploy. `is_idle` is whether the deploy starts no task of its
 /// service.
-fn sign_of_finding(finding: &Diagnostic, is_new: bool, is_idle: bool) -> Sign {
+fn sign_of_finding(finding: &Diagnostic, is_new: bool, is_idle: bool) -> DeploySign {
     let entry = rules::find(finding.rule);
     let stops = entry.map_or(Stops::Nothing, |it| it.traits.stops);
     // A rule that only the settings make an error is not certain.
     let is_certain = entry.is_some_and(|it| it.rule.severity == Severity::Error);
     let is_of_nodes = entry.is_some_and(|it| it.rule.group == Group::Inventory);
     match (finding.severity, stops) {
-        (Severity::Hint | Severity::Info, _) => Sign::Works,
-        (Severity::Error, Stops::Tasks) if is_certain && is_idle && !is_new => Sign::Risk,
-        (Severity::Error, Stops::Deploy | Stops::Tasks) if is_certain => Sign::Fails,
-        (_, Stops::Deploy | Stops::Tasks) if !is_certain && !is_idle => Sign::Risk,
-        _ if is_new && !is_of_nodes => Sign::Risk,
-        _ => Sign::Works,
+        (Severity::Hint | Severity::Info, _) => DeploySign::Works,
+        (Severity::Error, Stops::Tasks) if is_certain && is_idle && !is_new => DeploySign::Risk,
+        (Severity::Error, Stops::Deploy | Stops::Tasks) if is_certain => DeploySign::Fails,
+        (_, Stops::Deploy | Stops::Tasks) if !is_certain && !is_idle => DeploySign::Risk,
+        _ if is_new && !is_of_nodes => DeploySign::Risk,
+        _ => DeploySign::Works,
     }
 }
 

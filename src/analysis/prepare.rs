@@ -8,18 +8,18 @@ use std::sync::{Arc, Mutex, OnceLock};
 use crate::analysis::contents::Contents;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::{Request, adapt, clearance};
-use crate::calls::{self, Calls};
 use crate::cluster::Cluster;
 use crate::cluster::running::Running;
+use crate::deployers::{Flags, Method};
 use crate::plan::diff::{self, Circumstances, Diff};
 use crate::rules;
+use crate::rules::calls::{self, Calls};
 use crate::source::Sources;
 use crate::stack::neighbors::Neighbors;
 use crate::stack::{self, Stack, Step, Verdict, beside, exposure};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
 use crate::swarm::{convert, manager, newer, unknown};
-use crate::tools::{Flags, Method};
 use crate::value::constraint::Role;
 use crate::value::shared_paths::SharedPaths;
 
@@ -136,14 +136,14 @@ fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
     let nodes = request.cluster.map_or(&[][..], |it| &it.nodes);
-    stack.surroundings = beside::Surroundings {
+    stack.surroundings = beside::StackContext {
         config_contents: calls::config::contents(stack, request.disk),
         has_one_node: nodes.len() == 1,
         has_only_managers: !nodes.is_empty()
             && nodes.iter().all(|it| it.role.value == Role::Manager),
         shared_paths: context.shared_paths.clone(),
         built_images: Arc::clone(&context.method.built_images),
-        ..beside::Surroundings::read(stack, request.stack_name, request.disk)
+        ..beside::StackContext::read(stack, request.stack_name, request.disk)
     };
     stack.neighbors = Arc::clone(context.neighbors);
     stack.beside.data_path_port =
@@ -207,4 +207,9 @@ impl Prepared<'_> {
         }
         Some(diff)
     }
+}
+
+/// Returns Docker's error if it refuses the stack before it changes anything in the swarm.
+pub fn refusal(stack: &Stack) -> Option<Verdict> {
+    stack::verdict(&stack.problems).filter(|it| it.step < Step::Networks)
 }

@@ -44,7 +44,7 @@ pub(super) fn drop_consequences(problems: &mut Vec<Problem>) {
         let from_start = Span::new(problem.span.source, problem.span.start(), problem.span.start());
         let part = incomplete.range(from_start..).next();
         let lacks_a_part =
-            part.is_some_and(|part| *part != problem.span && contains(problem.span, *part));
+            part.is_some_and(|part| *part != problem.span && problem.span.contains(*part));
         if lacks_a_part
             && (is_schema_syntax_error(&problem.fact) || is_value_syntax_error(&problem.fact))
         {
@@ -52,13 +52,9 @@ pub(super) fn drop_consequences(problems: &mut Vec<Problem>) {
         }
         let whole = refused.range(..problem.span).next_back();
         let is_part =
-            whole.is_some_and(|whole| *whole != problem.span && contains(*whole, problem.span));
+            whole.is_some_and(|whole| *whole != problem.span && whole.contains(problem.span));
         !(is_part && is_value_syntax_error(&problem.fact))
     });
-}
-
-fn contains(outer: Span, inner: Span) -> bool {
-    outer.source == inner.source && outer.start() <= inner.start() && inner.end() <= outer.end()
 }
 
 /// Returns whether the schema rejects the syntax of a string.

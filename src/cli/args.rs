@@ -4,10 +4,10 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+use crate::deployers::{Flags, ResolveImage};
 use crate::diagnostic::Severity;
 use crate::output::{self, CheckFormat};
 use crate::rule;
-use crate::tools::{Flags, ResolveImage};
 use crate::value::release::Release;
 
 /// The global options.

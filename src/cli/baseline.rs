@@ -11,7 +11,7 @@ use serde::Deserialize;
 
 use crate::cli::error::Error;
 use crate::cli::error::shown;
-use crate::deploy::{self, Deploy};
+use crate::deploy::{self, StackDeploy};
 use crate::disk::decode::decode;
 use crate::disk::{self, Disk};
 use crate::output::{self, CheckView, from_folder, place};
@@ -91,7 +91,7 @@ const BY_LOCATION: &[Matcher] = &[
 /// settings file, and are made relative to `here`, the current directory.
 ///
 /// An empty file accepts nothing, so that `check --format json > FILE` writes all findings into it.
-pub(super) fn of_settings(deploys: &[Deploy], here: &Path) -> Result<Vec<Baseline>, Error> {
+pub(super) fn of_settings(deploys: &[StackDeploy], here: &Path) -> Result<Vec<Baseline>, Error> {
     let named = deploys
         .iter()
         .filter_map(|it| Some((it.baseline.as_ref()?, &it.settings.as_ref()?.folder)));

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use crate::cli::args::Stack;
 use crate::cli::error::{Error, shown};
 use crate::cli::project::{Projects, Reach};
-use crate::deploy::{self, Deploy};
+use crate::deploy::{self, StackDeploy};
 use crate::disk;
 use crate::output::shortened;
 use crate::project::{Deployment, Origin, name_of};
@@ -21,10 +21,10 @@ pub(super) fn one(
     words: &[PathBuf],
     args: &Stack,
     projects: &mut Projects,
-) -> Result<Deploy, Error> {
+) -> Result<StackDeploy, Error> {
     let mut deploys = one_swarm(words, args, projects)?;
     if deploys.len() > 1 {
-        let names: Vec<_> = deploys.iter().map(Deploy::stack_name).collect();
+        let names: Vec<_> = deploys.iter().map(StackDeploy::stack_name).collect();
         return Err(Error::usage(format!(
             "found {} stacks; choose one with `-s` ({}), or pass its files with `-c`",
             deploys.len(),
@@ -39,7 +39,7 @@ fn one_swarm(
     words: &[PathBuf],
     args: &Stack,
     projects: &mut Projects,
-) -> Result<Vec<Deploy>, Error> {
+) -> Result<Vec<StackDeploy>, Error> {
     distinct(all(words, args, projects)?)
 }
 
@@ -50,10 +50,10 @@ pub(super) fn swarms(
     args: &Stack,
     may_be_several: bool,
     projects: &mut Projects,
-) -> Result<Vec<Vec<Deploy>>, Error> {
-    let mut swarms: Vec<Vec<Deploy>> = vec![Vec::new()];
+) -> Result<Vec<Vec<StackDeploy>>, Error> {
+    let mut swarms: Vec<Vec<StackDeploy>> = vec![Vec::new()];
     for deploy in all(words, args, projects)? {
-        let fits = |swarm: &&mut Vec<Deploy>| {
+        let fits = |swarm: &&mut Vec<StackDeploy>| {
             !may_be_several || !swarm.iter().any(|it| it.is_apart_from(&deploy))
         };
         match swarms.iter_mut().find(fits) {
@@ -65,8 +65,8 @@ pub(super) fn swarms(
 }
 
 /// Returns the stacks, unless two have the same name.
-fn distinct(deploys: Vec<Deploy>) -> Result<Vec<Deploy>, Error> {
-    let mut by_name: BTreeMap<String, Vec<&Deploy>> = BTreeMap::new();
+fn distinct(deploys: Vec<StackDeploy>) -> Result<Vec<StackDeploy>, Error> {
+    let mut by_name: BTreeMap<String, Vec<&StackDeploy>> = BTreeMap::new();
     for deploy in &deploys {
         by_name.entry(deploy.stack_name()).or_default().push(deploy);
     }
@@ -82,7 +82,7 @@ pub(super) fn all(
     words: &[PathBuf],
     args: &Stack,
     projects: &mut Projects,
-) -> Result<Vec<Deploy>, Error> {
+) -> Result<Vec<StackDeploy>, Error> {
     let args = &with_stack_name(words, args)?;
     let mut deploys = Vec::new();
     if !args.files.is_empty() {
@@ -94,7 +94,7 @@ pub(super) fn all(
         for file in files {
             of_file(file, args, projects)?.into_iter().for_each(|it| push_new(&mut deploys, it));
         }
-        let chosen: Vec<String> = deploys.iter().map(Deploy::stack_name).collect();
+        let chosen: Vec<String> = deploys.iter().map(StackDeploy::stack_name).collect();
         for word in others {
             let found = of_name_or_directory(word, args, projects)?;
             for deploy in found.into_iter().filter(|it| !chosen.contains(&it.stack_name())) {
@@ -108,9 +108,9 @@ pub(super) fn all(
     Ok(deploys)
 }
 
-fn push_new(deploys: &mut Vec<Deploy>, new: Deploy) {
+fn push_new(deploys: &mut Vec<StackDeploy>, new: StackDeploy) {
     let is_same =
-        |it: &Deploy| (&it.files, &it.name, &it.from) == (&new.files, &new.name, &new.from);
+        |it: &StackDeploy| (&it.files, &it.name, &it.from) == (&new.files, &new.name, &new.from);
     if !deploys.iter().any(is_same) {
         deploys.push(new);
     }
@@ -144,7 +144,7 @@ pub(super) fn is_file(word: &Path) -> bool {
 }
 
 /// Returns the stacks called `name` below the current directory.
-pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<Deploy>, Error> {
+pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<StackDeploy>, Error> {
     let Some(name) = name.to_str().filter(|it| !it.contains(['/', '\\'])) else {
         return Ok(Vec::new());
     };
@@ -157,7 +157,7 @@ fn of_name_or_directory(
     word: &Path,
     args: &Stack,
     projects: &mut Projects,
-) -> Result<Vec<Deploy>, Error> {
+) -> Result<Vec<StackDeploy>, Error> {
     let mut found = named(word, projects)?;
     if found.is_empty() && word.is_dir() {
         let directory = disk::clean(&disk::absolute(word)?);
@@ -177,7 +177,7 @@ pub(super) fn below_directory(
     directory: &Path,
     name: Option<&str>,
     projects: &mut Projects,
-) -> Result<Vec<Deploy>, Error> {
+) -> Result<Vec<StackDeploy>, Error> {
     let (root, mut stacks) = stacks_below(directory, projects)?;
     if let Some(name) = name.filter(|_| !stacks.is_empty()) {
         let has_name = |it: &Deployment| name_of(&root, it).as_deref() == Some(name);
@@ -213,7 +213,7 @@ pub(super) fn below<'s>(
 }
 
 /// Returns the stacks that use a file, or only those with the name that the user gave.
-fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Vec<Deploy>, Error> {
+fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Vec<StackDeploy>, Error> {
     if deploy::is_stdin(path) {
         return Ok(vec![of_files(
             &Stack { files: vec![path.to_owned()], ..args.clone() },
@@ -226,7 +226,7 @@ fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Vec<Dep
     }
     // If a stack is deployed both with and without further files, choose the deploy without them.
     let alone: Vec<_> =
-        deploys.iter().filter(|it| it.files.len() == 1).map(Deploy::stack_name).collect();
+        deploys.iter().filter(|it| it.files.len() == 1).map(StackDeploy::stack_name).collect();
     deploys.retain(|it| it.files.len() == 1 || !alone.contains(&it.stack_name()));
     Ok(deploys)
 }
@@ -236,7 +236,7 @@ pub(super) fn using_file(
     path: &Path,
     reach: Reach,
     projects: &mut Projects,
-) -> Result<Vec<Deploy>, Error> {
+) -> Result<Vec<StackDeploy>, Error> {
     let absolute = disk::absolute(path)?;
     let project = projects.around(absolute.parent().unwrap_or(&absolute), reach)?;
     let root = project.root.clone();
@@ -249,7 +249,7 @@ pub(super) fn using_file(
         let mut deploy = projects.deploy(&root, stack)?;
         // A deploy command or the settings say what the stack is, whatever the user names.
         if stack.from == Origin::Look {
-            deploy = Deploy { is_named: true, ..deploy.with_known_inputs() };
+            deploy = StackDeploy { is_named: true, ..deploy.with_known_inputs() };
         }
         // Show the path as the user typed it.
         for file in &mut deploy.files {
@@ -264,7 +264,7 @@ pub(super) fn using_file(
 
 /// Returns the deploy of the `-c` files. If the repository deploys exactly these files, its name,
 /// env files and flags apply.
-pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<Deploy, Error> {
+pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<StackDeploy, Error> {
     let directory = deploy::directory_of(args.files.first().map(PathBuf::as_path))?;
     let project = projects.around(&directory, Reach::Near)?;
     let root = project.root.clone();
@@ -276,7 +276,7 @@ pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<Deploy, 
     let named = same.iter().find(|it| args.name.is_some() && it.name == args.name);
     let known = named.or(same.first()).copied().cloned();
     let stack = known.unwrap_or(Deployment { files, ..Deployment::default() });
-    Ok(Deploy {
+    Ok(StackDeploy {
         files: args.files.clone(),
         strict: true,
         ..projects.deploy(&root, &stack)?.with_known_inputs()
@@ -284,7 +284,7 @@ pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<Deploy, 
 }
 
 /// Applies the options other than `-c`. They override the repository and the settings.
-pub(super) fn with_options(deploy: &mut Deploy, args: &Stack) {
+pub(super) fn with_options(deploy: &mut StackDeploy, args: &Stack) {
     if args.name.is_some() {
         deploy.name.clone_from(&args.name);
         deploy.unknown.name = false;
@@ -304,9 +304,9 @@ pub(super) fn none(args: &Stack) -> Error {
 }
 
 /// The error for stacks of one name, such as staging and production, of which only one runs.
-fn ambiguous(name: &str, alternatives: &[&Deploy], has_others: bool) -> Error {
+fn ambiguous(name: &str, alternatives: &[&StackDeploy], has_others: bool) -> Error {
     let option = |flag: &str, path: &PathBuf| format!("{flag} {}", shell::word(&shown(path)));
-    let options = |deploy: &&Deploy| {
+    let options = |deploy: &&StackDeploy| {
         let files = deploy.files.iter().map(|it| option("-c", it));
         let env_files = deploy.all_env_files();
         let options: Vec<_> = files.chain(env_files.map(|it| option("--env-file", it))).collect();

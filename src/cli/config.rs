@@ -11,7 +11,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::deploy::Deploy;
+use crate::deploy::StackDeploy;
 use crate::deploy::compare::Refused;
 use crate::stack;
 use crate::stack::environment::Given;
@@ -35,7 +35,8 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
-    let mut inputs = Deploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
+    let mut inputs =
+        StackDeploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
     let stack = if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
     if let Some(verdict) = stack::config_verdict(&stack.problems) {
         let sources = inputs.sources.clone();

@@ -4,7 +4,7 @@ use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
-use crate::deploy::Deploy;
+use crate::deploy::StackDeploy;
 use crate::disk::{self, Disk};
 use crate::project::{self, Tree};
 use crate::yaml;
@@ -32,7 +32,8 @@ pub(super) fn run(args: &Arguments, _: &Global, terminal: &mut Terminal) -> Resu
         writeln!(terminal.out(), "{:#?}", project::find(&Tree::new(root, files, &Disk)))?;
         return Ok(Outcome::Clean);
     }
-    let mut inputs = Deploy { files: vec![args.file.clone()], ..Deploy::default() }.read()?;
+    let mut inputs =
+        StackDeploy { files: vec![args.file.clone()], ..StackDeploy::default() }.read()?;
     let out = terminal.out();
     match args.stage {
         Stage::Tree => {

@@ -11,9 +11,9 @@ use crate::cli::outcome::Outcome;
 use crate::cli::swarm_args::Engine;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{live, write};
+use crate::deploy::export::{Exporter, HEADER};
 use crate::disk::Disk;
 use crate::engine;
-use crate::export::{Exporter, HEADER};
 use crate::output::few;
 use crate::source::Files;
 

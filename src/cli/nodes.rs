@@ -12,7 +12,7 @@ use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::cluster::drift::drift;
 use crate::cluster::export;
-use crate::deploy::{self, Deploy};
+use crate::deploy::{self, StackDeploy};
 use crate::diagnostic::Severity;
 use crate::output::{self, About, CheckFormat, CheckView, Checked};
 use crate::rule::Group;
@@ -119,7 +119,7 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
     let fail_on = args.fail_on.map(Severity::from);
     let fail_on =
         fail_on.or(found.as_ref().and_then(|it| it.settings.fail_on)).unwrap_or(Severity::Error);
-    let mut ready = Deploy { nodes: Some(file), levels, ..Deploy::default() }.read()?;
+    let mut ready = StackDeploy { nodes: Some(file), levels, ..StackDeploy::default() }.read()?;
     let mut sources = std::mem::take(&mut ready.sources);
     // The inventory is the only source, so it has the first id.
     let source = SourceId::default();

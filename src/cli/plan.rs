@@ -4,7 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::analysis::outcome::{self, Sign};
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::outcome::{self, DeploySign};
 use crate::cli::args::{self, DeployWords, Global, Stack};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -14,13 +15,12 @@ use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, swarm};
 use crate::cluster::Cluster;
-use crate::deploy::together::Together;
-use crate::deploy::{Deploy, lookups};
-use crate::not_checked::NotChecked;
+use crate::deploy::{StackDeploy, lookups};
+use crate::output::views::together::Together;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
 use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
 use crate::plural::plural;
-use crate::progress::Bar;
+use crate::remote::progress::Bar;
 use crate::rules;
 use crate::settings;
 use crate::swarm::unknown::Unknowns;
@@ -106,7 +106,7 @@ pub(super) fn run(
 }
 
 fn of_swarm(
-    mut deploys: Vec<Deploy>,
+    mut deploys: Vec<StackDeploy>,
     args: &Arguments,
     global: &Global,
     projects: &mut Projects,
@@ -141,7 +141,7 @@ fn of_swarm(
     let what_if =
         WhatIf { down: nodes(&cluster, &args.down)?, drain: nodes(&cluster, &args.drain)? };
     let survive = failures_to_survive(&deploys, &cluster)?;
-    let requested: Vec<String> = deploys.iter().map(Deploy::stack_name).collect();
+    let requested: Vec<String> = deploys.iter().map(StackDeploy::stack_name).collect();
     let (together, is_accepted) = swarm::prepare(deploys, &cluster, &args.stack, projects)?;
     if together.members.is_empty() {
         return Ok(Outcome::Findings);
@@ -160,9 +160,9 @@ fn of_swarm(
     let blockers = if is_accepted { Vec::new() } else { refusals(&requested, &together) };
     let assumed = together.unknown(Unknowns::names_of_placement);
     let signs = together.members.iter().map(|it| it.sign);
-    let signs = signs.chain((!assumed.is_empty()).then_some(Sign::Risk));
-    let sign = signs.chain((!is_accepted).then_some(Sign::Fails)).max().unwrap_or_default();
-    let succeeds = outcome::sign(None, Some(&plan), [sign]) < Sign::Fails;
+    let signs = signs.chain((!assumed.is_empty()).then_some(DeploySign::Risk));
+    let sign = signs.chain((!is_accepted).then_some(DeploySign::Fails)).max().unwrap_or_default();
+    let succeeds = outcome::sign(None, Some(&plan), [sign]) < DeploySign::Fails;
     let format = PlanFormat::from(args.format);
     if !(global.quiet && succeeds && format == PlanFormat::Human) {
         let all = if global.verbose { &[Section::All][..] } else { &[] };
@@ -193,7 +193,7 @@ fn of_swarm(
 
 /// Returns every failure that the `survive` setting of any stack names. The stacks share one plan,
 /// so it must meet the strictest setting.
-fn failures_to_survive(deploys: &[Deploy], cluster: &Cluster) -> Result<Vec<Survive>, Error> {
+fn failures_to_survive(deploys: &[StackDeploy], cluster: &Cluster) -> Result<Vec<Survive>, Error> {
     let mut all = Vec::new();
     for deploy in deploys {
         for failure in policy(deploy.levels.policy(), cluster)?.survive {

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::cli::args::{Global, Stack};
 use crate::cli::error::{self, Error};
 use crate::cli::outcome::Outcome;
@@ -11,8 +12,7 @@ use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{check, choose, swarm};
-use crate::deploy::Deploy;
-use crate::not_checked::{Kind, NotChecked};
+use crate::deploy::StackDeploy;
 use crate::output::{self, Clients, Peers, PortsView};
 use crate::ports::{self, Matrix};
 use crate::scheduler::{self, Options};
@@ -115,7 +115,7 @@ pub(super) fn run(
 }
 
 fn of_swarm(
-    deploys: Vec<Deploy>,
+    deploys: Vec<StackDeploy>,
     args: &Arguments,
     global: &Global,
     projects: &mut Projects,

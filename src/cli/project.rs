@@ -10,16 +10,16 @@ use rustc_hash::FxHashMap;
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::terminal;
-use crate::deploy::{self, Deploy};
+use crate::deploy::{self, StackDeploy};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::{self, ReadAhead, Remembered};
-use crate::invisible;
 use crate::output::{CheckFormat, CheckView, Checked};
 use crate::parallel::in_parallel;
 use crate::project::{
     self, Configuration, Deployment, Failure, Inventories, LeftOut, Origin, Project, SettingsCache,
     SettingsFile, Tree, is_repository,
 };
+use crate::rules::framework::invisible;
 use crate::settings::Mistake;
 use crate::source::{SourceId, Sources, Spanned};
 
@@ -155,7 +155,7 @@ impl<'a> Projects<'a> {
     }
 
     /// The deploy of a stack of the repository at `root`, with its settings and its inventory.
-    pub(super) fn deploy(&mut self, root: &Path, stack: &Deployment) -> Result<Deploy, Error> {
+    pub(super) fn deploy(&mut self, root: &Path, stack: &Deployment) -> Result<StackDeploy, Error> {
         let first = stack.files.first().map(|it| root.join(it));
         let directory = deploy::directory_of(first.as_deref())?;
         let configuration = self.configuration(&directory)?;
@@ -166,24 +166,28 @@ impl<'a> Projects<'a> {
             self.check_listed_files(file, stack)?;
         }
         let project = self.by_root.entry(root.into()).or_default();
-        let deploy = Deploy::found(project, stack, configuration.as_deref());
+        let deploy = StackDeploy::found(project, stack, configuration.as_deref());
         let deploy = deploy.map_paths(deploy::relative);
         self.complete(deploy, &directory)
     }
 
     /// Returns the stacks of the repositories of `chosen` that are not among them. Arguments choose what
     /// is shown, but each stack is still checked against these. `nodes` replaces their inventory.
-    pub(super) fn others(&mut self, chosen: &[Deploy], nodes: Option<&PathBuf>) -> Vec<Deploy> {
+    pub(super) fn others(
+        &mut self,
+        chosen: &[StackDeploy],
+        nodes: Option<&PathBuf>,
+    ) -> Vec<StackDeploy> {
         let found = chosen.iter().filter(|it| it.from.is_some() && it.root.is_absolute());
         let roots: BTreeSet<&PathBuf> = found.map(|it| &it.root).collect();
-        let files = |it: &Deploy| {
+        let files = |it: &StackDeploy| {
             it.files
                 .iter()
                 .filter_map(|it| disk::absolute(it).ok())
                 .map(|it| disk::clean(&it))
                 .collect()
         };
-        let mut known: FxHashMap<Vec<PathBuf>, Vec<&Deploy>> = FxHashMap::default();
+        let mut known: FxHashMap<Vec<PathBuf>, Vec<&StackDeploy>> = FxHashMap::default();
         for deploy in chosen {
             known.entry(files(deploy)).or_default().push(deploy);
         }
@@ -197,7 +201,7 @@ impl<'a> Projects<'a> {
             let is_other = |stack: &&Deployment| {
                 let paths: Vec<_> = stack.files.iter().map(|it| root.join(it)).collect();
                 // A chosen stack may have been renamed, or named by its files alone.
-                let is_same = |it: &&Deploy| {
+                let is_same = |it: &&StackDeploy| {
                     it.name == stack.name
                         || it.from.as_ref() == Some(&stack.from)
                             && it.routes == project.facts(stack).routes
@@ -219,17 +223,21 @@ impl<'a> Projects<'a> {
 
     /// The deploy of files that belong to no repository, such as standard input, or of no files.
     /// It has the settings and the inventory of the current directory.
-    pub(super) fn loose_deploy(&mut self, files: Vec<PathBuf>) -> Result<Deploy, Error> {
+    pub(super) fn loose_deploy(&mut self, files: Vec<PathBuf>) -> Result<StackDeploy, Error> {
         let here = self.here.clone();
-        let mut deploy = Deploy::default();
+        let mut deploy = StackDeploy::default();
         if let Some(configuration) = self.configuration(&here)? {
             deploy.configure(&configuration);
         }
-        self.complete(Deploy { files, ..deploy }, &here)
+        self.complete(StackDeploy { files, ..deploy }, &here)
     }
 
     /// Adds the inventory of a directory and the global options.
-    fn complete(&mut self, mut deploy: Deploy, directory: &Path) -> Result<Deploy, Error> {
+    fn complete(
+        &mut self,
+        mut deploy: StackDeploy,
+        directory: &Path,
+    ) -> Result<StackDeploy, Error> {
         deploy.nodes = match &deploy.listed_nodes {
             Some(listed) => listed.0.clone().map(deploy::relative),
             None => self.nodes(directory)?,

@@ -8,6 +8,7 @@ use regex::Regex;
 use serde::Serialize;
 use termcolor::WriteColor;
 
+use crate::analysis::policy;
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::{Error, shown};
 use crate::cli::outcome::Outcome;
@@ -15,7 +16,6 @@ use crate::cli::project::Projects;
 use crate::cli::terminal::{self, Terminal};
 use crate::diagnostic::Severity;
 use crate::output::{escaped, wrap_to};
-use crate::policy;
 use crate::rule::Preset;
 use crate::rules::{self, Entry};
 

@@ -7,8 +7,8 @@ use crate::cli::error::Error;
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::Engine;
 use crate::cli::{live, terminal};
-use crate::deploy::Deploy;
-use crate::export::Exporter;
+use crate::deploy::StackDeploy;
+use crate::deploy::export::Exporter;
 use crate::output::few;
 
 /// Returns a deploy of the exported file of each running stack, or only of the stack `name`.
@@ -21,7 +21,7 @@ pub(super) fn deploys(
     engine: &Engine,
     projects: &mut Projects,
     global: &Global,
-) -> Result<Vec<Deploy>, Error> {
+) -> Result<Vec<StackDeploy>, Error> {
     // The command reports forbidden lists when it reads the nodes.
     let snapshot = live::snapshot(engine, &Global { quiet: true, ..global.clone() })?;
     let exporter = Exporter::new(&snapshot);

@@ -12,7 +12,9 @@ use crate::cli::command::{Arguments, Command};
 use crate::cli::terminal::{self, Terminal};
 use crate::disk::boundary::{self, NamedPaths};
 use crate::disk::shown;
-use crate::output::{redact, shortened};
+use crate::output::shortened;
+use crate::rules;
+use crate::secrecy::redact;
 
 /// The options that name a stack or its settings, as positional arguments do.
 const PROJECT_OPTIONS: [&str; 2] = ["files", "settings"];
@@ -36,7 +38,8 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
     let variables = env::vars_os().map(|(name, value)| (text(name), text(value)));
     let words: Vec<_> =
         env::args_os().chain(env::current_dir().map(Into::into)).map(text).collect();
-    redact::enable(variables, &words.join(" "), || COMMAND_LINE.shows_secrets);
+    let pages = || rules::ALL.iter().map(|it| it.documentation() + it.rule.id).collect();
+    redact::enable(variables, &words.join(" "), pages, || COMMAND_LINE.shows_secrets);
     boundary::enforce(|| NamedPaths {
         projects: COMMAND_LINE.paths.projects.clone(),
         files: COMMAND_LINE.paths.files.clone(),

@@ -14,7 +14,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::deploy::Deploy;
+use crate::deploy::StackDeploy;
 use crate::deploy::compare::Refused;
 use crate::stack::Step;
 use crate::stack::environment::Given;
@@ -49,7 +49,7 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
-    let inputs = Deploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
+    let inputs = StackDeploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
     // The inventory only gives the version of the client: specs do not depend on what exists.
     let request = Request { existing: &Existing::default(), cluster: None, ..inputs.request() };
     let context = Context { request, contents: Contents::Read, ..inputs.context() };

@@ -11,10 +11,10 @@ use crate::cli::swarm_args::Live;
 use crate::cli::terminal::Terminal;
 use crate::cli::{live, refusal, terminal};
 use crate::cluster::Cluster;
-use crate::deploy::together::{Rejected, Together};
-use crate::deploy::{Deploy, Workspace, neighbors};
+use crate::deploy::{StackDeploy, Workspace, neighbors};
 use crate::output::escaped;
 use crate::output::few;
+use crate::output::views::together::{Rejected, Together};
 use crate::value::shared_paths::SharedPaths;
 
 /// The nodes of a swarm.
@@ -32,7 +32,7 @@ pub(super) struct Nodes {
 ///
 /// If there is no inventory, if there are several, or if it cannot be used.
 pub(super) fn nodes(
-    deploys: &[Deploy],
+    deploys: &[StackDeploy],
     args: &Stack,
     live: &Live,
     projects: &mut Projects,
@@ -42,13 +42,17 @@ pub(super) fn nodes(
     let path = if live.is_some() { None } else { Some(inventory(deploys, args, projects)?) };
     // The running swarm does not know the shared paths.
     let nodes = path.clone().or_else(|| inventory(deploys, args, projects).ok());
-    let inputs = Deploy { nodes, live, ..Deploy::default() }.read()?;
+    let inputs = StackDeploy { nodes, live, ..StackDeploy::default() }.read()?;
     let is_usable = refusal::check_inventory(&inputs);
     let cluster = inputs.cluster.filter(|_| is_usable).ok_or(Error::Told)?;
     Ok(Nodes { cluster, path, shared_paths: inputs.deploy.shared_paths })
 }
 
-fn inventory(deploys: &[Deploy], args: &Stack, projects: &mut Projects) -> Result<PathBuf, Error> {
+fn inventory(
+    deploys: &[StackDeploy],
+    args: &Stack,
+    projects: &mut Projects,
+) -> Result<PathBuf, Error> {
     let all: BTreeSet<&PathBuf> = deploys.iter().filter_map(|it| it.nodes.as_ref()).collect();
     if all.len() > 1 {
         let names: Vec<_> = all.iter().map(|it| shown(it)).collect();
@@ -80,7 +84,7 @@ fn inventory(deploys: &[Deploy], args: &Stack, projects: &mut Projects) -> Resul
 ///
 /// If a file cannot be read.
 pub(super) fn prepare(
-    mut deploys: Vec<Deploy>,
+    mut deploys: Vec<StackDeploy>,
     cluster: &Cluster,
     args: &Stack,
     projects: &mut Projects,
@@ -111,14 +115,14 @@ pub(super) fn prepare(
 
 /// Runs a command for each swarm, with an empty line between the reports. Returns the worst outcome.
 pub(super) fn for_each(
-    swarms: Vec<Vec<Deploy>>,
+    swarms: Vec<Vec<StackDeploy>>,
     terminal: &mut Terminal,
-    mut run: impl FnMut(Vec<Deploy>, &mut Terminal) -> Result<Outcome, Error>,
+    mut run: impl FnMut(Vec<StackDeploy>, &mut Terminal) -> Result<Outcome, Error>,
 ) -> Result<Outcome, Error> {
     let (mut outcome, is_one) = (Outcome::Clean, swarms.len() == 1);
     for (index, deploys) in swarms.into_iter().enumerate() {
         if !is_one {
-            let names: Vec<_> = deploys.iter().map(Deploy::stack_name).collect();
+            let names: Vec<_> = deploys.iter().map(StackDeploy::stack_name).collect();
             let gap = if index == 0 { "" } else { "\n" };
             writeln!(terminal.text(), "{gap}The swarm of {}:\n", escaped(&few(&names)))?;
         }

@@ -8,8 +8,8 @@ use termcolor::{Ansi, ColorSpec, NoColor, WriteColor};
 
 use crate::cli::args::Color;
 use crate::cli::error::Error;
-use crate::output::redact::{self, Redacted};
 use crate::output::{self, Signs, escaped, wrap_to};
+use crate::secrecy::redact::{self, Redacted};
 
 /// Standard output, with or without colors.
 pub(super) struct Terminal {

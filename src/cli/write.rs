@@ -14,7 +14,7 @@ use tempfile::{Builder, NamedTempFile};
 use crate::cli::error::Error;
 use crate::disk::decode::decode;
 use crate::disk::{Disk, boundary};
-use crate::output::redact;
+use crate::secrecy::redact;
 use crate::source::Files;
 
 /// Replaces the text of a file, and keeps its mode, owner and encoding. A link stays a link.

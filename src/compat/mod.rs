@@ -3,6 +3,7 @@
 
 #![expect(deprecated, reason = "this module defines the deprecated items")]
 
+pub mod side;
 mod with_made;
 
 pub use with_made::WithMade;

@@ -3,14 +3,15 @@
 pub use crate::analysis::adapt::keep_images;
 pub use crate::analysis::contents::{Remembered, running};
 pub use crate::analysis::judge::knows_tasks;
+pub use crate::analysis::prepare::refusal;
 
 /// Configs and secrets that are named after their content.
 pub mod object_names {
-    pub use crate::tools::names::give;
+    pub use crate::deployers::names::give;
 }
 
 use crate::source::Files;
-use crate::stack::{self, Stack, Step, Verdict};
+use crate::stack::Stack;
 use crate::swarm::convert::{self, Existing};
 use crate::swarm::spec::Specs;
 
@@ -36,9 +37,4 @@ impl Side {
         stack.problems.extend(problems);
         Self { stack, specs }
     }
-}
-
-/// Returns Docker's error if it refuses the stack before it changes anything in the swarm.
-pub fn refusal(stack: &Stack) -> Option<Verdict> {
-    stack::verdict(&stack.problems).filter(|it| it.step < Step::Networks)
 }

@@ -12,6 +12,10 @@ pub mod source;
 /// Messages for users, which code must not parse.
 pub mod sentence;
 
+/// Counts and short lists in sentences.
+#[doc(hidden)]
+pub mod plural;
+
 /// Parsers for scalar values, such as images, ports, durations and constraints.
 pub mod value;
 
@@ -23,6 +27,10 @@ pub mod secret;
 
 /// A YAML parser that records source locations. It knows nothing about stacks.
 pub mod yaml;
+
+/// Runs work on all CPUs.
+#[doc(hidden)]
+pub mod parallel;
 
 /// Loading of stack files into a typed model, with the location of every value.
 pub mod stack;

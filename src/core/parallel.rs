@@ -14,7 +14,7 @@ const MAX_BATCH_SIZE: usize = 8;
 
 /// Splits work into small batches. Each CPU gets several, so that none is idle for long while the
 /// last batch finishes.
-pub(crate) fn groups<T>(work: Vec<T>) -> Vec<Vec<T>> {
+pub fn groups<T>(work: Vec<T>) -> Vec<Vec<T>> {
     let size = (work.len() / (cpu_count() * 8)).clamp(1, MAX_BATCH_SIZE);
     let mut work = work.into_iter();
     std::iter::from_fn(|| {
@@ -28,7 +28,7 @@ fn cpu_count() -> usize {
 }
 
 /// Calls `each` on every item in parallel, and returns the results in the order of `work`.
-pub(crate) fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync) -> Vec<R> {
+pub fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync) -> Vec<R> {
     let count = work.len();
     let extra_threads = if count > 1 { cpu_count().min(count).min(MAX_THREADS) - 1 } else { 0 };
     let queue = Mutex::new(work.into_iter().enumerate());

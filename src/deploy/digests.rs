@@ -14,7 +14,7 @@ pub(crate) const CHANGED_BY_HAND: &str =
     "the image was changed outside the stack file, and the deploy undoes that";
 
 /// Returns the reason for each such service, by its name in the swarm.
-pub(super) fn reasons(prepared: &Prepared, running: &Running) -> BTreeMap<String, &'static str> {
+pub(crate) fn reasons(prepared: &Prepared, running: &Running) -> BTreeMap<String, &'static str> {
     let Prepared { stack, specs, facts, .. } = prepared;
     let reasons = stack.services.iter().filter_map(|service| {
         let new = specs.services.get(&service.name.value)?;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
-use crate::deploy::{Deploy, Error, Texts};
+use crate::deploy::{Error, StackDeploy, Texts};
 use crate::disk::revision::Revision;
 use crate::project::{Deployment, Project, Tree, name_of};
 use crate::stack::unknown::Unknown;
@@ -94,10 +94,10 @@ impl EarlierProject {
     /// If the settings of the revision cannot be read.
     pub(crate) fn versions_of(
         &mut self,
-        deploys: &mut [Deploy],
+        deploys: &mut [StackDeploy],
         names_stacks: bool,
-    ) -> Result<Vec<Option<Deploy>>, Error> {
-        let identity = |deploy: &Deploy| {
+    ) -> Result<Vec<Option<StackDeploy>>, Error> {
+        let identity = |deploy: &StackDeploy| {
             let absolute = deploy.files.iter().filter_map(|it| std::path::absolute(it).ok());
             let files = absolute.map(|it| self.project.relative(&it)).collect();
             Identity { name: deploy.stack_name(), is_guess: deploy.name.is_none(), files }
@@ -151,7 +151,7 @@ impl EarlierProject {
     /// # Errors
     ///
     /// If the settings of the revision cannot be read.
-    pub(crate) fn removed(&mut self, directory: &Path) -> Result<Vec<Deploy>, Error> {
+    pub(crate) fn removed(&mut self, directory: &Path) -> Result<Vec<StackDeploy>, Error> {
         let mut removed = Vec::new();
         for index in std::mem::take(&mut self.unmatched) {
             let stack = &self.project.stacks[index];
@@ -162,14 +162,14 @@ impl EarlierProject {
         Ok(removed)
     }
 
-    fn deploy(&mut self, index: usize) -> Result<Deploy, Error> {
+    fn deploy(&mut self, index: usize) -> Result<StackDeploy, Error> {
         let directory = self.project.folder(&self.project.stacks[index]);
         let configuration = self.project.configuration(&directory, &*self.revision)?;
-        Ok(Deploy::found(&self.project, &self.project.stacks[index], configuration.as_deref()))
+        Ok(StackDeploy::found(&self.project, &self.project.stacks[index], configuration.as_deref()))
     }
 }
 
-impl Deploy {
+impl StackDeploy {
     /// Makes this deploy the old side of a comparison with `new`, whose stack is called `name`.
     /// Both sides then have the same rules, nodes and neighbors, so that their findings differ
     /// only because of the files.

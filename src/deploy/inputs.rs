@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use crate::analysis::{self, Analysis, Contents, Context, Request};
 use crate::cluster::{self, Cluster};
-use crate::deploy::{Deploy, Texts};
+use crate::deploy::{StackDeploy, Texts};
 use crate::disk::{Disk, clean};
 use crate::hidden::{self, Hidden};
 use crate::source::{SourceId, Sources};
@@ -34,7 +34,7 @@ impl fmt::Debug for SharedFiles {
 /// A deploy whose files are read.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Inputs {
-    pub deploy: Deploy,
+    pub deploy: StackDeploy,
     /// The content of the stack files, followed by that of the inventory.
     pub sources: Sources,
     /// The stack files, in the order in which they are merged.

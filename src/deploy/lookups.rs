@@ -1,19 +1,19 @@
-//! Connects the lookups to a [`Deploy`].
+//! Connects the lookups to a [`StackDeploy`].
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use crate::analysis::not_checked::Gap;
 use crate::cluster::running::Running;
-use crate::confidential::Confidential;
-use crate::deploy::{Deploy, Inputs, Workspace, is_stdin};
+use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
+use crate::deployers::ResolveImage;
 use crate::disk;
 use crate::engine::Target;
 use crate::image::facts::{DeployImages, ScriptLogin};
-use crate::images::{self, Request};
-use crate::not_checked::Gap;
+use crate::remote::images::{self, Request};
+use crate::secrecy::confidential::Confidential;
 use crate::source::Sources;
 use crate::stack::Stack;
-use crate::tools::ResolveImage;
 
 /// The lookups that are made when a deploy is read. By default there are none.
 #[derive(Clone, Debug, Default)]
@@ -33,7 +33,7 @@ impl Lookups {
 /// Turns on the lookups for the deploys of a command. `option` is the value of `--images`, and
 /// `manager` is the running swarm with its state.
 pub(crate) fn enable(
-    deploys: &mut [Deploy],
+    deploys: &mut [StackDeploy],
     option: Option<bool>,
     manager: Option<(Target, Running)>,
     quiet: bool,
@@ -53,9 +53,9 @@ pub(crate) fn enable(
 }
 
 /// Reads the images of all stacks in one parallel batch, instead of one batch for each stack.
-fn read_together(deploys: &[Deploy], quiet: bool) {
+fn read_together(deploys: &[StackDeploy], quiet: bool) {
     // A pipe can be read only once.
-    let is_repeatable = |deploy: &&Deploy| {
+    let is_repeatable = |deploy: &&StackDeploy| {
         let mut paths = deploy.files.iter().chain(deploy.all_env_files());
         !paths.any(|it| is_stdin(it) || disk::is_handed_over(it))
     };

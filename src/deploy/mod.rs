@@ -1,18 +1,18 @@
-//! One deploy, the same for all commands and for the language server.
+//! Joins the repository and the remote facts into one deploy, the same for all commands and the editor.
 //!
 //! ```text
-//! project ─ found ─▶ Deploy ─ read ─▶ Inputs ─ prepare ─▶ Prepared ─ judge ─▶ Outcome
+//! project ─ found ─▶ StackDeploy ─ read ─▶ Inputs ─ prepare ─▶ Prepared ─ judge ─▶ Judgment
 //! ```
 //!
-//! A [`Deploy`] names all inputs, but does not read them. Commands have no defaults of their own,
+//! A [`StackDeploy`] names all inputs, but does not read them. Commands have no defaults of their own,
 //! so they cannot disagree.
 
 pub(crate) mod compare;
-mod connections;
-mod digests;
+pub(crate) mod digests;
 pub(crate) mod drift;
 pub(crate) mod earlier;
 mod error;
+pub(crate) mod export;
 mod inputs;
 pub(crate) mod lookups;
 pub(crate) mod neighbors;
@@ -20,9 +20,8 @@ mod not_checked;
 pub(crate) mod old_state;
 mod paths;
 mod read;
-mod review;
+pub(crate) mod review;
 mod swarm;
-pub(crate) mod together;
 pub(crate) mod variables;
 
 pub(crate) use digests::CHANGED_BY_HAND;
@@ -38,8 +37,8 @@ use std::sync::Arc;
 use crate::analysis::Reserved;
 use crate::deploy::lookups::Lookups;
 use crate::deploy::neighbors::Created;
+use crate::deployers::{Flags, Method};
 use crate::disk;
-use crate::output::About;
 use crate::project::{
     Configuration, Deployment, Origin, Project, Route, SettingsFile, deployed_by,
 };
@@ -47,12 +46,11 @@ use crate::settings::Levels;
 use crate::stack::environment::Given;
 use crate::stack::neighbors::Neighbors;
 use crate::stack::unknown::Unknown;
-use crate::tools::{Flags, Method};
 use crate::value::shared_paths::SharedPaths;
 
 /// The deploy of one stack. Paths are as the user sees them, and `-` is standard input.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Deploy {
+pub(crate) struct StackDeploy {
     /// The stack files, in the order in which they are merged.
     pub files: Vec<PathBuf>,
     /// The text of the only stack file, if it was exported from a running stack.
@@ -111,7 +109,7 @@ pub(crate) struct Deploy {
 #[derive(Clone, Debug)]
 pub(crate) struct ListedNodes(pub Option<PathBuf>);
 
-impl Deploy {
+impl StackDeploy {
     /// The deploy of a stack of a repository, with absolute paths.
     pub(crate) fn found(
         project: &Project,
@@ -216,22 +214,5 @@ impl Deploy {
     pub(crate) fn stack_name(&self) -> String {
         let guess = || disk::stack_name(self.directory().as_deref().unwrap_or(Path::new("")));
         self.name.clone().unwrap_or_else(guess)
-    }
-
-    /// The description of the stack in reports.
-    pub(crate) fn about(&self) -> About {
-        let shown = |path: &PathBuf| path.display().to_string();
-        About {
-            name: self.stack_name(),
-            files: self.files.iter().map(shown).collect(),
-            env_files: self.all_env_files().map(shown).collect(),
-            given: self.given.names.iter().cloned().collect(),
-            from: match &self.from {
-                None => "named by the user".to_owned(),
-                Some(Origin::Look) => "looks like a stack".to_owned(),
-                Some(Origin::Deployed { path, line }) => format!("deployed by {path}:{line}"),
-                Some(Origin::Settings { path, line }) => format!("listed in {path}:{line}"),
-            },
-        }
     }
 }

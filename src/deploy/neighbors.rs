@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use crate::analysis::{Claims, Reserved, prepare};
-use crate::deploy::{Deploy, Workspace, is_stdin};
+use crate::deploy::{StackDeploy, Workspace, is_stdin};
 use crate::disk::{absolute, is_handed_over};
 use crate::parallel::in_parallel;
 use crate::project::{Home, Member, Origin, Route, related_stacks};
@@ -99,11 +99,11 @@ const MAX_KEPT_BYTES: usize = 32 << 10;
 /// Unreadable stacks are skipped here, and reported when they are checked. Returns the stacks that
 /// need not be loaded again, by their indexes in `deploys`.
 pub(crate) fn introduce(
-    deploys: &mut [Deploy],
-    others: &[Deploy],
+    deploys: &mut [StackDeploy],
+    others: &[StackDeploy],
     workspace: &Workspace,
 ) -> BTreeMap<usize, Loaded> {
-    let all: Vec<&Deploy> = deploys.iter().chain(others).collect();
+    let all: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
     if all.len() < 2 {
         return BTreeMap::new();
     }
@@ -149,7 +149,11 @@ struct Swarms<'a> {
 }
 
 impl<'a> Swarms<'a> {
-    fn new(all: &[&Deploy], members: &'a [Member], footprints: BTreeMap<usize, Footprint>) -> Self {
+    fn new(
+        all: &[&StackDeploy],
+        members: &'a [Member],
+        footprints: BTreeMap<usize, Footprint>,
+    ) -> Self {
         let mut creators: [BTreeMap<String, Vec<usize>>; 3] = Default::default();
         let mut by_nodes: BTreeMap<_, Vec<usize>> = BTreeMap::new();
         for (at, footprint) in &footprints {
@@ -206,7 +210,7 @@ impl<'a> Swarms<'a> {
     }
 }
 
-impl Deploy {
+impl StackDeploy {
     /// Whether two deploys have different inventories or targets, or exclude each other.
     pub(crate) fn is_apart_from(&self, other: &Self) -> bool {
         let meets = |own: &Route| other.routes.iter().any(|it| own.meets(it));
@@ -217,11 +221,11 @@ impl Deploy {
 }
 
 /// Sorts deploys by the run that deploys them and their position in it. The others keep their order.
-pub(crate) fn sort_by_deploy_order(deploys: &mut [Deploy]) {
+pub(crate) fn sort_by_deploy_order(deploys: &mut [StackDeploy]) {
     deploys.sort_by_cached_key(position);
 }
 
-fn position(deploy: &Deploy) -> (bool, String, usize) {
+fn position(deploy: &StackDeploy) -> (bool, String, usize) {
     match (deploy.routes.first(), &deploy.from) {
         (Some(route), _) => (false, route.run.clone(), route.position),
         (None, Some(Origin::Deployed { path, line } | Origin::Settings { path, line })) => {
@@ -232,7 +236,7 @@ fn position(deploy: &Deploy) -> (bool, String, usize) {
 }
 
 /// Returns the home of a deploy. With `is_live`, all deploys are compared with the same running swarm.
-fn home(deploy: &Deploy, is_live: bool) -> Home {
+fn home(deploy: &StackDeploy, is_live: bool) -> Home {
     let files = deploy.files.iter().map(|it| absolute(it).unwrap_or_else(|_| it.clone()));
     let nodes = if is_live { Some(PathBuf::new()) } else { deploy.nodes.clone() };
     Home {
@@ -255,7 +259,11 @@ fn mentions_networks(home: &Home, workspace: &Workspace) -> (bool, bool) {
 }
 
 /// Loads the facts that other stacks need about a stack. Skips pipes, which can be read only once.
-fn load(deploy: &Deploy, is_chosen: bool, workspace: &Workspace) -> (NeighborStack, Footprint) {
+fn load(
+    deploy: &StackDeploy,
+    is_chosen: bool,
+    workspace: &Workspace,
+) -> (NeighborStack, Footprint) {
     // Stacks can share their first file.
     let Some(last) = deploy.files.last() else { return Default::default() };
     if deploy.files.iter().any(|it| is_stdin(it) || is_handed_over(it)) {

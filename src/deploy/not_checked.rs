@@ -1,8 +1,8 @@
 //! Finds the checks that would matter for a deploy, but need an input that is unknown.
 
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
-use crate::not_checked::{Kind, NotChecked};
 use crate::source::{Named, Sources};
 use crate::stack::model::{FileObject, is_true, text};
 use crate::stack::{Service, Stack};

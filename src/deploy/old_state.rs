@@ -22,18 +22,18 @@ use crate::swarm::spec::Specs;
 pub(crate) struct OldState {
     pub running: Running,
     /// The stack files that `running` was derived from; `None` for a real swarm.
-    pub(super) stack: Option<OldStack>,
+    pub stack: Option<OldStack>,
     /// The nodes with `running` on them, built on first use.
     swarm: OnceLock<Cluster>,
 }
 
 /// An earlier version of the stack files.
 #[derive(Debug, Default)]
-pub(super) struct OldStack {
-    pub(super) sources: Sources,
-    pub(super) hidden: Hidden,
+pub(crate) struct OldStack {
+    pub sources: Sources,
+    pub hidden: Hidden,
     /// Whether Docker refuses the files, so that they were never deployed.
-    pub(super) is_refused: bool,
+    pub is_refused: bool,
     specs: Specs,
     facts: SpecFacts,
     /// `None` if the stack did not exist.

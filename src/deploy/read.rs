@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use crate::cluster::inventory::read_with_shared_paths;
 use crate::cluster::{self, Cluster};
-use crate::deploy::{Deploy, Error, Inputs, variables};
+use crate::deploy::{Error, Inputs, StackDeploy, variables};
 use crate::disk::decode::decode;
 use crate::disk::{self, Disk};
 use crate::engine::may_hide_objects;
-use crate::output::redact;
+use crate::secrecy::redact;
 use crate::source::{Files, SourceId, Sources};
 use crate::stack::environment::Environment;
 use crate::swarm::convert::Existing;
@@ -53,7 +53,7 @@ impl Workspace {
         }
     }
 
-    fn directory(&self, deploy: &Deploy) -> Result<PathBuf, Error> {
+    fn directory(&self, deploy: &StackDeploy) -> Result<PathBuf, Error> {
         let Some(unsaved) = &self.editor else { return deploy.directory() };
         let first = deploy.files.first().or(deploy.nodes.as_ref());
         let parent = first.and_then(|it| it.parent()).filter(|it| it.is_absolute());
@@ -61,7 +61,7 @@ impl Workspace {
     }
 }
 
-impl Deploy {
+impl StackDeploy {
     /// Reads the inputs from the disk.
     ///
     /// # Errors
@@ -75,7 +75,7 @@ impl Deploy {
     ///
     /// # Errors
     ///
-    /// As [`Deploy::read`].
+    /// As [`StackDeploy::read`].
     pub(crate) fn read_for(self, cluster: &Cluster) -> Result<Inputs, Error> {
         let release = self.levels.docker(Some(cluster));
         let levels = self.levels.with_docker(release);
@@ -97,7 +97,7 @@ impl Deploy {
     ///
     /// # Errors
     ///
-    /// As [`Deploy::read`], but never in an editor.
+    /// As [`StackDeploy::read`], but never in an editor.
     pub(crate) fn read_from(mut self, workspace: &Workspace) -> Result<Inputs, Error> {
         let working_dir = workspace.directory(&self)?;
         let name = self.name.clone().unwrap_or_else(|| disk::stack_name(&working_dir));

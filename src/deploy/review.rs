@@ -5,15 +5,12 @@ use std::cell::LazyCell;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::analysis::contents::running;
-use crate::analysis::outcome::{Concern, Sign};
-use crate::analysis::{self, Outcome, Request};
+use crate::analysis::{self, Judgment, Request};
 use crate::cluster::running::Running;
+use crate::deploy::Inputs;
+use crate::deploy::export::Exporter;
 use crate::deploy::old_state::OldState;
-use crate::deploy::{Inputs, make_names_relative};
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::export::Exporter;
-use crate::hidden::Hidden;
-use crate::output::{self, Checked, ShownConcern, without_secrets};
 use crate::plan::diff::{self, Change, Diff, Field};
 use crate::rule::Check;
 use crate::rules;
@@ -43,8 +40,8 @@ impl Identity {
 }
 
 /// Records which errors and warnings the old state does not have.
-pub(super) fn mark_new(outcome: &mut Outcome, old: &OldState, sources: &Sources, inputs: &Inputs) {
-    let Outcome { diff: Some(diff), report, is_new, .. } = outcome else { return };
+pub(super) fn mark_new(outcome: &mut Judgment, old: &OldState, sources: &Sources, inputs: &Inputs) {
+    let Judgment { diff: Some(diff), report, is_new, .. } = outcome else { return };
     let findings = report.diagnostics.iter().zip(is_new);
     let mut findings = findings.filter(|it| it.0.severity >= Severity::Warning).peekable();
     if findings.peek().is_none() {
@@ -95,7 +92,7 @@ fn caused_by<'a>(
         let is_comparable = is_edit && !has_check(finding, |it| matches!(it, Check::Exposure(_)));
         finding.service.as_deref().is_some_and(|it| created.contains(it))
             || lines.contains(&line(finding.span))
-            || changed.iter().any(|span| contains(*span, finding.span))
+            || changed.iter().any(|span| span.contains(finding.span))
             || is_comparable && only_after.contains(&(finding.rule, finding.service.clone()))
     }
 }
@@ -129,65 +126,7 @@ fn findings_in_export(
     findings.map(|it| (it.rule, it.service)).collect()
 }
 
-fn contains(outer: Span, inner: Span) -> bool {
-    outer.source == inner.source && outer.start() <= inner.start() && inner.end() <= outer.end()
-}
-
-/// Describes the concerns of an outcome for a report. The `hidden` secrets are masked.
-pub(super) fn describe(
-    outcome: &Outcome,
-    sources: &Sources,
-    hidden: Option<&Hidden>,
-    inputs: &Inputs,
-) -> Vec<ShownConcern> {
-    let concerns = outcome.concerns();
-    if concerns.is_empty() {
-        return Vec::new();
-    }
-    let mut findings: Vec<Diagnostic> = concerns.iter().map(|it| it.finding.clone()).collect();
-    if let Some(hidden) = hidden {
-        findings = without_secrets(&Checked { hidden, ..Checked::new(sources, &findings) });
-    }
-    let mut sources = sources.clone();
-    if !inputs.in_editor {
-        make_names_relative(&mut sources);
-    }
-    let describe = |(concern, finding): (&Concern, Diagnostic)| {
-        let span = finding.span;
-        let (line, column) = output::place(&sources, span, span.start());
-        ShownConcern {
-            rule: finding.rule,
-            severity: finding.severity,
-            message: finding.message().to_string(),
-            help: finding.advice().map(ToString::to_string),
-            path: sources.get(span.source).name.clone(),
-            line,
-            column,
-            breaks: concern.sign == Sign::Fails,
-            is_new: concern.is_new,
-            is_in_diff: outcome.diff.as_ref().is_some_and(|diff| is_in_table(&finding, diff)),
-            is_of_placement: is_of_placement(&finding),
-            service: finding.service,
-        }
-    };
-    concerns.iter().zip(findings).map(describe).collect()
-}
-
-/// Whether the table of the changes already says the same as a finding.
-fn is_in_table(finding: &Diagnostic, diff: &Diff) -> bool {
-    let stops = !diff.succeeds() || diff.may_stop().next().is_some();
-    let has_row = rules::traits(finding.rule).is_in_diff;
-    (has_row || rules::is_refusal(finding.rule, finding.severity))
-        && (stops || finding.severity < Severity::Error)
-}
-
-/// Whether a finding is about a problem that a plan explains.
-fn is_of_placement(finding: &Diagnostic) -> bool {
-    rules::traits(finding.rule).is_in_plan
-        || has_check(finding, |it| matches!(it, Check::Cluster(_) | Check::Placement(_)))
-            && !has_check(finding, |it| matches!(it, Check::Change(_)))
-}
-
-fn has_check(finding: &Diagnostic, matches: impl Fn(&Check) -> bool) -> bool {
+/// Whether the rule of a finding has a check that `matches`.
+pub(crate) fn has_check(finding: &Diagnostic, matches: impl Fn(&Check) -> bool) -> bool {
     rules::find(finding.rule).is_some_and(|it| it.rule.checks().iter().any(matches))
 }

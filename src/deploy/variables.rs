@@ -7,7 +7,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use crate::deploy::{Deploy, Error, Workspace};
+use crate::deploy::{Error, StackDeploy, Workspace};
 use crate::disk::decode::decode;
 use crate::disk::{self, Disk, env_file, shown};
 use crate::project::Origin;
@@ -18,7 +18,7 @@ use crate::stack::unknown::Unknown;
 /// The variables that Docker would see. The shell wins over the env files that the user names,
 /// these over the values that a script exports, and those over the env files that it sources.
 pub(super) fn of_deploy(
-    deploy: &Deploy,
+    deploy: &StackDeploy,
     name: &str,
     workspace: &Workspace,
 ) -> Result<Environment, Error> {
@@ -42,7 +42,7 @@ pub(crate) fn of_process() -> Environment {
 
 fn merged(
     sourced: &[PathBuf],
-    deploy: &Deploy,
+    deploy: &StackDeploy,
     workspace: &Workspace,
 ) -> Result<Environment, Error> {
     if sourced.is_empty() && deploy.env_files.is_empty() {

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::running::Running;
+use crate::deployers::Method;
+use crate::deployers::names::HASH_DIGITS;
 use crate::stack::Stack;
 use crate::swarm::spec::{ContainerSpec, Map, ServiceSpec, Specs};
-use crate::tools::Method;
-use crate::tools::names::HASH_DIGITS;
 
 impl Method {
     /// Copies into `specs` the labels, networks and variables that the tool added to the running services,

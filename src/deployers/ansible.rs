@@ -1,9 +1,9 @@
 //! Stacks that are written inline in an Ansible playbook.
 
+use crate::deployers::{ToolLoader, load_unchanged, parse_files, tree};
 use crate::source::Sources;
 use crate::stack::environment::Given;
 use crate::stack::{self, Input, Stack};
-use crate::tools::{ToolLoader, load_unchanged, parse_files, tree};
 use crate::yaml::{self, Document, Node, Value};
 
 /// The mappings under `compose` of one `docker_stack` task.

@@ -1,8 +1,8 @@
 //! The changes that Dokploy makes to a stack file.
 
+use crate::deployers::{ToolLoader, parse_files, tree};
 use crate::source::{Named, Sources, Spanned};
 use crate::stack::{self, Input, Network, Stack};
-use crate::tools::{ToolLoader, parse_files, tree};
 use crate::yaml::Value;
 
 /// The network through which the Traefik of Dokploy reaches services.

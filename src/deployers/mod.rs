@@ -1,6 +1,6 @@
 //! The tools that deploy stacks, and how each differs from a plain `docker stack deploy`.
 //!
-//! [`table`] has one row for each tool. `project/script/` recognizes the tools and records a [`Method`]
+//! [`table`] has one row for each tool. `repository/project/script/` recognizes the tools and records a [`Method`]
 //! for each stack. No tool is ever run.
 
 mod additions;
@@ -21,11 +21,11 @@ pub(crate) use ansible::{InlineMapping, InlineMappings};
 pub(crate) use dokploy::NETWORK as DOKPLOY_NETWORK;
 pub(crate) use table::Tool;
 
+use crate::deployers::env_files::GeneratedEnvFile;
 use crate::source::{SourceId, Sources};
 use crate::stack::environment::{Environment, Given};
 use crate::stack::loader::{ComposeUse, Loader, LostVariable};
 use crate::stack::{self, Input, Stack};
-use crate::tools::env_files::GeneratedEnvFile;
 use crate::yaml::Document;
 
 /// The flags of `docker stack deploy` that change its result. A flag is `None` if it is not known.

@@ -3,9 +3,9 @@
 //! Values, string literals and conditions on one value are evaluated. Every line keeps its number, so
 //! that findings point to the right line of the template.
 
+use crate::deployers::{ToolLoader, load_unchanged, tree};
 use crate::source::{self, SourceId, Sources};
 use crate::stack::{Input, Stack};
-use crate::tools::{ToolLoader, load_unchanged, tree};
 use crate::yaml::{self, Node, Value};
 
 /// The variable that replaces an action that cannot be evaluated.

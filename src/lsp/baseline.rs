@@ -17,7 +17,7 @@ use std::time::{Duration, Instant};
 use crate::cluster::{Cluster, inventory};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::old_state::OldState;
-use crate::deploy::{Deploy, Workspace};
+use crate::deploy::{StackDeploy, Workspace};
 use crate::disk::{Disk, Head};
 use crate::engine::{self, Surroundings, Target};
 use crate::found::digest;
@@ -204,7 +204,7 @@ fn read_swarm() -> Result<(String, Baseline), String> {
 fn read_last_commit(snapshot: &Snapshot, context: &BaselineContext) -> Option<OldState> {
     let root = root_of(&snapshot.working_dir, &Disk);
     let mut earlier = EarlierProject::open(&root, "HEAD", context.settings.clone()).ok()?;
-    let today = Deploy { name: Some(snapshot.name.clone()), ..snapshot.deploy.clone() };
+    let today = StackDeploy { name: Some(snapshot.name.clone()), ..snapshot.deploy.clone() };
     let Some(deploy) = earlier.versions_of(&mut [today], true).ok()?.pop().flatten() else {
         return Some(OldState::absent("HEAD"));
     };

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use crate::analysis::Analysis;
-use crate::deploy::{Deploy, Inputs, Workspace, neighbors};
+use crate::deploy::{Inputs, StackDeploy, Workspace, neighbors};
 use crate::diagnostic::Diagnostic;
 use crate::hidden::{self, Hidden};
 use crate::lsp::convert::clean;
@@ -66,7 +66,12 @@ pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Ov
 }
 
 /// Returns the job's deploy, extended with the other stacks that use the same inventory.
-fn with_neighbors(job: &Job, projects: &Projects, workspace: &Workspace, disk: &Overlay) -> Deploy {
+fn with_neighbors(
+    job: &Job,
+    projects: &Projects,
+    workspace: &Workspace,
+    disk: &Overlay,
+) -> StackDeploy {
     let mut deploys = vec![job.deploy.clone()];
     if let (Some(nodes), Some(first)) = (&job.key.nodes, job.key.files.first())
         && (2..=MAX_NEIGHBORS)

@@ -4,12 +4,12 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use crate::analysis;
-use crate::calls::{Call, NameKind, ServiceId};
-use crate::deploy::{Deploy, Workspace, neighbors};
+use crate::deploy::{StackDeploy, Workspace, neighbors};
 use crate::lsp::check::MAX_NEIGHBORS;
 use crate::lsp::convert::clean;
 use crate::lsp::project::Job;
 use crate::lsp::server::Server;
+use crate::rules::calls::{Call, NameKind, ServiceId};
 use crate::source::Span;
 
 /// A host in a file, as one service uses it. Several services can share one through an anchor or a file.
@@ -28,8 +28,8 @@ pub(super) struct Host {
 
 /// The stacks that include a file, and the other stacks of their swarms.
 pub(super) struct Stacks {
-    own: Vec<Deploy>,
-    around: Vec<Deploy>,
+    own: Vec<StackDeploy>,
+    around: Vec<StackDeploy>,
     workspace: Workspace,
 }
 
@@ -53,7 +53,7 @@ impl Stacks {
 
     /// Returns the service with this key in each stack that includes the file.
     pub(super) fn services_named(&self, key: &str) -> Vec<ServiceId> {
-        let id = |it: &Deploy| ServiceId { stack: it.stack_name(), service: key.to_owned() };
+        let id = |it: &StackDeploy| ServiceId { stack: it.stack_name(), service: key.to_owned() };
         self.own.iter().map(id).collect()
     }
 
@@ -99,12 +99,12 @@ impl Stacks {
     }
 }
 
-fn is_neighbor(deploy: &Deploy, other: &Deploy) -> bool {
+fn is_neighbor(deploy: &StackDeploy, other: &StackDeploy) -> bool {
     let name = other.stack_name();
     !deploy.is_apart_from(other) && deploy.neighbors.0.iter().any(|it| it.stack.name == name)
 }
 
-fn hosts(deploy: &Deploy, workspace: &Workspace) -> Vec<Host> {
+fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<Host> {
     // An editor's workspace skips what it cannot read, so this does not fail.
     let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
     let mut sources = inputs.sources.clone();

@@ -1,4 +1,4 @@
-//! The language server.
+//! The language server, which shows the answers of the commands in an editor.
 //!
 //! A main loop handles the client's messages in order, while a worker thread checks stacks in the
 //! background. Open documents take precedence over the files on disk. All findings come from

@@ -13,7 +13,6 @@ use gen_lsp_types::{
 use lsp_server::ErrorCode;
 use serde_json::{Value, json};
 
-use crate::calls::ServiceId;
 use crate::lsp::convert::{Lines, path_of};
 use crate::lsp::edits;
 use crate::lsp::hosts::{Host, Stacks};
@@ -21,6 +20,7 @@ use crate::lsp::server::{RequestError, Server};
 use crate::lsp::symbols::{self, Kind, Symbol};
 use crate::lsp::trees::Tree;
 use crate::output::few;
+use crate::rules::calls::ServiceId;
 use crate::stack::keys::Names;
 
 /// A position in a stack file, and what is written there.

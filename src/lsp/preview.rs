@@ -5,17 +5,17 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis;
 use crate::analysis::Simulation;
 use crate::deploy::Inputs;
-use crate::deploy::compare::{Options, compare};
 use crate::deploy::old_state::OldState;
 use crate::lsp::baseline::Baseline;
 use crate::lsp::check::Snapshot;
 use crate::lsp::placement::{self, Placement};
+use crate::output::views::compare::{Options, compare};
 use crate::output::{Checked, masked};
 use crate::plan::diff::{Reach, Stage};
 use crate::plan::{Assumptions, Policy};
-use crate::side;
 use crate::stack::{Problem, Verdict};
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
@@ -37,7 +37,7 @@ impl DeployPreview {
     /// inventory only lists nodes, the summaries count the tasks that can run. Without an
     /// inventory, there are no summaries.
     pub(super) fn compute(snapshot: &Snapshot, baseline: Option<&Baseline>) -> Self {
-        if let Some(refusal) = side::refusal(&snapshot.analysis.stack) {
+        if let Some(refusal) = analysis::refusal(&snapshot.analysis.stack) {
             // Show the error only in stacks that would otherwise have lenses.
             let has_lenses = baseline.is_some() || snapshot.cluster.is_some();
             let summaries =

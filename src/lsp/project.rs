@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::deploy::{Deploy, Texts, Workspace};
+use crate::deploy::{StackDeploy, Texts, Workspace};
 use crate::disk;
 use crate::disk::discover::{self, Kind};
 use crate::lsp::convert::clean;
@@ -23,7 +23,7 @@ pub(super) use crate::project::NAME as SETTINGS;
 #[derive(Clone, Debug)]
 pub(super) struct Job {
     pub key: Key,
-    pub deploy: Deploy,
+    pub deploy: StackDeploy,
     /// The path of the settings file that applies to the job.
     pub settings: Option<PathBuf>,
 }
@@ -226,9 +226,10 @@ impl Projects {
         match self.role(document, files) {
             Role::Stack => self.stacks_of(path, files),
             Role::Inventory => {
-                let Deploy { levels, settings, .. } = self.alone(path, files).deploy;
+                let StackDeploy { levels, settings, .. } = self.alone(path, files).deploy;
                 let nodes = Some(path.clone());
-                let job = Job::of(Deploy { settings, levels, nodes, ..Deploy::default() });
+                let job =
+                    Job::of(StackDeploy { settings, levels, nodes, ..StackDeploy::default() });
                 let stacks = self.all(path, files);
                 let served = stacks.into_iter().filter(|it| it.key.nodes.as_ref() == Some(path));
                 std::iter::once(job).chain(served).collect()
@@ -267,7 +268,7 @@ impl Projects {
         let configuration = self.configuration(&first, files);
         let settings = configuration.as_deref().map(|it| &*it.file);
         let mut deploy =
-            Deploy::found(project, stack, configuration.as_deref()).map_paths(|it| clean(&it));
+            StackDeploy::found(project, stack, configuration.as_deref()).map_paths(|it| clean(&it));
         deploy.nodes = match &deploy.listed_nodes {
             Some(listed) => listed.0.clone(),
             None => self.nodes(&first, settings, files),
@@ -288,8 +289,8 @@ impl Projects {
 }
 
 impl Job {
-    fn of(deploy: Deploy) -> Self {
-        let Deploy { files, name, nodes, .. } = &deploy;
+    fn of(deploy: StackDeploy) -> Self {
+        let StackDeploy { files, name, nodes, .. } = &deploy;
         let key = Key { files: files.clone(), name: name.clone(), nodes: nodes.clone() };
         Self { key, settings: deploy.settings.as_ref().map(|it| it.path.clone()), deploy }
     }

@@ -7,14 +7,14 @@ use std::path::Path;
 use serde::Serialize;
 use termcolor::WriteColor;
 
+use crate::analysis::not_checked::NotChecked;
+use crate::deployers::Tool;
 use crate::diagnostic::Severity;
-use crate::not_checked::NotChecked;
 use crate::output::{
     Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask, not_checked,
     pull_request, sarif, short,
 };
 use crate::source::{SourceId, Span, clean};
-use crate::tools::Tool;
 
 /// The results and display options that a format needs to write a report.
 #[derive(Clone, Copy, Debug)]

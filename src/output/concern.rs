@@ -53,8 +53,8 @@ fn severity<S: Serializer>(severity: &Severity, serializer: S) -> Result<S::Ok, 
 
 impl ShownConcern {
     /// The sign that the finding gives its deploy.
-    pub(crate) fn sign(&self) -> outcome::Sign {
-        if self.breaks { outcome::Sign::Fails } else { outcome::Sign::Risk }
+    pub(crate) fn sign(&self) -> outcome::DeploySign {
+        if self.breaks { outcome::DeploySign::Fails } else { outcome::DeploySign::Risk }
     }
 
     /// Whether a plan reports the same problem, at least as severely.
@@ -99,12 +99,12 @@ impl ShownConcern {
     }
 }
 
-impl From<outcome::Sign> for Sign {
-    fn from(sign: outcome::Sign) -> Self {
+impl From<outcome::DeploySign> for Sign {
+    fn from(sign: outcome::DeploySign) -> Self {
         match sign {
-            outcome::Sign::Works => Self::Works,
-            outcome::Sign::Risk => Self::Risk,
-            outcome::Sign::Fails => Self::Fails,
+            outcome::DeploySign::Works => Self::Works,
+            outcome::DeploySign::Risk => Self::Risk,
+            outcome::DeploySign::Fails => Self::Fails,
         }
     }
 }

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
-use crate::calls::{self, Balancing, Call, Calls, Resolution, ServiceId};
 use crate::image;
 use crate::output::mask::veil;
 use crate::output::text::few;
 use crate::output::{Checked, place};
 use crate::plural::plural;
+use crate::rules::calls::{self, Balancing, Call, Calls, Resolution, ServiceId};
 use crate::source::Sources;
 use crate::stack::{Service, Stack};
 

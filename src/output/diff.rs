@@ -7,7 +7,7 @@ use similar::{DiffOp, DiffTag};
 use termcolor::{Color, ColorSpec, WriteColor};
 
 use crate::edit::lines::{lines, steps};
-use crate::output::escape;
+use crate::secrecy::escape;
 use crate::source::{SourceId, Sources, Span};
 
 /// The number of unchanged lines around each change.

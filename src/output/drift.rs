@@ -5,8 +5,8 @@ use std::io;
 
 use termcolor::WriteColor;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
-use crate::not_checked::NotChecked;
 use crate::output::not_checked;
 use crate::output::plan::Page;
 use crate::output::signs::Sign;
@@ -70,7 +70,7 @@ pub struct Drift {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DriftExtras {
     /// The worst sign of a deploy of each stack.
-    pub sign: outcome::Sign,
+    pub sign: outcome::DeploySign,
     /// The services and stacks that need attention although they match their files, each with the reason.
     pub troubles: Vec<(String, String)>,
     pub not_checked: NotChecked,
@@ -111,7 +111,7 @@ impl Drift {
             0 => format!("{all}: no differences from the files, but services need attention"),
             number => format!("{number} of {all} {verb} from the files"),
         };
-        page.verdict(extras.sign.max(outcome::Sign::Risk).into(), &(verdict + &clause))?;
+        page.verdict(extras.sign.max(outcome::DeploySign::Risk).into(), &(verdict + &clause))?;
         self.without_networks(page)?;
         page.blank()?;
         let lines: Vec<(String, String)> =

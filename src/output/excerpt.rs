@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use unicode_width::UnicodeWidthChar;
 
-use crate::output::{escape, redact};
+use crate::secrecy::{escape, redact};
 use crate::source::{Source, Span};
 
 /// A source line that is ready to be printed.

@@ -6,7 +6,8 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::output::{CheckView, Checked, escaped, place, redact};
+use crate::output::{CheckView, Checked, escaped, place};
+use crate::secrecy::redact;
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     for stack in report.stacks {

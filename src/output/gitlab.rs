@@ -7,11 +7,11 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::output::escape::write_json;
 use crate::output::fingerprint::fingerprints;
 use crate::output::{CheckView, Checked, place};
 use crate::rule::Group;
 use crate::rules;
+use crate::secrecy::escape::write_json;
 
 #[derive(Serialize)]
 struct Issue<'a> {

@@ -5,14 +5,14 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::diagnostic::{Diagnostic, Safety, Severity};
-use crate::not_checked::NotChecked;
 use crate::output::CheckExtras;
-use crate::output::escape::write_json;
 use crate::output::fingerprint::fingerprints;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::{About, CheckView, place};
+use crate::secrecy::escape::write_json;
 use crate::sentence::Sentence;
 use crate::source::{Sources, Span};
 

@@ -8,8 +8,9 @@ use rustc_hash::FxHashSet;
 
 use crate::diagnostic::Diagnostic;
 use crate::hidden::{Hidden, is_odd};
-use crate::output::{Checked, redact};
+use crate::output::Checked;
 use crate::rules;
+use crate::secrecy::redact;
 use crate::secret;
 use crate::source::{SourceId, Span};
 use crate::suppression::Silenced;

@@ -40,8 +40,9 @@ use ::miette::{Diagnostic, LabeledSpan, NamedSource, Severity, SourceCode};
 use crate::analysis::Analysis;
 use crate::diagnostic;
 use crate::hidden::hidden;
-use crate::output::{Checked, escape, escaped, without_secrets};
+use crate::output::{Checked, escaped, without_secrets};
 use crate::rules;
+use crate::secrecy::escape;
 use crate::source::{SourceId, Sources, Span};
 use crate::stack::environment::Environment;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::{self, Write};
 
-use crate::not_checked::{Gap, Kind, NotChecked};
+use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::output::escaped;
 use crate::output::markdown::{plain, with_code};
 use crate::output::plan::escaped_html;

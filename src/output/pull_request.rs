@@ -6,8 +6,8 @@ use std::io;
 
 use termcolor::{NoColor, WriteColor};
 
+use crate::analysis::not_checked::NotChecked;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::not_checked::NotChecked;
 use crate::output::human::{causes, findings, names, sentence};
 use crate::output::markdown::{Comment, block, code, folded, with_code};
 use crate::output::not_checked;

@@ -8,13 +8,13 @@ use serde_json::{Map, Value, json};
 use termcolor::WriteColor;
 
 use crate::diagnostic::{Diagnostic, Fix, Severity};
-use crate::output::escape::write_json;
 use crate::output::fingerprint::fingerprints;
 use crate::output::outline::Outlines;
 use crate::output::uri::encoded;
 use crate::output::{CheckView, Checked, escaped};
 use crate::rule::Group;
 use crate::rules;
+use crate::secrecy::escape::write_json;
 use crate::source::{Columns, SourceId, Span};
 use crate::suppression::Silenced;
 

@@ -1,5 +1,8 @@
 //! Line wrapping, and lists in English.
 
+use crate::plural::{NAMED, joined};
+pub(crate) use crate::plural::{few, shortened};
+
 /// Splits text at spaces. A code span counts as one word, because it can be a command to copy.
 fn words(text: &str) -> Vec<&str> {
     let (mut words, mut start, mut at) = (Vec::new(), 0, 0);
@@ -53,37 +56,9 @@ pub(super) fn listed(items: &[impl AsRef<str>]) -> String {
     joined(items, "and")
 }
 
-fn joined(items: &[impl AsRef<str>], word: &str) -> String {
-    match items {
-        [] => String::new(),
-        [one] => one.as_ref().to_owned(),
-        [most @ .., last] => {
-            let most: Vec<_> = most.iter().map(AsRef::as_ref).collect();
-            format!("{} {word} {}", most.join(", "), last.as_ref())
-        }
-    }
-}
-
-/// The default number of names after which a list is shortened.
-const NAMED: usize = 3;
-
-/// Lists at most three names and counts the rest, such as `w1, w2, w3 and 4 more`.
-pub(crate) fn few(names: &[impl AsRef<str>]) -> String {
-    shortened(names, NAMED, "and")
-}
-
 /// Like [`few`], but for alternatives, such as `w1, w2 or w3`.
 pub(super) fn either(names: &[impl AsRef<str>]) -> String {
     shortened(names, NAMED, "or")
-}
-
-/// Lists at most `most` names and counts the rest. `word` is the conjunction.
-pub(crate) fn shortened(names: &[impl AsRef<str>], most: usize, word: &str) -> String {
-    if names.len() <= most {
-        return joined(names, word);
-    }
-    let shown: Vec<_> = names[..most].iter().map(AsRef::as_ref).collect();
-    format!("{} {word} {} more", shown.join(", "), names.len() - most)
 }
 
 /// Like [`few`], but for a table cell: a complete list has only commas, such as `w1, w2, w3`.

@@ -6,13 +6,13 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::output::escape::write_json;
 use crate::output::plan::Page;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::signs::Sign;
 use crate::output::text::{either, few, listed};
 use crate::plural::count;
+use crate::secrecy::escape::write_json;
 use crate::stack::Object;
 use crate::unused::Unused;
 use crate::value::shell;

@@ -1,7 +1,7 @@
 //! The health check of a service as rules see it: from the stack file, the image, or both.
 
-use crate::calls::Call;
 use crate::rule::Findings;
+use crate::rules::calls::Call;
 use crate::rules::services::head;
 use crate::source::{Named, Place};
 use crate::stack::{Service, Stack};

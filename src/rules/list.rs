@@ -1,4 +1,4 @@
-//! Every rule, by id. The tests write the list: `UPDATE=1 cargo test project::`.
+//! Every rule, by id. The tests write the list: `UPDATE=1 cargo test conventions::`.
 
 use crate::rule::Traits;
 use crate::rules::entry::Page;

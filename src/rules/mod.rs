@@ -1,6 +1,6 @@
 //! All rules, one per file, in the directory of their group. To add a rule, copy a similar one, add
 //! its name to the `mod.rs` next to it, add a fixture to `fixtures/rules/`, and run
-//! `UPDATE=1 cargo test project::`. Rules for errors from Docker or the manager are instead rows of
+//! `UPDATE=1 cargo test conventions::`. Rules for errors from Docker or the manager are instead rows of
 //! `refusals/table.rs`, and `refusals/pages/` holds their documentation.
 //!
 //! The module comment of a rule's file is its documentation: one sentence, then `## Why`,
@@ -25,6 +25,9 @@
 //!   `$ unix2dos FILE`, for Windows line endings; `$ git add FILE`, for a file that Git tracks; and
 //!   `$ docker stack deploy -c stack.yml NAME`, for the stack name (`shop` by default).
 //! - `sh`, `text` and `toml` blocks without a name are not run.
+
+pub(crate) mod calls;
+pub(crate) mod framework;
 
 mod compose;
 mod image;

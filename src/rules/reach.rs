@@ -1,6 +1,6 @@
 //! Which networks a reverse proxy shares with a service, also if the proxy is in another stack.
 
-use crate::calls::networks::{SwarmName, has_key, swarm_name};
+use crate::rules::calls::networks::{SwarmName, has_key, swarm_name};
 use crate::rules::services::{has_unknown_network, networks};
 use crate::source::Named;
 use crate::stack::neighbors::NeighborService;

@@ -1,6 +1,6 @@
 //! Queries about a service that several rules share.
 
-pub(super) use crate::calls::networks::{DEFAULT_NETWORK, networks};
+pub(super) use crate::rules::calls::networks::{DEFAULT_NETWORK, networks};
 
 use std::collections::BTreeMap;
 

@@ -1,9 +1,9 @@
 //! Queries about Traefik's labels and options that several rules share.
 
-pub(super) use crate::calls::routes::{is_true, labels, of_service, router};
+pub(super) use crate::rules::calls::routes::{is_true, labels, of_service, router};
 
-use crate::calls::routes::PREFIX;
 use crate::image;
+use crate::rules::calls::routes::PREFIX;
 use crate::rules::reach::Peer;
 use crate::rules::services::{command_line, image};
 use crate::source::Named;

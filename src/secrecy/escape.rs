@@ -19,7 +19,7 @@ pub fn escaped(text: &str) -> Cow<'_, str> {
 }
 
 /// Appends a character, escaped if it is dangerous.
-pub(super) fn push(text: &mut String, c: char) {
+pub(crate) fn push(text: &mut String, c: char) {
     if is_dangerous(c) {
         // Writing to a string cannot fail.
         let _ = write!(text, "\\u{{{:x}}}", u32::from(c));
@@ -30,7 +30,7 @@ pub(super) fn push(text: &mut String, c: char) {
 
 /// Writes indented JSON in which all control characters are escaped, including those that JSON
 /// allows.
-pub(super) fn write_json(out: &mut dyn io::Write, value: &impl Serialize) -> io::Result<()> {
+pub(crate) fn write_json(out: &mut dyn io::Write, value: &impl Serialize) -> io::Result<()> {
     // `BufWriter` never splits a write, so the inner writer only sees complete characters.
     let mut out = io::BufWriter::with_capacity(1 << 16, ControlEscaper(out));
     serde_json::to_writer_pretty(&mut out, value)?;
@@ -63,7 +63,7 @@ impl io::Write for ControlEscaper<'_> {
 }
 
 /// Returns whether a character is a control character, is invisible, or changes the text direction.
-pub(super) fn is_dangerous(c: char) -> bool {
+pub(crate) fn is_dangerous(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}')
         || c == '\u{feff}'

@@ -2,7 +2,7 @@
 
 use serde_json::Value as Json;
 
-use crate::policy::view::View;
+use crate::analysis::policy::view::View;
 use crate::source::{Named, Place};
 use crate::stack::{Service, Stack};
 use crate::yaml::{Node, Value};

@@ -14,9 +14,9 @@ use jsonschema::error::ValidationErrorKind;
 use jsonschema::{PatternOptions, ValidationError, Validator};
 use serde_json::Value as Json;
 
-use crate::confidential::Confidential;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::found::Found;
+use crate::secrecy::confidential::Confidential;
 use crate::source::{self, Files, Named, SourceId, Sources, Span, Unreadable};
 use crate::stack::environment::Environment;
 use crate::stack::{self, Service, Stack};

@@ -7,8 +7,8 @@ use jsonschema::ValidationError;
 use rustc_hash::FxHashSet;
 use serde_json::Value as Json;
 
-use crate::policy::schema::{MAX_DEPTH, REFERENCES, Schema, children, is_test, segment};
-use crate::policy::view::{Gap, View};
+use crate::analysis::policy::schema::{MAX_DEPTH, REFERENCES, Schema, children, is_test, segment};
+use crate::analysis::policy::view::{Gap, View};
 
 /// The steps that the policies may take for any stack.
 const STEPS: usize = 100_000;

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json};
 
-use crate::confidential::Confidential;
-use crate::policy::schema::segment;
+use crate::analysis::policy::schema::segment;
+use crate::secrecy::confidential::Confidential;
 use crate::secret;
 use crate::source::{Named, Place, Sources};
 use crate::stack::model::Variable;

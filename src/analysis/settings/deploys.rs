@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use crate::deployers::{Flags, Tool};
 use crate::source::clean;
-use crate::tools::{Flags, Tool};
 
 /// The keys of a settings file about its deploys.
 #[derive(Clone, Debug, Default)]

@@ -12,9 +12,9 @@ use std::path::Path;
 
 use globset::GlobSet;
 
+use crate::analysis::policy::{self, PolicyError};
 use crate::cluster::Cluster;
 use crate::diagnostic::Severity;
-use crate::policy::{self, PolicyError};
 use crate::rule::{Options, Preset, Rule};
 use crate::rules;
 use crate::source::{SourceId, Span, Spanned};

@@ -6,8 +6,9 @@ use globset::{Glob, GlobSet, GlobSetBuilder};
 use toml::Spanned as Toml;
 use toml::de::{DeTable, DeValue};
 
+use crate::analysis::policy;
+use crate::deployers::{Flags, ResolveImage, Tool};
 use crate::diagnostic::Severity;
-use crate::policy;
 use crate::rule::Preset;
 use crate::rules;
 use crate::settings::deploys::StackDeploy;
@@ -15,7 +16,6 @@ use crate::settings::{
     DeploySettings, Level, Mistake, Override, Policy, RuleSetting, Settings, StackSetting,
 };
 use crate::source::{Place, SourceId, Span, Spanned};
-use crate::tools::{Flags, ResolveImage, Tool};
 use crate::value::release::Release;
 
 type Value<'a> = Toml<DeValue<'a>>;

@@ -11,11 +11,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema, schema_for};
 use serde_json::{Value, json};
 
+use crate::deployers::Tool;
 use crate::diagnostic::Severity;
 use crate::rule::Preset;
 use crate::rules;
 use crate::source::SourceId;
-use crate::tools::Tool;
 use crate::value::release::Release;
 
 const POLICY_ID: &str = "^[a-z][a-z0-9-]*$";

@@ -9,7 +9,7 @@ use crate::analysis::{self, Analysis, Context};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::error::Error;
 use crate::deploy::neighbors::Loaded;
-use crate::deploy::{Deploy, Inputs, Workspace};
+use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::hidden::Clues;
 use crate::source::Sources;
 use crate::stack::Stack;
@@ -44,7 +44,7 @@ impl LoadedStack {
 
 /// Checks the stacks in order. Returns the results, and an error for each stack that cannot be read.
 pub(super) fn check(
-    deploys: Vec<(Deploy, Option<Loaded>)>,
+    deploys: Vec<(StackDeploy, Option<Loaded>)>,
     workspace: &Workspace,
     options: BatchOptions,
 ) -> (Vec<CheckedStack>, Vec<Error>) {
@@ -61,7 +61,7 @@ pub(super) fn check(
 
 /// Reads the files of each stack. An error in one stack does not affect the others.
 fn load(
-    deploys: Vec<(Deploy, Option<Loaded>)>,
+    deploys: Vec<(StackDeploy, Option<Loaded>)>,
     workspace: &Workspace,
 ) -> (Vec<LoadedStack>, Vec<Error>) {
     let (mut loaded, mut errors) = (Vec::new(), Vec::new());

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
-use crate::deploy::Deploy;
+use crate::deploy::StackDeploy;
 use crate::disk::clean;
 use crate::project::{Deployment, Origin};
 
@@ -37,7 +37,7 @@ pub(super) fn affects_stack(
 }
 
 /// Returns the absolute paths of the config, secret and env files that the stack refers to.
-fn referenced_files(deploy: &Deploy) -> Result<BTreeSet<PathBuf>, Error> {
+fn referenced_files(deploy: &StackDeploy) -> Result<BTreeSet<PathBuf>, Error> {
     let mut inputs = deploy.without_nodes().read()?;
     let stack = inputs.load();
     let mut files = inputs.object_files(&stack);

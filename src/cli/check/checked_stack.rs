@@ -3,15 +3,15 @@
 use std::sync::OnceLock;
 
 use crate::analysis::Analysis;
+use crate::analysis::not_checked::NotChecked;
 use crate::deploy::{Inputs, make_names_relative};
+use crate::deployers::Tool;
 use crate::diagnostic::Diagnostic;
 use crate::found::place;
 use crate::hidden::{Clues, Hidden};
-use crate::not_checked::NotChecked;
 use crate::output::{About, Checked};
 use crate::source::{Sources, Span};
 use crate::suppression::Silenced;
-use crate::tools::Tool;
 
 /// The findings of a stack, and the files that they refer to.
 pub(super) struct CheckedStack {

@@ -10,7 +10,7 @@ use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
-use crate::deploy::{self, Deploy, Inputs};
+use crate::deploy::{self, Inputs, StackDeploy};
 use crate::diagnostic::{Diagnostic, Safety, Severity};
 use crate::fix::{self, Applied, Fixed};
 use crate::hidden::{Clues, Hidden};
@@ -87,7 +87,7 @@ impl Fixer {
     /// written.
     pub(super) fn apply(
         &mut self,
-        deploy: Deploy,
+        deploy: StackDeploy,
         terminal: &mut Terminal,
     ) -> Result<CheckedStack, Error> {
         let paths = deploy.files.clone();

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use crate::cli::terminal;
-use crate::deploy::Deploy;
+use crate::deploy::StackDeploy;
 
 /// Warns about each rule that the settings or `--ignore` disable or downgrade without effect.
-pub(super) fn warn_about_rules(deploys: &[Deploy]) {
+pub(super) fn warn_about_rules(deploys: &[StackDeploy]) {
     let rules: BTreeSet<_> = deploys.iter().flat_map(|it| it.levels.powerless()).collect();
     for rule in rules {
         terminal::complain(&format!(

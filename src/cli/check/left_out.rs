@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 use std::fmt::Write as _;
 
+use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::cli::terminal;
-use crate::not_checked::{Gap, Kind, NotChecked};
 use crate::output::{About, escaped};
 use crate::project::{LeftOut, Reason};
 

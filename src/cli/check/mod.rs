@@ -21,6 +21,7 @@ use std::path::Path;
 
 use termcolor::WriteColor;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::baseline::{self, Baseline};
 use crate::cli::check::batch::BatchOptions;
@@ -32,14 +33,13 @@ use crate::cli::outcome::Outcome;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy::lookups;
-use crate::deploy::{self, Deploy, Workspace, neighbors};
+use crate::deploy::{self, StackDeploy, Workspace, neighbors};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::Disk;
-use crate::not_checked::NotChecked;
 use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
 use crate::parallel;
-use crate::progress::Bar;
 use crate::project::root_of;
+use crate::remote::progress::Bar;
 use crate::rules;
 
 pub(super) fn run(
@@ -130,7 +130,7 @@ pub(super) fn run(
 /// Checks or fixes every stack, and prints the errors of those that cannot be read or written.
 /// Returns the results and whether there was such an error.
 fn check_all(
-    deploys: Vec<(Deploy, Option<neighbors::Loaded>)>,
+    deploys: Vec<(StackDeploy, Option<neighbors::Loaded>)>,
     workspace: &Workspace,
     args: &Arguments,
     fixer: Option<&mut Fixer>,

@@ -2,12 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::analysis::outcome::Sign;
+use crate::analysis::outcome::DeploySign;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::deploy::compare::judge_after;
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::old_state::OldState;
-use crate::deploy::{Deploy, Workspace};
+use crate::deploy::{StackDeploy, Workspace};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::Disk;
 use crate::project::root_of;
@@ -15,7 +15,7 @@ use crate::project::root_of;
 /// Adds to each checked stack what `diff --git HEAD` would fail on. These are warnings, because the last
 /// commit may not be what runs. Without a readable commit, nothing is added.
 pub(super) fn add_refusals(
-    mut deploys: Vec<Deploy>,
+    mut deploys: Vec<StackDeploy>,
     checked: &mut [CheckedStack],
     here: &Path,
     settings: Option<PathBuf>,
@@ -26,7 +26,7 @@ pub(super) fn add_refusals(
     let Ok(mut earlier) = EarlierProject::open(&root_of(here, &Disk), "HEAD", settings) else {
         return;
     };
-    let abouts: Vec<_> = deploys.iter().map(Deploy::about).collect();
+    let abouts: Vec<_> = deploys.iter().map(StackDeploy::about).collect();
     let Ok(versions) = earlier.versions_of(&mut deploys, false) else { return };
     let revision = Workspace::disk().with_files(earlier.texts());
     for ((new, old), about) in deploys.into_iter().zip(versions).zip(abouts) {
@@ -38,7 +38,7 @@ pub(super) fn add_refusals(
     }
 }
 
-fn refusals(new: Deploy, old: Deploy, revision: &Workspace) -> Option<Vec<Diagnostic>> {
+fn refusals(new: StackDeploy, old: StackDeploy, revision: &Workspace) -> Option<Vec<Diagnostic>> {
     let inputs = new.read().ok()?;
     // A running or saved swarm is better evidence, and the check has used it.
     if inputs.context().running().is_some() {
@@ -55,7 +55,7 @@ fn refusals(new: Deploy, old: Deploy, revision: &Workspace) -> Option<Vec<Diagno
     let refusals = judge_after(&inputs, &old, None, |_, outcome, _| {
         let concerns = outcome.concerns().into_iter();
         concerns
-            .filter(|it| it.is_new && it.sign == Sign::Fails)
+            .filter(|it| it.is_new && it.sign == DeploySign::Fails)
             .map(|it| lowered(it.finding))
             .collect()
     });

@@ -17,7 +17,7 @@ use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{running_stacks, terminal};
-use crate::deploy::{self, Deploy};
+use crate::deploy::{self, StackDeploy};
 use crate::diagnostic::Severity;
 use crate::disk::{self, ReadAhead};
 use crate::project::{Deployment, LeftOut};
@@ -28,9 +28,9 @@ type StackKey = (Vec<PathBuf>, Option<String>);
 /// The stacks to check, and facts collected while searching for them.
 #[derive(Default)]
 pub(super) struct StackSelection {
-    pub deploys: Vec<Deploy>,
+    pub deploys: Vec<StackDeploy>,
     /// The other stacks of their repositories.
-    pub others: Vec<Deploy>,
+    pub others: Vec<StackDeploy>,
     /// The files that were already read. The contents become stale if a fix changes a file.
     pub read_ahead: Arc<ReadAhead>,
     /// The `fail-on` value of the settings. If the stacks have different settings, the lowest
@@ -199,7 +199,7 @@ impl StackSelection {
     }
 
     /// Adds a stack, unless it was added before.
-    fn push(&mut self, deploy: Deploy) {
+    fn push(&mut self, deploy: StackDeploy) {
         let paths = deploy.files.iter().chain(deploy.all_env_files());
         let paths = paths.map(|it| disk::absolute(it).unwrap_or_else(|_| it.clone())).collect();
         if self.added.insert((paths, deploy.name.clone())) {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::analysis::{Simulation, prepare};
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
@@ -14,11 +15,10 @@ use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
-use crate::deploy::compare::{self, Options};
 use crate::deploy::old_state::OldState;
-use crate::deploy::{Deploy, Inputs, Workspace};
+use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::disk::{Recorded, shown};
-use crate::not_checked::NotChecked;
+use crate::output::views::compare::{self, Options};
 use crate::output::{Review, Reviewed};
 use crate::plan;
 
@@ -121,7 +121,7 @@ fn of_file(
     global: &Global,
 ) -> Result<OldState, Error> {
     let name = path.display().to_string();
-    let old = Deploy { files: vec![path], ..new.deploy.clone() };
+    let old = StackDeploy { files: vec![path], ..new.deploy.clone() };
     let old = old.before(&new.deploy, &new.name).read()?;
     let stack = new.load();
     if !global.quiet {

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::analysis::outcome::Sign;
+use crate::analysis::not_checked::Kind;
+use crate::analysis::outcome::DeploySign;
 use crate::analysis::prepare;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
@@ -16,10 +17,9 @@ use crate::cli::troubles::troubles;
 use crate::cluster::running::Running;
 use crate::deploy::drift::{self, Differences};
 use crate::deploy::lookups::Lookups;
-use crate::deploy::{CHANGED_BY_HAND, Deploy, Workspace};
+use crate::deploy::{CHANGED_BY_HAND, StackDeploy, Workspace};
 use crate::disk::Disk;
 use crate::disk::revision::{Revision, recent};
-use crate::not_checked::Kind;
 use crate::output::{Drift, DriftExtras, Drifted, Origin, Reviewed, ServiceDrift, StackDrift};
 use crate::project;
 use crate::swarm::convert::NAMESPACE_LABEL;
@@ -111,7 +111,7 @@ fn is_seen(found: &[StackDrift], name: &str) -> bool {
 /// Judges the deploy of a running stack, and adds its other problems, besides drift, to `extras`.
 fn compared(
     old: &Old,
-    deploy: &Deploy,
+    deploy: &StackDeploy,
     extras: &mut DriftExtras,
     args: &Arguments,
     global: &Global,
@@ -119,7 +119,7 @@ fn compared(
     let pair = Pair { old: old.clone(), new: Some(deploy.clone()) };
     let mut show = |outcome: &Reviewed| Ok(differences(outcome, extras));
     let Compared::Shown(now) = compare(pair, IfSame::Compare, args, global, &mut show)? else {
-        extras.sign = Sign::Fails;
+        extras.sign = DeploySign::Fails;
         return Ok(Drifted::Refused);
     };
     if now.is_empty() {
@@ -158,7 +158,7 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
         || extras.troubles.len() > before
         || extras.troubles.iter().any(|it| is_own(&it.0));
     let is_open = diff.changes().any(|it| !it.depends_on.is_empty());
-    if sign == Sign::Fails || sign == Sign::Risk && !is_told && !is_open {
+    if sign == DeploySign::Fails || sign == DeploySign::Risk && !is_told && !is_open {
         extras.troubles.push((diff.name.to_owned(), format!("next deploy: {}", outcome.verdict())));
     }
     extras.sign = extras.sign.max(sign);
@@ -169,15 +169,15 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
 
 /// Returns the services and configs that match the files of a revision. A revision with missing or
 /// refused files cannot have been deployed.
-fn matching(deploy: &Deploy, revision: Revision) -> Option<BTreeSet<String>> {
-    let deploy = Deploy { lookups: Lookups::default(), ..deploy.clone() };
+fn matching(deploy: &StackDeploy, revision: Revision) -> Option<BTreeSet<String>> {
+    let deploy = StackDeploy { lookups: Lookups::default(), ..deploy.clone() };
     let inputs = deploy.read_from(&Workspace::disk().with_files(Arc::new(revision))).ok()?;
     let prepared = prepare(&mut inputs.sources.clone(), inputs.context());
     Some(drift::matching(&prepared.diff()?))
 }
 
 /// Returns, for each differing service, the newest revision whose files match the running service.
-fn origins(deploy: &Deploy, now: &Differences) -> BTreeMap<String, Origin> {
+fn origins(deploy: &StackDeploy, now: &Differences) -> BTreeMap<String, Origin> {
     let mut found = BTreeMap::new();
     let files = deploy.files.iter().chain(deploy.all_env_files());
     let files: Vec<PathBuf> = files.filter_map(|it| std::path::absolute(it).ok()).collect();

@@ -3,7 +3,7 @@
 
 use termcolor::Buffer;
 
-use crate::analysis::outcome::Sign;
+use crate::analysis::outcome::DeploySign;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
@@ -13,7 +13,7 @@ use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
-use crate::deploy::{Deploy, Texts, Workspace};
+use crate::deploy::{StackDeploy, Texts, Workspace};
 use crate::output::{
     Drift, DriftExtras, Drifted, Overview, PlanFormat, Reviewed, StackChange, View,
 };
@@ -47,7 +47,8 @@ pub(super) fn run(
     let mut as_json = Vec::new();
     let (mut stacks, mut clean) = (Vec::new(), true);
     for pair in pairs {
-        let about = pair.new.as_ref().or(old_deploy(&pair)).map(Deploy::about).unwrap_or_default();
+        let about =
+            pair.new.as_ref().or(old_deploy(&pair)).map(StackDeploy::about).unwrap_or_default();
         let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
         if let (Old::Revision { deploy: Some(deploy), files, .. }, None) = (&pair.old, &pair.new) {
             let services = services(deploy, files)?;
@@ -101,14 +102,14 @@ fn show_drift(
 ) -> Result<Outcome, Error> {
     let is_same =
         drift.stacks.iter().all(|it| it.state == Drifted::No) && extras.troubles.is_empty();
-    let clean = extras.sign < Sign::Fails && (is_same || !args.exit_code);
+    let clean = extras.sign < DeploySign::Fails && (is_same || !args.exit_code);
     if !(global.quiet && clean) {
         drift.write_with(extras, terminal.room(), terminal.text())?;
     }
     Ok(if clean { Outcome::Clean } else { Outcome::Findings })
 }
 
-fn old_deploy(pair: &Pair) -> Option<&Deploy> {
+fn old_deploy(pair: &Pair) -> Option<&StackDeploy> {
     match &pair.old {
         Old::Revision { deploy, .. } => deploy.as_deref(),
         _ => None,
@@ -116,7 +117,7 @@ fn old_deploy(pair: &Pair) -> Option<&Deploy> {
 }
 
 /// Returns the full names of the services of a stack whose files were removed.
-fn services(deploy: &Deploy, files: &Texts) -> Result<Vec<String>, Error> {
+fn services(deploy: &StackDeploy, files: &Texts) -> Result<Vec<String>, Error> {
     let workspace = Workspace::disk().with_files(files.clone());
     let mut inputs = deploy.without_nodes().with_unknown_variables().read_from(&workspace)?;
     let stack = inputs.load();

@@ -12,7 +12,8 @@ use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::{terminal, write};
 use crate::deploy;
-use crate::output::{Overview, PlanFormat, Reviewed, StackChange, View, redact};
+use crate::output::{Overview, PlanFormat, Reviewed, StackChange, View};
+use crate::secrecy::redact;
 use crate::source::read_json;
 
 /// Verifies the changes in `document` against those of `--check`, and then writes them atomically to

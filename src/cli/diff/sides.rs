@@ -12,14 +12,14 @@ use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::lookups;
-use crate::deploy::{self, Deploy, Swarm, Texts, Workspace, neighbors};
+use crate::deploy::{self, StackDeploy, Swarm, Texts, Workspace, neighbors};
 use crate::disk::shown;
 
 /// One stack, before and after.
 pub(super) struct Pair {
     pub old: Old,
     /// `None` if the stack is gone.
-    pub new: Option<Deploy>,
+    pub new: Option<StackDeploy>,
 }
 
 /// The source of the old side.
@@ -29,7 +29,7 @@ pub(super) enum Old {
     File(PathBuf),
     /// The revision `name`; `deploy` is `None` if it does not have the stack.
     Revision {
-        deploy: Option<Box<Deploy>>,
+        deploy: Option<Box<StackDeploy>>,
         files: Texts,
         name: String,
     },
@@ -108,7 +108,7 @@ fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
 }
 
 /// Reads the saved or the running swarm, whose nodes replace the inventory of each deploy.
-fn swarm(deploys: &mut [Deploy], args: &Arguments, global: &Global) -> Result<Old, Error> {
+fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Result<Old, Error> {
     if let Some(path) = &args.snapshot {
         let snapshot = Snapshot::read(&deploy::read_text(path)?).map_err(|reason| {
             Error::usage(format!("{} is not a snapshot: {reason}", shown(path)))
@@ -135,7 +135,7 @@ fn swarm(deploys: &mut [Deploy], args: &Arguments, global: &Global) -> Result<Ol
 /// that were removed since are added.
 fn at_revision(
     name: &str,
-    mut deploys: Vec<Deploy>,
+    mut deploys: Vec<StackDeploy>,
     is_named: bool,
     args: &Arguments,
     projects: &mut Projects,
@@ -151,7 +151,7 @@ fn at_revision(
     if !is_named {
         versions.extend(earlier.removed(&directory)?.into_iter().map(|old| (Some(old), None)));
     }
-    let pair = |(old, new): (Option<Deploy>, Option<Deploy>)| {
+    let pair = |(old, new): (Option<StackDeploy>, Option<StackDeploy>)| {
         let deploy = old.map(|mut old| {
             old.env_files.extend(args.stack.env_files.iter().cloned());
             Box::new(old.map_paths(deploy::relative))

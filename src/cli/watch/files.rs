@@ -8,7 +8,7 @@ use crate::cli::error::Error;
 use crate::cli::swarm_args::Engine;
 use crate::cli::{live, refusal};
 use crate::deploy::drift::{self, Differences};
-use crate::deploy::{Deploy, Inputs};
+use crate::deploy::{Inputs, StackDeploy};
 use crate::plan::diff::{Change, Remark};
 use crate::plan::{Assumptions, Policy};
 
@@ -27,14 +27,15 @@ pub(super) struct Match {
 impl DeclaredState {
     /// Reads the stack files and queries the swarm. Returns `None` if the swarm's inventory is invalid.
     pub(super) fn read(
-        deploy: &Deploy,
+        deploy: &StackDeploy,
         engine: &Engine,
         global: &Global,
     ) -> Result<Option<Self>, Error> {
         let live = live::asked_for(true, engine, global)?;
         // The deploy may have had variables that are not set here. Treat their values as unknown,
         // so that they do not count as differences.
-        let inputs = Deploy { live, ..deploy.without_nodes().with_unknown_variables() }.read()?;
+        let inputs =
+            StackDeploy { live, ..deploy.without_nodes().with_unknown_variables() }.read()?;
         Ok(refusal::check_inventory(&inputs).then_some(Self(inputs)))
     }
 

@@ -161,7 +161,7 @@ fn rolled_back(end: &WatchEnd) -> Vec<String> {
 /// Compares the running services with the files of all deploys, and returns whether the comparison is
 /// exact. Returns `Converged` without comparing if the files of any deploy are unknown or invalid.
 fn compare(
-    deploys: &[crate::deploy::Deploy],
+    deploys: &[crate::deploy::StackDeploy],
     engine: &Engine,
     global: &Global,
 ) -> Result<(WatchEnd, bool), Error> {
@@ -205,7 +205,7 @@ fn find_stack(
     deploy: &DeployCommand,
     name: Option<&str>,
     global: &Global,
-) -> Result<Option<crate::deploy::Deploy>, Error> {
+) -> Result<Option<crate::deploy::StackDeploy>, Error> {
     let files = if args.files.is_empty() { &deploy.files } else { &args.files };
     let is_readable = !files.iter().any(|it| it == Path::new("-"));
     let stack = Stack {

@@ -1,5 +1,6 @@
 //! IP subnets and their overlaps.
 
+use crate::value::cidr::{CidrBlock, number};
 use crate::value::constraint::Address;
 use std::net::IpAddr;
 
@@ -15,29 +16,16 @@ impl Subnet {
     /// Parses a subnet such as `10.1.0.0/24`. Host bits are ignored.
     pub fn read(text: &str) -> Option<Self> {
         let Address::Network(address, length) = Address::read(text)? else { return None };
-        let width = if address.is_ipv4() { 32 } else { 128 };
-        let host = match width - length.min(width) {
-            128 => u128::MAX,
-            free => (1 << free) - 1,
-        };
-        let (is_v6, bits) = bits(address);
-        Some(Self { is_v6, first: bits & !host, last: bits | host })
+        let (first, last) = CidrBlock { address, bits: length }.bounds();
+        Some(Self { is_v6: address.is_ipv6(), first, last })
     }
 
     pub fn contains(self, address: IpAddr) -> bool {
-        let (is_v6, bits) = bits(address);
-        is_v6 == self.is_v6 && (self.first..=self.last).contains(&bits)
+        address.is_ipv6() == self.is_v6 && (self.first..=self.last).contains(&number(address))
     }
 
     pub fn overlaps(self, other: Self) -> bool {
         self.is_v6 == other.is_v6 && self.first <= other.last && other.first <= self.last
-    }
-}
-
-fn bits(address: IpAddr) -> (bool, u128) {
-    match address {
-        IpAddr::V4(it) => (false, it.to_bits().into()),
-        IpAddr::V6(it) => (true, it.to_bits()),
     }
 }
 

@@ -6,7 +6,7 @@
 
 use crate::cluster::{Cluster, Network};
 use crate::plan::service::{Service, is_running};
-use crate::plan::subnet::{self, Subnet};
+use crate::plan::subnet::{self, AddressPool};
 use crate::scheduler::Schedule;
 use crate::source::Named;
 use crate::swarm::spec::{PortConfig, ServiceSpec, Specs};
@@ -106,7 +106,7 @@ fn network(
         return None;
     }
     let subnets = match (found, made) {
-        (Some(it), _) => it.subnet.iter().filter_map(|it| Subnet::of(&it.value)).collect(),
+        (Some(it), _) => it.subnet.iter().filter_map(|it| AddressPool::of(&it.value)).collect(),
         (None, Some(it)) => subnet::of_network(it),
         (None, None) => Vec::new(),
     };

@@ -128,11 +128,11 @@ pub(super) struct FailureSimulator<'t, 'a> {
     /// The running tasks of each node, as pairs of service index and task index.
     tasks: Vec<Vec<(usize, usize)>>,
     /// Values for each service that are the same for every loss.
-    facts: Vec<ServiceFacts>,
+    facts: Vec<LossFacts>,
 }
 
 /// Precomputed values of a service.
-struct ServiceFacts {
+struct LossFacts {
     running: usize,
     left_behind: Vec<String>,
 }
@@ -196,7 +196,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
                 }
             }
         }
-        let facts = |it: &Service| ServiceFacts {
+        let facts = |it: &Service| LossFacts {
             running: it.running(),
             left_behind: left_behind(it.spec, &conditions.facts.shared_paths),
         };
@@ -245,7 +245,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
     ) {
         let Some(&(index, _)) = tasks.first() else { return };
         let service = &self.services[index];
-        let ServiceFacts { running: before, left_behind } = &self.facts[index];
+        let LossFacts { running: before, left_behind } = &self.facts[index];
         let (mut moved, mut hit) = (0, 0);
         for task in tasks.iter().map(|it| &service.tasks[it.1]) {
             let Some(from) = task.node else { continue };

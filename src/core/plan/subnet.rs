@@ -1,18 +1,19 @@
 //! Computes the number of assignable addresses in a subnet.
 
 use crate::swarm::spec::{IpamConfig, NetworkSpec};
+use crate::value::cidr::CidrBlock;
 use std::net::Ipv4Addr;
 
-/// An IPv4 subnet.
+/// The addresses that an IPv4 subnet has for tasks and services.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Subnet {
+pub(super) struct AddressPool {
     /// The subnet as the user wrote it.
     pub(super) text: String,
     /// The number of assignable addresses, or `None` if the subnet is invalid.
     pub(super) size: Option<u64>,
 }
 
-impl Subnet {
+impl AddressPool {
     pub(super) fn of(text: &str) -> Option<Self> {
         if text.contains(':') {
             return None;
@@ -22,13 +23,13 @@ impl Subnet {
 }
 
 /// Returns the configured IPv4 subnets of a network. IPv6 subnets are too large to run out.
-pub(super) fn of_network(network: &NetworkSpec) -> Vec<Subnet> {
+pub(super) fn of_network(network: &NetworkSpec) -> Vec<AddressPool> {
     let ipam = network.ipam.as_ref().and_then(|it| it.config.as_ref());
     ipam.into_iter().flatten().filter_map(of_config).collect()
 }
 
-fn of_config(config: &IpamConfig) -> Option<Subnet> {
-    let subnet = Subnet::of(&config.subnet).filter(|_| !config.subnet.is_empty())?;
+fn of_config(config: &IpamConfig) -> Option<AddressPool> {
+    let subnet = AddressPool::of(&config.subnet).filter(|_| !config.subnet.is_empty())?;
     let within = range(&config.ip_range).zip(range(&config.subnet));
     let Some(((low, high, _), (first, last, _))) = within else { return Some(subnet) };
     // The subnet's first and last addresses are reserved, and the gateway takes one more.
@@ -38,7 +39,7 @@ fn of_config(config: &IpamConfig) -> Option<Subnet> {
     let gateway = gateway.map_or(low, |it| u64::from(it.to_bits()));
     let others = (high + 1).saturating_sub(low);
     let size = others.saturating_sub(u64::from((low..=high).contains(&gateway)));
-    Some(Subnet { size: Some(size), ..subnet })
+    Some(AddressPool { size: Some(size), ..subnet })
 }
 
 /// Returns the number of assignable addresses for a prefix length: all except the first, the last
@@ -50,29 +51,26 @@ pub(super) fn addresses(prefix: u32) -> Option<u64> {
 
 /// Parses CIDR notation into the first address, the last address and the prefix length.
 fn range(text: &str) -> Option<(u64, u64, u32)> {
-    let (address, length) = text.split_once('/')?;
-    let address: Ipv4Addr = address.parse().ok()?;
-    let length: u32 = length.parse().ok().filter(|it| *it <= 32)?;
-    let size = 1_u64 << (32 - length);
-    let first = u64::from(address.to_bits()) & !(size - 1);
-    Some((first, first + size - 1, length))
+    let block = CidrBlock::parse(text).filter(|it| it.address.is_ipv4())?;
+    let (first, last) = block.bounds();
+    Some((first as u64, last as u64, block.bits))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Subnet, of_config};
+    use super::{AddressPool, of_config};
     use crate::swarm::spec::IpamConfig;
 
     #[test]
     fn subnet_reserves_three_addresses() {
-        let size = |text| Subnet::of(text).and_then(|it| it.size);
+        let size = |text| AddressPool::of(text).and_then(|it| it.size);
         assert_eq!(size("10.0.3.0/24"), Some(253));
         assert_eq!(size("10.0.0.0/22"), Some(1021));
         assert_eq!(size("10.0.0.0/30"), Some(1));
         assert_eq!(size("10.0.0.0/32"), Some(0));
         assert_eq!(size("0.0.0.0/0"), Some((1 << 32) - 3));
         assert_eq!(size("10.0.0.0"), None);
-        assert_eq!(Subnet::of("fd00::/64"), None);
+        assert_eq!(AddressPool::of("fd00::/64"), None);
     }
 
     #[test]

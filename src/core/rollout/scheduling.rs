@@ -5,7 +5,7 @@
 use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
 use crate::rollout::run::Run;
-use crate::scheduler::{FILTERS, Outcome, RejectionCounts, no_suitable_node, place};
+use crate::scheduler::{FILTERS, GroupResult, RejectionCounts, no_suitable_node, place};
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -132,7 +132,7 @@ impl Run<'_> {
         let demand = &world.versions[version as usize].demand;
         let count = tasks.len() as u64;
         let (state, choice) = (&mut world.state, &mut self.choice);
-        let Outcome { placed, refused, .. } =
+        let GroupResult { placed, refused, .. } =
             place(state, demand, &mut owner.live, &failures, count, choice, false);
         let is_old = owner.version > version;
         let is_bystander = world.settled.is_some() && owner.status.is_none();

@@ -67,7 +67,7 @@ fn usual() -> Behaviour {
 }
 
 /// Simulates an update of a service with three replicas on `nodes` nodes.
-fn update(nodes: usize, old: &Value, change: &Value, fault: Option<FaultKind>) -> Outcome {
+fn update(nodes: usize, old: &Value, change: &Value, fault: Option<FaultKind>) -> Played {
     let cluster = cluster(nodes);
     let before = spec(old);
     let mut after = serde_json::to_value(&before).unwrap();
@@ -82,18 +82,18 @@ fn update(nodes: usize, old: &Value, change: &Value, fault: Option<FaultKind>) -
     let scenario = Scenario::of_update(&cluster, &schedule, &networks, containers, "web", &after);
     let timeline = play(&scenario);
     let ends = dead_ends(&after, timeline.course("web").unwrap());
-    Outcome {
+    Played {
         timeline,
         ends: ends.into_iter().map(|it| (it.kind, it.sentence().to_string())).collect(),
     }
 }
 
-struct Outcome {
+struct Played {
     timeline: Timeline,
     ends: Vec<(DeadEndKind, String)>,
 }
 
-impl Outcome {
+impl Played {
     fn state(&self) -> UpdateState {
         self.timeline.course("web").unwrap().update.as_ref().unwrap().state
     }

@@ -38,7 +38,7 @@ pub(super) type Key = (u32, u32, u32);
 
 /// The result of placing a group.
 #[derive(Debug, Default)]
-pub(crate) struct Outcome<'a> {
+pub(crate) struct GroupResult<'a> {
     /// The tasks, in the order in which they were placed.
     pub(crate) placed: Vec<Held<'a>>,
     /// The rejections since a node was last accepted. Swarm builds its message from these.
@@ -48,7 +48,7 @@ pub(crate) struct Outcome<'a> {
     ties: Vec<u32>,
 }
 
-impl Outcome<'_> {
+impl GroupResult<'_> {
     /// Returns the number of nodes that were as good as `node` but received fewer tasks.
     pub(super) fn ties(&self, node: u32) -> u32 {
         self.ties.get(node as usize).copied().unwrap_or_default()
@@ -70,7 +70,7 @@ pub(super) struct Group<'g, 'a> {
     pub(super) left: u64,
     pub(super) filter_results: Arc<FilterResults>,
     filters: DynamicFilters,
-    pub(super) outcome: Outcome<'a>,
+    pub(super) outcome: GroupResult<'a>,
     /// Whether a node was rejected since the last one was accepted.
     has_refused: bool,
     /// Whether [`Self::admits`] has accepted any node.
@@ -100,12 +100,12 @@ pub(crate) fn place<'a>(
     count: u64,
     choice: &mut Choice,
     counts_ties: bool,
-) -> Outcome<'a> {
+) -> GroupResult<'a> {
     #[cfg(test)]
     GROUPS.set(GROUPS.get() + 1);
     if let Some(refused) = state.rejection_counts(demand, live) {
         skip_random_numbers(state, demand, live, count, choice);
-        return Outcome { refused, ..Outcome::default() };
+        return GroupResult { refused, ..GroupResult::default() };
     }
     let many: Vec<(u32, u32)> =
         failures.iter().map(|it| (*it.0, *it.1)).filter(|it| it.1 >= MANY_FAILURES).collect();
@@ -114,7 +114,7 @@ pub(crate) fn place<'a>(
         && let Some(node) = state.best_node(demand, live, choice, &many)
     {
         let placed = vec![state.put(node, demand, Some(live))];
-        return Outcome { placed, ..Outcome::default() };
+        return GroupResult { placed, ..GroupResult::default() };
     }
     let group = Group::new(state, demand, live, &many, count, choice);
     let sampling = group.sampling(counts_ties);
@@ -182,7 +182,7 @@ impl<'g, 'a> Group<'g, 'a> {
             size: count,
             left: count,
             filters: DynamicFilters::of(demand),
-            outcome: Outcome::default(),
+            outcome: GroupResult::default(),
             has_refused: false,
             has_admitted: false,
         }
@@ -190,7 +190,7 @@ impl<'g, 'a> Group<'g, 'a> {
 
     /// Places the tasks. Uses a shortlist if `sampling` is given, and otherwise evaluates all
     /// nodes, as Swarm does.
-    pub(super) fn run(mut self, sampling: Option<Sampling>, counts_ties: bool) -> Outcome<'a> {
+    pub(super) fn run(mut self, sampling: Option<Sampling>, counts_ties: bool) -> GroupResult<'a> {
         if sampling.is_some() {
             let mut order = self.choice.clone();
             self.choice.pass(self.own.len());

@@ -67,7 +67,7 @@ pub use generic::{Left, Named, Pool};
 pub use group::Pass;
 #[cfg(test)]
 pub(crate) use group::groups_so_far;
-pub(crate) use group::{Outcome, RejectionCounts, place};
+pub(crate) use group::{GroupResult, RejectionCounts, place};
 pub use node_loss::{Next, Standing};
 pub use node_state::NodeState;
 pub use preference::Preference;

@@ -62,6 +62,12 @@ impl Span {
         self.start()..self.end()
     }
 
+    /// Whether `inner` lies within this span.
+    #[doc(hidden)]
+    pub fn contains(self, inner: Self) -> bool {
+        self.source == inner.source && self.start() <= inner.start() && inner.end() <= self.end()
+    }
+
     /// Returns the bytes `from..to` relative to the start of this span, clamped to the span.
     pub fn part(self, from: usize, to: usize) -> Self {
         let start = (self.start() + from).min(self.end());

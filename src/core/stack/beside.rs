@@ -36,7 +36,7 @@ pub struct Beside {
 /// More facts for the rules that are not in the stack file.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
-pub struct Surroundings {
+pub struct StackContext {
     /// The name under which the stack is deployed.
     pub stack_name: String,
     /// The contents of the configuration files that can name hosts, by their absolute paths. The caller of
@@ -55,7 +55,7 @@ pub struct Surroundings {
     pub built_images: Arc<BTreeSet<String>>,
 }
 
-impl Surroundings {
+impl StackContext {
     /// Reads the files of the stack's secrets. Skips those that cannot be read.
     pub fn read(stack: &Stack, stack_name: &str, disk: &dyn Files) -> Self {
         let content = |object: &Named<FileObject>, largest: u64| {

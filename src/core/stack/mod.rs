@@ -85,7 +85,7 @@ pub struct Stack {
     pub beside: beside::Beside,
     /// The name of the stack, and facts about the files of its configs and secrets.
     #[doc(hidden)]
-    pub surroundings: beside::Surroundings,
+    pub surroundings: beside::StackContext,
     /// Facts about the images, from lookups and Dockerfiles.
     #[doc(hidden)]
     pub images: images::StackImages,

@@ -6,6 +6,7 @@ use std::ops::Range;
 
 pub mod capability;
 pub mod cast;
+pub(crate) mod cidr;
 pub mod constraint;
 pub mod cpus;
 pub mod day;

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use indexmap::IndexSet;
 
-use crate::export::objects::{self, FileKind};
-use crate::export::service::ServiceWriter;
-use crate::export::value::{self, Mapping, literal, number};
+use crate::deploy::export::objects::{self, FileKind};
+use crate::deploy::export::service::ServiceWriter;
+use crate::deploy::export::value::{self, Mapping, literal, number};
 use crate::secret::Context;
 use crate::swarm::spec::{ContainerSpec, FileTarget, HealthConfig, Mount, Ulimit};
 use crate::value::mount;

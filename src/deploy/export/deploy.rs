@@ -3,9 +3,9 @@
 //! Swarm replaces all tasks if a section of their template appears or disappears, even an empty one.
 //! Such sections are therefore kept, and only their default values are left out.
 
-use crate::export::objects;
-use crate::export::service::ServiceWriter;
-use crate::export::value::{self, Mapping, literal, number};
+use crate::deploy::export::objects;
+use crate::deploy::export::service::ServiceWriter;
+use crate::deploy::export::value::{self, Mapping, literal, number};
 use crate::secret::Context;
 use crate::swarm::convert::IMAGE_LABEL;
 use crate::swarm::spec::{

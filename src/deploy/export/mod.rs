@@ -19,10 +19,11 @@ use serde_json::Value;
 
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
-use crate::export::objects::{AddressPool, Keys, Objects};
-use crate::export::service::ServiceWriter;
-use crate::export::variables::Variables;
-use crate::output::{escaped, redact};
+use crate::deploy::export::objects::{AddressPool, Keys, Objects};
+use crate::deploy::export::service::ServiceWriter;
+use crate::deploy::export::variables::Variables;
+use crate::secrecy::escape::escaped;
+use crate::secrecy::redact;
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::release::Release;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use crate::cluster::running::RunningService;
-use crate::output::few;
+use crate::plural::few;
 use crate::swarm::spec::{Platform, ServiceSpec, TaskSpec};
 
 /// Gives a service whose last update is unfinished the version that most of its tasks run. Returns the

@@ -6,8 +6,8 @@ use serde_json::Value;
 
 use crate::cluster::running::{Running, is_of};
 use crate::cluster::subnet::Subnet;
-use crate::export::value::{Mapping, literal};
-use crate::export::variables::Variables;
+use crate::deploy::export::value::{Mapping, literal};
+use crate::deploy::export::variables::Variables;
 use crate::secret::Context;
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::{IpamConfig, Map, NetworkSpec, VolumeOptions};

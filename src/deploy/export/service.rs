@@ -1,8 +1,8 @@
 //! Writes the definition of one service: its image, networks and ports, and the order of all keys.
 
-use crate::export::objects::Objects;
-use crate::export::value::{self, Mapping, literal, number};
-use crate::export::variables::Variables;
+use crate::deploy::export::objects::Objects;
+use crate::deploy::export::value::{self, Mapping, literal, number};
+use crate::deploy::export::variables::Variables;
 use crate::secret::Context;
 use crate::swarm::convert::IMAGE_LABEL;
 use crate::swarm::spec::{NetworkAttachment, PortConfig, ServiceSpec};

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use crate::output::redact;
+use crate::secrecy::redact;
 use crate::value::duration;
 use crate::yaml::emit::{self, Item};
 

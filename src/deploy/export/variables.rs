@@ -5,8 +5,8 @@ use std::ops::Range;
 
 use aho_corasick::{AhoCorasick, MatchKind};
 
-use crate::export::value::{self, escape};
-use crate::output::redact;
+use crate::deploy::export::value::{self, escape};
+use crate::secrecy::redact;
 use crate::secret::{self, Context, Text};
 use crate::stack::environment::Environment;
 use crate::swarm::spec::{Map, ServiceSpec};

@@ -3,11 +3,11 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use crate::deployers::compose::merge::Merger;
+use crate::deployers::{parse_files, tree};
 use crate::source::{self, SourceId, Sources, clean};
 use crate::stack::unknown::Partial;
 use crate::stack::{File, Input, Stack};
-use crate::tools::compose::merge::Merger;
-use crate::tools::{parse_files, tree};
 use crate::value::interpolation::substitute;
 use crate::yaml::{self, Document, Entry, Map, Node, Value};
 

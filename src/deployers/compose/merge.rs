@@ -2,8 +2,8 @@
 
 use indexmap::IndexMap;
 
+use crate::deployers::tree;
 use crate::source::Sources;
-use crate::tools::tree;
 use crate::yaml::{Entry, Key, Map, Node, Value};
 
 /// Keys whose lists are replaced instead of extended.

@@ -7,15 +7,15 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use crate::deployers::compose::Pipeline;
+use crate::deployers::compose::scalars::{self, to_string};
+use crate::deployers::tree;
 use crate::source::{Place, Span, clean};
 use crate::stack::check::{Violation, ViolationKind};
 use crate::stack::keys::{SERVICE, Type};
 use crate::stack::loader::{ComposeForm, ComposeOutput, Likelihood};
 use crate::stack::problem::FileStep;
 use crate::stack::{Fact, Input, Problem, Stack, Step};
-use crate::tools::compose::Pipeline;
-use crate::tools::compose::scalars::{self, to_string};
-use crate::tools::tree;
 use crate::value::cast::{Cast, Scalar};
 use crate::yaml::{Entry, Node, Value};
 

@@ -1,7 +1,7 @@
 //! Converts each value to the type of its key, as Compose does before it prints it.
 
+use crate::deployers::tree;
 use crate::stack::keys::{self, NEWEST, Shape, Type};
-use crate::tools::tree;
 use crate::value::cast::{Cast, Scalar};
 use crate::value::duration;
 use crate::yaml::{Node, Value};

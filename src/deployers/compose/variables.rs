@@ -1,7 +1,7 @@
 //! The expressions that Compose interpolates and Docker does not.
 
+use crate::deployers::tree;
 use crate::stack::environment::Environment;
-use crate::tools::tree;
 use crate::yaml::Node;
 
 /// The maximum depth of nested expressions.

@@ -1,7 +1,7 @@
 //! The content of a diff report in reading order, shared by the terminal, Markdown and HTML
 //! formats.
 
-use crate::not_checked::NotChecked;
+use crate::analysis::not_checked::NotChecked;
 use crate::output::changes::document::{self, Document};
 use crate::output::changes::value::{SAVED_AS_HASH, SecretFilter, duration, pair, written};
 use crate::output::changes::{Reviewed, left, words};

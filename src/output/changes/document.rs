@@ -8,11 +8,10 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use termcolor::WriteColor;
 
-use crate::not_checked::NotChecked;
+use crate::analysis::not_checked::NotChecked;
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Reviewed, advice, left, words};
 use crate::output::concern::{ShownConcern, verdict_word};
-use crate::output::escape::write_json;
 use crate::output::plan::PlanJson;
 #[cfg(test)]
 use crate::output::schema;
@@ -20,6 +19,7 @@ use crate::output::service_note;
 use crate::output::{Connections, place};
 use crate::plan::diff::{self, Object};
 use crate::plan::effect::Unit;
+use crate::secrecy::escape::write_json;
 use crate::source::Span;
 
 const SCHEMA: &str = "swarm-plan/diff/1";
@@ -127,7 +127,7 @@ pub(super) struct Change<'a> {
     name: &'a str,
     /// The name in the stack file.
     key: Option<&'a str>,
-    #[serde(with = "Outcome")]
+    #[serde(with = "OutcomeJson")]
     outcome: diff::Outcome,
     /// The number of tasks that run, or that must run; null if unknown.
     tasks: Option<u64>,
@@ -153,8 +153,8 @@ pub(super) struct Change<'a> {
 /// the change; `unknown`: only known after the deploy; `none`: nothing changes.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(remote = "diff::Outcome", rename_all = "snake_case")]
-enum Outcome {
+#[serde(remote = "diff::Outcome", rename = "Outcome", rename_all = "snake_case")]
+enum OutcomeJson {
     None,
     Ignored,
     InPlace,
@@ -181,7 +181,7 @@ pub(super) struct Field<'a> {
     pub(super) hidden: bool,
     /// Whether only the order is different. `old` and `new` are then keys.
     pub(super) order: bool,
-    #[serde(with = "Outcome")]
+    #[serde(with = "OutcomeJson")]
     outcome: diff::Outcome,
     pub(super) note: Option<String>,
     pub(super) place: Option<Place<'a>>,

@@ -5,7 +5,7 @@ use std::io;
 
 use termcolor::{NoColor, WriteColor};
 
-use crate::not_checked::NotChecked;
+use crate::analysis::not_checked::NotChecked;
 use crate::output::changes::answer::{AHEAD, Answer, POSSIBLE, Row};
 use crate::output::changes::{Comparison, left};
 use crate::output::concern::ShownConcern;

@@ -7,14 +7,13 @@ use serde::Serialize;
 use serde_json::Value;
 use termcolor::{Buffer, ColorSpec, WriteColor};
 
-use crate::not_checked::NotChecked;
+use crate::analysis::not_checked::NotChecked;
 use crate::output::changes::answer::Answer;
 use crate::output::changes::document::{Document as StackDocument, Undeclared};
 use crate::output::changes::human::{self, wrap};
 use crate::output::changes::markdown::{self, fold};
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Review, Reviewed, View};
-use crate::output::escape::write_json;
 use crate::output::markdown::{Comment, code, plain, with_code};
 use crate::output::plan::causes;
 #[cfg(test)]
@@ -23,6 +22,7 @@ use crate::output::signs::Sign;
 use crate::output::text::padded;
 use crate::output::{About, PlanFormat, escaped, not_checked};
 use crate::plural::count;
+use crate::secrecy::escape::write_json;
 
 /// The stacks of one comparison.
 pub struct Overview<'a> {

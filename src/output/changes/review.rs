@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
-use crate::analysis::outcome::{self, Sign};
-use crate::not_checked::NotChecked;
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::outcome::{self, DeploySign};
 use crate::output::changes::{Comparison, words};
 use crate::output::{Connections, ShownConcern, counted};
 
@@ -37,14 +37,14 @@ impl<'a> Deref for Reviewed<'a> {
 }
 
 impl Reviewed<'_> {
-    pub(crate) fn sign(&self) -> Sign {
+    pub(crate) fn sign(&self) -> DeploySign {
         let concerns = self.review.concerns.iter().map(ShownConcern::sign);
         outcome::sign(Some(self.diff), self.plan, concerns)
     }
 
     /// Whether the exit code is 0: the deploy certainly finishes, and its tasks then run.
     pub(crate) fn succeeds(&self) -> bool {
-        self.sign() < Sign::Fails && self.diff.may_stop().next().is_none()
+        self.sign() < DeploySign::Fails && self.diff.may_stop().next().is_none()
     }
 
     /// Returns the concerns that neither the table nor the plan covers.

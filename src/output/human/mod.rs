@@ -15,8 +15,8 @@ use std::io;
 
 use termcolor::WriteColor;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::not_checked::NotChecked;
 use crate::output::{CheckView, Checked, escaped, place};
 
 /// The minimum and maximum width to which prose is wrapped.

@@ -5,8 +5,8 @@ use std::io;
 
 use termcolor::WriteColor;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::not_checked::NotChecked;
 use crate::output::human::{count, files, finding, is_brief, words};
 use crate::output::{CheckView, Checked, Sign, escaped, not_checked, text};
 use crate::plural;

@@ -27,8 +27,8 @@ use std::io;
 
 use termcolor::{Color, WriteColor};
 
+use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
-use crate::not_checked::NotChecked;
 use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
 use crate::output::{Connections, ShownConcern, not_checked};
@@ -107,7 +107,7 @@ pub(crate) struct PlanExtras<'a> {
     /// Problems that fail the plan although the planner does not see them, one clause each.
     pub blockers: &'a [String],
     /// The worst sign of the stacks by themselves, without their placement.
-    pub sign: outcome::Sign,
+    pub sign: outcome::DeploySign,
     /// The unknown values that decide how many tasks run, or where.
     pub assumed: &'a [String],
     /// The findings that affect the verdict.

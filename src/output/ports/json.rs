@@ -6,13 +6,13 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::cluster::firewall::Ports;
-use crate::not_checked::NotChecked;
-use crate::output::escape::write_json;
 use crate::output::ports::words;
 #[cfg(test)]
 use crate::output::schema;
 use crate::ports::{Matrix, Purpose, Row};
+use crate::secrecy::escape::write_json;
 use crate::value::constraint::Role;
 
 const SCHEMA: &str = "swarm-plan/ports/1";

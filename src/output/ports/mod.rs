@@ -19,7 +19,7 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::not_checked::NotChecked;
+use crate::analysis::not_checked::NotChecked;
 use crate::output::{WIDTH, not_checked};
 use crate::ports::Matrix;
 

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use crate::analysis::Prepared;
 use crate::deploy::Inputs;
-use crate::deploy::paths::relative;
+use crate::deploy::relative;
 use crate::disk;
 use crate::hidden::Hidden;
 use crate::output::{CallingStack, Checked, Connections};

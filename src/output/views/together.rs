@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::outcome::{self, Sign};
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::outcome::{self, DeploySign};
 use crate::analysis::{self, Prepared, Scope, clearance};
 use crate::cluster::Cluster;
 use crate::deploy::compare::Refused;
-use crate::deploy::{Deploy, Error, Inputs, connections, review};
-use crate::not_checked::NotChecked;
+use crate::deploy::{Error, Inputs, StackDeploy};
+use crate::output::views::{concerns, connections};
 use crate::output::{Connections, ShownConcern};
 use crate::plan::{self, Plan, Policy};
 use crate::scheduler::{self, Options};
@@ -22,7 +23,7 @@ pub(crate) struct Member {
     /// The specs as the manager stores them.
     pub specs: Specs,
     /// The sign of the deploy by itself, without its placement.
-    pub sign: Sign,
+    pub sign: DeploySign,
     pub concerns: Vec<ShownConcern>,
     not_checked: NotChecked,
 }
@@ -54,14 +55,14 @@ impl Together {
     ///
     /// If a file cannot be read.
     pub(crate) fn judge(
-        deploys: Vec<Deploy>,
+        deploys: Vec<StackDeploy>,
         cluster: &Cluster,
         show_secrets: bool,
     ) -> Result<Self, Error> {
         let (mut members, mut rejected) = (Vec::new(), Vec::new());
         let (mut facts, mut removed) = (SpecFacts::default(), BTreeSet::new());
         let (mut jobs, mut connections) = (BTreeSet::new(), Connections::default());
-        let names: Vec<String> = deploys.iter().map(Deploy::stack_name).collect();
+        let names: Vec<String> = deploys.iter().map(StackDeploy::stack_name).collect();
         for deploy in deploys {
             let inputs = deploy.read_for(cluster)?;
             let mut sources = inputs.sources.clone();
@@ -75,7 +76,7 @@ impl Together {
             let signs = judged.concerns().into_iter().map(|it| it.sign);
             let sign = outcome::sign(judged.diff.as_ref(), None, signs);
             let hidden = (!show_secrets).then(|| inputs.secrets(&sources, &prepared.stack));
-            let concerns = review::describe(&judged, &sources, hidden.as_ref(), &inputs);
+            let concerns = concerns::describe(&judged, &sources, hidden.as_ref(), &inputs);
             connections.extend(connections::describe(
                 &prepared,
                 &sources,

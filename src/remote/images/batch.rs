@@ -6,7 +6,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use crate::image::facts::ImageFacts;
-use crate::progress::Bar;
+use crate::remote::progress::Bar;
 
 /// The time after which a batch starts no further lookup.
 const BATCH_TIME: Duration = Duration::from_secs(60);

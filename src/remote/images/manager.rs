@@ -6,9 +6,9 @@ use std::sync::{Mutex, PoisonError};
 use crate::cluster::running::Running;
 use crate::engine::{Resolution, Resolver, Target};
 use crate::image::facts::{Access, ImageFacts};
-use crate::images::batch::Results;
-use crate::images::{CLIENT, Request, is_resolved, public_name};
-use crate::registry::real_platforms;
+use crate::remote::images::batch::Results;
+use crate::remote::images::{CLIENT, Request, is_resolved, public_name};
+use crate::remote::registry::real_platforms;
 use crate::swarm::images::with_tag;
 use crate::value::image::{self, Image};
 

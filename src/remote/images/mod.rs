@@ -10,17 +10,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use crate::cluster::running::Running;
-use crate::confidential::Confidential;
+use crate::deployers::Flags;
 use crate::engine::{Surroundings, Target};
 use crate::image::facts::{Access, ImageFacts};
-use crate::images::batch::Results;
-use crate::output::redact;
-use crate::registry::Client;
+use crate::remote::images::batch::Results;
+use crate::remote::registry::Client;
+use crate::secrecy::confidential::Confidential;
+use crate::secrecy::redact;
 use crate::source::Named;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 use crate::swarm::convert::IMAGE_LABEL;
-use crate::tools::Flags;
 use crate::value::image;
 
 /// The number of images that are read from registries at the same time.

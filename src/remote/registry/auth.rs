@@ -6,9 +6,9 @@ use serde_json::Value;
 use ureq::http::Uri;
 
 use crate::engine::percent_encoded;
-use crate::registry::Failure;
-use crate::registry::http::{Request, Transport, resolve};
-use crate::registry::login::Login;
+use crate::remote::registry::Failure;
+use crate::remote::registry::http::{Request, Transport, resolve};
+use crate::remote::registry::login::Login;
 
 /// The kind of authorization that a registry requires.
 pub(super) enum Challenge {

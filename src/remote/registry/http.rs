@@ -11,9 +11,9 @@ use ureq::unversioned::resolver::DefaultResolver;
 use ureq::unversioned::transport::{ConnectProxyConnector, Connector, TcpConnector};
 use ureq::{Agent, Proxy};
 
-use crate::registry::insecure::InsecureRegistries;
-use crate::registry::tls::TlsConnector;
-use crate::registry::{Failure, proxy};
+use crate::remote::registry::insecure::InsecureRegistries;
+use crate::remote::registry::tls::TlsConnector;
+use crate::remote::registry::{Failure, proxy};
 
 /// The time limit for one request, including the connection and the body.
 const REQUEST_TIME: Duration = Duration::from_secs(8);

@@ -4,8 +4,8 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use crate::image::facts::{ImageConfig, ImageFacts, ImagePlatform};
-use crate::registry::Failure;
-use crate::registry::repository::{Content, Repository};
+use crate::remote::registry::Failure;
+use crate::remote::registry::repository::{Content, Repository};
 
 /// The media types of all manifests. A registry answers 404 for a type that is not accepted.
 pub(super) const ACCEPT: &str = "application/vnd.oci.image.index.v1+json, \

@@ -21,9 +21,9 @@ use std::sync::{Mutex, PoisonError};
 use thiserror::Error;
 
 use crate::image::facts::{Access, ImageFacts};
-use crate::registry::cache::Cache;
-use crate::registry::http::Transport;
-use crate::registry::repository::Repository;
+use crate::remote::registry::cache::Cache;
+use crate::remote::registry::http::Transport;
+use crate::remote::registry::repository::Repository;
 use crate::value::image::Image;
 
 /// A client for all registries. Threads can share it.

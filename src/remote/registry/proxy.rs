@@ -4,8 +4,8 @@ use std::env;
 
 use ureq::{Proxy, ProxyProtocol};
 
-use crate::registry::Failure;
-use crate::registry::insecure::in_range;
+use crate::remote::registry::Failure;
+use crate::remote::registry::insecure::in_range;
 
 /// Returns the proxy for requests with `scheme` to `authority`, such as `example.com:5000`.
 ///

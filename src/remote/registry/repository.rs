@@ -2,10 +2,10 @@
 
 use serde_json::Value;
 
-use crate::registry::auth::Challenge;
-use crate::registry::http::{Request, Response};
-use crate::registry::manifest::ACCEPT;
-use crate::registry::{Client, Failure};
+use crate::remote::registry::auth::Challenge;
+use crate::remote::registry::http::{Request, Response};
+use crate::remote::registry::manifest::ACCEPT;
+use crate::remote::registry::{Client, Failure};
 use crate::value::image::Image;
 use crate::value::sha256::{digits, hashed};
 

@@ -16,8 +16,8 @@ use ureq::unversioned::transport::{
     TransportAdapter,
 };
 
-use crate::registry::Failure;
-use crate::registry::trust::{PROVIDER, Verifier};
+use crate::remote::registry::Failure;
+use crate::remote::registry::trust::{PROVIDER, Verifier};
 
 /// Adds TLS to the connections for one host and port.
 #[derive(Clone, Debug)]

@@ -11,7 +11,7 @@ use std::{env, fs};
 
 use crate::disk::decode::decode;
 use crate::disk::{absolute, clean, git};
-use crate::output::redact;
+use crate::secrecy::redact;
 
 /// The paths on the command line.
 #[derive(Debug, Default)]

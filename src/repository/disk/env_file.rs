@@ -1,6 +1,6 @@
 //! Parses env files, whose `NAME=value` lines set the variables of a stack.
 
-use crate::invisible;
+use crate::rules::framework::invisible;
 
 /// Splits a file at LF, or at CR if it has only CR line endings. A line from a CR LF file keeps its
 /// CR.

@@ -21,7 +21,7 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
-use crate::output::escaped;
+use crate::secrecy::escape::escaped;
 use crate::source::Files;
 pub use crate::source::clean;
 pub(crate) use ahead::ReadAhead;

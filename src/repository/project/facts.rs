@@ -1,10 +1,10 @@
 //! Facts about a discovered stack for which the public [`Deployment`] has no fields.
 
+use crate::deployers::Method;
 use crate::project::Route;
 use crate::project::deployment::Deployment;
 use crate::project::shell::Processing;
 use crate::stack::unknown::Unknown;
-use crate::tools::Method;
 
 /// How a stack is deployed, and which inputs of that deploy are unknown.
 #[derive(Clone, Debug, Default, PartialEq)]

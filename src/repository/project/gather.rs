@@ -3,6 +3,7 @@
 use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
 
+use crate::deployers::Method;
 use crate::project::deployment::{Deployment, Origin};
 use crate::project::facts::Discovered;
 use crate::project::path;
@@ -10,7 +11,6 @@ use crate::project::script_facts::ScriptFacts;
 use crate::project::tree::Tree;
 use crate::project::world::World;
 use crate::project::writes;
-use crate::tools::Method;
 
 /// Suffixes that mark an example of an env file.
 const EXAMPLES: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];

@@ -17,7 +17,7 @@ use crate::source::{Files, SourceId};
 const NAMES: [&str; 2] = ["nodes.yml", "nodes.yaml"];
 
 /// The example that `swarm-plan init` writes. Its nodes are fictional, so it is never used.
-const EXAMPLE: &str = include_str!("../cli/init/nodes.yml");
+const EXAMPLE: &str = include_str!("../../cli/init/nodes.yml");
 
 /// Returns whether a file has the name of an inventory.
 pub fn is_named_inventory(path: &Path) -> bool {

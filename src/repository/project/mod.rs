@@ -58,6 +58,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 
+use crate::deployers::Tool;
 use crate::project::facts::Discovered;
 use crate::project::heuristics::RepositoryContext;
 use crate::project::kind::Kind;
@@ -65,7 +66,6 @@ use crate::project::read::ClassifiedFiles;
 use crate::project::script::Script;
 use crate::project::script_facts::ScriptFacts;
 use crate::project::world::{Among, World};
-use crate::tools::Tool;
 
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
 pub fn find(tree: &Tree) -> Found {

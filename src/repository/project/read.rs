@@ -5,6 +5,7 @@ use std::thread;
 
 use memchr::memmem;
 
+use crate::deployers::{DOKPLOY_NETWORK, Tool};
 use crate::disk::discover;
 use crate::project::deployment::{LeftOut, Reason};
 use crate::project::kind::{Kind, kind};
@@ -13,7 +14,6 @@ use crate::project::script::budget::MAX_SCRIPT;
 use crate::project::script::{self, Script, read_script};
 use crate::project::stack_file::StackFile;
 use crate::project::tree::Tree;
-use crate::tools::{DOKPLOY_NETWORK, Tool};
 
 const THREADS: usize = 4;
 

@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashMap;
 
+use crate::deployers::{Login, Method, Removal};
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::budget::{Budget, SEARCH};
 use crate::project::shell::{FileEdit, Output, Source, State, Trail};
-use crate::tools::{Login, Method, Removal};
 
 /// The deploys and related commands found so far, in the order in which they were read.
 #[derive(Debug, Default)]

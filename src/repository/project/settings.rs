@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
+use crate::analysis::policy;
 use crate::disk::clean;
 use crate::disk::decode::{Undecodable, decode};
-use crate::policy;
 use crate::settings::{self, DeploySettings, Levels, Mistake, Settings};
 use crate::source::{Files, Sources, Spanned};
 

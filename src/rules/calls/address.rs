@@ -3,7 +3,7 @@
 use std::net::Ipv4Addr;
 use std::ops::Range;
 
-use crate::calls::call::TASKS;
+use crate::rules::calls::call::TASKS;
 
 /// An address, as byte ranges of the text that has it.
 #[derive(Clone, Debug)]

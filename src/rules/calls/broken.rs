@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::calls::call::{Call, Resolution, Role};
-use crate::calls::dns::{Dns, Joined, Member, Query};
 use crate::cluster::running::Running;
 use crate::plan::diff::Diff;
+use crate::rules::calls::call::{Call, Resolution, Role};
+use crate::rules::calls::dns::{Dns, Joined, Member, Query};
 use crate::stack::Stack;
 use crate::swarm::spec::ServiceSpec;
 

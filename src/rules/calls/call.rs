@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use crate::calls::address::Address;
-use crate::calls::config::Program;
 use crate::diagnostic::Spot;
+use crate::rules::calls::address::Address;
+use crate::rules::calls::config::Program;
 use crate::source::{Named, Place, Span};
 use crate::stack::{Service, Stack};
 

@@ -6,8 +6,8 @@ use std::net::Ipv4Addr;
 
 use rustc_hash::FxHashMap;
 
-use crate::calls::call::{Answer, Call, NameKind, Resolution, ServiceId, TASKS, Target};
-use crate::calls::networks::{SwarmName, has_key, is_isolated, networks, swarm_name};
+use crate::rules::calls::call::{Answer, Call, NameKind, Resolution, ServiceId, TASKS, Target};
+use crate::rules::calls::networks::{SwarmName, has_key, is_isolated, networks, swarm_name};
 use crate::source::Named;
 use crate::stack::field::{Field, could_start_with};
 use crate::stack::model::Text;

@@ -3,8 +3,8 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::calls::call::{Call, Source};
-use crate::confidential::{is_outside, is_outside_variable};
+use crate::rules::calls::call::{Call, Source};
+use crate::secrecy::confidential::{is_outside, is_outside_variable};
 use crate::secret::is_secret_name;
 use crate::source::{SourceId, Sources, Span};
 use crate::stack::Stack;

@@ -27,8 +27,8 @@ use std::ops::Range;
 
 use rustc_hash::FxHashMap;
 
-use crate::calls::dns::{Dns, Member};
-use crate::calls::hide::HiddenPlaces;
+use crate::rules::calls::dns::{Dns, Member};
+use crate::rules::calls::hide::HiddenPlaces;
 use crate::source::Sources;
 use crate::stack::Stack;
 

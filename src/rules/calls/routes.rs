@@ -1,6 +1,6 @@
 //! The Traefik labels of a service, and the public routes that they define.
 
-use crate::calls::traefik_rule::matchers;
+use crate::rules::calls::traefik_rule::matchers;
 use crate::source::Named;
 use crate::stack::Service;
 use crate::stack::model::{Labels, Text};

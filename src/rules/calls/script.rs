@@ -1,6 +1,6 @@
 //! Finds the addresses in shell scripts and in the commands of health checks.
 
-use crate::calls::address::{Address, Expect, MAX_ADDRESSES, addresses, range_in};
+use crate::rules::calls::address::{Address, Expect, MAX_ADDRESSES, addresses, range_in};
 
 /// Programs whose arguments are hosts. Scripts with names such as `wait-for` count too.
 const CLIENTS: &[&str] =

@@ -2,11 +2,11 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::calls::address::{Address, Expect, addresses};
-use crate::calls::call::{Call, Role, Source};
-use crate::calls::dns::Member;
-use crate::calls::locate;
-use crate::calls::script::Script;
+use crate::rules::calls::address::{Address, Expect, addresses};
+use crate::rules::calls::call::{Call, Role, Source};
+use crate::rules::calls::dns::Member;
+use crate::rules::calls::locate;
+use crate::rules::calls::script::Script;
 use crate::secret;
 use crate::source::Sources;
 use crate::stack::field::known_items;

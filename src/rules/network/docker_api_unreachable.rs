@@ -37,9 +37,9 @@
 //! Docker manual, "Getting started with Swarm mode": port 2377 is for communication with and between
 //! manager nodes.
 
-use crate::calls::{Call, Resolution, Role};
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::calls::{Call, Resolution, Role};
 use crate::rules::services::{command_line, named, program};
 use crate::rules::words::code;
 use crate::source::Named;

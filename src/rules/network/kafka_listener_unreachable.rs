@@ -36,9 +36,9 @@
 //!
 //! Reported in confluentinc/cp-docker-images#831.
 
-use crate::calls::{Call, Resolution};
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::{Call, Resolution};
 use crate::rules::services::published_at;
 use crate::rules::words::code;
 use crate::source::Named;

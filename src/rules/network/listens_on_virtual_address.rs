@@ -33,9 +33,9 @@
 //!
 //! Reported in 31z4/zookeeper-docker#27, moby/moby#30874 and moby/moby#30963.
 
-use crate::calls::{Answer, Role};
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::{Answer, Role};
 use crate::rules::services::{named, variable};
 use crate::rules::words::code;
 use crate::source::Named;

@@ -43,9 +43,9 @@
 //!
 //! Docker manual, "Manage swarm service networks".
 
-use crate::calls::NameKind;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::calls::NameKind;
 use crate::rules::references::{called_service_removed, nginx_upstream_unresolved};
 use crate::rules::words::code;
 use crate::source::Named;

@@ -39,9 +39,9 @@
 //!
 //! Moby, `daemon/logger` and `volume/local/local_unix.go`: the daemon resolves the addresses. grafana/loki#6112.
 
-use crate::calls::first_host;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::first_host;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::field::known_items;

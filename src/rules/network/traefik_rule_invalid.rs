@@ -65,9 +65,9 @@
 //!
 //! Traefik's manual, "v2 to v3 migration", router rule matchers, and TCP routers, `HostSNI`.
 
-use crate::calls::traefik_rule::{Matcher, Unquoted, matchers};
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::calls::traefik_rule::{Matcher, Unquoted, matchers};
 use crate::rules::routing::{Definition, of_stack};
 use crate::rules::traefik::{only_reader_around, options, version};
 use crate::rules::words::{code, did_you_mean, listed};

@@ -49,9 +49,9 @@
 //!
 //! Docker manual, "Manage swarm service networks". Reported in vegasbrianc/prometheus#79.
 
-use crate::calls::{Answer, Balancing, Program, Source};
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::calls::{Answer, Balancing, Program, Source};
 use crate::rules::services::{may_have_one_node, may_skip_virtual_ip, mode, named, replicas};
 use crate::rules::traefik::{is_true, of_service};
 use crate::rules::words::code;

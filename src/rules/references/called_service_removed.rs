@@ -55,11 +55,11 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::calls::broken::{LostName, lost_names};
-use crate::calls::{Call, all_of_neighbors};
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Diff, Object, Outcome, Remark};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::calls::broken::{LostName, lost_names};
+use crate::rules::calls::{Call, all_of_neighbors};
 use crate::rules::services::services_key;
 use crate::rules::words::code;
 use crate::source::Span;

@@ -35,10 +35,10 @@
 //!
 //! [Networking overview](https://docs.docker.com/engine/network/).
 
-use crate::calls::{Call, Resolution, Role, Source};
 use crate::diagnostic::Severity;
 use crate::image::{Kind, Known};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::{Call, Resolution, Role, Source};
 use crate::rules::services::{known, named, program};
 use crate::rules::words::code;
 use crate::source::Named;

@@ -36,9 +36,9 @@
 //!
 //! Docker's manual, "Networking with overlay networks".
 
-use crate::calls::{Call, Resolution, Role};
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::calls::{Call, Resolution, Role};
 use crate::rules::services::{known, program};
 use crate::rules::words::{code, guess};
 use crate::source::Named;

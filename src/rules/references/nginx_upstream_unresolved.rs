@@ -54,10 +54,10 @@
 //!
 //! Reported in moby/moby#37623 and StackStorm/st2-dockerfiles#28.
 
-use crate::calls::Resolution;
 use crate::diagnostic::Severity;
 use crate::image::repository;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::Resolution;
 use crate::rules::files::config_path;
 use crate::rules::services::{image, named, replicas};
 use crate::rules::words::code;

@@ -33,9 +33,9 @@
 //!
 //! Docker manual, "Manage swarm service networks". Reported in portainer/portainer#1891.
 
-use crate::calls::{Resolution, Role, TASKS};
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::calls::{Resolution, Role, TASKS};
 use crate::rules::words::{code, guess, nearest};
 use crate::stack::Stack;
 

@@ -34,9 +34,9 @@
 //! This is a guess: a program can have a separate port for health checks. Reported in
 //! ned-kelly/ha-monitor-api#4.
 
-use crate::calls::Source;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::Source;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};

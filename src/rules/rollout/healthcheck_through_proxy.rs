@@ -40,9 +40,9 @@
 //!
 //! moby/moby#35451. Reported in AUBGTheHUB/monolith#946.
 
-use crate::calls::Resolution;
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::Resolution;
 use crate::rules::health::{HealthCommand, health_calls};
 use crate::rules::traefik;
 use crate::rules::words::code;

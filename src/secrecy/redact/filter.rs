@@ -13,8 +13,7 @@ use aho_corasick::AhoCorasick;
 use rustc_hash::{FxBuildHasher, FxHashSet};
 
 use crate::hidden::is_odd;
-use crate::output::redact::words::{self, Words};
-use crate::rules;
+use crate::secrecy::redact::words::{self, Words};
 
 /// Shorter words occur by chance, in bytes.
 const MIN_WORD: usize = 4;
@@ -70,6 +69,14 @@ pub(super) struct Filter {
 }
 
 impl Filter {
+    /// Creates a filter that keeps the words of the texts that `vocabulary` returns.
+    pub(super) fn new(vocabulary: fn() -> Vec<String>) -> Self {
+        Self {
+            public: Public { vocabulary: Some(vocabulary), ..Public::default() },
+            ..Self::default()
+        }
+    }
+
     /// Hides a secret and its parts.
     pub(super) fn add_secret(&mut self, value: &str) {
         self.add_words(value);
@@ -142,6 +149,8 @@ pub(super) fn is_unique(value: &str) -> bool {
 /// confidential, which is rare.
 #[derive(Debug, Default)]
 struct Public {
+    /// Returns the texts that the program itself prints.
+    vocabulary: Option<fn() -> Vec<String>>,
     pending: Vec<String>,
     /// The indexed strings as joined words.
     joined: String,
@@ -163,7 +172,7 @@ impl Public {
 
     fn index(&mut self) {
         if self.joined.is_empty() {
-            self.pending.extend(rules::ALL.iter().map(|it| it.documentation() + it.rule.id));
+            self.pending.extend(self.vocabulary.iter().flat_map(|it| it()));
             self.pending.extend(SCHEMAS.into_iter().chain([MARKUP]).map(str::to_owned));
         }
         for text in self.pending.drain(..) {

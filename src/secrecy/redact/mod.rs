@@ -17,8 +17,8 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::confidential;
-use crate::output::redact::filter::Filter;
+use crate::secrecy::confidential;
+use crate::secrecy::redact::filter::Filter;
 use crate::secret;
 use crate::source::Sources;
 use crate::stack::environment::Environment;
@@ -53,13 +53,15 @@ fn shows_secrets() -> bool {
 }
 
 /// Turns redaction on. Of the process's `variables`, only unmistakable secrets are hidden from the start,
-/// because there is no stack yet to show which words are public. `arguments` are public.
+/// because there is no stack yet to show which words are public. `arguments` are public, and so are
+/// the texts that `vocabulary` returns.
 pub(crate) fn enable(
     variables: impl Iterator<Item = (String, String)>,
     arguments: &str,
+    vocabulary: fn() -> Vec<String>,
     shows_secrets: fn() -> bool,
 ) {
-    let mut state = State::default();
+    let mut state = State { filter: Filter::new(vocabulary), ..State::default() };
     for (name, value) in variables {
         for secret in secrets(&name, &value).filter(|it| filter::is_unique(it)) {
             state.filter.add_value(secret, true);
@@ -119,17 +121,17 @@ pub(crate) fn add_outside_file(path: &Path, text: &str) {
 }
 
 /// Returns the values of the `NAME=value` lines in `text`.
-pub(super) fn assigned_values(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn assigned_values(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter_map(|it| Some(it.split_once('=')?.1)).filter(|it| !it.is_empty())
 }
 
 /// Returns whether `text` is the content of a file outside the repository, which must not be quoted.
-pub(super) fn is_outside(text: &str) -> bool {
+pub(crate) fn is_outside(text: &str) -> bool {
     confidential::is_outside(text) && !shows_secrets()
 }
 
 /// Records that a format left out content for which [`is_outside`] is true.
-pub(super) fn note_hidden() {
+pub(crate) fn note_hidden() {
     with_state(|it| it.has_hidden = true);
 }
 
@@ -158,7 +160,7 @@ pub(crate) fn would_hide(text: &str) -> bool {
 }
 
 /// Lets one line through as a workflow command.
-pub(super) fn allow_command(line: &str) {
+pub(crate) fn allow_command(line: &str) {
     with_state(|it| it.commands.insert(line.to_owned()));
 }
 

@@ -4,7 +4,7 @@ use crate::stack::Object;
 use crate::swarm::spec::{IpamConfig, NetworkSpec};
 use crate::swarm::validate::name;
 use crate::swarm::validate::refusal::{Field, Refusal, Refused};
-use std::net::IpAddr;
+use crate::value::cidr::CidrBlock;
 
 /// The default name of the routing mesh's network.
 const INGRESS: &str = "ingress";
@@ -36,49 +36,6 @@ pub fn network(spec: &NetworkSpec) -> Vec<Refusal> {
     }
     refusals.extend(ranges.iter().flat_map(IpamRange::contents));
     refusals
-}
-
-/// A CIDR block: the address as written, and the prefix length.
-#[derive(Clone, Copy)]
-struct CidrBlock {
-    address: IpAddr,
-    bits: u32,
-}
-
-impl CidrBlock {
-    fn parse(text: &str) -> Option<Self> {
-        let (address, bits) = text.split_once('/')?;
-        let address: IpAddr = address.parse().ok()?;
-        let leading_zero = bits.len() > 1 && bits.starts_with('0');
-        if leading_zero || !bits.bytes().all(|it| it.is_ascii_digit()) {
-            return None;
-        }
-        let bits = bits.parse().ok().filter(|&it| it <= width(address))?;
-        Some(Self { address, bits })
-    }
-
-    /// The block's first address.
-    fn start(self) -> IpAddr {
-        match self.address {
-            IpAddr::V4(address) => {
-                let mask = u32::MAX.checked_shl(32 - self.bits).unwrap_or(0);
-                IpAddr::V4((u32::from(address) & mask).into())
-            }
-            IpAddr::V6(address) => {
-                let mask = u128::MAX.checked_shl(128 - self.bits).unwrap_or(0);
-                IpAddr::V6((u128::from(address) & mask).into())
-            }
-        }
-    }
-
-    fn contains(self, address: IpAddr) -> bool {
-        width(address) == width(self.address)
-            && Self { address, bits: self.bits }.start() == self.start()
-    }
-}
-
-fn width(address: IpAddr) -> u32 {
-    if address.is_ipv4() { 32 } else { 128 }
 }
 
 struct IpamRange<'a> {

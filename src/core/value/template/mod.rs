@@ -3,11 +3,11 @@
 //! Swarm expands them only in environment values, the hostname, the sources and targets of mounts,
 //! and the labels and options of their volumes.
 
-mod lex;
+pub(crate) mod lex;
 
 use std::ops::Range;
 
-use lex::{Token, tokens};
+use lex::{Kind, action};
 
 use crate::value::Part;
 
@@ -29,12 +29,6 @@ pub const FIELDS: &[&str] = &[
 pub const FUNCTIONS: &[&str] = &[
     "and", "call", "eq", "ge", "gt", "html", "index", "join", "js", "le", "len", "lt", "ne", "not",
     "or", "print", "printf", "println", "slice", "urlquery",
-];
-
-/// The keywords of Go's template language.
-const KEYWORDS: &[&str] = &[
-    "block", "break", "continue", "define", "else", "end", "false", "if", "nil", "range",
-    "template", "true", "with",
 ];
 
 /// The keywords that rebind `.`, so that later fields cannot be checked.
@@ -71,25 +65,33 @@ pub enum Problem {
 pub fn placeholders(text: &str) -> Vec<Placeholder> {
     let (mut found, mut at, mut rebound) = (Vec::new(), 0, false);
     while let Some(start) = text.get(at..).and_then(|it| it.find("{{")).map(|it| at + it) {
-        let (tokens, end) = tokens(text, start + 2);
-        let range = start..end.unwrap_or(text.len());
+        let (tokens, length) = action(&text[start..]);
+        let range = start..length.map_or(text.len(), |it| start + it);
         at = range.end;
         let mut placeholder = Placeholder { range, fields: Vec::new(), problems: Vec::new() };
-        if tokens.is_empty() && end.is_some() {
+        let is_blank =
+            |kind: &Kind| matches!(kind, Kind::LeftDelim | Kind::RightDelim | Kind::Space);
+        if length.is_some() && !tokens.is_empty() && tokens.iter().all(|it| is_blank(&it.kind)) {
             placeholder.problems.push(Problem::Empty);
         }
-        for token in tokens {
-            match token {
-                Token::Field(part) => placeholder.add_field(part, rebound),
-                Token::Word(part) if FUNCTIONS.contains(&part.text.as_str()) => {}
-                Token::Word(part) if KEYWORDS.contains(&part.text.as_str()) => {
-                    rebound |= REBINDING.contains(&part.text.as_str());
+        // A field after a variable or a parenthesis does not refer to the template's data.
+        let chains = tokens.chunk_by(|left, right| {
+            right.kind == Kind::Field
+                && matches!(left.kind, Kind::Field | Kind::Variable | Kind::RightParen)
+        });
+        for chain in chains {
+            let (first, last) = (&chain[0], &chain[chain.len() - 1]);
+            let part = || Part::of(text, start + first.at..start + last.at + last.text.len());
+            match first.kind {
+                Kind::Field => placeholder.add_field(part(), rebound),
+                Kind::Keyword => rebound |= REBINDING.contains(&first.text),
+                Kind::Identifier if !FUNCTIONS.contains(&first.text) => {
+                    placeholder.problems.push(Problem::UnknownFunction(part()));
                 }
-                Token::Word(part) => placeholder.problems.push(Problem::UnknownFunction(part)),
-                Token::Other => {}
+                _ => {}
             }
         }
-        if end.is_none() {
+        if length.is_none() {
             placeholder.problems.push(Problem::Unclosed);
         }
         found.push(placeholder);

@@ -12,10 +12,9 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::not_checked::NotChecked;
+use crate::analysis::not_checked::NotChecked;
 use crate::output::Connections;
 use crate::output::concern::{ShownConcern, verdict_word};
-use crate::output::escape::write_json;
 use crate::output::plan::json::failure::Failure;
 use crate::output::plan::json::limits::{Addresses, Capacity, Quorum};
 use crate::output::plan::json::node::Node;
@@ -27,6 +26,7 @@ use crate::output::plan::{PlanExtras, words};
 use crate::output::schema;
 use crate::output::signs::Sign;
 use crate::plan::{self, Plan};
+use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/plan/1";
 
@@ -198,7 +198,7 @@ impl Serialize for PlanJson<'_> {
     }
 }
 
-fn plan_fields<'a>(plan: &'a Plan, verdict: &'a words::Verdict) -> PlanFields<'a> {
+fn plan_fields<'a>(plan: &'a Plan, verdict: &'a words::Conclusion) -> PlanFields<'a> {
     let names = |them: &[usize]| them.iter().map(|it| plan.services[*it].name).collect();
     let order = plan.order.as_ref().map(|order| Order {
         better: names(&order.better),

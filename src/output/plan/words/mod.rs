@@ -29,7 +29,7 @@ pub(super) use row::{Row, RowAfter, replaces, rows, rows_after, task_count, unre
 pub(super) use update::{
     assumed, availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
 };
-pub(super) use verdict::{Verdict, partly_known, resumed, tasks, verdict, verdict_with};
+pub(super) use verdict::{Conclusion, partly_known, resumed, tasks, verdict, verdict_with};
 pub(in crate::output) use verdict::{left_out, resumes};
 pub(super) use why::{RULE, why};
 

@@ -10,7 +10,7 @@ use crate::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, Problem, Se
 use crate::plural::{count, plural};
 
 /// The headline of a plan, and its problems with the worst first.
-pub(in crate::output::plan) struct Verdict {
+pub(in crate::output::plan) struct Conclusion {
     pub(in crate::output::plan) sign: Sign,
     /// The headline, which follows the stack's name and a colon.
     pub(in crate::output::plan) text: String,
@@ -18,12 +18,12 @@ pub(in crate::output::plan) struct Verdict {
 }
 
 /// Returns the verdict on a plan.
-pub(in crate::output::plan) fn verdict(plan: &Plan) -> Verdict {
+pub(in crate::output::plan) fn verdict(plan: &Plan) -> Conclusion {
     verdict_with(plan, None)
 }
 
 /// Like [`verdict`], with what the `plan` command knows besides the simulation.
-pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtras>) -> Verdict {
+pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtras>) -> Conclusion {
     let blockers = extras.iter().flat_map(|it| it.blockers).map(|it| (Cause::Refused, it.clone()));
     let concerns = PlanExtras::shown(extras, plan).into_iter().map(|it| {
         (if it.breaks { Cause::Rejected } else { Cause::NotRunning }, it.message.clone())
@@ -46,17 +46,19 @@ pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtr
         (Some((cause, text)), _) if cause.is_fatal() || *cause == Cause::OrderMatters => {
             text.clone()
         }
-        (_, outcome::Sign::Fails) => "the deploy stops; `swarm-plan diff` shows where".to_owned(),
+        (_, outcome::DeploySign::Fails) => {
+            "the deploy stops; `swarm-plan diff` shows where".to_owned()
+        }
         (Some((_, text)), _) => format!("{all}, but {text}"),
-        (None, outcome::Sign::Risk) => format!("{all}, but `swarm-plan diff` shows a risk"),
-        (None, outcome::Sign::Works) => all,
+        (None, outcome::DeploySign::Risk) => format!("{all}, but `swarm-plan diff` shows a risk"),
+        (None, outcome::DeploySign::Works) => all,
     };
     // Without a quorum, the problem itself names the managers.
     let text = match lost_nodes(plan).filter(|_| plan.quorum.is_kept()) {
         Some(nodes) => format!("{text}; {nodes}"),
         None => text,
     };
-    Verdict { sign: sign.into(), text, causes }
+    Conclusion { sign: sign.into(), text, causes }
 }
 
 /// Returns the headline of a plan without a fatal problem. With `--down` or `--drain`, it answers

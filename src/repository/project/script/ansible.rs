@@ -1,5 +1,6 @@
 //! The tasks of Ansible that use the module `docker_stack`, and those that write its files.
 
+use crate::deployers::{Flags, InlineMapping, InlineMappings, Method, ResolveImage, Tool};
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::budget::Budget;
@@ -7,7 +8,6 @@ use crate::project::script::scope::expressions;
 use crate::project::script::{flag, scalar};
 use crate::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::project::shell::{FileEdit, Output, Source, State};
-use crate::tools::{Flags, InlineMapping, InlineMappings, Method, ResolveImage, Tool};
 use crate::yaml::{Map, Node, Value};
 
 /// The stack that one task deploys.

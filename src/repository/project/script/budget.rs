@@ -15,20 +15,20 @@ const TOTAL: usize = 8 * PER_SCRIPT;
 const MINIMUM: usize = 128 << 10;
 
 /// The maximum size of a script in bytes.
-pub(in crate::project) const MAX_SCRIPT: usize = 1 << 20;
+pub(in crate::repository::project) const MAX_SCRIPT: usize = 1 << 20;
 
 /// The maximum size of a value, such as that of a variable, in bytes.
-pub(in crate::project) const MAX_VALUE: usize = 256 << 10;
+pub(in crate::repository::project) const MAX_VALUE: usize = 256 << 10;
 
 /// The cost of one command, without its arguments.
-pub(in crate::project) const COMMAND: usize = 256;
+pub(in crate::repository::project) const COMMAND: usize = 256;
 
 /// The cost of compiling a pattern and of searching the files with it.
-pub(in crate::project) const SEARCH: usize = 16 * COMMAND;
+pub(in crate::repository::project) const SEARCH: usize = 16 * COMMAND;
 
 /// The work that is left for the script that is being read.
 #[derive(Debug)]
-pub(in crate::project) struct Budget {
+pub(in crate::repository::project) struct Budget {
     /// `None` once the budget is exceeded.
     left: Cell<Option<usize>>,
     spent_in_total: Cell<usize>,
@@ -48,7 +48,7 @@ impl Budget {
     }
 
     /// Takes `units` from the budget. Returns false if it is exceeded, in which case the work must not be done.
-    pub(in crate::project) fn spend(&self, units: usize) -> bool {
+    pub(in crate::repository::project) fn spend(&self, units: usize) -> bool {
         let Some(left) = self.left.get() else { return false };
         self.spent_in_total.set(self.spent_in_total.get() + units.min(left));
         self.left.set(left.checked_sub(units));
@@ -56,7 +56,7 @@ impl Budget {
     }
 
     /// Like [`Self::spend`], for a value of `size` bytes that is about to be built.
-    pub(in crate::project) fn allocate(&self, size: usize) -> bool {
+    pub(in crate::repository::project) fn allocate(&self, size: usize) -> bool {
         if size > MAX_VALUE {
             self.exceed();
         }
@@ -64,16 +64,21 @@ impl Budget {
     }
 
     /// Gives up on the script.
-    pub(in crate::project) fn exceed(&self) {
+    pub(in crate::repository::project) fn exceed(&self) {
         self.left.set(None);
     }
 
-    pub(in crate::project) fn is_exceeded(&self) -> bool {
+    pub(in crate::repository::project) fn is_exceeded(&self) -> bool {
         self.left.get().is_none()
     }
 
     /// Like [`str::replace`], but returns the empty string if the result exceeds the budget.
-    pub(in crate::project) fn replace(&self, text: &str, from: &str, to: &str) -> String {
+    pub(in crate::repository::project) fn replace(
+        &self,
+        text: &str,
+        from: &str,
+        to: &str,
+    ) -> String {
         let size = text.matches(from).count().saturating_mul(to.len()).saturating_add(text.len());
         if self.allocate(size) { text.replace(from, to) } else { String::new() }
     }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::deployers::{Method, Tool};
 use crate::project::path;
 use crate::project::script::budget::{Budget, COMMAND};
 use crate::project::script::{Script, ToolReader, read_script, scalar};
@@ -9,7 +10,6 @@ use crate::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::project::shell::{Source, State};
 use crate::project::world::World;
 use crate::source::SourceId;
-use crate::tools::{Method, Tool};
 use crate::yaml::{self, Node};
 
 /// `.doco-cd.TARGET.yml` is the configuration for another machine.

@@ -3,13 +3,13 @@
 use serde::Deserialize;
 use toml::Spanned;
 
+use crate::deployers::{Flags, Method, Removal, Tool};
 use crate::project::path;
 use crate::project::script::{Script, ToolReader};
 use crate::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::project::shell::{Source, State, deploy_flags};
 use crate::project::world::World;
 use crate::source;
-use crate::tools::{Flags, Method, Removal, Tool};
 
 pub(super) const READER: ToolReader = ToolReader {
     recognizes: |path, text| {

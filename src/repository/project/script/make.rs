@@ -48,11 +48,11 @@ struct Rule {
 }
 
 /// The arguments of a `make` command in another script.
-pub(in crate::project) struct Call<'c> {
+pub(in crate::repository::project) struct Call<'c> {
     /// The targets and the assignments.
-    pub(in crate::project) words: Vec<&'c String>,
+    pub(in crate::repository::project) words: Vec<&'c String>,
     /// The number of commands that enclose the call.
-    pub(in crate::project) nesting: usize,
+    pub(in crate::repository::project) nesting: usize,
 }
 
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
@@ -71,7 +71,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
 }
 
 /// Follows a `make` command whose environment is `state`, and returns the state after it.
-pub(in crate::project) fn call(
+pub(in crate::repository::project) fn call(
     world: &World,
     path: &str,
     text: &str,

@@ -1,12 +1,12 @@
 //! The app templates of Portainer: JSON that names stack files in Git repositories.
 
+use crate::deployers::{Method, Tool};
 use crate::project::path;
 use crate::project::script::{Script, ToolReader, scalar};
 use crate::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::project::shell::State;
 use crate::project::world::World;
 use crate::source::{self, SourceId};
-use crate::tools::{Method, Tool};
 use crate::yaml::{self, Node};
 
 pub(super) const READER: ToolReader = ToolReader {

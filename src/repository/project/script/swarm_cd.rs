@@ -1,12 +1,12 @@
 //! The stacks of swarm-cd: `stacks.yaml`, or `stacks` in `config.yaml`.
 
+use crate::deployers::{Method, Tool, template};
 use crate::project::path;
 use crate::project::script::{Script, ToolReader, read_script, start};
 use crate::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::project::shell::Source;
 use crate::project::world::{Among, World};
 use crate::source::{self, SourceId};
-use crate::tools::{Method, Tool, template};
 use crate::yaml::{self, Entry, Node};
 
 pub(super) const READER: ToolReader = ToolReader { recognizes, find_deploys };

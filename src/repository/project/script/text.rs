@@ -43,7 +43,7 @@ impl Dialect {
 ///
 /// The text has no byte order mark, and its lines end in LF. PowerShell and batch files are translated
 /// into the POSIX shell.
-pub(in crate::project) fn read_script(tree: &Tree, path: &str) -> Option<String> {
+pub(in crate::repository::project) fn read_script(tree: &Tree, path: &str) -> Option<String> {
     let mut text = decode(tree.texts.read(&tree.path(path)).ok()?)?;
     if text.starts_with('\u{feff}') {
         text.remove(0);

@@ -4,6 +4,7 @@
 use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
 
+use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::scope::{Scope, expressions, turns};
@@ -15,7 +16,6 @@ use crate::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::project::shell::{FileEdit, Output, Runner, State, Trail};
 use crate::project::world::World;
 use crate::source::SourceId;
-use crate::tools::{Flags, Login, Method, ResolveImage, Tool};
 use crate::yaml::{self, Map, Node, Value};
 
 /// Parts of the names of actions that deploy a stack.

@@ -1,5 +1,7 @@
 //! Interprets Docker commands, and records the files that they deploy, render or start.
 
+use crate::deployers::compose::Pipeline;
+use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
 use crate::image::repository;
 use crate::project::path;
 use crate::project::placeholder::{self, Part};
@@ -8,8 +10,6 @@ use crate::project::script_facts::Wanted;
 use crate::project::shell::run::Runner;
 use crate::project::shell::state::{Output, Source, State};
 use crate::stack::loader::{Loss, LostVariable};
-use crate::tools::compose::Pipeline;
-use crate::tools::{Flags, Login, Method, ResolveImage, Tool};
 
 /// The file names that Compose looks for by default. It uses the first that exists.
 const DEFAULTS: [&str; 4] =
@@ -289,7 +289,7 @@ fn subcommand(words: &[String], first: &[&str], second: &[&str]) -> Option<usize
 }
 
 /// Returns all values of the option that has one of `names`, in order.
-pub(in crate::project) fn options(words: &[String], names: &[&str]) -> Vec<String> {
+pub(in crate::repository::project) fn options(words: &[String], names: &[&str]) -> Vec<String> {
     let (mut found, mut rest) = (Vec::new(), words.iter());
     while let Some(word) = rest.next() {
         if names.contains(&word.as_str()) {
@@ -310,7 +310,7 @@ pub(in crate::project) fn options(words: &[String], names: &[&str]) -> Vec<Strin
 }
 
 /// Returns the flags among the arguments of `docker stack deploy`. Those that are absent are `None`.
-pub(in crate::project) fn deploy_flags(words: &[String]) -> Flags {
+pub(in crate::repository::project) fn deploy_flags(words: &[String]) -> Flags {
     let words: Vec<String> = words
         .iter()
         .map(|it| placeholder::settled(it).map_or_else(|| it.clone(), Into::into))

@@ -192,7 +192,7 @@ impl Runner<'_, '_> {
 
 impl State {
     /// Sets the variables of an env file of the tree.
-    pub(in crate::project) fn read_env_file(
+    pub(in crate::repository::project) fn read_env_file(
         &mut self,
         world: &World,
         path: &str,
@@ -252,7 +252,7 @@ fn is_script(path: &str) -> bool {
         && ([".sh", ".bash", ".ps1"].iter().any(|it| name.contains(it)) || !name.contains('.'))
 }
 
-pub(in crate::project) fn is_name(name: &str) -> bool {
+pub(in crate::repository::project) fn is_name(name: &str) -> bool {
     name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_')
         && name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_')
 }

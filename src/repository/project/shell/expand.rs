@@ -278,7 +278,11 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets a script in a subshell and returns its output.
-    pub(in crate::project) fn printed(&mut self, state: &State, script: &str) -> Output {
+    pub(in crate::repository::project) fn printed(
+        &mut self,
+        state: &State,
+        script: &str,
+    ) -> Output {
         if !self.facts.budget.spend(state.copied_size(state.addresses())) {
             return Output::default();
         }

@@ -156,15 +156,15 @@ fn substitute<'s>(
 }
 
 /// An `s` command of `sed` or Perl.
-pub(in crate::project) struct Substitution {
+pub(in crate::repository::project) struct Substitution {
     /// The lines to which it applies, or `None` for all.
-    pub(in crate::project) address: Option<Regex>,
+    pub(in crate::repository::project) address: Option<Regex>,
     /// An unknown part of the pattern matches any word.
-    pub(in crate::project) pattern: Regex,
+    pub(in crate::repository::project) pattern: Regex,
 }
 
 /// Returns the substitutions of a command, or `None` if they are not known. A `c` command replaces whole lines.
-pub(in crate::project) fn substitutions(
+pub(in crate::repository::project) fn substitutions(
     program: &str,
     words: &[String],
 ) -> Option<Vec<Substitution>> {

@@ -1,44 +1,48 @@
 //! The programs that a stack passes through on its way to Docker.
 
+use crate::deployers::compose::Pipeline;
+use crate::deployers::{Method, Tool};
 use crate::project::path;
 use crate::project::shell::Source;
 use crate::project::shell::filter::filtered;
-use crate::tools::compose::Pipeline;
-use crate::tools::{Method, Tool};
 
 /// How an output was produced from its sources.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(in crate::project) struct Processing {
+pub(in crate::repository::project) struct Processing {
     /// The Compose command that printed it.
     pub(super) compose: Option<Box<Pipeline>>,
     /// The programs that it was piped through, each followed by its arguments.
-    pub(in crate::project) filters: Vec<Vec<String>>,
+    pub(in crate::repository::project) filters: Vec<Vec<String>>,
     /// The names, without directories, of the files in which it was saved.
-    pub(in crate::project) saved_as: Vec<String>,
+    pub(in crate::repository::project) saved_as: Vec<String>,
 }
 
 /// A command that can edit a file in place.
 #[derive(Clone, Debug)]
-pub(in crate::project) struct FileEdit {
+pub(in crate::repository::project) struct FileEdit {
     /// The run that has the command.
-    pub(in crate::project) run: String,
-    pub(in crate::project) file: Source,
+    pub(in crate::repository::project) run: String,
+    pub(in crate::repository::project) file: Source,
     /// Whether the command certainly writes the file. A program that only gets its name may just read it.
-    pub(in crate::project) is_in_place: bool,
+    pub(in crate::repository::project) is_in_place: bool,
     /// The command as it would be written in a pipeline, without the file to edit.
-    pub(in crate::project) words: Vec<String>,
+    pub(in crate::repository::project) words: Vec<String>,
 }
 
 impl Processing {
     /// Appends the steps that follow.
-    pub(in crate::project) fn then(&mut self, later: &Self) {
+    pub(in crate::repository::project) fn then(&mut self, later: &Self) {
         self.compose = later.compose.clone().or(self.compose.take());
         self.filters.extend_from_slice(&later.filters);
         self.saved_as.extend_from_slice(&later.saved_as);
     }
 
     /// Returns `method` with the Compose pipeline, if the output comes from Compose.
-    pub(in crate::project) fn apply(&self, method: &Method, edits: &[FileEdit]) -> Method {
+    pub(in crate::repository::project) fn apply(
+        &self,
+        method: &Method,
+        edits: &[FileEdit],
+    ) -> Method {
         let Some(mut pipeline) = self.compose.as_deref().cloned() else { return method.clone() };
         pipeline.is_saved = !self.saved_as.is_empty();
         let edits = edits

@@ -55,7 +55,7 @@ pub(super) fn add(text: &str, names: &mut BTreeSet<String>) {
 }
 
 /// Returns the names of the variables that `text` refers to with `$`.
-pub(in crate::project) fn used(text: &str) -> impl Iterator<Item = String> {
+pub(in crate::repository::project) fn used(text: &str) -> impl Iterator<Item = String> {
     text.split('$').skip(1).filter_map(|after| {
         let name = after.trim_start_matches(['{', '!', '#']);
         let end = name.find(|it: char| !(it.is_ascii_alphanumeric() || it == '_'));

@@ -23,7 +23,7 @@ const DEPTH: usize = 24;
 /// The maximum depth of the compound commands and expansions that are running, including those of callers.
 pub(super) const NESTING: usize = 120;
 
-pub(in crate::project) struct Runner<'w, 't> {
+pub(in crate::repository::project) struct Runner<'w, 't> {
     pub(super) world: &'w World<'t>,
     pub(super) place: &'w Place,
     pub(super) facts: &'w mut ScriptFacts,
@@ -36,7 +36,7 @@ pub(in crate::project) struct Runner<'w, 't> {
     /// The current depth of embedded scripts, such as those of `$(…)` and `bash -c`.
     inner: usize,
     /// The number of command lists and expansions that are running.
-    pub(in crate::project) nesting: usize,
+    pub(in crate::repository::project) nesting: usize,
     depth: usize,
     /// The number of pipes, redirections and substitutions that receive the current output.
     pub(super) captures: usize,
@@ -49,7 +49,7 @@ pub(in crate::project) struct Runner<'w, 't> {
 }
 
 impl<'w, 't> Runner<'w, 't> {
-    pub(in crate::project) fn new(
+    pub(in crate::repository::project) fn new(
         world: &'w World<'t>,
         place: &'w Place,
         facts: &'w mut ScriptFacts,
@@ -74,7 +74,11 @@ impl<'w, 't> Runner<'w, 't> {
 
     /// Interprets a whole script, and returns the states at its end. Each function that it defines but never
     /// calls is a run of its own.
-    pub(in crate::project) fn script(&mut self, state: State, text: &str) -> Vec<State> {
+    pub(in crate::repository::project) fn script(
+        &mut self,
+        state: State,
+        text: &str,
+    ) -> Vec<State> {
         if !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return vec![state];
         }

@@ -23,32 +23,32 @@ const ENTRY: usize = 48;
 
 /// One path through a script. If a condition cannot be decided, there is a state for each branch.
 #[derive(Clone, Debug, Default)]
-pub(in crate::project) struct State {
+pub(in crate::repository::project) struct State {
     /// The variables that can affect a deploy command. Their values can contain placeholders.
-    pub(in crate::project) variables: Shared<BTreeMap<String, String>>,
+    pub(in crate::repository::project) variables: Shared<BTreeMap<String, String>>,
     /// The variables that programs see, because they are exported or come from outside.
-    pub(in crate::project) given: Shared<BTreeSet<String>>,
+    pub(in crate::repository::project) given: Shared<BTreeSet<String>>,
     /// The variables that the shell has assigned. Those that are not in `given` reach no program.
     pub(super) unexported: Shared<BTreeSet<String>>,
     /// The variables whose exact values are written in the script.
     pub(super) literals: Shared<BTreeMap<String, Rc<str>>>,
     /// Whether the environment may have variables other than those in `given`.
-    pub(in crate::project) others: bool,
+    pub(in crate::repository::project) others: bool,
     /// Files that were read into the environment.
-    pub(in crate::project) env_files: Vec<String>,
+    pub(in crate::repository::project) env_files: Vec<String>,
     /// The possible working directories, the most likely first.
-    pub(in crate::project) folders: Vec<String>,
+    pub(in crate::repository::project) folders: Vec<String>,
     /// Whether `set -a` is in effect, which exports every assignment.
     pub(super) exports_all: bool,
     pub(super) input: Output,
     pub(super) output: Output,
     pub(super) flow: Flow,
-    pub(in crate::project) trail: Shared<Trail>,
+    pub(in crate::repository::project) trail: Shared<Trail>,
 }
 
 /// A collection that states share until one of them changes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::project) struct Shared<T: Eq>(Rc<T>);
+pub(in crate::repository::project) struct Shared<T: Eq>(Rc<T>);
 
 impl<T: Eq> Shared<T> {
     /// Returns a number that changes when the collection is copied.
@@ -86,26 +86,26 @@ pub(super) enum Flow {
 
 /// The output of a program.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(in crate::project) struct Output {
+pub(in crate::repository::project) struct Output {
     /// The text, if it is known.
-    pub(in crate::project) text: Option<String>,
+    pub(in crate::repository::project) text: Option<String>,
     /// Whether a program has filtered or changed the content of the sources.
-    pub(in crate::project) is_changed: bool,
+    pub(in crate::repository::project) is_changed: bool,
     /// The files from which the output was produced.
-    pub(in crate::project) sources: Vec<Source>,
+    pub(in crate::repository::project) sources: Vec<Source>,
     /// The env files whose values were interpolated.
-    pub(in crate::project) env_files: Vec<String>,
+    pub(in crate::repository::project) env_files: Vec<String>,
     /// Whether values may come from an env file that is not in the repository.
-    pub(in crate::project) others: bool,
+    pub(in crate::repository::project) others: bool,
     /// The programs that produced it from its sources.
-    pub(in crate::project) processing: Processing,
+    pub(in crate::repository::project) processing: Processing,
 }
 
 /// A path as a script writes it, with the working directories that it may be relative to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::project) struct Source {
-    pub(in crate::project) path: String,
-    pub(in crate::project) folders: Vec<String>,
+pub(in crate::repository::project) struct Source {
+    pub(in crate::repository::project) path: String,
+    pub(in crate::repository::project) folders: Vec<String>,
 }
 
 impl State {
@@ -115,7 +115,7 @@ impl State {
     }
 
     /// Replaces the placeholders in `text` with the values of this state's variables.
-    pub(in crate::project) fn resolve(&self, text: &str, budget: &Budget) -> String {
+    pub(in crate::repository::project) fn resolve(&self, text: &str, budget: &Budget) -> String {
         placeholder::resolve(text, |name| {
             self.variables.get(name).filter(|it| budget.spend(it.len())).cloned()
         })
@@ -147,7 +147,7 @@ impl State {
     }
 
     /// Sets and exports a variable. An empty value counts as unknown, because it is usually overridden.
-    pub(in crate::project) fn export(&mut self, name: &str, value: &str) {
+    pub(in crate::repository::project) fn export(&mut self, name: &str, value: &str) {
         let known =
             if value.is_empty() { placeholder::variable(name, None) } else { value.to_owned() };
         self.variables.insert(name.to_owned(), known);
@@ -158,7 +158,7 @@ impl State {
     }
 
     /// Records the exact value of a variable, or that it is not known.
-    pub(in crate::project) fn set_literal(&mut self, name: &str, value: Option<&str>) {
+    pub(in crate::repository::project) fn set_literal(&mut self, name: &str, value: Option<&str>) {
         match value.filter(|it| (1..=MAX_LITERAL).contains(&it.len())) {
             Some(value) => drop(self.literals.insert(name.to_owned(), value.into())),
             None if self.literals.contains_key(name) => drop(self.literals.remove(name)),
@@ -173,12 +173,12 @@ impl State {
     }
 
     /// Returns the exact value that programs see for a variable.
-    pub(in crate::project) fn known_value(&self, name: &str) -> Option<&str> {
+    pub(in crate::repository::project) fn known_value(&self, name: &str) -> Option<&str> {
         self.literals.get(name).filter(|_| self.given.contains(name)).map(|it| &**it)
     }
 
     /// Returns all variables that have a [`Self::known_value`].
-    pub(in crate::project) fn known_values(&self) -> BTreeMap<String, String> {
+    pub(in crate::repository::project) fn known_values(&self) -> BTreeMap<String, String> {
         let exported = self.literals.iter().filter(|(name, _)| self.given.contains(*name));
         exported.map(|(name, value)| (name.clone(), value.to_string())).collect()
     }
@@ -207,7 +207,7 @@ impl State {
     }
 
     /// Returns what holds for all paths that reach the end of a script, or else for those that exit.
-    pub(in crate::project) fn common_trail(states: &[Self]) -> Option<Trail> {
+    pub(in crate::repository::project) fn common_trail(states: &[Self]) -> Option<Trail> {
         let reaches_end = states.iter().any(|it| it.flow != Flow::Ended);
         let mut ends = states.iter().filter(|it| !reaches_end || it.flow != Flow::Ended);
         let mut trail = Trail::clone(&ends.next()?.trail);
@@ -216,7 +216,7 @@ impl State {
     }
 
     /// Continues after a subshell or another script, which ended in one of `states`.
-    pub(in crate::project) fn resume(&mut self, states: &[Self]) {
+    pub(in crate::repository::project) fn resume(&mut self, states: &[Self]) {
         if states.iter().any(|it| it.trail != self.trail)
             && let Some(trail) = Self::common_trail(states)
         {
@@ -255,12 +255,12 @@ impl State {
     }
 
     /// Returns the approximate number of bytes of the whole state.
-    pub(in crate::project) fn size(&self) -> usize {
+    pub(in crate::repository::project) fn size(&self) -> usize {
         self.copied_size([0; 3])
     }
 
     /// Pairs a path with the current working directories.
-    pub(in crate::project) fn source(&self, path: &str) -> Source {
+    pub(in crate::repository::project) fn source(&self, path: &str) -> Source {
         Source { path: path.to_owned(), folders: self.folders.clone() }
     }
 
@@ -289,7 +289,7 @@ fn list_size(texts: &[String]) -> usize {
 
 impl Output {
     /// Returns the approximate number of bytes.
-    pub(in crate::project) fn size(&self) -> usize {
+    pub(in crate::repository::project) fn size(&self) -> usize {
         let sources = self.sources.iter().map(|it| ENTRY + it.path.len() + list_size(&it.folders));
         let filters = self.processing.filters.iter().map(|it| list_size(it));
         self.text.as_ref().map_or(0, String::len)

@@ -2,21 +2,21 @@
 
 use std::fmt::Display;
 
+use crate::deployers::Removal;
 use crate::project::placeholder::{self, Part};
 use crate::project::route::Branch;
-use crate::tools::Removal;
 
 /// The maximum number of branches, and of removed stacks, that a trail keeps.
 const MAX_ENTRIES: usize = 64;
 
 /// The part of a state that outlives a shell, and passes from one step or command of a run to the next.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::project) struct Trail {
-    pub(in crate::project) branches: Vec<Branch>,
+pub(in crate::repository::project) struct Trail {
+    pub(in crate::repository::project) branches: Vec<Branch>,
     /// The `environment` of the CI job.
-    pub(in crate::project) environment: Option<String>,
+    pub(in crate::repository::project) environment: Option<String>,
     /// The machine on which the commands run, or the server of a tool. `None` for the local machine.
-    pub(in crate::project) host: Option<String>,
+    pub(in crate::repository::project) host: Option<String>,
     /// The argument of the last `docker context use`.
     pub(super) context: Option<String>,
     removed: Vec<Removed>,
@@ -31,7 +31,11 @@ struct Removed {
 
 impl Trail {
     /// Records that the path takes one alternative of a condition.
-    pub(in crate::project) fn take(&mut self, condition: impl Display, arm: impl Display) {
+    pub(in crate::repository::project) fn take(
+        &mut self,
+        condition: impl Display,
+        arm: impl Display,
+    ) {
         if self.branches.len() == MAX_ENTRIES {
             self.branches.remove(0);
         }
@@ -39,7 +43,7 @@ impl Trail {
     }
 
     /// Returns the swarm that a Docker command reaches, as [`crate::project::Route::target`] describes it.
-    pub(in crate::project) fn target(&self) -> Option<String> {
+    pub(in crate::repository::project) fn target(&self) -> Option<String> {
         let context = self.context.as_ref().filter(|it| *it != "default");
         let context = context.map(|it| format!("context {it}"));
         let host = self.host.as_ref().map(|it| format!("host {}", host_name(it)));
@@ -61,7 +65,7 @@ impl Trail {
     }
 
     /// Records that a stack is removed from `target`.
-    pub(in crate::project) fn remove(
+    pub(in crate::repository::project) fn remove(
         &mut self,
         name: &str,
         target: Option<String>,
@@ -74,25 +78,25 @@ impl Trail {
     }
 
     /// Returns the removal of a stack from the current target.
-    pub(in crate::project) fn removal(&self, name: &str) -> Option<Removal> {
+    pub(in crate::repository::project) fn removal(&self, name: &str) -> Option<Removal> {
         let found = self.removed.iter().find(|it| it.name == name && it.target == self.target());
         found.map(|it| it.removal.clone())
     }
 
     /// Returns whether a stack was removed, and nothing has taken time since.
-    pub(in crate::project) fn is_removing(&self) -> bool {
+    pub(in crate::repository::project) fn is_removing(&self) -> bool {
         self.removed.iter().any(|it| !it.removal.waits)
     }
 
     /// Records a command that takes enough time for the networks of removed stacks to disappear.
-    pub(in crate::project) fn wait(&mut self) {
+    pub(in crate::repository::project) fn wait(&mut self) {
         for it in &mut self.removed {
             it.removal.waits = true;
         }
     }
 
     /// Keeps only what also holds for another path.
-    pub(in crate::project) fn intersect(&mut self, other: &Self) {
+    pub(in crate::repository::project) fn intersect(&mut self, other: &Self) {
         self.branches.retain(|it| other.branches.contains(it));
         self.removed.retain_mut(|own| {
             let same =
@@ -105,14 +109,14 @@ impl Trail {
     }
 
     /// Adds the removals of another path.
-    pub(in crate::project) fn add_removals(&mut self, other: &Self) {
+    pub(in crate::repository::project) fn add_removals(&mut self, other: &Self) {
         for it in &other.removed {
             self.remove(&it.name, it.target.clone(), it.removal.clone());
         }
     }
 
     /// Continues after a subshell, script or step that ended with `other`.
-    pub(in crate::project) fn resume(&mut self, other: &Self) {
+    pub(in crate::repository::project) fn resume(&mut self, other: &Self) {
         self.removed.clone_from(&other.removed);
         if self.host == other.host {
             self.context.clone_from(&other.context);

@@ -1,6 +1,6 @@
 //! The upstreams of a Caddyfile.
 
-use crate::calls::config::{Upstream, lines, make_sticky};
+use crate::rules::calls::config::{Upstream, lines, make_sticky};
 
 /// The values of `lb_policy` that send a client to the same upstream again.
 const STICKY: &[&str] = &["client_ip_hash", "cookie", "header", "ip_hash", "query", "uri_hash"];

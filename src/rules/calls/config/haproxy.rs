@@ -1,6 +1,6 @@
 //! The servers in `haproxy.cfg`.
 
-use crate::calls::config::{Upstream, lines, make_sticky};
+use crate::rules::calls::config::{Upstream, lines, make_sticky};
 
 pub(super) fn upstreams(content: &str) -> Vec<Upstream<'_>> {
     let mut found = Vec::new();

@@ -9,10 +9,10 @@ mod traefik;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use crate::calls::address::{Expect, addresses, range_in};
-use crate::calls::call::{Balancing, Call, FilePart, Source};
-use crate::calls::dns::Member;
 use crate::image::repository;
+use crate::rules::calls::address::{Expect, addresses, range_in};
+use crate::rules::calls::call::{Balancing, Call, FilePart, Source};
+use crate::rules::calls::dns::Member;
 use crate::source::{Files, Place};
 use crate::stack::field::known_items;
 use crate::stack::model::{is_true, text};

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::calls::config::{Upstream, lines, make_sticky};
+use crate::rules::calls::config::{Upstream, lines, make_sticky};
 
 /// Returns the words of each directive, and the character that ends it.
 fn directives(content: &str) -> Vec<(Vec<&str>, char)> {

@@ -1,7 +1,7 @@
 //! The targets, alert managers and remote stores of Prometheus.
 
-use crate::calls::call::Balancing;
-use crate::calls::config::{Upstream, items};
+use crate::rules::calls::call::Balancing;
+use crate::rules::calls::config::{Upstream, items};
 use crate::source::SourceId;
 use crate::yaml::{self, Node};
 

@@ -1,6 +1,6 @@
 //! The servers, the authentication services and the Docker endpoint in the files of Traefik.
 
-use crate::calls::config::{Upstream, items, lines, make_sticky};
+use crate::rules::calls::config::{Upstream, items, lines, make_sticky};
 use crate::source::SourceId;
 use crate::yaml::{self, Node};
 

@@ -17,13 +17,13 @@ use std::sync::OnceLock;
 
 use globset::GlobSet;
 
-use crate::calls::{Call, Calls};
 use crate::cluster;
 use crate::diagnostic::{Diagnostic, Severity, Spot};
 use crate::edit::Site;
 use crate::found::{Found, MOST};
 use crate::plan::diff::Diff;
 use crate::rule::refusal::docker_note;
+use crate::rules::calls::{Call, Calls};
 use crate::sentence::Sentence;
 use crate::source::{Named, Place, SourceId, Sources, Span};
 use crate::stack::exposure::Exposure;

@@ -4,10 +4,10 @@ use std::collections::VecDeque;
 
 use rustc_hash::FxHashSet;
 
-use crate::calls::{Answer, Call, Source};
 use crate::diagnostic::Severity;
 use crate::image::Kind;
 use crate::rule::Findings;
+use crate::rules::calls::{Answer, Call, Source};
 use crate::rules::health::HealthCommand;
 use crate::rules::services::{known, replicas};
 use crate::rules::words::{code, together};

@@ -6,7 +6,6 @@
 
 mod eval;
 mod function;
-mod lex;
 mod literal;
 mod node;
 mod parse;

@@ -1,8 +1,8 @@
 //! Parses the actions and blocks of a template, with the same errors as Go's parser.
 
-use super::lex::Kind;
 use super::node::{ControlKeyword, Node};
 use super::reader::{ParseResult, Parser};
+use crate::value::template::lex::Kind;
 
 pub(super) fn parse(text: &str) -> ParseResult<Vec<Node>> {
     let mut parser = Parser::new(text);

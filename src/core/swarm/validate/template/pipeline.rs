@@ -1,12 +1,12 @@
 //! Reads pipelines: commands, their operands, and the variables that get the result.
 
 use super::function;
-use super::lex::Kind;
 use super::literal;
 use super::node::{Command, Operand, OperandKind, Pipeline};
 use super::reader::{ParseResult, Parser, Stop};
 use crate::stack::refused::TemplateFaultKind;
 use crate::value::quote::quote;
+use crate::value::template::lex::Kind;
 
 const MAX_VARIABLES: usize = 200;
 

@@ -1,8 +1,8 @@
 //! The token cursor and error messages of the template parser.
 
-use super::lex::{Kind, Token, tokens};
 use crate::stack::refused::{TemplateFault, TemplateFaultKind};
 use crate::value::quote::quote;
+use crate::value::template::lex::{Kind, Token, tokens};
 
 /// The reason why parsing stopped.
 pub(super) enum Stop {

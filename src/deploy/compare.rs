@@ -1,0 +1,103 @@
+//! Judges a deploy that follows an earlier state.
+
+use rustc_hash::FxHashSet;
+
+use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::analysis::outcome::starts_tasks;
+use crate::analysis::{self, Context, Judgment, Prepared, Scope, Simulation};
+use crate::deploy::old_state::OldState;
+use crate::deploy::{Inputs, lookups, review};
+use crate::engine::may_hide_objects;
+use crate::plan::diff::{self, Diff, Object};
+use crate::source::Sources;
+use crate::stack::{Stack, Verdict};
+
+/// Stack files that Docker refuses before it changes anything.
+#[derive(Debug)]
+pub(crate) struct Refused {
+    pub sources: Sources,
+    pub stack: Stack,
+    pub verdict: Verdict,
+}
+
+impl Refused {
+    /// Returns a prepared deploy, unless Docker refuses its files.
+    pub(crate) fn unless<'a>(
+        prepared: Prepared<'a>,
+        sources: &Sources,
+    ) -> Result<Prepared<'a>, Box<Self>> {
+        match prepared.refusal().cloned() {
+            None => Ok(prepared),
+            Some(verdict) => {
+                Err(Box::new(Self { sources: sources.clone(), stack: prepared.stack, verdict }))
+            }
+        }
+    }
+}
+
+/// Judges a deploy that follows an old state, and passes the outcome to `work`.
+///
+/// # Errors
+///
+/// If Docker refuses the new stack files.
+pub(crate) fn judge_after<T>(
+    inputs: &Inputs,
+    old: &OldState,
+    simulation: Option<Simulation>,
+    work: impl FnOnce(&Prepared, &Judgment, &Sources) -> T,
+) -> Result<T, Box<Refused>> {
+    let mut sources = inputs.sources.clone();
+    let context =
+        Context { earlier: old.facts(), ..inputs.context_on(old.on(inputs.cluster.as_ref())) };
+    let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
+    let mut outcome =
+        analysis::judge(&prepared, &sources, Scope { simulation, ..Scope::default() });
+    review::mark_new(&mut outcome, old, &sources, inputs);
+    Ok(work(&prepared, &outcome, &sources))
+}
+
+/// Returns the checks that could not be made for the services that change.
+pub(crate) fn not_checked(
+    inputs: &Inputs,
+    old: &OldState,
+    stack: &Stack,
+    sources: &Sources,
+    diff: &Diff,
+    is_placed: bool,
+) -> NotChecked {
+    let services = diff.changes().filter(|it| it.object == Object::Service);
+    let changed = services.filter(|it| starts_tasks(it));
+    let changed: FxHashSet<&str> = changed.filter_map(|it| it.key.as_deref()).collect();
+    let mut part = stack.clone();
+    part.services.retain(|it| changed.contains(it.name.value.as_str()));
+    let mut gaps = inputs.not_checked(&part, sources, is_placed);
+    // A lookup also decides whether an unchanged service restarts.
+    gaps.add(Kind::ImageLookups, lookups::failures(stack, sources));
+    if may_hide_objects(&old.running.name) {
+        let created = diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
+        gaps.add(Kind::HiddenObjects, created.map(|it| &it.name));
+    }
+    let flags = inputs.deploy.flags();
+    if inputs.deploy.method.tool().has_switches() {
+        let left = diff.left.iter().filter(|it| it.object == diff::Object::Service);
+        gaps.add(Kind::PruneSwitch, left.filter(|_| flags.prune.is_none()).map(|it| &it.name));
+        let kept = diff
+            .changes()
+            .filter(|it| it.object == diff::Object::Service && it.outcome < diff::Outcome::Create);
+        let may_pull = flags.resolve_image.is_none() && old.stack.is_none();
+        gaps.add(Kind::PullSwitch, kept.filter(|_| may_pull).map(|it| &it.name));
+    }
+    // Both sides have the same name, whatever it is.
+    if old.stack.is_some() {
+        gaps.remove(Kind::StackName);
+    }
+    if changed.is_empty() {
+        for kind in [Kind::ExternalNetworks, Kind::ExternalSecrets, Kind::ExternalConfigs] {
+            gaps.remove(kind);
+        }
+    }
+    if old.stack.as_ref().is_some_and(|it| it.is_refused) {
+        gaps.add(Kind::RunningState, [&inputs.name]);
+    }
+    gaps
+}

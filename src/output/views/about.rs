@@ -1,0 +1,26 @@
+//! Describes a stack: its name, its files, and what deploys it.
+
+use std::path::PathBuf;
+
+use crate::deploy::StackDeploy;
+use crate::output::About;
+use crate::project::Origin;
+
+impl StackDeploy {
+    /// The description of the stack in reports.
+    pub(crate) fn about(&self) -> About {
+        let shown = |path: &PathBuf| path.display().to_string();
+        About {
+            name: self.stack_name(),
+            files: self.files.iter().map(shown).collect(),
+            env_files: self.all_env_files().map(shown).collect(),
+            given: self.given.names.iter().cloned().collect(),
+            from: match &self.from {
+                None => "named by the user".to_owned(),
+                Some(Origin::Look) => "looks like a stack".to_owned(),
+                Some(Origin::Deployed { path, line }) => format!("deployed by {path}:{line}"),
+                Some(Origin::Settings { path, line }) => format!("listed in {path}:{line}"),
+            },
+        }
+    }
+}

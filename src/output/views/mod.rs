@@ -1,0 +1,7 @@
+//! Turns the outcome of a deploy into the values that reports show, with secrets masked.
+
+mod about;
+pub(crate) mod compare;
+mod concerns;
+mod connections;
+pub(crate) mod together;

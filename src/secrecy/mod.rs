@@ -1,0 +1,5 @@
+//! Keeps secrets and control characters out of everything that the program prints or sends.
+
+pub(crate) mod confidential;
+pub(crate) mod escape;
+pub(crate) mod redact;
