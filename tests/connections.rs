@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::{Folder, validator};
+use crate::support::{Repository, validator};
 
 const SHOP: &str = "\
 services:
@@ -38,8 +38,8 @@ networks: {shared: {external: true}}
 const NODES: &str = "nodes: {m1: {role: manager}, w1: {}, w2: {}}\n";
 const DEPLOY: &str = "docker stack deploy -c shop.yml shop\ndocker stack deploy -c blog.yml blog\n";
 
-fn swarm() -> Folder {
-    Folder::with(&[
+fn swarm() -> Repository {
+    Repository::with(&[
         ("shop.yml", SHOP),
         ("blog.yml", BLOG),
         ("nodes.yml", NODES),
@@ -91,7 +91,8 @@ configs: {jobs: {file: jobs.yml}}
 ";
     let jobs =
         "scrape_configs:\n  - job_name: api\n    static_configs:\n      - targets: ['api:8080']\n";
-    let folder = Folder::with(&[("stack.yml", stack), ("jobs.yml", jobs), ("nodes.yml", NODES)]);
+    let folder =
+        Repository::with(&[("stack.yml", stack), ("jobs.yml", jobs), ("nodes.yml", NODES)]);
     let output = folder.run("plan -s shop -c stack.yml --down w1").out;
     let expected = "Affects shop_prometheus, which calls it.";
     assert_eq!(affected(&output, "  shop_api ").as_deref(), Some(expected), "{output}");
@@ -117,7 +118,7 @@ fn diff_names_the_callers_only_if_the_service_is_down() {
             let (old, new) = (SHOP.replace(placed, before), SHOP.replace(placed, after));
             let new = new.replace("17.5", "17.6");
             let folder =
-                Folder::with(&[("old.yml", &old), ("new.yml", &new), ("cluster.yml", NODES)]);
+                Repository::with(&[("old.yml", &old), ("new.yml", &new), ("cluster.yml", NODES)]);
             let output = folder.run(&format!("diff -s shop old.yml new.yml{nodes}")).out;
             assert_eq!(
                 affected(&output, " shop_db ").as_deref(),

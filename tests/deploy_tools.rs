@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use swarm_plan::stack::keys::{self, NEWEST, Shape, Type};
 
 use crate::support::repository;
-use crate::support::{Folder, read, root};
+use crate::support::{Repository, read, root};
 
 const WEB: &str = "services:\n  web:\n    image: example/web:${TAG:-1}\n    deploy: {replicas: 2, placement: {}}\n";
 const MAILER: &str = "  mailer:\n    image: example/mailer:2\n";
@@ -17,7 +17,7 @@ const SWARM_CD: &str = "shop:\n  repo: shop\n  compose_file: compose.yaml\n";
 const FILTER: &str = r#"sed -e '/^name:/d' -e '/published:/s/"//g'"#;
 
 /// Returns the JSON of `diff` against the last commit.
-fn diff(folder: &Folder) -> String {
+fn diff(folder: &Repository) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
         .args(["diff", "--git", "HEAD", "--format", "json"])
         .current_dir(folder.path())
@@ -28,14 +28,14 @@ fn diff(folder: &Folder) -> String {
 }
 
 /// Returns the name, the files and the tool of each stack.
-fn stacks(folder: &Folder) -> Value {
+fn stacks(folder: &Repository) -> Value {
     let report = folder.json("check");
     let stacks = report["stacks"].as_array().unwrap().iter();
     stacks.map(|it| json!([it["name"], it["files"], it["deployed_with"]])).collect()
 }
 
 /// Returns the rules that report a finding of this severity.
-fn findings(folder: &Folder, severity: &str) -> Vec<String> {
+fn findings(folder: &Repository, severity: &str) -> Vec<String> {
     let report = folder.json("check");
     let findings = report["findings"].as_array().unwrap().iter();
     findings
@@ -278,7 +278,7 @@ const PIPELINE_ROWS: [(&str, &str, &str, bool); 27] = [
     ),
 ];
 
-fn pipeline(filter: &str, line: &str, top: &str) -> Folder {
+fn pipeline(filter: &str, line: &str, top: &str) -> Repository {
     let stack = format!(
         "{top}\nservices:\n  db:\n    image: example/db:1\n  web:\n    image: example/web:1\n    {line}\n"
     );
@@ -415,7 +415,7 @@ fn stack_with(path: &[&str], value: &Value) -> Value {
 
 /// Returns how swarm-plan differs from Compose and Docker for a stack, if it does.
 fn difference_from_compose(stack: &Value) -> Option<String> {
-    let folder = Folder::with(&[("web.env", "A=b\n")]);
+    let folder = Repository::with(&[("web.env", "A=b\n")]);
     folder.write("compose.yaml", stack.to_string());
     let deploy =
         format!("docker compose -p shop config | {FILTER} | docker stack deploy -c - shop\n");

@@ -8,7 +8,7 @@ use swarm_plan::diagnostic::Severity;
 use swarm_plan::explain::{ENTRIES, Explanation, explain};
 use swarm_plan::rules;
 
-use crate::cli::{code, err, folder, out, run, with_input};
+use crate::command_line::{code, err, folder, out, run, with_input};
 use crate::conformance;
 use crate::support::Case;
 
@@ -50,7 +50,7 @@ fn every_explanation_has_a_meaning_a_cause_and_advice() {
 
 #[test]
 fn the_other_rules_exist() {
-    for file in crate::support::files("src/explain") {
+    for file in crate::support::files("src/output/explain") {
         let text = crate::support::read(&file);
         let lists = text.lines().filter(|it| it.starts_with("other_rules"));
         for rule in lists.flat_map(|it| it.split('"').skip(1).step_by(2)) {

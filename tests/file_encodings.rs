@@ -7,7 +7,7 @@ use std::path::Path;
 use regex::Regex;
 use serde_json::json;
 
-use crate::support::{CommandOutput, Folder};
+use crate::support::{CommandOutput, Repository};
 
 /// A marker that is used as the value of a secret.
 const SECRET: &str = "MARKx9f8e7d";
@@ -17,7 +17,7 @@ const STACK: &str = "services:\n  web:\n    image: nginx:1.27\n";
 #[test]
 fn accepts_deep_nesting_that_docker_accepts() {
     let deep = format!("{STACK}x-a: {}{}\n", "[".repeat(600), "]".repeat(600));
-    let dir = Folder::with(&[("stack.yml", &deep), ("nodes.yml", "nodes: {a: }\n")]);
+    let dir = Repository::with(&[("stack.yml", &deep), ("nodes.yml", "nodes: {a: }\n")]);
     for words in ["check stack.yml", "specs -c stack.yml", "plan -c stack.yml -n nodes.yml"] {
         assert_eq!(dir.run(words).code, 0, "{words}");
     }
@@ -28,7 +28,7 @@ fn accepts_deep_nesting_that_docker_accepts() {
 fn an_env_file_is_read_as_a_shell_reads_it() {
     let stack = "services: {web: {image: \"web:${TAG}\", environment: {LEVEL: \"${LEVEL}\"}}}\n";
     let env = "LEVEL=info  # checked\nTAG=\"1.4\" # quoted\n";
-    let dir = Folder::with(&[("stack.yml", stack), ("prod.env", env)]);
+    let dir = Repository::with(&[("stack.yml", stack), ("prod.env", env)]);
     let config = dir.run("config --env-file prod.env -c stack.yml").out;
     assert!(config.contains("image: web:1.4\n") && config.contains("LEVEL: info\n"), "{config}");
 }
@@ -36,7 +36,8 @@ fn an_env_file_is_read_as_a_shell_reads_it() {
 #[test]
 fn lines_of_an_env_file_may_end_in_a_carriage_return_alone() {
     let stack = "services:\n  web:\n    image: ${IMAGE}:${TAG}\n";
-    let dir = Folder::with(&[("stack.yml", stack), ("prod.env", "# shop\rIMAGE=web\rTAG=1.4\r")]);
+    let dir =
+        Repository::with(&[("stack.yml", stack), ("prod.env", "# shop\rIMAGE=web\rTAG=1.4\r")]);
     let output = dir.run("config -c stack.yml --env-file prod.env");
     assert!(output.out.contains("image: web:1.4\n"), "{output:?}");
 }
@@ -44,7 +45,7 @@ fn lines_of_an_env_file_may_end_in_a_carriage_return_alone() {
 #[test]
 fn errors_do_not_quote_lines_of_an_env_file() {
     let stack = "services: {web: {image: web:1.4, env_file: app.env}}\n";
-    let dir = Folder::with(&[("stack.yml", stack), ("nodes.yml", "nodes: {a: }\n")]);
+    let dir = Repository::with(&[("stack.yml", stack), ("nodes.yml", "nodes: {a: }\n")]);
     let line = |start: &str| [start.as_bytes(), SECRET.as_bytes(), b"\xe4\n"].concat();
     let bytes = |it: &[u8]| it.iter().map(u8::to_string).collect::<Vec<_>>().join(" ");
     for (line, help) in [
@@ -77,7 +78,7 @@ fn errors_do_not_quote_lines_of_an_env_file() {
 fn inventory_values_are_parsed_or_rejected_with_a_location() {
     let stack = "services:\n  web:\n    image: web:1.4\n    deploy:\n      resources: \
                  {reservations: {memory: 100G}}\n";
-    let dir = Folder::with(&[("stack.yml", stack)]);
+    let dir = Repository::with(&[("stack.yml", stack)]);
     let plan = |node: &str| {
         dir.write(
             "nodes.yml",
@@ -124,7 +125,7 @@ fn masks_a_value_under_secrets() {
         "services:\n  web:\n    image: web:1.4\n    secrets: [db, tok, api]\nsecrets:\n  \
          db: {{content: {SECRET}-1}}\n  tok:\n    value: {SECRET}-2\n  api: {SECRET}-3\n"
     );
-    let dir = Folder::with(&[("stack.yml", &stack)]);
+    let dir = Repository::with(&[("stack.yml", &stack)]);
     for words in ["check stack.yml", "config -c stack.yml", "check --format json stack.yml"] {
         let CommandOutput { code, out, err } = dir.run(words);
         assert_eq!(code, 1, "{words}");
@@ -147,7 +148,7 @@ fn masks_a_value_under_secrets_on_a_malformed_line() {
         "  api:\n    external: true\n\n# more\n  db=~",
     ] {
         let stack = format!("{STACK}secrets:\n{}\n", lines.replace('~', SECRET));
-        let dir = Folder::with(&[("stack.yml", &stack)]);
+        let dir = Repository::with(&[("stack.yml", &stack)]);
         for words in ["check stack.yml", "config -c stack.yml", "check --format json stack.yml"] {
             let CommandOutput { code, out, err } = dir.run(words);
             assert_eq!(code, 1, "{words}: {lines}");
@@ -156,7 +157,7 @@ fn masks_a_value_under_secrets_on_a_malformed_line() {
     }
     let stack =
         format!("secrets:\n  db:\n    labels:\n      shared: true\n{STACK}    init: 12345\n");
-    let out = Folder::with(&[("stack.yml", &stack)]).run("check stack.yml").out;
+    let out = Repository::with(&[("stack.yml", &stack)]).run("check stack.yml").out;
     assert!(out.contains("shared: true") && out.contains("init: 12345"), "{out}");
 }
 
@@ -166,7 +167,7 @@ fn suggested_commands_quote_names_for_the_shell() {
                  tok: {external: true, name: \"tok; touch HACKED\"}\nnetworks:\n  \
                  front: {external: true, name: \"front$$(touch HACKED)\"}\n";
     let nodes = "nodes: {m1: {role: manager}}\nsecrets: []\nnetworks: {}\n";
-    let dir = Folder::with(&[("stack.yml", stack), ("nodes.yml", nodes)]);
+    let dir = Repository::with(&[("stack.yml", stack), ("nodes.yml", nodes)]);
     let found = dir.json("check -n nodes.yml stack.yml");
     let found = found["findings"].as_array().unwrap().iter();
     let helps: Vec<&str> = found.filter_map(|it| it["help"].as_str()).collect();
@@ -237,7 +238,7 @@ fn every_input_file_gives_the_same_result_in_any_encoding() {
         }],
         "tasks": [],
     });
-    let dir = Folder::with(&[
+    let dir = Repository::with(&[
         ("stack.yml", stack),
         ("nodes.yml", nodes),
         ("prod.env", "# Köln\nCITY=Köln\n"),
@@ -287,7 +288,7 @@ fn snapshots_may_have_unicode_escapes_and_decimal_points() {
             {{"Reservations": {{"MemoryBytes": {memory}}}}}}}}}}}]}}"#
         )
     };
-    let dir = Folder::with(&[("stack.yml", STACK), ("swarm.json", &spec("2000"))]);
+    let dir = Repository::with(&[("stack.yml", STACK), ("swarm.json", &spec("2000"))]);
     let words = "plan -n swarm.json -s shop -c stack.yml";
     let expected = dir.run(words);
     assert!(expected.out.contains("😀") && expected.code == 0, "{expected:?}");
@@ -297,7 +298,7 @@ fn snapshots_may_have_unicode_escapes_and_decimal_points() {
 
 #[test]
 fn setting_values_are_case_insensitive() {
-    let dir = Folder::with(&[("stack.yml", "services: {web: {image: nginx}}\n")]);
+    let dir = Repository::with(&[("stack.yml", "services: {web: {image: nginx}}\n")]);
     for (level, severity) in [("ERROR", "error"), (" Error ", "error"), ("Warning", "warning")] {
         dir.write("swarm-plan.toml", format!("[rules]\nimage-latest-tag = \"{level}\"\n"));
         let found = dir.json("check stack.yml");
@@ -326,7 +327,7 @@ fn names_the_invisible_character_that_causes_an_error() {
             "services:\n  web:\n    image: web:1.4\n    ports:\n    -~80:80\n",
             "services:\n  web:\n    image: web:1.4\n    networks: [default,~a]\nnetworks: {a: }\n",
         ] {
-            let dir = Folder::with(&[("stack.yml", &stack.replace('~', character))]);
+            let dir = Repository::with(&[("stack.yml", &stack.replace('~', character))]);
             let output = dir.run("check stack.yml");
             assert!(output.code == 1 && output.out.contains(name), "{stack}{}", output.out);
         }
@@ -336,7 +337,7 @@ fn names_the_invisible_character_that_causes_an_error() {
 #[test]
 fn a_harmless_no_break_space_is_not_blamed_for_another_error() {
     for line in ["comand: echo a\u{a0}", "init: 10\u{a0}km", "init: 1 # a:\u{a0}b"] {
-        let dir = Folder::with(&[("stack.yml", &format!("\u{feff}a: b\n{STACK}    {line}\n"))]);
+        let dir = Repository::with(&[("stack.yml", &format!("\u{feff}a: b\n{STACK}    {line}\n"))]);
         let output = dir.run("check stack.yml");
         assert!(output.out.contains("2 errors") && !output.out.contains("U+"), "{}", output.out);
     }
@@ -345,7 +346,7 @@ fn a_harmless_no_break_space_is_not_blamed_for_another_error() {
 #[test]
 fn a_no_break_space_is_named_in_an_inventory_an_env_file_and_settings() {
     let nodes = "nodes:\n  a: {role: manager}\n\u{a0} b: {}\n";
-    let dir = Folder::with(&[("stack.yml", STACK), ("nodes.yml", nodes)]);
+    let dir = Repository::with(&[("stack.yml", STACK), ("nodes.yml", nodes)]);
     let output = dir.run("plan -s shop -c stack.yml -n nodes.yml");
     assert_eq!((output.code, output.out.as_str()), (2, ""));
     assert!(output.err.contains("nodes.yml:3:1: this is a no-break space"), "{}", output.err);

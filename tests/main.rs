@@ -16,48 +16,39 @@
 )]
 #![cfg_attr(not(unix), expect(dead_code, unused_imports, reason = "only Unix uses all helpers"))]
 
-#[cfg(unix)]
-mod action;
-#[cfg(unix)]
-mod affected;
 mod bad_input;
-#[cfg(target_os = "linux")]
-mod cases;
 #[cfg(unix)]
-mod certainty;
+mod check;
 #[cfg(unix)]
-mod cli;
-mod cluster;
+mod command_line;
+mod commands_agree;
 #[cfg(unix)]
-mod commands;
-#[cfg(unix)]
-mod comment;
+mod compatibility;
 #[cfg(unix)]
 mod conformance;
 #[cfg(unix)]
+mod connections;
+mod conventions;
+#[cfg(unix)]
+mod deploy_tools;
+#[cfg(unix)]
 mod diff;
-mod discovery;
-#[cfg(unix)]
-mod doubt;
-#[cfg(unix)]
-mod drift;
 #[cfg(unix)]
 mod engine;
 #[cfg(unix)]
 mod explain;
 #[cfg(unix)]
+mod file_encodings;
+mod finding_stacks;
+#[cfg(unix)]
 mod fix;
 #[cfg(unix)]
-mod formats;
+mod github_action;
 #[cfg(unix)]
-mod hidden;
+mod hidden_secrets;
 #[cfg(unix)]
 mod images;
-#[cfg(unix)]
-mod input;
-mod large;
-#[cfg(unix)]
-mod live;
+mod inventory;
 #[cfg(unix)]
 mod lsp;
 #[cfg(unix)]
@@ -65,52 +56,29 @@ mod manual;
 #[cfg(unix)]
 mod messages;
 #[cfg(unix)]
-mod neighbors;
-#[cfg(unix)]
-mod not_checked;
-#[cfg(unix)]
-mod outcome;
-#[cfg(unix)]
-mod output;
-#[cfg(unix)]
-mod places;
-#[cfg(unix)]
 mod plan;
 #[cfg(unix)]
 mod policies;
 #[cfg(unix)]
 mod ports;
-mod project;
-mod properties;
-#[cfg(unix)]
-mod released;
-#[cfg(unix)]
-mod repositories;
 #[cfg(unix)]
 mod rules;
 #[cfg(unix)]
-mod running;
+mod running_swarm;
 #[cfg(unix)]
 mod safety;
 mod settings;
 #[cfg(unix)]
-mod shells;
-#[cfg(unix)]
-mod signal;
-#[cfg(unix)]
-mod stacks;
+mod several_stacks;
 mod support;
 #[cfg(unix)]
 mod suppression;
 #[cfg(unix)]
 mod swarm;
 #[cfg(unix)]
-mod tools;
+mod unknown_values;
 #[cfg(unix)]
 mod unused;
-mod verdicts;
 #[cfg(unix)]
 mod watch;
-#[cfg(unix)]
-mod wording;
 mod yaml;

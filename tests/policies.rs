@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::cli::{code, err, folder, out, run};
+use crate::command_line::{code, err, folder, out, run};
 
 const SETTINGS: &str = "[[policies]]\nid = \"own\"\nschema = \"own.json\"\n";
 const STACK: &str = "services:

@@ -231,7 +231,7 @@ fn the_baseline_of_the_settings_applies_in_every_directory() {
 #[test]
 fn a_url_in_place_of_a_path_does_not_show_its_password() {
     let settings = "nodes = \"https://ops:Zq8pw77x@example.org/nodes.yml\"\n";
-    let folder = crate::support::Folder::with(&[
+    let folder = crate::support::Repository::with(&[
         ("swarm-plan.toml", settings),
         ("stack.yml", "services: {}\n"),
     ]);

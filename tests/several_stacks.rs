@@ -1,6 +1,6 @@
 //! Tests for conflicts between stacks that are deployed to the same swarm.
 
-use crate::cli::{code, err, folder, out, run};
+use crate::command_line::{code, err, folder, out, run};
 
 /// Settings that declare two stacks.
 const STACKS: &str = "[[stacks]]\nname = \"a\"\nfiles = [\"a.yml\"]\n\

@@ -7,7 +7,7 @@ use swarm_plan::source::{SourceId, Sources, Span};
 use swarm_plan::suppression::{self, Standing};
 use swarm_plan::yaml::Comment;
 
-use crate::cli::{BAD, code, err, folder, out, run};
+use crate::command_line::{BAD, code, err, folder, out, run};
 use crate::support::Case;
 
 /// Returns the 1-based lines to which the directives in `text` apply.

@@ -76,7 +76,7 @@ fn declared_objects_are_kept() {
 /// Tools such as doco-cd put a hash of the content in the name of a config.
 #[test]
 fn a_name_with_the_hash_of_a_file_is_kept() {
-    let mut swarm = crate::live::swarm("name-with-content-hash");
+    let mut swarm = crate::diff::live::swarm("name-with-content-hash");
     swarm["/services"][0]["Spec"]["TaskTemplate"]["ContainerSpec"]["Configs"] = json!([]);
     let (server, folder) = (Server::start(engine(swarm)), tempfile::tempdir().unwrap());
     let settings = "object-names = \"{stack}_{name}_{sha256}\"\n\

@@ -175,7 +175,7 @@ fn running_services_are_compared_with_the_files() {
 #[test]
 fn hashed_names_do_not_count_as_differences() {
     let case = "name-with-content-hash";
-    let server = Server::start(engine(crate::live::swarm(case)));
+    let server = Server::start(engine(crate::diff::live::swarm(case)));
     let folder = root().join("fixtures/live").join(case);
     let output = run(&folder, &server.socket(), &["s", "-c", "stack.yml"]);
     let message = text(&output.stdout);

@@ -19,12 +19,15 @@
 #[path = "../lsp/client.rs"]
 #[expect(dead_code, unreachable_pub, reason = "the tests need more of it")]
 mod client;
+#[path = "../support/repository.rs"]
+#[expect(dead_code, unreachable_pub, reason = "the tests need more of it")]
+mod support;
 
 use std::fmt::Write;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use client::{Client, Folder};
+use client::{Client, Repository};
 use serde_json::{Value, json};
 
 /// The time that the server waits for another keystroke before it sends findings. It checks the
@@ -86,11 +89,11 @@ fn stack(services: usize) -> String {
 }
 
 /// Creates a directory with an inventory of 6 nodes and the given settings.
-fn folder(settings: &str) -> Folder {
+fn folder(settings: &str) -> Repository {
     let node = |at: usize| format!("  w{at}: {{role: worker, cpus: 64, memory: 256GiB}}\n");
     let nodes: String = (1..6).map(node).collect();
     let nodes = format!("nodes:\n  m1: {{role: manager, cpus: 64, memory: 256GiB}}\n{nodes}");
-    Folder::of(&[("swarm-plan.toml", settings), ("nodes.yml", &nodes)])
+    Repository::with(&[("swarm-plan.toml", settings), ("nodes.yml", &nodes)])
 }
 
 fn measure(what: &str, settings: &str, text: &str) {

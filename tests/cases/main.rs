@@ -1,62 +1,72 @@
-//! Runs the cases in the directories next to this file. Each is a script that uses the program as a user
-//! would, and exits with 0 if the answer is right. `lib.sh` and `mocks.py` have their functions.
-//!
-//! A case is named `KIND--variant`. Those with `--right` guard against going too far.
+//! Runs each case in the directories next to this file as a test. `README.md` describes their forms.
 
-use std::path::Path;
-use std::process::{Command, Stdio};
+#![expect(clippy::disallowed_methods, clippy::unwrap_used, reason = "tests read files, and panic")]
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, ExitCode, Stdio};
 use std::{env, fs};
 
-use crate::support::{files, read, root};
+use libtest_mimic::{Arguments, Failed, Trial};
 
-/// Returns the output of a case if it fails.
-fn failure(case: &Path) -> Option<String> {
-    let (home, library) = (tempfile::tempdir().unwrap(), root().join("tests/cases"));
-    let (work, program) = (home.path().join("shop"), env!("CARGO_BIN_EXE_swarm-plan"));
-    fs::create_dir(&work).unwrap();
-    let is_python = case.extension().is_some_and(|it| it == "py");
-    let mut command = Command::new(if is_python { "python3" } else { "bash" });
-    command.arg(case).arg(program).current_dir(work).stdin(Stdio::null()).env_clear();
-    command.env("PATH", env::var_os("PATH").unwrap()).env("HOME", home.path()).env("NO_COLOR", "1");
-    command.env("LIB", &library).env("PYTHONPATH", &library).env("PYTHONDONTWRITEBYTECODE", "1");
-    command
-        .env("SWARM_PLAN", program)
-        .env("DOCKER_HOST", format!("unix://{}/none.sock", home.path().display()));
-    let done = command.output().unwrap();
-    let output = String::from_utf8_lossy(&[done.stdout, done.stderr].concat()).into_owned();
-    (!done.status.success()).then(|| format!("{}:\n{output}", case.display()))
+const PROGRAM: &str = env!("CARGO_BIN_EXE_swarm-plan");
+
+fn library() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cases")
 }
 
-fn run_set(set: &str) {
+fn entries(directory: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(directory).unwrap().map(|it| it.unwrap().path());
+    let mut paths: Vec<_> = entries.collect();
+    paths.sort();
+    paths
+}
+
+/// Returns the script that judges a case.
+fn script(case: &Path) -> PathBuf {
+    if case.is_file() {
+        return case.to_owned();
+    }
+    let Ok(text) = fs::read(case.join("case.json")) else { return case.join("try.sh") };
+    let fields: serde_json::Value = serde_json::from_slice(&text).unwrap();
+    library().join(if fields.get("command").is_some() { "findings.py" } else { "repository.py" })
+}
+
+fn run(case: &Path) -> Result<(), Failed> {
+    let (home, script) = (tempfile::tempdir()?, script(case));
+    let work = home.path().join("shop");
+    fs::create_dir(&work)?;
+    let is_python = script.extension().is_some_and(|it| it == "py");
+    let output = Command::new(if is_python { "python3" } else { "bash" })
+        .args([&script, Path::new(PROGRAM)])
+        .args((script.parent() == Some(&library())).then_some(case))
+        .current_dir(work)
+        .stdin(Stdio::null())
+        .env_clear()
+        .env("PATH", env::var_os("PATH").unwrap_or_default())
+        .env("HOME", home.path())
+        .env("NO_COLOR", "1")
+        .env("LIB", library())
+        .env("PYTHONPATH", library())
+        .env("PYTHONDONTWRITEBYTECODE", "1")
+        .env("SWARM_PLAN", PROGRAM)
+        .env("DOCKER_HOST", format!("unix://{}/none.sock", home.path().display()))
+        .output()?;
+    if output.status.success() {
+        return Ok(());
+    }
+    Err(String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into())
+}
+
+fn main() -> ExitCode {
     let has_docker = Command::new("docker").arg("--version").output().is_ok();
-    let mut cases = files(&format!("tests/cases/{set}"));
-    cases.retain(|it| has_docker || !read(it).contains("docker_accepts"));
-    assert!(!cases.is_empty());
-    let failures: Vec<String> = cases.iter().filter_map(|it| failure(it)).collect();
-    assert!(failures.is_empty(), "{}", failures.join("\n"));
-}
-
-#[test]
-fn commands_agree_on_the_outcome() {
-    run_set("outcome");
-}
-
-#[test]
-fn unknown_values_cause_no_guess_and_hide_no_fault() {
-    run_set("unknown");
-}
-
-#[test]
-fn stacks_are_checked_with_the_others_of_their_swarm() {
-    run_set("swarms");
-}
-
-#[test]
-fn hosts_lead_where_their_authors_think() {
-    run_set("connections");
-}
-
-#[test]
-fn warnings_and_fixes_fit_the_swarm_and_the_repository() {
-    run_set("signal");
+    let features = entries(&library()).into_iter().filter(|it| it.is_dir());
+    let trials = features.flat_map(|it| entries(&it)).map(|case| {
+        let feature = case.parent().and_then(Path::file_name).unwrap().display();
+        let name = format!("{feature}::{}", case.file_stem().unwrap().display());
+        let text = fs::read(script(&case)).unwrap();
+        let needs_docker = String::from_utf8_lossy(&text).contains("docker_accepts");
+        let is_ignored = !cfg!(target_os = "linux") || needs_docker && !has_docker;
+        Trial::test(name, move || run(&case)).with_ignored_flag(is_ignored)
+    });
+    libtest_mimic::run(&Arguments::from_args(), trials.collect()).exit_code()
 }

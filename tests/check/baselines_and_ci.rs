@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::Value;
 use swarm_plan::rules;
 
-use crate::cli::{BAD, GOOD, WARNED, code, command, err, folder, out, run};
+use crate::command_line::{BAD, GOOD, WARNED, code, command, err, folder, out, run};
 
 #[test]
 fn a_baseline_accepts_only_existing_findings() {

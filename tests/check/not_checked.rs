@@ -1,6 +1,6 @@
 //! Tests the section "Not checked", and the words that the verdict has for the usual gaps.
 
-use crate::support::{Folder, repository};
+use crate::support::{Repository, repository};
 
 const PLAIN: &str = "services:\n  web:\n    image: example/web:1.4\n    deploy: {replicas: 1}\n";
 const NODES: &str = "nodes:\n  m1: {role: manager}\n";
@@ -100,7 +100,7 @@ fn every_form_of_diff_has_the_section() {
 
 #[test]
 fn a_green_verdict_counts_all_stacks() {
-    let folder = Folder::with(&[
+    let folder = Repository::with(&[
         ("deploy.sh", "docker stack deploy -c a.yml a\ndocker stack deploy -c b.yml b\n"),
         ("a.yml", PLAIN),
         ("b.yml", &format!("{PLAIN}    container_name: web\n")),

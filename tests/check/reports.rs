@@ -12,7 +12,7 @@ use swarm_plan::source::{Sources, Span};
 use tempfile::TempDir;
 use termcolor::NoColor;
 
-use crate::cli::{command, folder, out, run};
+use crate::command_line::{command, folder, out, run};
 use crate::support::{Case, expect_file, files, read, report, root};
 
 /// Several labels, help, notes, all severities, tabs and wide characters.

@@ -2,12 +2,12 @@
 
 use std::fmt::Write;
 
-use crate::support::Folder;
+use crate::support::Repository;
 
 const NODES: &str = "nodes: {m1: {role: manager}, w1: {}, w2: {}}\n";
 
 /// Returns the severity of each finding of a rule.
-fn levels(folder: &Folder, command: &str, rule: &str) -> Vec<String> {
+fn levels(folder: &Repository, command: &str, rule: &str) -> Vec<String> {
     let report = folder.json(command);
     let findings = report["findings"].as_array().unwrap().iter().filter(|it| it["rule"] == rule);
     findings.map(|it| it["severity"].as_str().unwrap().to_owned()).collect()
@@ -23,7 +23,7 @@ fn latest_is_a_warning_only_for_images_that_keep_data() {
   scripted: {image: 'example/scripted:latest'}
 ";
     let script = "docker build -t example/scripted .\ndocker stack deploy -c stack.yml shop\n";
-    let folder = Folder::with(&[("stack.yml", stack), ("deploy.sh", script)]);
+    let folder = Repository::with(&[("stack.yml", stack), ("deploy.sh", script)]);
     assert_eq!(levels(&folder, "check", "image-latest-tag"), ["warning", "warning", "info"]);
     folder.write("swarm-plan.toml", "[rules]\nimage-latest-tag = \"error\"\n");
     assert_eq!(levels(&folder, "check", "image-latest-tag"), ["error"; 3]);
@@ -34,7 +34,8 @@ fn a_sample_default_is_a_warning_only_if_the_deploy_uses_it() {
     let stack = "services:
   board: {image: 'example/board:1.2', environment: ['ADMIN_PASSWORD=${PASSWORD:-admin}']}
 ";
-    let folder = Folder::with(&[("stack.yml", stack), ("deploy.env", "PASSWORD=Kx9-vTq27LmW\n")]);
+    let folder =
+        Repository::with(&[("stack.yml", stack), ("deploy.env", "PASSWORD=Kx9-vTq27LmW\n")]);
     let rule = "secret-in-environment";
     assert_eq!(levels(&folder, "check -c stack.yml", rule), ["warning"]);
     assert_eq!(levels(&folder, "check -c stack.yml --env-file deploy.env", rule), ["info"]);
@@ -50,7 +51,7 @@ fn a_setup_step_without_a_memory_limit_is_info() {
   server: {image: 'example/server:1.2'}
   setup: {image: 'busybox:1.37', command: date, deploy: {restart_policy: {condition: on-failure}}}
 ";
-    let folder = Folder::with(&[("stack.yml", stack)]);
+    let folder = Repository::with(&[("stack.yml", stack)]);
     assert_eq!(levels(&folder, "check", "no-memory-limit"), ["warning", "info"]);
 }
 
@@ -66,7 +67,7 @@ fn nothing_starts_on_another_node_if_there_is_only_one() {
   metrics: {image: 'prom/node-exporter:v1.9.1', volumes: ['/proc:/host/proc:ro']}
 volumes: {data: {}, files: {}}
 ";
-    let folder = Folder::with(&[("stack.yml", stack)]);
+    let folder = Repository::with(&[("stack.yml", stack)]);
     for (nodes, is_reported) in [(NODES, true), ("nodes: {m1: {role: manager}}\n", false)] {
         folder.write("nodes.yml", nodes);
         let report = folder.run("check --format json stack.yml").out;
@@ -102,7 +103,7 @@ volumes:
 
 #[test]
 fn check_plan_and_diff_respect_shared_paths() {
-    let folder = Folder::with(&[]);
+    let folder = Repository::with(&[]);
     for (shared, is_reported) in [("/mnt/na", true), ("/mnt/nas/", false)] {
         folder.write("nodes.yml", format!("{NODES}shared-paths: [{shared}]\n"));
         for stack in databases("node.role == worker") {
@@ -124,14 +125,14 @@ fn check_plan_and_diff_respect_shared_paths() {
 #[test]
 fn a_volume_on_the_same_directory_keeps_the_data() {
     let [bind, volume] = databases("node.hostname == w1");
-    let folder = Folder::with(&[("old.yml", &bind), ("stack.yml", &volume)]);
+    let folder = Repository::with(&[("old.yml", &bind), ("stack.yml", &volume)]);
     let diff = folder.run("diff -s shop old.yml stack.yml").out;
     assert!(diff.contains("restart") && !diff.contains("without its data"), "{diff}");
 }
 
 #[test]
 fn a_shared_path_must_be_absolute() {
-    let folder = Folder::with(&[("nodes.yml", &format!("{NODES}shared_paths: [nas]\n"))]);
+    let folder = Repository::with(&[("nodes.yml", &format!("{NODES}shared_paths: [nas]\n"))]);
     let output = folder.run("nodes check nodes.yml");
     assert!(output.code == 1 && output.out.contains("absolute paths, not `nas`"), "{output:?}");
 }
@@ -145,7 +146,7 @@ networks:
 ";
     let networks = "networks: {a: {subnet: 10.5.1.0/24}, b: {subnet: 10.5.2.0/24}}\n";
     let nodes = format!("{NODES}{networks}");
-    let folder = Folder::with(&[("stack.yml", stack), ("nodes.yml", &nodes)]);
+    let folder = Repository::with(&[("stack.yml", stack), ("nodes.yml", &nodes)]);
     assert_eq!(levels(&folder, "check", "subnet-overlap"), ["error"]);
     assert!(folder.run("check").out.contains("and 1 more"));
 }
@@ -159,7 +160,7 @@ secrets:
 ";
     let new = old.replace("db_password", "db_password_v2");
     let nodes = format!("{NODES}secrets: [db_password]\n");
-    let folder = Folder::with(&[("old.yml", old), ("stack.yml", &new), ("nodes.yml", &nodes)]);
+    let folder = Repository::with(&[("old.yml", old), ("stack.yml", &new), ("nodes.yml", &nodes)]);
     for command in ["check stack.yml", "diff -s shop old.yml stack.yml"] {
         let out = folder.run(command).out;
         assert!(out.contains("docker secret create db_password_v2"), "{out}");
@@ -172,7 +173,7 @@ fn compose_checks_every_required_variable() {
     let stack = "services:
   web: {image: 'nginx:1.27', environment: {ADDRESS: '${NAME:?}:${PORT:-80}'}}
 ";
-    let folder = Folder::with(&[("stack.yml", stack)]);
+    let folder = Repository::with(&[("stack.yml", stack)]);
     for (command, count) in [
         ("docker stack deploy -c stack.yml shop", 1),
         ("docker compose -f stack.yml config | docker stack deploy -c - shop", 0),
@@ -183,7 +184,7 @@ fn compose_checks_every_required_variable() {
 }
 
 /// Returns the stack file after all fixes.
-fn fixed(folder: &Folder, options: &str) -> String {
+fn fixed(folder: &Repository, options: &str) -> String {
     folder.run(&format!("check --fix --unsafe-fixes{options}"));
     std::fs::read_to_string(folder.path().join("stack.yml")).unwrap()
 }
@@ -191,7 +192,7 @@ fn fixed(folder: &Folder, options: &str) -> String {
 #[test]
 fn only_findings_that_the_report_shows_are_fixed() {
     let stack = "services:\n  web:\n    image: nginx:1.27\n    expose: [80]\n    shm_size: 1g\n";
-    let folder = Folder::with(&[("stack.yml", stack)]);
+    let folder = Repository::with(&[("stack.yml", stack)]);
     assert!(folder.run("check").out.contains("fix 1 finding;"));
     assert!(folder.run("check --show info").out.contains("--fix --unsafe-fixes --show info"));
     let text = fixed(&folder, "");
@@ -212,7 +213,7 @@ fn no_fix_guesses_or_only_hides_a_fault() {
     env_file:
       - {path: optional.env, required: false}
 ";
-    assert_eq!(fixed(&Folder::with(&[("stack.yml", stack)]), " --show all"), stack);
+    assert_eq!(fixed(&Repository::with(&[("stack.yml", stack)]), " --show all"), stack);
 }
 
 #[test]
@@ -229,7 +230,7 @@ networks:
     internal: true
 ";
     let script = "docker stack deploy -c stack.yml shop\n";
-    let folder = Folder::with(&[("stack.yml", stack), ("deploy.sh", script)]);
+    let folder = Repository::with(&[("stack.yml", stack), ("deploy.sh", script)]);
     let text = fixed(&folder, " --show all");
     assert!(!text.contains("container_name") && !text.contains("bridge"), "{text}");
     folder.write("stack.yml", stack);
@@ -243,7 +244,7 @@ fn many_networks_are_declared_at_once() {
     for at in 0..120 {
         writeln!(stack, "  web{at}: {{image: 'nginx:1.27', networks: [net{at}]}}").unwrap();
     }
-    let folder = Folder::with(&[("stack.yml", &stack)]);
+    let folder = Repository::with(&[("stack.yml", &stack)]);
     assert!(fixed(&folder, "").starts_with(&stack));
     assert_eq!(folder.run("check").code, 0);
 }
@@ -255,6 +256,6 @@ fn a_smaller_reservation_leaves_room_for_the_other_services() {
   small: {image: 'example/small:1.0', deploy: {resources: {reservations: {memory: 512M}}}}
 ";
     let nodes = "nodes: {m1: {role: manager, memory: 8GiB}}\n";
-    let out = Folder::with(&[("stack.yml", stack), ("nodes.yml", nodes)]).run("plan").out;
+    let out = Repository::with(&[("stack.yml", stack), ("nodes.yml", nodes)]).run("plan").out;
     assert!(out.contains("reserve 7680M"), "{out}");
 }

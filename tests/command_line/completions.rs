@@ -3,7 +3,7 @@
 use std::fs;
 use std::process::Command;
 
-use crate::cli::{code, err, folder, out, run};
+use crate::command_line::{code, err, folder, out, run};
 use crate::support::{read, root};
 
 /// Returns the completions that bash offers for the last word.

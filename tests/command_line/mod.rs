@@ -1,5 +1,8 @@
 //! End-to-end tests of the command line: exit codes, bad input and the search for stack files.
 
+mod completions;
+mod stack_arguments;
+
 use std::fs;
 use std::io::Write;
 use std::path::Path;

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::cli::{GOOD, code, err, folder, out, run};
+use crate::command_line::{GOOD, code, err, folder, out, run};
 
 #[test]
 fn quiet_commands_print_nothing_on_success() {

@@ -1,11 +1,14 @@
 //! Tests that all commands agree about a deploy, and that none reports success for a breaking
 //! change.
 
+#[cfg(unix)]
+mod one_outcome;
+
 use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::support::Folder;
+use crate::support::Repository;
 pub use crate::support::repository;
 
 const NODES: &str = "\
@@ -29,14 +32,14 @@ fn web(more: &str) -> String {
     format!("services:\n  web:\n    image: example/web:1.4\n{more}")
 }
 
-fn changed(old: &str, new: &str) -> Folder {
+fn changed(old: &str, new: &str) -> Repository {
     let folder = repository(&[("stack.yml", old)]);
     folder.write("stack.yml", new);
     folder
 }
 
 /// Returns the rule ids of the findings that `diff` reports for the only stack.
-fn introduced(folder: &Folder) -> Vec<String> {
+fn introduced(folder: &Repository) -> Vec<String> {
     let report = folder.json("diff --git main stack.yml");
     let findings = report["findings"].as_array().unwrap();
     findings.iter().map(|it| it["rule"].as_str().unwrap().to_owned()).collect()
@@ -137,7 +140,7 @@ fn a_change_to_an_unknown_value_is_not_predicted() {
 #[test]
 fn check_names_what_it_could_not_check() {
     let stack = web("    secrets: [key]\nsecrets: {key: {external: true}}\n");
-    let folder = Folder::with(&[("stack.yml", &stack)]);
+    let folder = Repository::with(&[("stack.yml", &stack)]);
     let report = folder.json("check stack.yml");
     assert_eq!(kinds(&report), ["external-secrets", "images"]);
     assert_eq!(report["not_checked"][0]["names"], json!(["key"]));
@@ -253,14 +256,14 @@ fn paths_in_reports_are_relative() {
 #[test]
 fn a_forced_update_is_not_advised_for_a_service_with_local_data() {
     let stack = DATABASE.replace("node.hostname == app1", "node.role == worker");
-    let folder = Folder::with(&[("stack.yml", &stack), ("nodes.yml", NODES)]);
+    let folder = Repository::with(&[("stack.yml", &stack), ("nodes.yml", NODES)]);
     let out = folder.run("plan stack.yml --down app1").out;
     assert!(out.contains("stays on app1") && !out.contains("--force"), "{out}");
 }
 
 #[test]
 fn plan_asks_for_real_nodes_after_init() {
-    let folder = Folder::with(&[("stack.yml", &web("    deploy: {replicas: 2}\n"))]);
+    let folder = Repository::with(&[("stack.yml", &web("    deploy: {replicas: 2}\n"))]);
     assert_eq!(folder.run("init").code, 0);
     let message = folder.run("plan").err;
     assert!(
@@ -273,7 +276,7 @@ fn plan_asks_for_real_nodes_after_init() {
 fn plan_names_the_nodes_at_80_columns() {
     let update = "    deploy: {replicas: 3, update_config: {order: start-first, delay: 10s}}\n";
     let stack = DATABASE.replace("==", "!=").replace("services:\n", &web(update));
-    let folder = Folder::with(&[("stack.yml", &stack), ("nodes.yml", NODES)]);
+    let folder = Repository::with(&[("stack.yml", &stack), ("nodes.yml", NODES)]);
     let mut plan = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
     plan.args(["plan", "-s", "warehouse", "stack.yml"]).current_dir(folder.path());
     let out = String::from_utf8(plan.env("COLUMNS", "80").output().unwrap().stdout).unwrap();

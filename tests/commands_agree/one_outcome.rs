@@ -6,9 +6,9 @@ use std::path::Path;
 
 use serde_json::Value;
 
+use crate::commands_agree::repository;
 use crate::support::commit;
-use crate::support::{Folder, files, read};
-use crate::verdicts::repository;
+use crate::support::{Repository, files, read};
 
 /// Returns each stack file of the fixtures that has an inventory or a recorded swarm next to it, with
 /// the text of both.
@@ -33,7 +33,7 @@ fn stops(finding: &Value) -> bool {
 }
 
 /// Returns `good`, `doubtful` or `bad`. A command that prints no report has refused the stack.
-fn verdict(folder: &Folder, words: &str) -> String {
+fn verdict(folder: &Repository, words: &str) -> String {
     let report = serde_json::from_str::<Value>(&folder.run(&format!("{words} --format json")).out);
     report.map_or("bad".to_owned(), |it| it["summary"]["verdict"].as_str().unwrap().to_owned())
 }
@@ -43,7 +43,7 @@ fn no_tick_for_a_stack_that_check_knows_to_fail() {
     let (fixtures, mut failing) = (fixtures_with_nodes(), 0);
     assert!(fixtures.len() > 50, "{}", fixtures.len());
     for (path, stack, nodes) in fixtures {
-        let folder = Folder::with(&[("stack.yml", &stack), ("nodes.yml", &nodes)]);
+        let folder = Repository::with(&[("stack.yml", &stack), ("nodes.yml", &nodes)]);
         let Ok(report) = serde_json::from_str::<Value>(
             &folder.run("check -c stack.yml -s shop --format json").out,
         ) else {
@@ -140,7 +140,7 @@ fn a_removed_stack_without_a_name_gets_no_command() {
 fn a_label_of_the_stack_cannot_change_its_plan() {
     let stack = "services: {web: {image: 'example/web:1', deploy: {labels: [swarm-plan.internal.missing-image]}}}\n";
     let folder =
-        Folder::with(&[("stack.yml", stack), ("nodes.yml", "nodes: {m1: {role: manager}}\n")]);
+        Repository::with(&[("stack.yml", stack), ("nodes.yml", "nodes: {m1: {role: manager}}\n")]);
     assert_eq!(verdict(&folder, "plan"), "good");
 }
 
@@ -161,7 +161,7 @@ fn prune_frees_the_memory_of_a_listed_service() {
     let nodes = "nodes: {m1: {role: manager, memory: 4GiB}}\n\
                  services: {shop_old: {reservations: {memory: 3GiB}}}\ntasks: [{service: shop_old, node: m1}]\n";
     let stack = "services: {web: {image: 'example/web:1', deploy: {resources: {reservations: {memory: 3G}}}}}\n";
-    let folder = Folder::with(&[("stack.yml", stack), ("nodes.yml", nodes)]);
+    let folder = Repository::with(&[("stack.yml", stack), ("nodes.yml", nodes)]);
     for command in ["check", "plan"] {
         assert_eq!(folder.run(&format!("{command} -c stack.yml shop")).code, 1, "{command}");
         assert_eq!(

@@ -1,12 +1,12 @@
 //! Tests what `diff --format markdown` shows at once, and what it collapses.
 
-use crate::support::{Folder, repository};
+use crate::support::{Repository, repository};
 
 const WEB: &str = "services:\n  web:\n    image: example/web:1.4\n    deploy: {replicas: 2}\n";
 const NODES: &str = "nodes:\n  m1: {role: manager, memory: 4GiB}\n  w1: {memory: 4GiB}\n";
 
 /// Returns a repository with the stacks `s0`, `s1` and so on.
-fn stacks(count: usize) -> Folder {
+fn stacks(count: usize) -> Repository {
     let names: Vec<_> = (0..count).map(|it| format!("s{it}.yml")).collect();
     let script: String =
         (0..count).map(|it| format!("docker stack deploy -c s{it}.yml s{it}\n")).collect();
@@ -16,7 +16,7 @@ fn stacks(count: usize) -> Folder {
 }
 
 /// Returns the comment, and its part before the first collapsed section.
-fn comment(folder: &Folder, options: &str) -> (String, String) {
+fn comment(folder: &Repository, options: &str) -> (String, String) {
     let text = folder.run(&format!("diff --git main --format markdown{options}")).out;
     let shown = text.split("<details>").next().unwrap().to_owned();
     (text, shown)

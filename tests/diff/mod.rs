@@ -1,6 +1,10 @@
 //! End-to-end tests of `diff`. Each directory in `fixtures/diff` has the inputs `old.yml` and
 //! `new.yml`, or options in `args`, and the expected `diff.txt` and `diff.json`.
 
+mod drift;
+pub mod live;
+mod markdown;
+
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

@@ -4,14 +4,14 @@ use std::fs;
 
 use serde_json::Value;
 
-use crate::support::Folder;
+use crate::support::Repository;
 
 const DEPLOY: (&str, &str) = ("deploy.sh", "docker stack deploy -c shop.yml shop\n");
 const PLAIN: &str = "services:\n  web:\n    image: example/web:1.4\n";
 const GLOBAL: &str = "services:\n  web:\n    image: example/web:1.4\n    deploy: {mode: global}\n";
 
-fn folder(files: &[(&str, &str)]) -> Folder {
-    let folder = Folder::with(&[]);
+fn folder(files: &[(&str, &str)]) -> Repository {
+    let folder = Repository::with(&[]);
     for (name, text) in files {
         fs::create_dir_all(folder.path().join(name).parent().unwrap()).unwrap();
         folder.write(name, text);

@@ -5,7 +5,7 @@ use std::fs;
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
 use std::os::unix::process::CommandExt;
 
-use crate::cli::{BAD, GOOD, code, command, err, folder, out, run};
+use crate::command_line::{BAD, GOOD, code, command, err, folder, out, run};
 
 const BASE: &str = "services:\n  web:\n    image: nginx:1.27\n";
 const OVERRIDE: &str = "services:\n  web:\n    deploy:\n      replicas: 2\n";

@@ -5,22 +5,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use serde_json::{Value, json};
-use tempfile::TempDir;
 
 use crate::lsp::client::Client;
-use crate::support::{git, root};
+use crate::support::{Repository, git, root};
 
-/// A temporary Git repository built from a fixture, with the expected results.
-struct Repository {
+/// The expected results of a fixture, and the Git repository that was built from it.
+struct Fixture {
     name: String,
     case: Value,
-    folder: TempDir,
+    folder: Repository,
 }
 
-impl Repository {
+impl Fixture {
     fn all() -> Vec<Self> {
         let mut folders: Vec<_> = fs::read_dir(root().join("fixtures/repositories"))
             .unwrap()
@@ -33,7 +31,7 @@ impl Repository {
 
     fn from_fixture(from: &Path) -> Self {
         let case = serde_json::from_str(&fs::read_to_string(from.join("case.json")).unwrap());
-        let folder = tempfile::tempdir().unwrap();
+        let folder = Repository::with(&[]);
         let repository = Self {
             name: from.file_name().unwrap().to_string_lossy().into_owned(),
             case: case.unwrap(),
@@ -58,16 +56,8 @@ impl Repository {
         self.folder.path()
     }
 
-    /// Runs a command with `--format json` and parses its output. Panics unless the exit code is 0
-    /// or 1.
     fn json(&self, args: &[&str]) -> Value {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
-        command.args(args).args(["--format", "json"]).current_dir(self.path()).env_clear();
-        command.env("PATH", std::env::var_os("PATH").unwrap());
-        let output = command.output().unwrap();
-        let stderr = String::from_utf8_lossy(&output.stderr);
-        assert!(matches!(output.status.code(), Some(0 | 1)), "{}: {args:?}: {stderr}", self.name);
-        serde_json::from_slice(&output.stdout).unwrap()
+        self.folder.json(&args.join(" "))
     }
 }
 
@@ -90,7 +80,7 @@ fn texts(list: &Value) -> Vec<String> {
 
 #[test]
 fn checks_exactly_the_stacks_that_a_repository_deploys() {
-    for repository in Repository::all() {
+    for repository in Fixture::all() {
         let report = repository.json(&["check"]);
         let stacks = |value: &Value| -> BTreeSet<(String, Vec<String>, Vec<String>)> {
             let all = value["stacks"].as_array().unwrap().iter();
@@ -119,7 +109,7 @@ fn checks_exactly_the_stacks_that_a_repository_deploys() {
 
 #[test]
 fn diff_reports_the_outcome_of_each_service() {
-    for repository in Repository::all() {
+    for repository in Fixture::all() {
         let Some(wanted) = repository.case.get("diff") else { continue };
         let report = repository.json(&["diff", "--git", wanted["from"].as_str().unwrap()]);
         let mut found = BTreeMap::new();
@@ -161,7 +151,7 @@ fn services(value: &Value, found: &mut BTreeMap<String, String>) {
 
 #[test]
 fn the_language_server_reports_the_same_findings_as_check() {
-    for repository in Repository::all() {
+    for repository in Fixture::all() {
         let report = repository.json(&["check"]);
         let mut reported: BTreeMap<String, BTreeSet<(u64, String)>> = BTreeMap::new();
         for finding in report["findings"].as_array().unwrap() {

@@ -11,7 +11,7 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use serde_json::json;
 use tempfile::TempDir;
 
-use crate::images::Project;
+use crate::images::project_with;
 use crate::images::registry::Images;
 use crate::images::server::{Request, Response, Server};
 
@@ -54,8 +54,8 @@ fn with_tokens() -> Server {
     })
 }
 
-pub fn project(registry: &Server, image: &str) -> Project {
-    Project::new(&format!("services:\n  web:\n    image: {}/{image}\n", registry.address))
+pub fn project(registry: &Server, image: &str) -> crate::images::Repository {
+    project_with(&format!("services:\n  web:\n    image: {}/{image}\n", registry.address))
 }
 
 pub fn auths(registry: &Server) -> String {
@@ -89,7 +89,7 @@ fn reads_each_image_once_and_then_only_asks_for_its_digest() {
 fn a_missing_tag_is_not_reported_for_a_built_image() {
     let registry = public(None);
     let stack = format!("services: {{web: {{build: ., image: '{}/web:2'}}}}", registry.address);
-    Project::new(&stack).run("check stack.yml --images").exits(0).lacks("image-not-found");
+    project_with(&stack).run("check stack.yml --images").exits(0).lacks("image-not-found");
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn tasks_are_placed_by_platform() {
     project
         .write("nodes.yml", "nodes:\n  m1: {role: manager, arch: x86_64}\n  w1: {arch: aarch64}\n");
     let run = project.run("plan -c stack.yml -n nodes.yml --images --format json").exits(0);
-    let plan: serde_json::Value = serde_json::from_str(&run.stdout).unwrap();
+    let plan: serde_json::Value = serde_json::from_str(&run.out).unwrap();
     assert_eq!(plan["placement"][0]["node"], "w1");
 }
 
@@ -125,7 +125,12 @@ fn only_a_private_image_needs_the_login_to_be_forwarded() {
             &format!("#!/bin/sh\ndocker stack deploy{flag} -c stack.yml shop\n"),
         );
         let run = project.run(CHECK).exits(0).says(READ).lacks(PASSWORD).lacks(AUTH);
-        assert_eq!(run.text.contains("registry-login-not-forwarded"), is_reported, "{}", run.text);
+        assert_eq!(
+            run.text().contains("registry-login-not-forwarded"),
+            is_reported,
+            "{}",
+            run.text()
+        );
     }
 }
 
@@ -151,7 +156,7 @@ fn a_credential_helper_supplies_a_password_or_an_identity_token() {
             registry.address
         );
         project.write("bin/docker-credential-test", &script);
-        let bin = project.directory.path().join("bin");
+        let bin = project.path().join("bin");
         std::fs::set_permissions(
             bin.join("docker-credential-test"),
             PermissionsExt::from_mode(0o755),
@@ -251,7 +256,7 @@ fn an_update_waits_for_the_health_check_of_the_image() {
             let rest = format!("healthcheck: {healthcheck}, environment: [A={value}]");
             format!("services: {{web: {{{image}, {rest}}}}}")
         };
-        let project = Project::new(&stack("new"));
+        let project = project_with(&stack("new"));
         project.write("old.yml", &stack("old"));
         project.write("nodes.yml", "nodes:\n  m1: {role: manager}\n");
         for command in ["diff old.yml stack.yml", "plan -c stack.yml"] {

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use swarm_plan::value::sha256::hashed;
 
 use crate::engine::swarm;
-use crate::images::Project;
+use crate::images::project_with;
 use crate::images::server::{Request, Response, Server};
 
 const IMAGE: &str = "127.0.0.1:1/web:1";
@@ -12,10 +12,13 @@ const DIFF: &str = "diff --live -c stack.yml shop --exit-code";
 const PLAN: &str = "plan --live -c stack.yml shop";
 
 /// Starts a manager whose service `shop_web` runs the image with the digest of `content`.
-fn deployed(content: Option<&str>, distribution: fn(&Request) -> Response) -> (Server, Project) {
-    let mut project = Project::new(&format!("services: {{web: {{image: '{IMAGE}'}}}}"));
+fn deployed(
+    content: Option<&str>,
+    distribution: fn(&Request) -> Response,
+) -> (Server, crate::images::Repository) {
+    let mut project = project_with(&format!("services: {{web: {{image: '{IMAGE}'}}}}"));
     let specs: Value =
-        serde_json::from_str(&project.run("specs -c stack.yml -s shop").stdout).unwrap();
+        serde_json::from_str(&project.run("specs -c stack.yml -s shop").out).unwrap();
     let mut spec = specs["services"]["web"].clone();
     if let Some(content) = content {
         let pinned = format!("{IMAGE}@{}", hashed(content.as_bytes()));

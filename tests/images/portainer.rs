@@ -3,13 +3,13 @@
 use serde_json::{Value, json};
 
 use crate::engine::swarm;
-use crate::images::Project;
+use crate::images::project_with;
 use crate::images::server::{Response, Server};
 
 const KEY: &str = "Zq4vN8xw2LkT";
 
 /// Starts a gateway, and returns a project whose `DOCKER_HOST` points to it.
-fn portainer(stack: &str) -> (Server, Project) {
+fn portainer(stack: &str) -> (Server, crate::images::Repository) {
     let swarm = swarm();
     let server = Server::start(None, move |request| {
         let key = request.header("x-api-key");
@@ -21,7 +21,7 @@ fn portainer(stack: &str) -> (Server, Project) {
             (_, answer) => Response::json(200, answer),
         }
     });
-    let mut project = Project::new(stack);
+    let mut project = project_with(stack);
     project.set("DOCKER_HOST", &format!("tcp://{}/api/endpoints/1/docker/", server.address));
     (server, project)
 }
@@ -32,7 +32,7 @@ fn sends_the_headers_of_the_docker_config() {
     project
         .write(".docker/config.json", &json!({ "HttpHeaders": { "X-API-Key": KEY } }).to_string());
     let run = project.run("snapshot --verbose").exits(0).lacks(KEY);
-    assert!(serde_json::from_str::<Value>(&run.stdout).unwrap()["nodes"].is_array());
+    assert!(serde_json::from_str::<Value>(&run.out).unwrap()["nodes"].is_array());
     assert!(server.requests().iter().all(|it| it.header("host") == server.address));
 }
 

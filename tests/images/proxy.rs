@@ -7,8 +7,8 @@ use std::thread;
 
 use serde_json::json;
 
-use crate::images::Project;
 use crate::images::client::{CHECK, READ, certificates, public, server_config};
+use crate::images::project_with;
 use crate::images::server::{Response, Server};
 
 /// A proxy that connects every tunnel to one registry, whatever host is requested.
@@ -54,8 +54,8 @@ fn proxied_address(registry: &Server) -> String {
     registry.address.replace("127.0.0.1", "0.0.0.0")
 }
 
-fn project(address: &str, variables: &[(&str, &str)]) -> Project {
-    let mut project = Project::new(&format!("services: {{web: {{image: '{address}/web:1'}}}}"));
+fn project(address: &str, variables: &[(&str, &str)]) -> crate::images::Repository {
+    let mut project = project_with(&format!("services: {{web: {{image: '{address}/web:1'}}}}"));
     for (name, value) in variables {
         project.set(name, value);
     }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::client::applied;
-use super::{Client, Folder, editor};
+use super::{Client, Repository, editor};
 use crate::support::{Case, read, rule_fixtures};
 
 /// Returns the code actions at the first occurrence of `needle`.
@@ -138,7 +138,7 @@ fn fix_all_applies_every_safe_fix() {
 /// Applies the quick fixes for a sample of the rule fixtures. Each must remove its finding.
 #[test]
 fn fixes_of_every_rule_are_offered() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.open(&uri, "");
@@ -184,7 +184,7 @@ nodes:
 #[test]
 fn hints_show_the_nodes_of_each_service() {
     let folder =
-        Folder::of(&[("swarm-plan.toml", "nodes = \"nodes.yml\"\n"), ("nodes.yml", NODES)]);
+        Repository::with(&[("swarm-plan.toml", "nodes = \"nodes.yml\"\n"), ("nodes.yml", NODES)]);
     let text = "services:\n  web:\n    image: nginx:1.27\n    deploy:\n      replicas: 3\n  agent:\n    \
                 image: nginx:1.27\n    deploy:\n      mode: global\n      placement:\n        \
                 constraints: [node.role == worker]\n";

@@ -6,7 +6,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use super::client::{applied, split};
-use super::{Client, Folder};
+use super::{Client, Repository};
 
 const NODES: &str = "\
 nodes:
@@ -23,8 +23,8 @@ services:
 ";
 
 /// Starts a client with the given initialization options and capabilities.
-fn configured(folder: &Folder, options: Value, capabilities: Value) -> Client {
-    let mut client = Client::uninitialized(&folder.path());
+fn configured(folder: &Repository, options: Value, capabilities: Value) -> Client {
+    let mut client = Client::uninitialized(folder.path());
     let uri = format!("file://{}", folder.path().display());
     let params = json!({
         "processId": null,
@@ -60,17 +60,18 @@ fn checked(folder: &Path) -> Vec<String> {
 
 #[test]
 fn uses_an_inventory_next_to_the_stack() {
-    let folder = Folder::of(&[("nodes.yml", NODES), ("stack.yml", FLOPPY), (".git/HEAD", "")]);
+    let folder =
+        Repository::with(&[("nodes.yml", NODES), ("stack.yml", FLOPPY), (".git/HEAD", "")]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.open(&uri, FLOPPY);
     assert_eq!(client.short(&uri), ["5:22 error constraint-unsatisfiable"]);
-    assert_eq!(checked(&folder.path()), client.short(&uri));
+    assert_eq!(checked(folder.path()), client.short(&uri));
     let whole =
         json!({ "start": { "line": 0, "character": 0 }, "end": { "line": 9, "character": 0 } });
     let params = json!({ "textDocument": { "uri": uri }, "range": whole });
     assert!(!client.ask("textDocument/codeLens", params).as_array().unwrap().is_empty());
-    let (plan, code) = printed(&folder.path(), &["plan", "stack.yml"]);
+    let (plan, code) = printed(folder.path(), &["plan", "stack.yml"]);
     assert!(plan.contains("cannot run") && code == Some(1), "{plan}");
 
     // Completion offers the labels of the inventory.
@@ -84,9 +85,9 @@ fn uses_an_inventory_next_to_the_stack() {
 
 #[test]
 fn ignores_the_example_inventory_and_unrelated_nodes_files() {
-    let folder = Folder::of(&[("stack.yml", FLOPPY), (".git/HEAD", "")]);
-    let example = Folder::of(&[]);
-    printed(&example.path(), &["init"]);
+    let folder = Repository::with(&[("stack.yml", FLOPPY), (".git/HEAD", "")]);
+    let example = Repository::with(&[]);
+    printed(example.path(), &["init"]);
     let example = std::fs::read_to_string(example.path().join("nodes.yml")).unwrap();
     for nodes in [example.as_str(), "all:\n  hosts: {a: }\n", "nodes:\n  a: {ip: 10.0.0.1}\n"] {
         folder.write("nodes.yml", nodes);
@@ -94,7 +95,7 @@ fn ignores_the_example_inventory_and_unrelated_nodes_files() {
         let uri = folder.uri("stack.yml");
         client.open(&uri, FLOPPY);
         assert_eq!(client.short(&uri), [""; 0], "{nodes}");
-        assert_eq!(checked(&folder.path()), [""; 0], "{nodes}");
+        assert_eq!(checked(folder.path()), [""; 0], "{nodes}");
     }
 }
 
@@ -102,7 +103,7 @@ fn ignores_the_example_inventory_and_unrelated_nodes_files() {
 fn inventory_from_the_editor_settings_takes_precedence() {
     let ssd = "nodes:\n  a: {role: manager, labels: {disk: floppy}}\n";
     let files = [("nodes.yml", ssd), ("swarms/test.yml", NODES)];
-    let folder = Folder::of(&files);
+    let folder = Repository::with(&files);
     let uri = folder.uri("stack.yml");
     for options in [
         json!({ "nodes": "swarms/test.yml" }),
@@ -120,7 +121,7 @@ fn inventory_from_the_editor_settings_takes_precedence() {
 
 #[test]
 fn recognizes_stacks_with_any_file_name() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     let mut client = Client::in_folder(&folder);
     let text = "services:\n  web:\n    image: nginx:1.27\n    networks: [x]\n    ‸";
     for name in ["traefik.yml", "shop.yml", "stacks/shop.yml"] {
@@ -142,7 +143,7 @@ fn recognizes_stacks_with_any_file_name() {
     let found = client.short(&uri);
     assert_eq!(found, ["3:15 error undefined-network"]);
     folder.write("stacks/shop.yml", &text);
-    assert_eq!(checked(&folder.path()), found);
+    assert_eq!(checked(folder.path()), found);
 }
 
 const VARIABLES: &str = "\
@@ -166,7 +167,7 @@ fn unset_variables_share_one_finding_and_one_fix() {
         (Some("strict = true\n"), "given = [\"TAG\", \"DB_HOST\", "),
         (Some("strict = true\n[rules]\n"), "strict = true\ngiven = [\"TAG\", "),
     ] {
-        let folder = Folder::of(&[(".git/HEAD", ""), ("stack.yml", VARIABLES)]);
+        let folder = Repository::with(&[(".git/HEAD", ""), ("stack.yml", VARIABLES)]);
         if let Some(text) = settings {
             folder.write("swarm-plan.toml", text);
         }
@@ -186,10 +187,10 @@ fn unset_variables_share_one_finding_and_one_fix() {
         assert!(message.contains("`SMTP_PORT`"), "every one is named: {message}");
         assert_eq!(found[0]["relatedInformation"].as_array().unwrap().len(), 8);
         // The command line reports each variable separately, and also suggests `given`.
-        let (text, _) = printed(&folder.path(), &["check", "--format", "json"]);
+        let (text, _) = printed(folder.path(), &["check", "--format", "json"]);
         let report: Value = serde_json::from_str(&text).unwrap();
         assert_eq!(report["findings"].as_array().unwrap().len(), 9);
-        assert!(printed(&folder.path(), &["check"]).0.contains("`given`"));
+        assert!(printed(folder.path(), &["check"]).0.contains("`given`"));
 
         let range = &found[0]["range"];
         let context = json!({ "diagnostics": found, "only": ["quickfix"] });
@@ -209,7 +210,7 @@ fn unset_variables_share_one_finding_and_one_fix() {
         client.open_as(&toml, "toml", &new);
         client.until(&uri, 0);
         folder.write("swarm-plan.toml", &new);
-        assert_eq!(printed(&folder.path(), &["check"]).1, Some(0));
+        assert_eq!(printed(folder.path(), &["check"]).1, Some(0));
         // A misspelling of a given variable is still reported.
         let text = format!("{VARIABLES}      USER: ${{DB_USR}}\n");
         client.replace(&uri, &text);
@@ -227,14 +228,14 @@ fn reports_conflicts_between_stacks_of_one_swarm() {
              \"nginx:1.27\"}}\n  {own}2: {{image: \"nginx:1.27\"}}\nnetworks: {{proxy: {{external: true}}}}\n"
         )
     };
-    let folder = Folder::of(&[(".git/HEAD", ""), ("nodes.yml", NODES)]);
+    let folder = Repository::with(&[(".git/HEAD", ""), ("nodes.yml", NODES)]);
     folder.write("a/stack.yml", &stack("web", "a"));
     folder.write("b/stack.yml", &stack("web", "b"));
     let mut client = Client::in_folder(&folder);
     let (a, b) = (folder.uri("a/stack.yml"), folder.uri("b/stack.yml"));
     client.open(&a, &stack("web", "a"));
     assert_eq!(client.short(&a), ["1:2 warning alias-conflict"]);
-    assert_eq!(checked(&folder.path()), ["1:2 warning alias-conflict"; 2]);
+    assert_eq!(checked(folder.path()), ["1:2 warning alias-conflict"; 2]);
     // An edit to one stack updates the findings of the other.
     client.open(&b, &stack("site", "b"));
     client.until(&a, 0);

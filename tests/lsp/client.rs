@@ -2,44 +2,18 @@
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Child, ChildStdin, ChildStdout, Command, ExitStatus, Stdio};
 use std::sync::mpsc::{self, Receiver};
+use std::thread;
 use std::time::Duration;
-use std::{fs, thread};
 
 use serde_json::{Value, json};
-use tempfile::TempDir;
+
+pub use crate::support::Repository;
 
 /// The maximum time to wait for a message before the test fails.
 const TIMEOUT: Duration = Duration::from_secs(60);
-
-/// A temporary directory that is deleted when it is dropped.
-pub struct Folder(TempDir);
-
-impl Folder {
-    pub fn of(files: &[(&str, &str)]) -> Self {
-        let folder = Self(TempDir::new().unwrap());
-        for (name, text) in files {
-            folder.write(name, text);
-        }
-        folder
-    }
-
-    pub fn path(&self) -> PathBuf {
-        fs::canonicalize(self.0.path()).unwrap()
-    }
-
-    pub fn write(&self, name: &str, text: &str) {
-        let path = self.path().join(name);
-        fs::create_dir_all(path.parent().unwrap()).unwrap();
-        fs::write(path, text).unwrap();
-    }
-
-    pub fn uri(&self, name: &str) -> String {
-        format!("file://{}", self.path().join(name).display())
-    }
-}
 
 /// A connection to a running server.
 pub struct Client {
@@ -94,13 +68,13 @@ impl Client {
     }
 
     /// Starts and initializes the server, with no client capabilities.
-    pub fn in_folder(folder: &Folder) -> Self {
+    pub fn in_folder(folder: &Repository) -> Self {
         Self::with(folder, json!({})).0
     }
 
     /// Like `in_folder`, with the given capabilities. Also returns the response to `initialize`.
-    pub fn with(folder: &Folder, capabilities: Value) -> (Self, Value) {
-        Self::at(&folder.path(), capabilities)
+    pub fn with(folder: &Repository, capabilities: Value) -> (Self, Value) {
+        Self::at(folder.path(), capabilities)
     }
 
     /// Like `with`, for any directory.

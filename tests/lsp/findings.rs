@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Client, Folder};
+use super::{Client, Repository};
 
 const STACK: &str = "services:\n  web:\n    image: nginx\n    networks: [front]\n";
 const NETWORKS: &str = "services: {}\nnetworks:\n  front: {}\n";
@@ -18,7 +18,7 @@ const NODES: &str = "nodes:\n  one: {role: manager, cpus: 2, memory: 4GiB}\n";
 
 #[test]
 fn findings_are_updated_after_each_edit() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.open(&uri, STACK);
@@ -36,7 +36,7 @@ fn findings_are_updated_after_each_edit() {
 
 #[test]
 fn diagnostics_include_related_locations_links_and_tags() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     let capabilities = json!({
         "textDocument": { "publishDiagnostics": { "relatedInformation": true } },
         "workspace": { "textDocumentContent": {} },
@@ -63,7 +63,7 @@ fn diagnostics_include_related_locations_links_and_tags() {
 #[test]
 fn files_of_one_stack_are_checked_together() {
     let files = [("swarm-plan.toml", SETTINGS), ("web.yml", STACK), ("networks.yml", NETWORKS)];
-    let folder = Folder::of(&files);
+    let folder = Repository::with(&files);
     folder.write("nodes.yml", NODES);
     let mut client = Client::in_folder(&folder);
     let (web, networks) = (folder.uri("web.yml"), folder.uri("networks.yml"));
@@ -85,7 +85,7 @@ fn an_override_is_checked_on_top_of_its_base() {
     let base = "services:\n  web:\n    image: nginx:1.27\n";
     let over = "services:\n  web:\n    deploy: {replicas: 2, mode: wrong}\n";
     let files = [("docker-compose.yml", base), ("docker-compose.prod.yml", over)];
-    let folder = Folder::of(&files);
+    let folder = Repository::with(&files);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("docker-compose.prod.yml");
     client.open(&uri, over);
@@ -95,7 +95,7 @@ fn an_override_is_checked_on_top_of_its_base() {
 #[test]
 fn checks_the_inventory_and_the_settings() {
     let files = [("swarm-plan.toml", SETTINGS), ("nodes.yml", NODES)];
-    let folder = Folder::of(&files);
+    let folder = Repository::with(&files);
     folder.write("web.yml", "services:\n  web:\n    image: nginx:1.27\n");
     folder.write("networks.yml", "services: {}\n");
     let mut client = Client::in_folder(&folder);
@@ -114,7 +114,7 @@ fn checks_the_inventory_and_the_settings() {
 #[test]
 fn changing_the_inventory_updates_the_findings_of_stacks() {
     let folder =
-        Folder::of(&[("swarm-plan.toml", "nodes = \"nodes.yml\"\n"), ("nodes.yml", NODES)]);
+        Repository::with(&[("swarm-plan.toml", "nodes = \"nodes.yml\"\n"), ("nodes.yml", NODES)]);
     let text = "services:\n  web:\n    image: nginx:1.27\n    deploy:\n      \
                 placement:\n        constraints: [node.labels.disk == ssd]\n";
     let refresh = json!({ "workspace": { "inlayHint": { "refreshSupport": true } } });
@@ -137,7 +137,7 @@ fn reports_a_port_that_another_stack_publishes() {
     let text = "services:\n  web:\n    image: nginx:1.27\n    ports: [\"8080:80\"]\n";
     let files =
         [("swarm-plan.toml", settings), ("nodes.yml", NODES), ("a.yml", text), ("b.yml", text)];
-    let folder = Folder::of(&files);
+    let folder = Repository::with(&files);
     let mut client = Client::in_folder(&folder);
     let (a, b) = (folder.uri("a.yml"), folder.uri("b.yml"));
     client.open(&a, text);
@@ -150,7 +150,7 @@ fn reports_a_port_that_another_stack_publishes() {
 
 #[test]
 fn ignores_files_that_are_not_stacks() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     let compose = "services:\n  web:\n    image: nginx\n";
     let deploy = "services:\n  web:\n    image: nginx\n    deploy: {replicas: 2}\n";
     for (name, language, text, is_ours) in [
@@ -184,7 +184,7 @@ fn ignores_files_that_are_not_stacks() {
 
 #[test]
 fn supports_pull_diagnostics() {
-    let folder = Folder::of(&[("a/stack.yml", STACK), ("b/stack.yml", STACK)]);
+    let folder = Repository::with(&[("a/stack.yml", STACK), ("b/stack.yml", STACK)]);
     let pulls = json!({ "textDocument": { "diagnostic": {} } });
     let (mut client, answer) = Client::with(&folder, pulls);
     assert_eq!(answer["capabilities"]["diagnosticProvider"]["workspaceDiagnostics"], true);
@@ -212,7 +212,7 @@ fn supports_pull_diagnostics() {
 
 #[test]
 fn features_can_be_switched_off() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     let settings = json!({ "settings": { "swarm-plan": { "diagnostics": false } } });
@@ -228,7 +228,7 @@ fn features_can_be_switched_off() {
 #[test]
 fn a_policy_is_reported_like_a_rule() {
     let stack = "services:\n  web: {image: 'nginx:1.27', deploy: {replicas: 2}}\n";
-    let folder = Folder::of(&[
+    let folder = Repository::with(&[
         ("swarm-plan.toml", "[[policies]]\nid = \"limits\"\nschema = \"limits.json\"\n"),
         ("limits.json", r#"{"properties": {"deploy": {"required": ["resources"]}}}"#),
         ("stack.yml", stack),

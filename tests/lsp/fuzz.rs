@@ -7,7 +7,7 @@ use std::{env, fs};
 
 use serde_json::{Value, json};
 
-use super::{Client, Folder};
+use super::{Client, Repository};
 use crate::support::{Dice, files, read};
 
 /// The total number of edits across all files.
@@ -117,7 +117,7 @@ fn random_edits_break_nothing() {
     let each = EDITS.div_ceil(texts.len());
     for (number, text) in texts.iter().enumerate() {
         let mut dice = Dice::new(number as u64 + 1);
-        let folder = Folder::of(&[("nodes.yml", "nodes:\n  a: {role: manager}\n")]);
+        let folder = Repository::with(&[("nodes.yml", "nodes:\n  a: {role: manager}\n")]);
         folder.write("swarm-plan.toml", "nodes = \"nodes.yml\"\n");
         folder.write(".git/HEAD", "");
         let mut client = Client::in_folder(&folder);
@@ -192,7 +192,7 @@ fn brief(diagnostic: &Value) -> (u64, String) {
 }
 
 /// Returns the findings that `swarm-plan check` reports for the stack file in `folder`.
-fn of_command_line(folder: &Folder) -> Vec<(u64, String)> {
+fn of_command_line(folder: &Repository) -> Vec<(u64, String)> {
     let output = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
         .args(["check", "--format", "json", "."])
         .current_dir(folder.path())

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::client::{applied, split};
-use super::{Client, Folder};
+use super::{Client, Repository};
 
 const SHOP: &str = r#"x-env: &env
   DATABASE_URL: postgres://db:secret@db:5432/db
@@ -53,8 +53,8 @@ const FILES: [(&str, &str); 5] = [
     ("deploy.sh", "docker stack deploy -c shop.yml shop\ndocker stack deploy -c blog.yml blog\n"),
 ];
 
-fn editor() -> (Folder, Client) {
-    let folder = Folder::of(&FILES);
+fn editor() -> (Repository, Client) {
+    let folder = Repository::with(&FILES);
     let mut client = Client::in_folder(&folder);
     for (name, text) in &FILES[..2] {
         client.open(&folder.uri(name), text);
@@ -67,7 +67,7 @@ fn text_of(file: &str) -> &'static str {
 }
 
 /// Returns the parameters of a request at the `‸` in `marked`, which is a part of the file.
-fn at(folder: &Folder, file: &str, marked: &str) -> Value {
+fn at(folder: &Repository, file: &str, marked: &str) -> Value {
     let (_, position) = split(&text_of(file).replacen(&marked.replace('‸', ""), marked, 1));
     json!({
         "textDocument": { "uri": folder.uri(file) },

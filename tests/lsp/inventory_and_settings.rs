@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use super::client::{applied, split};
-use super::{Client, Folder};
+use super::{Client, Repository};
 
-fn editor() -> (Folder, Client) {
-    let folder = Folder::of(&[("swarm-plan.toml", ""), ("shop.yml", "services: {}\n")]);
+fn editor() -> (Repository, Client) {
+    let folder = Repository::with(&[("swarm-plan.toml", ""), ("shop.yml", "services: {}\n")]);
     let item = json!({ "snippetSupport": true });
     let capabilities = json!({ "textDocument": { "completion": { "completionItem": item } } });
     let client = Client::with(&folder, capabilities).0;

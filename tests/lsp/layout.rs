@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::client::applied;
-use super::{Client, Folder, editor};
+use super::{Client, Repository, editor};
 
 const TEXT: &str = "\
 services:
@@ -80,7 +80,7 @@ fn decode_tokens(text: &str, kinds: &Value, data: &Value) -> Vec<String> {
 
 #[test]
 fn semantic_tokens_cover_the_syntax_inside_values() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     let (mut client, answer) = Client::with(&folder, json!({}));
     let kinds = &answer["capabilities"]["semanticTokensProvider"]["legend"]["tokenTypes"];
     let uri = folder.uri("stack.yml");

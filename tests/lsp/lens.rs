@@ -5,7 +5,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use super::{Client, Folder};
+use super::{Client, Repository};
 use crate::engine::{Server, engine};
 use crate::support::commit;
 pub(super) use crate::support::git;
@@ -31,10 +31,10 @@ nodes:
 ";
 
 /// Creates a git repository with one commit that contains `files`.
-pub(super) fn repository(files: &[(&str, &str)]) -> Folder {
-    let folder = Folder::of(files);
-    git(&folder.path(), &["init", "--quiet"]);
-    commit(&folder.path());
+pub(super) fn repository(files: &[(&str, &str)]) -> Repository {
+    let folder = Repository::with(files);
+    git(folder.path(), &["init", "--quiet"]);
+    commit(folder.path());
     folder
 }
 
@@ -82,7 +82,7 @@ fn lenses_show_the_effect_of_a_deploy() {
     assert_eq!(lenses(&mut client, &uri)[2], "9 new, starts 1 task");
     // A new commit becomes the baseline.
     folder.write("stack.yml", &more);
-    commit(&folder.path());
+    commit(folder.path());
     assert_eq!(lenses(&mut client, &uri)[2], "9 no changes");
 }
 
@@ -120,7 +120,7 @@ fn lenses_open_the_plan_if_the_editor_has_the_command() {
         (json!({ "commands": ["swarm-plan.plan"] }), "swarm-plan.plan", json!([uri])),
         (Value::Null, "", Value::Null),
     ] {
-        let (mut client, _) = Client::with_settings(&folder.path(), json!({}), &settings, &[]);
+        let (mut client, _) = Client::with_settings(folder.path(), json!({}), &settings, &[]);
         client.open(&uri, STACK);
         let params = json!({ "textDocument": { "uri": uri } });
         let lens = client.ask("textDocument/codeLens", params)[0]["command"].clone();
@@ -153,7 +153,7 @@ fn lenses_show_a_half_typed_error_only_after_saving() {
     client.replace(&uri, &STACK.replace("nginx:1.27", "nginx:1.28"));
     until(&mut client, ["1 restarts 3 tasks: image changed", "5 no changes"]);
     folder.write("stack.yml", &STACK.replace("nginx:1.27", "nginx:1.28"));
-    commit(&folder.path());
+    commit(folder.path());
     client.unread.clear();
     let changes = json!({ "changes": [{ "uri": folder.uri(".git/logs/HEAD"), "type": 2 }] });
     client.notify("workspace/didChangeWatchedFiles", changes);
@@ -197,7 +197,7 @@ fn compares_with_the_running_swarm_only_if_enabled() {
     let variables = [("DOCKER_HOST", socket.as_str())];
     for (settings, expected) in [(json!({}), 0), (json!({ "live": true }), 1)] {
         let (mut client, _) =
-            Client::with_settings(&folder.path(), json!({}), &settings, &variables);
+            Client::with_settings(folder.path(), json!({}), &settings, &variables);
         client.open(&uri, &text);
         let titles = lenses(&mut client, &uri);
         assert_eq!(titles.iter().any(|it| it.contains("restarts")), expected == 1, "{titles:?}");
@@ -208,8 +208,8 @@ fn compares_with_the_running_swarm_only_if_enabled() {
 
 #[test]
 fn lenses_agree_with_diff_for_every_recorded_swarm() {
-    for case in crate::live::cases() {
-        let server = Server::start(engine(crate::live::swarm(&case)));
+    for case in crate::diff::live::cases() {
+        let server = Server::start(engine(crate::diff::live::swarm(&case)));
         let fixture = root().join("fixtures/live").join(&case);
         let file = |name: &str| std::fs::read_to_string(fixture.join(name)).unwrap_or_default();
         // The editor has no command line, so the flags come from a deploy script.
@@ -226,7 +226,7 @@ fn lenses_agree_with_diff_for_every_recorded_swarm() {
 
         let (settings, variables) = (json!({ "live": true }), [("DOCKER_HOST", socket.as_str())]);
         let (mut client, _) =
-            Client::with_settings(&folder.path(), json!({}), &settings, &variables);
+            Client::with_settings(folder.path(), json!({}), &settings, &variables);
         let uri = folder.uri("stack.yml");
         client.open(&uri, &texts[0].1);
         let lenses = lenses(&mut client, &uri);

@@ -2,14 +2,14 @@
 
 use serde_json::{Value, json};
 
-use super::{Client, Folder};
+use super::{Client, Repository};
 
 const STACK: &str = "services:\n  web:\n    image: nginx\n";
 
 #[test]
 fn follows_the_lifecycle_of_the_protocol() {
-    let folder = Folder::of(&[]);
-    let mut client = Client::uninitialized(&folder.path());
+    let folder = Repository::with(&[]);
+    let mut client = Client::uninitialized(folder.path());
     assert_eq!(client.fails("textDocument/hover", json!({})), -32002, "before initialize");
     client.notify("textDocument/didOpen", json!({ "ignored": true }));
     let answer = client.ask("initialize", json!({ "capabilities": {} }));
@@ -25,9 +25,9 @@ fn follows_the_lifecycle_of_the_protocol() {
 
 #[test]
 fn exits_with_an_error_if_the_client_skips_shutdown() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     assert_eq!(Client::in_folder(&folder).disconnect().code(), Some(1));
-    assert_eq!(Client::uninitialized(&folder.path()).disconnect().code(), Some(1));
+    assert_eq!(Client::uninitialized(folder.path()).disconnect().code(), Some(1));
     let mut client = Client::in_folder(&folder);
     client.notify("exit", Value::Null);
     assert_eq!(client.wait_for_exit().code(), Some(1), "exit without shutdown");
@@ -36,7 +36,7 @@ fn exits_with_an_error_if_the_client_skips_shutdown() {
 
 #[test]
 fn columns_use_the_negotiated_encoding() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     let text = "services:\n  web: {image: \"nginx:1.27\", labels: {ä😀: x}, bogus: 1}\n";
     let of = |offered: &[&str]| {
         let general = json!({ "general": { "positionEncodings": offered } });
@@ -56,7 +56,7 @@ fn columns_use_the_negotiated_encoding() {
 
 #[test]
 fn invalid_messages_are_rejected_or_ignored() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     let mut client = Client::in_folder(&folder);
     assert_eq!(client.fails("textDocument/unheardOf", json!({})), -32601);
     assert_eq!(client.fails("textDocument/diagnostic", json!({ "textDocument": 3 })), -32602);
@@ -77,7 +77,7 @@ fn invalid_messages_are_rejected_or_ignored() {
 
 #[test]
 fn exits_if_a_message_is_shorter_than_its_content_length() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     for length in ["100000000", "99999999999999999999"] {
         let mut client = Client::in_folder(&folder);
         client.write(format!("Content-Length: {length}\r\n\r\n{{}}").as_bytes());
@@ -87,7 +87,7 @@ fn exits_if_a_message_is_shorter_than_its_content_length() {
 
 #[test]
 fn a_request_can_be_cancelled() {
-    let folder = Folder::of(&[]);
+    let folder = Repository::with(&[]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.send_all(&[

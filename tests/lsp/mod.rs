@@ -17,11 +17,11 @@ mod typing;
 mod value_completion;
 mod workspace;
 
-pub use client::{Client, Folder};
+pub use client::{Client, Repository};
 
 /// Starts a client with one open stack file. Returns the directory, the client and the file's URI.
-fn editor(text: &str) -> (Folder, Client, String) {
-    let folder = Folder::of(&[]);
+fn editor(text: &str) -> (Repository, Client, String) {
+    let folder = Repository::with(&[]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.open(&uri, text);

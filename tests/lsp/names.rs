@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Client, Folder};
+use super::{Client, Repository};
 
 const SETTINGS: &str = "\
 nodes = \"nodes.yml\"
@@ -59,8 +59,8 @@ secrets:
   password: {external: true}
 ";
 
-fn folder() -> Folder {
-    Folder::of(&[
+fn folder() -> Repository {
+    Repository::with(&[
         ("swarm-plan.toml", SETTINGS),
         ("nodes.yml", NODES),
         ("shop.env", "TOKEN=ghp_012345678901234567890123456789abcdef\nVERSION=1.25\n"),
@@ -69,7 +69,7 @@ fn folder() -> Folder {
     ])
 }
 
-fn editor(folder: &Folder) -> (Client, String) {
+fn editor(folder: &Repository) -> (Client, String) {
     let capabilities = json!({
         "workspace": { "workspaceEdit": { "documentChanges": true } },
         "textDocument": {

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::client::{applied, split};
-use super::{Client, Folder};
+use super::{Client, Repository};
 use crate::support::Case;
 
 const ONE: &str = "\
@@ -48,7 +48,7 @@ fn specs(files: &[(String, String)]) -> Value {
 #[test]
 fn nothing_else_in_the_stack_changes() {
     let settings = "[[stacks]]\nname = \"shop\"\nfiles = [\"stack.yml\", \"override.yml\"]\n";
-    let folder = Folder::of(&[("swarm-plan.toml", settings), ("stack.yml", ONE)]);
+    let folder = Repository::with(&[("swarm-plan.toml", settings), ("stack.yml", ONE)]);
     folder.write("override.yml", OTHER);
     let mut client = Client::in_folder(&folder);
     let texts = [("stack.yml", ONE), ("override.yml", OTHER)];

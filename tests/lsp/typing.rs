@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::client::short;
-use super::{Client, Folder, lens};
+use super::{Client, Repository, lens};
 use crate::support::{expect_file, read, root};
 
 /// Marks a position at which the editor requests completions.
@@ -27,8 +27,8 @@ nodes:
   w2: {role: worker, labels: {zone: b, disk: hdd}}
 ";
 
-fn folder() -> Folder {
-    Folder::of(&[
+fn folder() -> Repository {
+    Repository::with(&[
         ("swarm-plan.toml", SETTINGS),
         ("nodes.yml", NODES),
         ("shop.env", "LOG_LEVEL=info\nDOMAIN=shop.example\n"),
@@ -37,7 +37,7 @@ fn folder() -> Folder {
     ])
 }
 
-fn editor(folder: &Folder, snippets: bool) -> Client {
+fn editor(folder: &Repository, snippets: bool) -> Client {
     let item = json!({ "snippetSupport": snippets });
     let capabilities = json!({ "textDocument": { "completion": { "completionItem": item } } });
     Client::with(folder, capabilities).0

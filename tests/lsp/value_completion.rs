@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::client::{applied, split};
-use super::{Client, Folder};
+use super::{Client, Repository};
 
 const API: &str = "\
 services:
@@ -12,8 +12,8 @@ services:
     deploy: {replicas: 2}
 ";
 
-fn editor() -> (Folder, Client, String) {
-    let folder = Folder::of(&[
+fn editor() -> (Repository, Client, String) {
+    let folder = Repository::with(&[
         ("swarm-plan.toml", "nodes = \"nodes.yml\"\n"),
         ("nodes.yml", "nodes:\n  a: {labels: {disk: ssd}}\n  b: {labels: {disk: hdd}}\n"),
         ("other/stack.yml", API),

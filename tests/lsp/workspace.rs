@@ -2,20 +2,20 @@
 
 use serde_json::{Value, json};
 
-use super::{Client, Folder};
+use super::{Client, Repository};
 
 const STACK: &str = "services:\n  web:\n    image: nginx\n";
 
 /// Creates a workspace with `count` stacks.
-fn stacks(count: usize) -> Folder {
-    let folder = Folder::of(&[]);
+fn stacks(count: usize) -> Repository {
+    let folder = Repository::with(&[]);
     for at in 0..count {
         folder.write(&format!("{at:02}/stack.yml"), STACK);
     }
     folder
 }
 
-fn editor(folder: &Folder, more: Value) -> Client {
+fn editor(folder: &Repository, more: Value) -> Client {
     let mut capabilities = json!({ "textDocument": { "diagnostic": {} } });
     capabilities.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
     Client::with(folder, capabilities).0

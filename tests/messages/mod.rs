@@ -1,12 +1,14 @@
 //! Tests that messages name what the user has to change.
 
-use crate::support::{Folder, repository};
+mod wording;
+
+use crate::support::{Repository, repository};
 
 const WEB: &str = "services:\n  web:\n    image: example/web:1.4\n    deploy: {replicas: 2}\n";
 
-fn with_policy(schema: &str) -> Folder {
+fn with_policy(schema: &str) -> Repository {
     let settings = "[[policies]]\nid = 'limits'\nschema = 'limits.json'\nlevel = 'warning'\n";
-    Folder::with(&[("swarm-plan.toml", settings), ("limits.json", schema), ("stack.yml", WEB)])
+    Repository::with(&[("swarm-plan.toml", settings), ("limits.json", schema), ("stack.yml", WEB)])
 }
 
 #[test]
@@ -30,8 +32,8 @@ fn rules_describes_a_policy() {
 
 #[test]
 fn init_mentions_the_example_nodes_only_if_it_wrote_them() {
-    assert!(Folder::with(&[]).run("init").out.contains("replace the examples"));
-    let output = Folder::with(&[("nodes.yml", "nodes: {m1: {role: manager}}\n")]).run("init");
+    assert!(Repository::with(&[]).run("init").out.contains("replace the examples"));
+    let output = Repository::with(&[("nodes.yml", "nodes: {m1: {role: manager}}\n")]).run("init");
     assert!(output.out.contains("kept") && !output.out.contains("examples"), "{output:?}");
 }
 

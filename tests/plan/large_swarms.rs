@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::Folder;
+use crate::support::Repository;
 
 const STACK: &str = "services:\n  web:\n    image: nginx:1.27\n";
 
@@ -13,7 +13,7 @@ fn a_large_swarm_simulates_required_failures_and_counts_skipped_ones() {
     let nodes = format!("nodes:\n{managers}{workers}");
     let stack =
         format!("{STACK}    deploy: {{placement: {{constraints: [node.hostname==w7199]}}}}\n");
-    let dir = Folder::with(&[("stack.yml", &stack), ("nodes.yml", &nodes)]);
+    let dir = Repository::with(&[("stack.yml", &stack), ("nodes.yml", &nodes)]);
     let output = dir.run("diff -s shop stack.yml stack.yml -n nodes.yml");
     assert!(output.out.contains("not simulated: the failure of 266 nodes.\n"), "{output:?}");
     for (survive, code, left_out) in

@@ -1,6 +1,9 @@
 //! End-to-end tests of `plan`. Each directory in `fixtures/plan` has the inputs `stack.yml`,
 //! `nodes.yml` and optional `args`, and the expected `plan.txt` and `plan.json`.
 
+mod large_swarms;
+mod properties;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::process::{Command, Output, Stdio};
@@ -8,7 +11,7 @@ use std::process::{Command, Output, Stdio};
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::support::{Folder, expect_file, folders, read, root, validator};
+use crate::support::{Repository, expect_file, folders, read, root, validator};
 
 fn fixtures() -> Vec<String> {
     folders("fixtures/plan")
@@ -700,8 +703,8 @@ fn invalid_options_are_usage_errors() {
 const NODES: &str = "nodes:\n  m1: {role: manager}\n  w1: {}\n  w2: {labels: {zone: a}}\n";
 const WEB: &str = "services: {web: {image: 'nginx:1.27', ports: ['80:80']}}\n";
 
-fn two_stacks(blog: &str, shop: &str) -> Folder {
-    let folder = Folder::with(&[("nodes.yml", NODES)]);
+fn two_stacks(blog: &str, shop: &str) -> Repository {
+    let folder = Repository::with(&[("nodes.yml", NODES)]);
     for (name, stack) in [("blog", blog), ("shop", shop)] {
         fs::create_dir(folder.path().join(name)).unwrap();
         folder.write(&format!("{name}/stack.yml"), stack);
@@ -771,7 +774,7 @@ fn headline_answers_down() {
     ] {
         let stack =
             format!("services: {{db: {{image: 'redis:7', {service}}}}}\nvolumes: {{data: {{}}}}\n");
-        let folder = Folder::with(&[("nodes.yml", NODES), ("stack.yml", &stack)]);
+        let folder = Repository::with(&[("nodes.yml", NODES), ("stack.yml", &stack)]);
         let output = folder.run(&format!("plan -s shop -c stack.yml --down {node}")).out;
         assert!(output.starts_with(&format!("{headline}; images not checked\n")), "{output}");
         assert_eq!(output.contains("then starts with an empty"), headline.contains("empty"));
@@ -785,7 +788,7 @@ fn zone_label_without_zone_key_gets_a_hint() {
         (&NODES.replace("labels:", "zone: a, labels:"), false),
         (&NODES.replace("zone", "ozone"), false),
     ] {
-        let folder = Folder::with(&[("nodes.yml", nodes), ("stack.yml", WEB)]);
+        let folder = Repository::with(&[("nodes.yml", nodes), ("stack.yml", WEB)]);
         let output = folder.run("plan -s shop -c stack.yml --show failures").out;
         assert_eq!(output.contains("set the key `zone`"), has_hint, "{output}");
     }
@@ -804,7 +807,7 @@ services:
   web: {image: web:1, deploy: {replicas: 2, placement: {constraints: [node.role == worker]}}}
 ";
     let nodes = "nodes: {m1: {role: manager}, w1: {}, w2: {}}\n";
-    let folder = Folder::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
+    let folder = Repository::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
     let output = squeezed(&folder.run("plan -s shop -c stack.yml --down w1").out);
     let table = "SERVICE BEFORE AFTER NODES AFTER shop_db 1/1 0/1 ✗ - shop_agent 3/3 2/2 m1, w2 \
                  shop_web 2/2 2/2 w2 ×2";
@@ -822,7 +825,7 @@ nodes:
   w2: {availability: drain}
 ";
     let stack = "services: {web: {image: web:1}}\n";
-    let folder = Folder::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
+    let folder = Repository::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
     let output = squeezed(&folder.run("plan -s shop -c stack.yml").out);
     let headline = "✓ shop: the only task can run; the manager m2 and the worker w1 are down";
     assert!(output.starts_with(headline), "{output}");
@@ -843,7 +846,7 @@ services:
   migrate: {image: api:1, deploy: {mode: replicated-job, resources: {reservations: {cpus: '1'}}}}
   report: {image: api:1, deploy: {mode: global-job}}
 ";
-    let folder = Folder::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
+    let folder = Repository::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
     let output = squeezed(&folder.run("plan -s shop -c stack.yml").out);
     assert!(output.contains("shop_migrate 1/1") && output.contains("shop_report 2/2"), "{output}");
     folder.write("stack.yml", stack.replace("'1'", "'4'"));
@@ -854,7 +857,7 @@ services:
 #[test]
 fn failures_of_several_stacks_keep_the_names_of_the_stacks() {
     let stack = "services: {db: {image: 'redis:7', deploy: {placement: {constraints: [node.hostname == w1]}}}}\n";
-    let folder = Folder::with(&[
+    let folder = Repository::with(&[
         ("nodes.yml", "nodes: {m1: {role: manager}, w1: {}}\n"),
         ("a.yml", stack),
         ("b.yml", stack),

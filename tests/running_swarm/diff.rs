@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::running::manager::{Manager, expect};
+use crate::running_swarm::manager::{Manager, expect};
 
 const DIFF: &str = "diff --live -s shop -c stack.yml";
 

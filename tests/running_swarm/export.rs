@@ -13,7 +13,7 @@ use swarm_plan::swarm::convert::{self, Existing};
 use swarm_plan::swarm::spec::Specs;
 use swarm_plan::swarm::validate;
 
-use crate::running::manager::{Manager, expect};
+use crate::running_swarm::manager::{Manager, expect};
 use crate::support::{expect_file, folders, read, root};
 
 /// Loads an exported file, and returns the keys in which it differs from `original`.

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use serde_json::{Value, json};
 
 use crate::engine::{Server, answer, forbidden};
-use crate::support::{CommandOutput, Folder};
+use crate::support::{CommandOutput, Repository};
 
 type Step = Box<dyn FnOnce(&mut State) + Send>;
 
@@ -32,7 +32,7 @@ pub struct Manager {
     state: Arc<Mutex<State>>,
     server: Server,
     /// The working directory of the commands.
-    pub folder: Folder,
+    pub folder: Repository,
 }
 
 impl Manager {
@@ -57,7 +57,7 @@ impl Manager {
             Arc::new(Mutex::new(State { nodes: (1..=3).map(node).collect(), ..State::default() }));
         let shared = state.clone();
         let server = Server::start(move |path| shared.lock().unwrap().respond(path));
-        Self { state, server, folder: Folder::with(&[]) }
+        Self { state, server, folder: Repository::with(&[]) }
     }
 
     /// Creates a manager on which `stack` is deployed as `shop` from `stack.yml`. The services have

@@ -1,6 +1,6 @@
 //! `plan` on a running swarm.
 
-use crate::running::manager::{Manager, expect};
+use crate::running_swarm::manager::{Manager, expect};
 
 /// Two services with one task each on `n3`. Only `n2` can take them, and it has `free` GiB of memory.
 fn competing(free: u64) -> Manager {

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::running::manager::{Manager, expect};
+use crate::running_swarm::manager::{Manager, expect};
 
 #[test]
 fn secrets_of_cluster_volumes_are_not_unused() {

@@ -4,7 +4,7 @@ use serde_json::json;
 use swarm_plan::value::sha256::sha256;
 use swarm_plan::watch::{self, Answers, Context, Details, Progress, State, Watch};
 
-use crate::running::manager::{Manager, expect};
+use crate::running_swarm::manager::{Manager, expect};
 
 fn stack(deploy: &str) -> String {
     format!("services:\n  web: {{image: \"web:1\", deploy: {{{deploy}}}}}\n")

@@ -1,6 +1,6 @@
 //! `check --live` and `plan --live` without any stack file.
 
-use crate::running::manager::{Manager, expect};
+use crate::running_swarm::manager::{Manager, expect};
 
 fn without_files(service: &str) -> Manager {
     let manager = Manager::with(&format!("services:\n  web: {{image: \"web:1\", {service}}}\n"));

@@ -1,11 +1,11 @@
 //! A password with a dollar sign is reported, and no part of it is printed.
 
-use super::{Repository, STACK, both};
+use super::{Repository, STACK, both, committed};
 
 const PIECES: [&str; 2] = ["Vq9tLm2Xw4", "Hs7Vm2Bf5J"];
 
 fn deployed() -> Repository {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("deploy.sh", "docker stack deploy -c stack.yml shop\n");
     repository.commit();
     repository
@@ -46,7 +46,7 @@ fn the_finding_says_what_docker_deploys_and_its_fix_keeps_the_password() {
 
 #[test]
 fn a_real_variable_in_a_password_is_still_named() {
-    let repository = Repository::new();
+    let repository = committed();
     for (value, name) in [("$SHOP_PASSWORD", "SHOP_PASSWORD"), ("shop-${STAGE}-a", "STAGE")] {
         repository.write(
             "stack.yml",

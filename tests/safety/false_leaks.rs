@@ -1,6 +1,6 @@
 //! Encrypted files, names of secrets, switches and commands are not reported as secrets.
 
-use super::{Repository, STACK};
+use super::{Repository, STACK, committed};
 
 fn leaks(repository: &Repository) -> Vec<String> {
     let said = repository.run("check --format short").out;
@@ -9,7 +9,7 @@ fn leaks(repository: &Repository) -> Vec<String> {
 
 #[test]
 fn a_tracked_secret_file_is_no_leak_if_it_is_encrypted() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write(
         "stack.yml",
         format!("{STACK}    secrets: [key]\nsecrets: {{key: {{file: key}}}}\n"),
@@ -31,7 +31,7 @@ fn a_tracked_secret_file_is_no_leak_if_it_is_encrypted() {
 
 #[test]
 fn the_name_of_a_secret_is_no_leak() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write(
         "mail/stack.yml",
         format!(
@@ -53,7 +53,7 @@ fn the_name_of_a_secret_is_no_leak() {
 
 #[test]
 fn switches_options_and_commands_in_a_script_are_no_leaks() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write(
         "stack.yml",
         format!("{STACK}    configs: [start]\nconfigs: {{start: {{file: start}}}}\n"),

@@ -3,10 +3,10 @@
 use std::fs;
 use std::process::Stdio;
 
-use super::{NODES, Repository, STACK};
+use super::{NODES, Repository, STACK, committed, committed_with};
 
 fn names(repository: &Repository) -> Vec<String> {
-    let entries = fs::read_dir(repository.path("")).unwrap();
+    let entries = fs::read_dir(repository.file("")).unwrap();
     let mut names: Vec<_> =
         entries.map(|it| it.unwrap().file_name().into_string().unwrap()).collect();
     names.sort();
@@ -15,7 +15,7 @@ fn names(repository: &Repository) -> Vec<String> {
 
 #[test]
 fn named_pipes_and_devices_never_block() {
-    let repository = Repository::new();
+    let repository = committed();
     let objects = "    env_file: absent.env\n    secrets: [key]\nsecrets: {key: {file: key.txt}}\n";
     repository.write("stack.yml", format!("{STACK}{objects}"));
     repository.write("key.txt", "x");
@@ -34,7 +34,7 @@ fn named_pipes_and_devices_never_block() {
 
 #[test]
 fn ignore_files_apply_as_in_git() {
-    let repository = Repository::new();
+    let repository = committed();
     for name in ["a/stack.yml", "b/stack.yml", "b/c/stack.yml", "d/stack.yml", "e/stack.yml"] {
         repository.write(name, STACK);
     }
@@ -43,14 +43,14 @@ fn ignore_files_apply_as_in_git() {
     repository.write("b/c/.gitignore", "!stack.yml\n");
     repository.write(".git/info/exclude", "d/\n");
     repository.write(".ignore", "e\n");
-    let (files, _) = swarm_plan::disk::walk::files(&repository.path(""));
+    let (files, _) = swarm_plan::disk::walk::files(&repository.file(""));
     let stacks: Vec<_> = files.iter().filter(|it| it.ends_with("stack.yml")).collect();
     assert_eq!(stacks, ["b/c/stack.yml", "stack.yml"]);
 }
 
 #[test]
 fn a_failed_write_leaves_nothing_behind() {
-    let repository = Repository::new();
+    let repository = committed();
     let broken = STACK.replace("2}", "\"2\"}");
     for command in
         ["init", "check --fix --unsafe-fixes", "diff --git HEAD -c stack.yml -o changes.json"]
@@ -68,7 +68,7 @@ fn a_failed_write_leaves_nothing_behind() {
 
 #[test]
 fn an_interrupted_fix_leaves_no_temporary_file() {
-    let repository = Repository::new();
+    let repository = committed();
     let broken = STACK.replace("2}", "\"2\"}");
     let stacks: Vec<_> = (0..200).map(|it| format!("stack-{it}.yml")).collect();
     for name in &stacks {
@@ -100,7 +100,7 @@ fn tracked_secrets_are_found_in_every_kind_of_repository() {
         ("", "git update-index --index-version 4"),
         ("--separate-git-dir ../git", ""),
     ] {
-        let repository = Repository::with_options(options);
+        let repository = committed_with(options);
         let secret = "    secrets: [key]\nsecrets: {key: {file: keys/größe.txt}}\n";
         repository.write("stack.yml", format!("{STACK}{secret}"));
         repository.write("keys/größe.txt", "Kx9-vTq27LmW");
@@ -114,7 +114,7 @@ fn tracked_secrets_are_found_in_every_kind_of_repository() {
 
 #[test]
 fn a_preview_shows_only_the_lines_that_a_fix_changes() {
-    let repository = Repository::new();
+    let repository = committed();
     for (line, fix) in [("container_name: db", "-    container_name: db"), ("tty: \"true\"", "")] {
         let rest = "    secrets: [pg_password]\nsecrets:\n  pg_password: {external: true}\n";
         let mistake = if fix.is_empty() { STACK.replace("2}", "\"2\"}") } else { STACK.to_owned() };
@@ -128,7 +128,7 @@ fn a_preview_shows_only_the_lines_that_a_fix_changes() {
 
 #[test]
 fn millions_of_replicas_are_refused_by_name() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("nodes.yml", NODES);
     for replicas in ["4000000", "9223372036854775807"] {
         repository.write("stack.yml", STACK.replace("2}", &format!("{replicas}}}")));

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{Repository, STACK, both};
+use super::{Repository, STACK, both, committed};
 
 fn check(repository: &Repository) -> String {
     let said = repository.shell("ulimit -v 1048576; exec swarm-plan check stack.yml");
@@ -12,7 +12,7 @@ fn check(repository: &Repository) -> String {
 
 #[test]
 fn a_huge_file_gets_one_error() {
-    let repository = Repository::new();
+    let repository = committed();
     for (rest, message) in [
         (format!("x-a: [{}]", "1,".repeat(11_000_000)), "more than a million"),
         ("#\n".repeat(1_100_000), "more than a million"),
@@ -26,7 +26,7 @@ fn a_huge_file_gets_one_error() {
 
 #[test]
 fn a_policy_has_a_limit_of_work() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("swarm-plan.toml", "[[policies]]\nid = \"own\"\nschema = \"own.json\"\n");
     let twice = |at: usize| json!({ "allOf": vec![json!({ "$ref": format!("#/$defs/{at}") }); 2] });
     let mut doubling: Map<String, Value> =
@@ -46,7 +46,7 @@ fn a_policy_has_a_limit_of_work() {
 
 #[test]
 fn an_env_file_has_a_limit_of_lines() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("stack.yml", format!("{STACK}    env_file: web.env\n"));
     repository.write("web.env", "A=1\n".repeat(100_001));
     let said = check(&repository);
@@ -55,14 +55,14 @@ fn an_env_file_has_a_limit_of_lines() {
 
 #[test]
 fn a_large_stack_file_is_found() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("stack.yml", format!("{STACK}    imaeg: a\n#{}", "x".repeat(2 << 20)));
     assert!(both(&repository.shell("swarm-plan check")).contains("unknown key `imaeg`"));
 }
 
 #[test]
 fn the_settings_have_a_limit_of_size() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("swarm-plan.toml", format!("given = [{}]", "1,".repeat(3 << 20)));
     assert!(check(&repository).contains("larger than the 4 MiB"));
 }

@@ -1,6 +1,6 @@
 //! Files outside the repository are read, but not quoted or changed.
 
-use super::{NODES, Repository, STACK, both};
+use super::{NODES, Repository, STACK, both, committed};
 
 const COMMANDS: [&str; 7] = [
     "check --show all",
@@ -14,7 +14,7 @@ const COMMANDS: [&str; 7] = [
 
 /// Returns a repository with files around it that all contain `canary`.
 fn repository() -> Repository {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("nodes.yml", NODES);
     repository.commit();
     for (name, text) in [

@@ -1,6 +1,6 @@
 //! The findings of a policy do not depend on a hidden value.
 
-use super::{Repository, STACK};
+use super::{STACK, committed};
 
 /// Returns a schema that applies `test` to every value and key of a service.
 fn everywhere(test: &str) -> String {
@@ -12,7 +12,7 @@ fn everywhere(test: &str) -> String {
 
 #[test]
 fn a_policy_cannot_tell_hidden_values_apart() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("swarm-plan.toml", "[[policies]]\nid = \"own\"\nschema = \"own.json\"\n");
     repository.write("inside.env", "API_TOKEN\n");
     let schemas = [

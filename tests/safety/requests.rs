@@ -1,10 +1,10 @@
 //! No request contains a secret variable or text from outside the repository.
 
-use super::{Repository, Servers, both};
+use super::{Servers, both, committed};
 
 #[test]
 fn an_image_with_a_hidden_value_is_listed_and_not_looked_up() {
-    let (repository, servers) = (Repository::new(), Servers::start());
+    let (repository, servers) = (committed(), Servers::start());
     let registry = &servers.registry.address;
     let stacks =
         "[[stacks]]\nname = \"shop\"\nfiles = [\"stack.yml\"]\nenv-files = [\"../other.env\"]\n";

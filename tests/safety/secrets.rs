@@ -7,7 +7,7 @@ use swarm_plan::cluster::snapshot::Snapshot;
 use swarm_plan::source::SourceId;
 use swarm_plan::yaml::{self, Node};
 
-use super::{NODES, Repository, STACK, Servers, both, finish};
+use super::{NODES, Repository, STACK, Servers, both, committed};
 use crate::engine::{Server, engine};
 use crate::support::{CommandOutput, Dice, formats_of, number};
 
@@ -98,7 +98,9 @@ fn secret(dice: &mut Dice, separator: &str) -> (String, Vec<String>) {
 }
 
 fn run_with_token(repository: &Repository, arguments: &str, token: &str) -> CommandOutput {
-    finish(repository.command(&format!("exec swarm-plan {arguments}")).env("TOKEN", token))
+    CommandOutput::of(
+        repository.command(&format!("exec swarm-plan {arguments}")).env("TOKEN", token),
+    )
 }
 
 /// Each position is tried with one random format of each command, and groups of positions with all formats.
@@ -106,7 +108,7 @@ fn run_with_token(repository: &Repository, arguments: &str, token: &str) -> Comm
 /// `ALL_FORMATS=1` tries every position with every format, and `SEED` picks other secrets.
 #[test]
 fn a_secret_in_any_position_appears_in_no_format() {
-    let (repository, servers) = (Repository::new(), Servers::start());
+    let (repository, servers) = (committed(), Servers::start());
     let registry = &servers.registry.address;
     let full = &FULL.replace("image: \"", &format!("image: \"{registry}/"));
     for (name, text) in
@@ -177,7 +179,7 @@ fn a_secret_in_any_position_appears_in_no_format() {
 
 #[test]
 fn secrets_without_digits_and_from_env_files_are_hidden() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("stack.yml", format!("{STACK}    cap_add: [\"x${{DB_PASSWORD}}\"]\n"));
     for value in ["zebrafish", "Kolibri", "häßlichgrün", "908172635"] {
         repository.write("prod.env", format!("DB_PASSWORD={value}\n"));
@@ -191,7 +193,7 @@ fn secrets_without_digits_and_from_env_files_are_hidden() {
 
 #[test]
 fn a_password_that_is_a_public_word_leaves_the_report_intact() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write(
         "stack.yml",
         format!("{STACK}    environment: [\"DB_PASSWORD=$TOKEN\"]\n    imaeg: x\n"),
@@ -208,7 +210,7 @@ fn a_password_that_is_a_public_word_leaves_the_report_intact() {
 
 #[test]
 fn output_that_is_deployed_keeps_its_secrets() {
-    let repository = Repository::new();
+    let repository = committed();
     let token = "Qbcdfghj2Kmnpqrs3";
     repository.write("stack.yml", format!("{STACK}    environment: [\"A=$TOKEN\"]\n# {token}\n"));
     for arguments in ["config", "specs", "check --fix - < stack.yml"] {
@@ -219,12 +221,12 @@ fn output_that_is_deployed_keeps_its_secrets() {
 #[cfg(target_os = "linux")]
 #[test]
 fn config_and_specs_hide_secrets_in_a_terminal() {
-    let repository = Repository::new();
+    let repository = committed();
     let token = "Qbcdfghj2Kmnpqrs3";
     repository.write("stack.yml", format!("{STACK}    environment: [\"A=$TOKEN\"]\n"));
     let in_terminal = |arguments: &str| {
         let script = format!("script -qec 'swarm-plan {arguments}' /dev/null");
-        finish(repository.command(&script).env("TOKEN", token)).out
+        CommandOutput::of(repository.command(&script).env("TOKEN", token)).out
     };
     for command in ["config", "specs"] {
         let hidden = in_terminal(command);
@@ -242,7 +244,7 @@ fn task_errors_in_watch_lose_the_secrets_of_their_service() {
     let server = Server::start(engine(swarm));
     for format in ["human", "json"] {
         let arguments = format!("watch shop -H {} --format {format}", server.socket());
-        let output = both(&Repository::new().run(&arguments));
+        let output = both(&committed().run(&arguments));
         assert!(output.contains("unknown capability"), "{output}");
         assert!(!output.to_lowercase().contains("kx9vtq27lmw"), "{output}");
     }
@@ -268,7 +270,7 @@ fn task_errors_in_a_snapshot_lose_the_secrets_of_their_service() {
 
 #[test]
 fn errors_about_the_settings_hide_secrets() {
-    let repository = Repository::new();
+    let repository = committed();
     for settings in [
         "password = \"Kx9vTq27LmWz4\"",
         "DB_PASSWORD=Kx9vTq27LmWz4",

@@ -2,11 +2,11 @@
 
 use serde_json::Value;
 
-use super::{NODES, Repository, STACK, both};
+use super::{NODES, STACK, both, committed};
 
 #[test]
 fn no_line_starts_a_workflow_command() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("nodes.yml", NODES);
     for line in [
         r#""a\n::error::forged\n": 1"#,
@@ -30,7 +30,7 @@ fn no_line_starts_a_workflow_command() {
 
 #[test]
 fn a_file_name_does_not_start_a_workflow_command() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("::error::stack.yml", format!("{STACK}    imaeg: x\n"));
     let out = repository.run("check --format short ::error::stack.yml").out;
     assert!(out.starts_with(r"\u{3a}:error::stack.yml:"), "{out}");
@@ -40,7 +40,7 @@ fn a_file_name_does_not_start_a_workflow_command() {
 
 #[test]
 fn json_keeps_the_value_of_an_escaped_command() {
-    let repository = Repository::new();
+    let repository = committed();
     repository.write("stack.yml", format!("{STACK}    \"##[error]\": x\n"));
     let out = repository.run("check --format json").out;
     assert!(!out.contains("##["), "{out}");

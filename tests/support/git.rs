@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
-use crate::support::Folder;
+use crate::support::Repository;
 
 /// Runs Git in a directory, and panics if it fails.
 pub fn git(folder: &Path, args: &[&str]) {
@@ -19,9 +19,15 @@ pub fn commit(folder: &Path) {
 }
 
 /// Creates a repository whose branch `main` has one commit with these files.
-pub fn repository(files: &[(&str, &str)]) -> Folder {
-    let folder = Folder::with(files);
+pub fn repository(files: &[(&str, &str)]) -> Repository {
+    let folder = Repository::with(files);
     git(folder.path(), &["init", "--quiet", "--initial-branch", "main"]);
     commit(folder.path());
     folder
+}
+
+impl Repository {
+    pub fn commit(&self) {
+        commit(self.path());
+    }
 }

@@ -2,8 +2,8 @@
 
 mod dice;
 mod examples;
-mod folder;
 mod git;
+mod repository;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -31,8 +31,8 @@ use swarm_plan::swarm::convert::{self, Existing};
 
 pub use dice::Dice;
 pub use examples::examples;
-pub use folder::{CommandOutput, Folder};
 pub use git::{commit, git, repository};
+pub use repository::{CommandOutput, Repository};
 
 pub fn root() -> PathBuf {
     env!("CARGO_MANIFEST_DIR").into()

@@ -8,12 +8,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
-use crate::support::Folder;
+use crate::support::Repository;
 use crate::swarm::docker::{Swarm, list, text};
 use crate::swarm::registry::Registry;
 
 /// Runs the program against the lab, and returns its exit code and its output as one line.
-fn run(swarm: &Swarm, folder: &Folder, words: &str) -> (i32, String) {
+fn run(swarm: &Swarm, folder: &Repository, words: &str) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
     command.args(words.split(' ')).current_dir(folder.path());
     let done = command
@@ -45,7 +45,7 @@ fn nodes_with_tasks(swarm: &Swarm) -> Vec<String> {
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
 fn an_update_moves_a_database_away_from_its_volume() {
-    let (swarm, folder) = (Swarm::of_the_lab(), Folder::with(&[]));
+    let (swarm, folder) = (Swarm::of_the_lab(), Repository::with(&[]));
     let stack = |round: u32| {
         format!(
             "services:\n  db:\n    image: lab/busybox:1\n    environment: {{ROUND: '{round}'}}\n    \
@@ -113,7 +113,7 @@ fn a_deploy_during_an_outage_of_the_registry_takes_the_service_down() {
     let address = forward(&registry.address, is_down.clone());
     let stack =
         format!("services: {{db: {{image: '{address}/outage:1', stop_grace_period: 1s}}}}\n");
-    let folder = Folder::with(&[("stack.yml", &stack)]);
+    let folder = Repository::with(&[("stack.yml", &stack)]);
     let deploy = || {
         swarm
             .deploy_with("shop", &folder.path().join("stack.yml"), &["--resolve-image=always"])
@@ -149,7 +149,7 @@ fn a_rollback_to_the_version_of_the_files_is_no_failure() {
              deploy: {{replicas: 2, update_config: {{failure_action: rollback}}}}\n"
         )
     };
-    let folder = Folder::with(&[
+    let folder = Repository::with(&[
         ("before.yml", &stack("lab/busybox:1")),
         ("after.yml", &stack("lab/crash:1")),
     ]);
@@ -167,5 +167,5 @@ fn a_rollback_to_the_version_of_the_files_is_no_failure() {
         "{out}"
     );
     assert_eq!(run(&swarm, &folder, "watch -c after.yml shop").0, 1);
-    assert_eq!(run(&swarm, &Folder::with(&[]), "watch shop").0, 1);
+    assert_eq!(run(&swarm, &Repository::with(&[]), "watch shop").0, 1);
 }

@@ -4,21 +4,21 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use crate::support::{Folder, root};
+use crate::support::{Repository, root};
 use crate::swarm::docker::Swarm;
 
 const IMAGE: &str = "image: lab/busybox:1, stop_signal: SIGKILL";
 const DEPLOY: &str = "docker stack deploy --detach=true --resolve-image never -c stack.yml";
 
-/// A directory in which commands run against the lab's manager.
-struct Project<'a> {
+/// Runs commands in a repository against the lab's manager.
+struct Operator<'a> {
     swarm: &'a Swarm,
-    folder: Folder,
+    folder: Repository,
 }
 
-impl<'a> Project<'a> {
+impl<'a> Operator<'a> {
     fn new(swarm: &'a Swarm) -> Self {
-        Self { swarm, folder: Folder::with(&[]) }
+        Self { swarm, folder: Repository::with(&[]) }
     }
 
     /// Runs a command, and returns its exit code and output.
@@ -68,7 +68,7 @@ impl<'a> Project<'a> {
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
 fn watch_reports_a_job_that_is_out_of_attempts() {
     let swarm = Swarm::of_the_lab();
-    let project = Project::new(&swarm);
+    let project = Operator::new(&swarm);
     let policy = "{condition: on-failure, max_attempts: 2, delay: 1s}";
     project.write_service(&format!(
         "{IMAGE}, command: [\"false\"], deploy: {{mode: replicated-job, restart_policy: {policy}}}"
@@ -82,7 +82,7 @@ fn watch_reports_a_job_that_is_out_of_attempts() {
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
 fn watch_counts_the_old_tasks_of_a_paused_start_first_update() {
     let swarm = Swarm::of_the_lab();
-    let project = Project::new(&swarm);
+    let project = Operator::new(&swarm);
     let deploy = "deploy: {replicas: 2, update_config: {order: start-first}}";
     project.deploy("first", &format!("{IMAGE}, {deploy}"));
     project.write_service(&format!("image: 127.0.0.1:5999/none:1, {deploy}"));
@@ -95,7 +95,7 @@ fn watch_counts_the_old_tasks_of_a_paused_start_first_update() {
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
 fn a_task_on_a_dead_node_is_not_counted() {
     let swarm = Swarm::of_the_lab();
-    let project = Project::new(&swarm);
+    let project = Operator::new(&swarm);
     let workers = "placement: {constraints: [node.role == worker]}, restart_policy: {delay: 1s}";
     project.deploy("dead", &format!("{IMAGE}, deploy: {{{workers}}}"));
     let node = swarm.tasks().into_iter().find(|it| it.service == "dead_web").unwrap().node.unwrap();
@@ -128,7 +128,7 @@ fn a_task_on_a_dead_node_is_not_counted() {
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
 fn deploying_an_exported_stack_restarts_no_task() {
     let swarm = Swarm::of_the_lab();
-    let project = Project::new(&swarm);
+    let project = Operator::new(&swarm);
     project.folder.write("site.conf", "site");
     project.folder.write(
         "stack.yml",
@@ -187,7 +187,7 @@ configs:
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
 fn repository_diff_reports_drift_and_outages() {
     let swarm = Swarm::of_the_lab();
-    let project = Project::new(&swarm);
+    let project = Operator::new(&swarm);
     let web = "image: \"lab/busybox:${TAG}\", stop_signal: SIGKILL, configs: [site]";
     let stack = format!("services:\n  web: {{{web}}}\nconfigs:\n  site: {{file: site.conf}}\n");
     project.folder.write("stack.yml", stack);

@@ -1,0 +1,7 @@
+//! Which files of a repository are stacks, and how they are grouped.
+
+mod files;
+#[cfg(unix)]
+mod overrides;
+#[cfg(unix)]
+mod repositories;
