@@ -126,6 +126,7 @@ fn sign_of_finding(finding: &Diagnostic, is_new: bool, is_idle: bool) -> DeployS
         (Severity::Error, Stops::Tasks) if is_certain && is_idle && !is_new => DeploySign::Risk,
         (Severity::Error, Stops::Deploy | Stops::Tasks) if is_certain => DeploySign::Fails,
         (_, Stops::Deploy | Stops::Tasks) if !is_certain && !is_idle => DeploySign::Risk,
+        _ if entry.is_some_and(|it| it.traits.is_of_conflict) => DeploySign::Risk,
         _ if is_new && !is_of_nodes => DeploySign::Risk,
         _ => DeploySign::Works,
     }

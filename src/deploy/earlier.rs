@@ -31,7 +31,7 @@ struct Identity {
 
 /// A reason to take two stacks for versions of each other.
 #[derive(Clone, Copy)]
-enum Evidence {
+enum Likeness {
     NameAndFiles,
     /// Both deploys give the same name.
     KnownName,
@@ -41,7 +41,7 @@ enum Evidence {
     Name,
 }
 
-impl Evidence {
+impl Likeness {
     /// The parts that must be equal.
     fn key(self, stack: &Identity) -> (&str, &[String]) {
         match self {
@@ -130,7 +130,7 @@ impl EarlierProject {
         let earlier: Vec<Identity> = self.project.stacks.iter().map(identity).collect();
         let mut matches = vec![None; today.len()];
         for evidence in
-            [Evidence::NameAndFiles, Evidence::KnownName, Evidence::Files, Evidence::Name]
+            [Likeness::NameAndFiles, Likeness::KnownName, Likeness::Files, Likeness::Name]
         {
             let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
             for &index in &self.unmatched {

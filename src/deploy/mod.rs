@@ -40,7 +40,7 @@ use crate::deploy::neighbors::Created;
 use crate::deployers::{Flags, Method};
 use crate::disk;
 use crate::project::{
-    Configuration, Deployment, Origin, Project, Route, SettingsFile, deployed_by,
+    Configuration, Deployment, Evidence, Origin, Project, Route, SettingsFile, deployed_by,
 };
 use crate::settings::Levels;
 use crate::stack::environment::Given;
@@ -65,8 +65,11 @@ pub(crate) struct StackDeploy {
     pub given: Given,
     /// The inputs that cannot be seen from the repository.
     pub unknown: Unknown,
-    /// The evidence that the stack is deployed; `None` if the user names it.
+    /// The place of the evidence for the stack; `None` if the user names it.
     pub from: Option<Origin>,
+    pub evidence: Evidence,
+    /// The one-based line of the comment in the last stack file that describes the deploy.
+    pub comment: Option<usize>,
     /// The absolute path of the repository, where the paths in `method` start.
     pub root: PathBuf,
     /// The tool that deploys, and what the repository tells it.
@@ -129,6 +132,8 @@ impl StackDeploy {
             root: project.root.clone(),
             method: facts.method,
             routes: facts.routes,
+            evidence: facts.evidence,
+            comment: facts.comment,
             from: Some(stack.from.clone()),
             ..Self::default()
         };
@@ -207,7 +212,7 @@ impl StackDeploy {
 
     /// The script or list that deploys the stack, as a path from the repository's root.
     pub(crate) fn script(&self) -> Option<&str> {
-        self.from.as_ref().and_then(deployed_by)
+        self.from.as_ref().and_then(deployed_by).filter(|_| self.evidence == Evidence::Deployed)
     }
 
     /// The name of the stack, or the guess that replaces it.

@@ -114,11 +114,16 @@ pub(crate) fn introduce(
     let members = homes.iter().zip(&all).zip(mentions).map(|((home, deploy), (networks, _))| {
         // The commands of a document are only examples.
         let routes = if home.by.is_some() { &deploy.routes[..] } else { &[] };
-        Member { home, routes, may_share_network: networks && has_external }
+        Member {
+            home,
+            routes,
+            may_share_network: networks && has_external,
+            evidence: deploy.evidence,
+        }
     });
     let members: Vec<Member> = members.collect();
     let mut footprints: BTreeMap<usize, Footprint> = BTreeMap::new();
-    let related = related_stacks(&members, deploys.len(), |indices| {
+    let related = related_stacks(&members, deploys.len(), false, |indices| {
         let loaded = in_parallel(indices.to_vec(), |index| {
             load(all[index], index < deploys.len(), workspace)
         });
@@ -131,9 +136,11 @@ pub(crate) fn introduce(
     let swarm = Swarms::new(&all, &members, footprints);
     let found: Vec<_> =
         (0..deploys.len()).map(|it| (swarm.created(it), swarm.reserved(it))).collect();
-    for ((deploy, neighbors), (created, reserved)) in deploys.iter_mut().zip(related).zip(found) {
+    for ((deploy, neighbors), (created, reserved)) in
+        deploys.iter_mut().zip(related.neighbors).zip(found)
+    {
         (deploy.created_earlier, deploy.reserved) = (Arc::new(created), reserved);
-        deploy.neighbors = Arc::new(Neighbors(neighbors.into_iter().map(|it| it.1).collect()));
+        deploy.neighbors = Arc::new(Neighbors(neighbors));
     }
     loaded
 }

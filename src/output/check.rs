@@ -14,6 +14,7 @@ use crate::output::{
     Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask, not_checked,
     pull_request, sarif, short,
 };
+use crate::project::Evidence;
 use crate::source::{SourceId, Span, clean};
 
 /// The results and display options that a format needs to write a report.
@@ -45,8 +46,8 @@ pub struct CheckView<'a> {
 /// grow.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CheckExtras<'a> {
-    /// The tool that deploys each stack.
-    pub tools: &'a [Tool],
+    /// The tool that deploys each stack, and the evidence for the stack.
+    pub tools: &'a [(Tool, Evidence)],
     pub not_checked: &'a NotChecked,
 }
 

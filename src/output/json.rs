@@ -12,6 +12,7 @@ use crate::output::fingerprint::fingerprints;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::{About, CheckView, place};
+use crate::project::Evidence;
 use crate::secrecy::escape::write_json;
 use crate::sentence::Sentence;
 use crate::source::{Sources, Span};
@@ -44,6 +45,9 @@ struct Stack<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(extend("enum" = crate::settings::schema::tool_names())))]
     deployed_with: Option<&'static str>,
+    /// How sure it is that the stack exists. `from` has the place.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    evidence: Option<Evidence>,
 }
 
 #[derive(Serialize)]
@@ -156,7 +160,8 @@ pub(super) fn write(
     let version = env!("CARGO_PKG_VERSION");
     let stack = |(index, about): (usize, _)| Stack {
         about,
-        deployed_with: extras.and_then(|it| it.tools.get(index)).map(|it| it.name()),
+        deployed_with: extras.and_then(|it| it.tools.get(index)).map(|it| it.0.name()),
+        evidence: extras.and_then(|it| it.tools.get(index)).map(|it| it.1),
     };
     let stacks = report.about.iter().copied().enumerate().map(stack).collect();
     let not_checked = extras.map(|it| it.not_checked);

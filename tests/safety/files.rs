@@ -134,7 +134,7 @@ fn millions_of_replicas_are_refused_by_name() {
         repository.write("stack.yml", STACK.replace("2}", &format!("{replicas}}}")));
         for command in ["plan", "diff --git HEAD -n nodes.yml"] {
             let said = repository.run(command);
-            assert!(said.code == 2 && said.err.contains("`shop_web`"), "{command}: {said:?}");
+            assert!(said.code == 2 && said.err.contains("`work_web`"), "{command}: {said:?}");
         }
     }
 }

@@ -88,7 +88,7 @@ impl Repository {
 
     /// Runs the program with the arguments between the spaces of `words`.
     pub fn run(&self, words: &str) -> CommandOutput {
-        CommandOutput::of(self.program(PROGRAM).args(words.split(' ')))
+        CommandOutput::of(self.program(PROGRAM).args(words.split_whitespace()))
     }
 
     /// Runs the program with `--format json`. Panics unless it exits with 0 or 1.

@@ -10,6 +10,7 @@ use crate::diagnostic::Diagnostic;
 use crate::found::place;
 use crate::hidden::{Clues, Hidden};
 use crate::output::{About, Checked};
+use crate::project::Evidence;
 use crate::source::{Sources, Span};
 use crate::suppression::Silenced;
 
@@ -19,6 +20,7 @@ pub(super) struct CheckedStack {
     pub(super) about: About,
     /// The program that deploys the stack.
     pub(super) tool: Tool,
+    pub(super) evidence: Evidence,
     pub(super) not_checked: NotChecked,
     sources: Sources,
     pub(super) diagnostics: Vec<Diagnostic>,
@@ -56,6 +58,7 @@ impl CheckedStack {
         Self {
             about: inputs.deploy.about(),
             tool: inputs.deploy.method.tool(),
+            evidence: inputs.deploy.evidence,
             not_checked,
             sources,
             diagnostics,

@@ -183,7 +183,7 @@ fn write(
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
     let format = CheckFormat::from(args.format);
-    let tools: Vec<_> = checked.iter().map(|it| it.tool).collect();
+    let tools: Vec<_> = checked.iter().map(|it| (it.tool, it.evidence)).collect();
     let is_brief = format == CheckFormat::Human && global.quiet;
     let gaps = checked.iter().map(|it| &it.not_checked).chain([skipped]).filter(|_| !is_brief);
     let mut gaps: NotChecked = gaps.collect();

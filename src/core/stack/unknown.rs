@@ -75,7 +75,7 @@ impl UnknownValues {
 pub enum Partial {
     /// The deploy also reads this file, which is downloaded, generated or absent.
     MissingFile(String),
-    /// No deploy command names the stack, and this file supplies something that it lacks.
+    /// No command gives the files to Docker as they are, and this file supplies something that it lacks.
     SuppliedBy(String),
     /// The deploy could not be followed to its end. The string is a clause that says why.
     Unread(String),
@@ -89,7 +89,7 @@ impl Partial {
                 format!("the deploy also reads `{path}`, which is not in the repository")
             }
             Self::SuppliedBy(path) => {
-                format!("no command deploys this file, and `{path}` may complete it")
+                format!("no command deploys this file alone, and `{path}` may complete it")
             }
             Self::Unread(reason) => reason.clone(),
         }

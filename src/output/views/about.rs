@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use crate::deploy::StackDeploy;
 use crate::output::About;
-use crate::project::Origin;
+use crate::project::{Evidence, Origin};
 
 impl StackDeploy {
     /// The description of the stack in reports.
@@ -17,8 +17,17 @@ impl StackDeploy {
             given: self.given.names.iter().cloned().collect(),
             from: match &self.from {
                 None => "named by the user".to_owned(),
-                Some(Origin::Look) => "looks like a stack".to_owned(),
-                Some(Origin::Deployed { path, line }) => format!("deployed by {path}:{line}"),
+                Some(Origin::Look) => match self.files.last().zip(self.comment) {
+                    Some((file, line)) => format!("described in {}:{line}", shown(file)),
+                    None => "looks like a stack".to_owned(),
+                },
+                Some(Origin::Deployed { path, line }) => match self.evidence {
+                    Evidence::Deployed => format!("deployed by {path}:{line}"),
+                    Evidence::Described => format!("described in {path}:{line}"),
+                    Evidence::Resembles => {
+                        format!("looks like a stack, and is named in {path}:{line}")
+                    }
+                },
                 Some(Origin::Settings { path, line }) => format!("listed in {path}:{line}"),
             },
         }

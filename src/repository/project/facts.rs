@@ -1,14 +1,17 @@
 //! Facts about a discovered stack for which the public [`Deployment`] has no fields.
 
 use crate::deployers::Method;
-use crate::project::Route;
 use crate::project::deployment::Deployment;
 use crate::project::shell::Processing;
+use crate::project::{Evidence, Route};
 use crate::stack::unknown::Unknown;
 
 /// How a stack is deployed, and which inputs of that deploy are unknown.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DeployFacts {
+    pub(crate) evidence: Evidence,
+    /// The one-based line of the comment in the last stack file that describes the deploy.
+    pub(crate) comment: Option<usize>,
     /// The unknown inputs of the deploy. Empty for a stack that the settings list.
     pub(crate) unknown: Unknown,
     /// The tool, its flags and the variables that it sets.

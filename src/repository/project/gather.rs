@@ -1,11 +1,9 @@
-//! Merges duplicate stacks and adds their env files, given variables and generated files.
+//! Adds env files, given variables and generated files to a stack.
 
-use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
 
 use crate::deployers::Method;
 use crate::project::deployment::{Deployment, Origin};
-use crate::project::facts::Discovered;
 use crate::project::path;
 use crate::project::script_facts::ScriptFacts;
 use crate::project::tree::Tree;
@@ -14,65 +12,6 @@ use crate::project::writes;
 
 /// Suffixes that mark an example of an env file.
 const EXAMPLES: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
-
-/// Returns each stack once, sorted by files. The flag marks a stack
-/// from a document, which counts only if no script deploys the same files.
-pub(super) fn distinct(world: &World, found: Vec<(Discovered, bool)>) -> Vec<Discovered> {
-    let from_scripts = found.iter().filter(|(_, is_document)| !is_document);
-    let scripted: FxHashSet<String> =
-        from_scripts.flat_map(|(found, _)| found.stack.files.clone()).collect();
-    let mut kept: Vec<Discovered> = Vec::new();
-    for (new, is_document) in found {
-        if is_document && new.stack.files.iter().all(|it| scripted.contains(it)) {
-            continue;
-        }
-        match kept.iter_mut().find(|old| is_same(world, old, &new)) {
-            Some(old) => merge(old, new),
-            None => kept.push(new),
-        }
-    }
-    kept.sort_by(|Discovered { stack: a, .. }, Discovered { stack: b, .. }| {
-        (&a.files, &a.name, &a.env_files).cmp(&(&b.files, &b.name, &b.env_files))
-    });
-    kept
-}
-
-/// Returns whether two commands deploy the same stack, although one may show less of the deploy.
-fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
-    let (a, b) = (&one.stack, &other.stack);
-    let is_subset = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
-    let target = |it: &Discovered| it.facts.routes.iter().find_map(|it| it.target.clone());
-    let is_used = |name: &String| {
-        let mut files = a.files.iter().map(|it| world.stack_files.get(it));
-        files.any(|it| it.is_none_or(|it| it.is_unread || it.variables.contains(name)))
-    };
-    let differs = |(name, value): (&String, &String)| {
-        other.facts.method.variables.get(name).is_some_and(|it| it != value) && is_used(name)
-    };
-    a.files == b.files
-        && (a.name == b.name || a.name.is_none() || b.name.is_none())
-        && (is_subset(&a.env_files, &b.env_files) || is_subset(&b.env_files, &a.env_files))
-        && target(one).zip(target(other)).is_none_or(|(a, b)| a == b)
-        && !one.facts.method.variables.iter().any(differs)
-}
-
-fn merge(kept: &mut Discovered, Discovered { stack: new, facts, processing }: Discovered) {
-    kept.processing.then(&processing);
-    let old = &mut kept.stack;
-    old.given.names.extend(new.given.names);
-    old.given.others |= new.given.others;
-    if old.name.is_none() {
-        old.name = new.name;
-        old.from = new.from;
-    }
-    if old.env_files.len() < new.env_files.len() {
-        old.env_files = new.env_files;
-    }
-    kept.facts.method.merge(facts.method);
-    kept.facts.routes.extend(facts.routes);
-    // If one command deploys just these files, they are a whole stack.
-    kept.facts.unknown.partial = facts.unknown.partial.and(kept.facts.unknown.partial.take());
-}
 
 /// Returns the directories that have an example env file, such as `.env.example`, `env.example` or
 /// `example.env`.

@@ -16,6 +16,7 @@ use crate::stack::loader::ComposeUse;
 use crate::yaml::{self, Node};
 
 /// The facts about the repository that the heuristics use.
+#[derive(Default)]
 pub(super) struct RepositoryContext {
     /// The directories that contain a deployed stack file.
     pub(super) folders: BTreeSet<String>,

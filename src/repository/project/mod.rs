@@ -8,7 +8,7 @@
 //! 1. **Read** the relevant files and classify them as stack files or scripts (`read`).
 //! 2. **Interpret** the scripts to find their deploy commands (`script`, `shell`).
 //! 3. **Resolve** the paths in those commands to stacks (`resolve`).
-//! 4. **Guess** which of the remaining files are stacks too (`heuristics`).
+//! 4. **Choose** among those, and the files that resemble stacks (`evidence`, `heuristics`).
 //! 5. **Complete** each stack with its env files, variables and generated files (`gather`).
 //! 6. **Record** which inputs of each deploy remain unknown (`unknown`).
 //!
@@ -16,6 +16,7 @@
 
 mod deployment;
 mod earlier;
+mod evidence;
 mod facts;
 mod gather;
 mod heuristics;
@@ -44,6 +45,7 @@ mod writes;
 pub use crate::compat::WithMade;
 pub use deployment::{Deployment, Found, LeftOut, Origin, Reason};
 pub use earlier::name_of;
+pub(crate) use evidence::Evidence;
 pub(crate) use facts::DeployFacts;
 pub use inventory::{Inventories, is_named_inventory};
 pub use neighbors::{Home, deployed_by, neighbors};
@@ -81,15 +83,19 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 
-    let (mut stacks, missing_bases) = resolve_deploys(&world, &facts);
+    let (commands, missing_bases) = resolve_deploys(&world, &facts);
 
-    // The context covers the whole repository, so that the guess for a file does not depend on
-    // which directories were requested.
-    let context = repository_context(&world, &facts, &stacks);
-    keep_requested(&mut world, &mut stacks);
-    let (guessed, mut left_out) =
-        guess_stacks(&world, &context, &stacks, &missing_bases, without_services);
-    stacks.extend(guessed.into_iter().map(Discovered::from));
+    let (mut context, mut left_out) = Default::default();
+    let mut stacks = evidence::choose(&mut world, commands, |world, chosen| {
+        // The context covers the whole repository, so that the guess for a file does not depend on
+        // which directories were requested.
+        context = repository_context(world, &facts, chosen);
+        keep_requested(world, chosen);
+        let guessed;
+        (guessed, left_out) =
+            guess_stacks(world, &context, chosen, &missing_bases, without_services);
+        guessed.into_iter().map(|it| with_comment(world, it)).collect()
+    });
 
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
@@ -99,7 +105,6 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
     let unreadable = facts.unreadable.iter().cloned();
     left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
 
-    stacks.sort_by(|a, b| a.stack.files.cmp(&b.stack.files));
     (stacks, left_out)
 }
 
@@ -133,7 +138,8 @@ fn interpret_scripts(
     let is_caller =
         |it: &&Script| script::starts(world, &it.text) || script::may_write(world, &it.text);
     let mut facts = ScriptFacts::default();
-    for script in scripts.iter().chain(possible_callers.iter().filter(is_caller)) {
+    let all = scripts.iter().chain(possible_callers.iter().filter(is_caller));
+    for script in all.filter(|it| !evidence::is_test(&it.path)) {
         script::find_deploys(world, script, &mut facts);
     }
     facts.drop_uncalled();
@@ -143,17 +149,17 @@ fn interpret_scripts(
 /// Maps each file that cannot be checked to the missing or generated file that it is deployed with.
 type MissingBases = BTreeMap<String, String>;
 
-/// Resolves the deploy commands to distinct stacks.
+/// Resolves the deploy commands to candidates for stacks.
 fn resolve_deploys(world: &World, facts: &ScriptFacts) -> (Vec<Discovered>, MissingBases) {
     let (mut stacks, mut missing_bases) = (Vec::new(), MissingBases::new());
     for deploy in &facts.deploys {
         let resolved = resolve::resolve(world, facts, deploy);
-        stacks.extend(resolved.deployments.into_iter().map(|it| (it, deploy.is_document)));
+        stacks.extend(resolved.deployments);
         for (files, missing) in resolved.incomplete {
             missing_bases.extend(files.into_iter().map(|it| (it, missing.clone())));
         }
     }
-    (gather::distinct(world, stacks), missing_bases)
+    (stacks, missing_bases)
 }
 
 /// Collects the facts about the repository that the heuristics need.
@@ -224,6 +230,20 @@ fn guess_stacks(
     left_out.extend(only_resources);
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
     (stacks, left_out)
+}
+
+/// Returns the candidate for files that resemble a stack. A comment in them may describe their deploy.
+fn with_comment(world: &World, stack: Deployment) -> Discovered {
+    let mut found = Discovered::from(stack);
+    let last = found.stack.files.last().and_then(|it| Some((it, world.stack_files.get(it)?)));
+    let comments = last.iter().flat_map(|(file, it)| it.comments.iter().map(move |it| (file, it)));
+    let mut own =
+        comments.filter(|(file, it)| it.files.iter().any(|it| path::name(it) == path::name(file)));
+    if let Some((_, comment)) = own.next() {
+        (found.facts.evidence, found.facts.comment) = (Evidence::Described, Some(comment.line));
+        found.stack.name = Some(comment.name.clone());
+    }
+    found
 }
 
 /// Adds env files, variables and generated files to each stack. If no deploy command has identified

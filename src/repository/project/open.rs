@@ -14,7 +14,7 @@ use crate::project::facts::Discovered;
 use crate::project::settings::{
     Configuration, NAME, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
-use crate::project::{DeployFacts, Deployment, LeftOut, Origin, Reason, Tree, discover};
+use crate::project::{DeployFacts, Deployment, Evidence, LeftOut, Origin, Reason, Tree, discover};
 use crate::settings::StackSetting;
 use crate::source::Files;
 use crate::stack::environment::Environment;
@@ -107,6 +107,7 @@ impl Project {
         let mut named: Vec<_> = named.map(Discovered::from).collect();
         project.left_out = left_out;
         for Discovered { stack, facts, .. } in &mut named {
+            facts.evidence = Evidence::Deployed;
             // Listing a stack does not discard the facts from its deploy command.
             for found in found.iter().filter(|it| it.stack.files == stack.files) {
                 stack.given.names.extend(found.stack.given.names.iter().cloned());
@@ -154,7 +155,11 @@ impl Project {
                 .any(|it| path.strip_prefix(&it.folder).is_ok_and(|path| globs(it).is_match(path)))
         };
         for Discovered { stack, facts, .. } in found {
-            if stack.files.iter().all(|file| taken.contains(file)) {
+            // An entry hides no deploy of its files under another name.
+            let is_other = facts.evidence == Evidence::Deployed
+                && stack.name.is_some()
+                && named.iter().all(|it| it.stack.name != stack.name);
+            if !is_other && stack.files.iter().all(|file| taken.contains(file)) {
                 continue;
             }
             if stack.files.iter().any(|file| matches_any(|it| &it.settings.exclude, file)) {

@@ -51,6 +51,19 @@ pub(super) fn ancestors(folder: &str) -> Vec<String> {
     found
 }
 
+/// The start of the paths that `mktemp` prints.
+const TEMPORARY: &str = "/tmp/tmp.";
+
+/// Returns the path that the `mktemp` at the byte offset `at` of a script prints.
+pub(super) fn temporary(at: usize) -> String {
+    format!("{TEMPORARY}{at}")
+}
+
+/// Returns whether a path is one that `mktemp` printed, or is below one.
+pub(super) fn is_temporary(path: &str) -> bool {
+    path.starts_with(TEMPORARY)
+}
+
 #[cfg(test)]
 mod tests {
     use super::{ancestors, join};

@@ -5,16 +5,17 @@ use std::collections::BTreeSet;
 
 use crate::disk::discover::kind_of;
 use crate::project::deployment::{Deployment, Origin};
+use crate::project::evidence::Evidence;
 use crate::project::facts::{DeployFacts, Discovered};
 use crate::project::heuristics;
 use crate::project::locate::{self, TEMPLATES};
 use crate::project::path;
-use crate::project::placeholder;
+use crate::project::placeholder::{self, Part};
 use crate::project::route::Route;
 use crate::project::script_facts::{DeployCommand, ScriptFacts, Wanted};
 use crate::project::shell::{Output, Processing, Source, is_name};
 use crate::project::stack_file::StackFile;
-use crate::project::world::{Among, Match, World, is_specific};
+use crate::project::world::{Among, Match, World, has_glob, is_specific};
 use crate::stack::environment::Given;
 use crate::stack::loader::{Loss, LostVariable};
 use crate::stack::unknown::Partial;
@@ -50,6 +51,8 @@ struct Reading {
     is_unusable: bool,
     /// Whether a program generates the deployed file from `files`.
     is_printed: bool,
+    /// Whether a file is in a temporary directory, which may hold the checkout of another repository.
+    is_elsewhere: bool,
 }
 
 pub(super) fn resolve(world: &World, facts: &ScriptFacts, deploy: &DeployCommand) -> Resolved {
@@ -64,8 +67,8 @@ pub(super) fn resolve(world: &World, facts: &ScriptFacts, deploy: &DeployCommand
         let lacks_base = it.is_unusable || reader.lacks_images(&it.files);
         if let Some(missing) = it.missing.clone().filter(|_| lacks_base) {
             resolved.incomplete.push((it.files, missing));
-        } else if !it.files.is_empty() {
-            resolved.deployments.push(reader.deployment(it));
+        } else if let Some(evidence) = reader.evidence(&it) {
+            resolved.deployments.push(reader.deployment(it, evidence));
         }
     }
     resolved
@@ -99,6 +102,11 @@ impl Resolver<'_, '_> {
             return self.printed(reading, output, depth + 1);
         }
         let found = self.stack_files(source, &wanted);
+        reading.is_elsewhere |= !found.is_empty()
+            && source
+                .folders
+                .first()
+                .is_some_and(|it| path::is_temporary(&path::join(it, &wanted)));
         if !found.is_empty() {
             let all = found.into_iter().map(|file| {
                 let mut reading = reading.clone();
@@ -131,6 +139,9 @@ impl Resolver<'_, '_> {
             && (self.world.stack_files.contains_key(&path) || self.is_read_as_it_is(&path))
         {
             return vec![Match { path, values: Vec::new() }];
+        }
+        if is_arbitrary(wanted) {
+            return Vec::new();
         }
         let mut found = self.find(source, wanted, Among::StackFiles);
         // A path that is all unknown matches any file, so it is no evidence for one that Swarm
@@ -276,9 +287,32 @@ impl Resolver<'_, '_> {
             || lines.any(|it| it.split_once('=').is_some_and(|(name, _)| is_name(name.trim())))
     }
 
-    fn deployment(&self, reading: Reading) -> Discovered {
+    /// Returns what the command shows about the files of a reading, or `None` if it shows nothing.
+    fn evidence(&self, reading: &Reading) -> Option<Evidence> {
         let deploy = self.deploy;
-        let mut facts = DeployFacts::default();
+        let has_signs = |it: &String| self.world.stack_files.get(it).is_some_and(|it| it.signs > 0);
+        let is_literal =
+            |text: &String| placeholder::settled(text).is_some_and(|it| !has_glob(&it));
+        match deploy.evidence {
+            _ if reading.files.is_empty() => None,
+            Evidence::Deployed if !reading.is_elsewhere => Some(Evidence::Deployed),
+            _ if !deploy.paths().all(|it| {
+                is_literal(it) || placeholder::is_known(path::name(it)) && !deploy.is_document
+            }) =>
+            {
+                None
+            }
+            Evidence::Described if !reading.is_elsewhere && deploy.name.iter().all(is_literal) => {
+                Some(Evidence::Described)
+            }
+            // The command still shows how files are combined that resemble a stack anyway.
+            _ => reading.files.iter().any(has_signs).then_some(Evidence::Resembles),
+        }
+    }
+
+    fn deployment(&self, reading: Reading, evidence: Evidence) -> Discovered {
+        let deploy = self.deploy;
+        let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
         facts.unknown.partial = self.partial(&reading);
         let mut trail = deploy.trail.clone();
         for (name, value) in &reading.values {
@@ -291,7 +325,10 @@ impl Resolver<'_, '_> {
         facts.routes.push(Route { target, run, position, branches: trail.branches });
         let is_filtered = !reading.processing.filters.is_empty();
         let name = deploy.name.as_ref().map(|it| placeholder::bind(it, &reading.values));
-        let name = name.as_deref().and_then(placeholder::settled).filter(|it| is_stack_name(it));
+        let name = name
+            .as_deref()
+            .and_then(placeholder::settled)
+            .filter(|it| is_stack_name(it) && evidence > Evidence::Resembles);
         let mut env_files = deploy.env_files.clone();
         env_files.extend(reading.env_files);
         let mut seen = BTreeSet::new();
@@ -322,9 +359,17 @@ impl Resolver<'_, '_> {
 }
 
 /// Returns whether Docker accepts `name` as a stack name.
-fn is_stack_name(name: &str) -> bool {
+pub(super) fn is_stack_name(name: &str) -> bool {
     name.starts_with(|it: char| it.is_ascii_alphanumeric())
         && name.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-' | b'.'))
+}
+
+/// Returns whether a path can name any file, as `$1` does.
+fn is_arbitrary(wanted: &str) -> bool {
+    let is_unknown = |it: &Part| !matches!(it, Part::Known(_));
+    placeholder::settled(wanted).is_none()
+        && !is_specific(wanted)
+        && placeholder::parts(path::name(wanted)).iter().all(is_unknown)
 }
 
 fn is_yaml(path: &str) -> bool {

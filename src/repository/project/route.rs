@@ -3,9 +3,7 @@
 /// One way in which a stack is deployed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Route {
-    /// The swarm that receives the deploy, such as `context staging` or `host m1.example.org`. Equal targets
-    /// have equal texts. `None` if the deploy goes wherever the Docker client points.
-    pub(crate) target: Option<String>,
+    pub(crate) target: Target,
     /// Identifies one run of a script, CI job or Make target, including everything that it calls, or a tool's
     /// list of stacks. It starts with the path of the file or its directory.
     pub(crate) run: String,
@@ -13,6 +11,38 @@ pub(crate) struct Route {
     pub(crate) position: usize,
     /// The alternatives that the run has taken on its way to the deploy.
     pub(crate) branches: Vec<Branch>,
+}
+
+/// Where a deploy goes. The default is wherever the Docker client points. An unknown part of a name is
+/// written as `${NAME}`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Target {
+    /// The `environment` of the CI job, unless the host or the context is known.
+    pub(super) environment: Option<String>,
+    /// The machine, or `TOOL/NAME` for a swarm that a tool knows by name.
+    pub(super) host: Option<String>,
+    pub(super) context: Option<String>,
+}
+
+impl Target {
+    /// Whether the deploy says where it goes.
+    pub(super) fn is_given(&self) -> bool {
+        *self != Self::default()
+    }
+
+    /// Whether two deploys are known to go to different swarms. Only names of one kind can show that: a
+    /// host, a context, a tool's name and a variable can all stand for the same swarm.
+    pub(super) fn differs_from(&self, other: &Self) -> bool {
+        fn kind(name: &str) -> (bool, Option<&str>) {
+            (name.starts_with("${"), name.split_once('/').map(|it| it.0))
+        }
+        let differ = |one: &Option<String>, other: &Option<String>| {
+            one.as_ref().zip(other.as_ref()).is_some_and(|(a, b)| a != b && kind(a) == kind(b))
+        };
+        differ(&self.environment, &other.environment)
+            || differ(&self.host, &other.host)
+            || differ(&self.context, &other.context)
+    }
 }
 
 /// One alternative of a condition that cannot be decided, or one value of a matrix or of an unknown variable.
@@ -26,7 +56,7 @@ pub(crate) struct Branch {
 impl Route {
     /// Returns whether both deploys can reach one swarm.
     pub(crate) fn meets(&self, other: &Self) -> bool {
-        self.target == other.target && !self.excludes(other)
+        !self.target.differs_from(&other.target) && !self.excludes(other)
     }
 
     /// Returns whether both deploys belong to the same run, but no execution of it reaches both.

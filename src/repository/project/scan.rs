@@ -75,7 +75,7 @@ fn matters(path: &[&str], key: &str) -> bool {
     match path {
         [] => matches!(key, "services" | "networks" | "secrets" | "configs"),
         ["services" | "networks" | "secrets" | "configs"] => true,
-        ["services", _] => matches!(key, "deploy" | "ports" | "configs" | "env_file"),
+        ["services", _] => matches!(key, "deploy" | "configs" | "env_file"),
         _ => false,
     }
 }
@@ -137,12 +137,9 @@ impl Scan {
                 service.has_image |= key == "image";
                 service.has_build |= key == "build";
                 service.is_known |= KEYS.contains(&key);
-                let is_read =
-                    matches!(key, "deploy" | "ports" | "configs" | "env_file" | "extends");
+                let is_read = matches!(key, "deploy" | "configs" | "env_file" | "extends");
                 let is_number = key == "env_file" && value.parse::<f64>().is_ok();
-                // Ports in the short syntax are never a sign of Swarm, so they need no parsing.
-                let is_short = key == "ports" && value.starts_with('[') && !value.contains('{');
-                if is_flow && is_read && !is_short || key == "extends" || is_number {
+                if is_flow && is_read || key == "extends" || is_number {
                     return None;
                 }
                 if key == "deploy" {
@@ -158,9 +155,6 @@ impl Scan {
                 self.stack_file.is_for_swarm |= SWARM.contains(&key);
                 let scales = key == "replicas" && !matches!(value, "1" | "");
                 self.stack_file.signs += usize::from(SWARM.contains(&key) || scales);
-            }
-            ["services", _, "ports"] if key == "mode" => {
-                self.stack_file.signs += usize::from(unquoted(value) == "host");
             }
             ["services", _, "env_file"] if key == "path" => self.env_files.push(unquoted(value)),
             ["secrets" | "configs" | "networks"] => {
@@ -191,7 +185,7 @@ impl Scan {
     fn item(&mut self, path: &[&str], value: &str) -> Option<()> {
         match path {
             ["services", _, "configs"] => self.stack_file.signs += 1,
-            ["services", _, "ports" | "env_file"] if value.starts_with('{') => return None,
+            ["services", _, "env_file"] if value.starts_with('{') => return None,
             ["services", _, "env_file"] if !value.is_empty() => {
                 self.env_files.push(unquoted(plain(value)?));
             }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use rustc_hash::FxHashMap;
 
 use crate::deployers::{Login, Method, Removal};
+use crate::project::Evidence;
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::budget::{Budget, SEARCH};
@@ -59,6 +60,7 @@ pub(super) struct DeployCommand {
     pub(super) path: String,
     pub(super) line: usize,
     pub(super) is_document: bool,
+    pub(super) evidence: Evidence,
     pub(super) name: Option<String>,
     pub(super) files: Vec<Wanted>,
     pub(super) env_files: Vec<String>,
@@ -133,7 +135,7 @@ impl Place {
 
 impl DeployCommand {
     /// Returns the paths of the deployed files, or of those that they are generated from, as they are written.
-    fn paths(&self) -> impl Iterator<Item = &String> {
+    pub(super) fn paths(&self) -> impl Iterator<Item = &String> {
         self.files.iter().flat_map(|it| match it {
             Wanted::File(Source { path, .. }) | Wanted::Exact(path) => vec![path],
             Wanted::Printed(output) => output.sources.iter().map(|it| &it.path).collect(),
@@ -249,6 +251,11 @@ impl ScriptFacts {
             path: place.path.clone(),
             line,
             is_document: place.is_document,
+            evidence: if place.is_document || self.is_example {
+                Evidence::Described
+            } else {
+                Evidence::Deployed
+            },
             name,
             files,
             env_files: state.env_files.clone(),

@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use memchr::memmem;
 
 use crate::project::marks::marks;
+use crate::project::resolve::is_stack_name;
 use crate::project::scan::scan;
 use crate::project::script;
-use crate::project::shell::used;
+use crate::project::shell::{options, positionals, used};
 use crate::source::SourceId;
 use crate::yaml::{self, Map, Node, Value};
 
@@ -37,6 +38,30 @@ pub(super) struct StackFile {
     /// The paths that the file refers to: the files of configs and secrets, and the env files of
     /// services.
     pub(super) files: Vec<String>,
+    /// The literal deploy commands in its comments.
+    pub(super) comments: Vec<CommentedDeploy>,
+}
+
+/// A `docker stack deploy` in a comment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct CommentedDeploy {
+    /// Starts at 1.
+    pub(super) line: usize,
+    pub(super) files: Vec<String>,
+    pub(super) name: String,
+}
+
+impl CommentedDeploy {
+    fn read((text, line): (&str, usize)) -> Option<Self> {
+        let (_, arguments) = text.trim_start().strip_prefix('#')?.split_once("stack deploy ")?;
+        let arguments = arguments.split(['`', '#']).next()?.split_whitespace();
+        let words: Vec<String> = arguments.map(str::to_owned).collect();
+        let [name] = positionals(&words, &["-c", "--compose-file", "--resolve-image"])[..] else {
+            return None;
+        };
+        let files = options(&words, &["-c", "--compose-file"]);
+        is_stack_name(name).then(|| Self { line, files, name: name.clone() })
+    }
 }
 
 /// Keys of `deploy` that have a meaning only in a swarm.
@@ -80,7 +105,11 @@ impl StackFile {
         }
         scan(text).or_else(|| Self::parsed(text)).map(|mut stack_file| {
             // A deploy command in a comment is strong evidence.
-            stack_file.signs += if script::mentions_deploy(text) { 2 } else { 0 };
+            if script::mentions_deploy(text) {
+                stack_file.signs += 2;
+                stack_file.comments =
+                    text.lines().zip(1..).filter_map(CommentedDeploy::read).collect();
+            }
             stack_file.variables = used(text).collect();
             stack_file
         })
@@ -211,10 +240,7 @@ fn signs(service: &Map) -> usize {
         .is_some_and(|it| it.is_null() || it.as_map().is_some_and(Map::is_empty));
     let scales = replicas.is_some_and(|it| !matches!(it.value, Value::Null | Value::Int(1)));
     let list = |key: &str| service.get(key).and_then(Node::as_list).unwrap_or_default();
-    let is_host = |it: &&Node| it.get("mode").and_then(Node::as_text) == Some("host");
-    keys + usize::from(scales || is_bare)
-        + list("ports").iter().filter(is_host).count()
-        + list("configs").len()
+    keys + usize::from(scales || is_bare) + list("configs").len()
 }
 
 fn entries<'n>(root: &'n Map, kind: &str) -> impl Iterator<Item = &'n Map> {

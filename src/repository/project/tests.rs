@@ -129,13 +129,13 @@ fn targets_are_normalized() {
         ("ssh m1 'docker info'\n@A", None),
     ] {
         let stacks = deployed(&[("deploy.sh", script)]);
-        assert_eq!(stacks[0].facts.routes[0].target.as_deref(), expected, "{script}");
+        assert_eq!(target(&stacks[0]).as_deref(), expected, "{script}");
     }
     let job = "jobs:\n  up:\n    environment: live\n    env: {DOCKER_HOST: '${{ secrets.SWARM }}'}\n    \
                steps:\n      - run: @A\n";
     let stacks = deployed(&[(WORKFLOW, job)]);
     let expected = "environment live, host ${secrets.SWARM}";
-    assert_eq!(stacks[0].facts.routes[0].target.as_deref(), Some(expected));
+    assert_eq!(target(&stacks[0]).as_deref(), Some(expected));
 }
 
 /// Returns whether one run deploys the first stack and then the second.
@@ -357,4 +357,16 @@ fn finds_the_variables_that_do_not_reach_docker() {
         let lost = &stacks[0].facts.method.lost_variables;
         assert_eq!(lost.iter().any(|it| it.name == "TAG"), expected, "{script}");
     }
+}
+
+fn target(stack: &super::Discovered) -> Option<String> {
+    let target = &stack.facts.routes[0].target;
+    let parts = [
+        ("environment", &target.environment),
+        ("host", &target.host),
+        ("context", &target.context),
+    ];
+    let parts =
+        parts.into_iter().filter_map(|(kind, name)| Some(format!("{kind} {}", name.as_ref()?)));
+    Some(parts.collect::<Vec<_>>().join(", ")).filter(|it| !it.is_empty())
 }

@@ -17,6 +17,7 @@ use crate::project::path;
 use crate::project::resolve::is_template;
 use crate::project::script::Script;
 use crate::project::script_facts::ScriptFacts;
+use crate::project::shell::is_own_program;
 use crate::project::world::World;
 use crate::project::writes;
 use crate::stack::unknown::{Candidates, Elsewhere, Partial};
@@ -41,8 +42,12 @@ pub(super) fn record(
     let anchors = OnceCell::new();
     for found in stacks {
         found.facts.unknown.marks = replaced_marks(world, script_facts, &programs, found);
-        let Discovered { stack, facts, .. } = found;
+        let Discovered { stack, facts, processing } = found;
         let is_guessed = stack.from == Origin::Look;
+        // A program that generates the deployed file can join it with any other.
+        let is_assembled =
+            processing.filters.iter().filter_map(|it| it.first()).any(|it| is_own_program(it));
+        let may_be_part = is_guessed || is_assembled;
         let unknown = &mut facts.unknown;
         unknown.variables = true;
         unknown.name = stack.name.is_none();
@@ -51,21 +56,21 @@ pub(super) fn record(
         created.extend(stack.made.iter().map(|it| tree.path(it)));
         created.extend(files_beside_copy(world, scripts, stack, missing));
         created.extend(
-            is_guessed.then(|| files_in_other_directory(world, stack)).into_iter().flatten(),
+            may_be_part.then(|| files_in_other_directory(world, stack)).into_iter().flatten(),
         );
         created.extend(runs_elsewhere(scripts, stack).then(|| tree.root.clone()));
         unknown.files = Elsewhere { repository: Some(tree.root.clone()), created };
         if is_guessed {
             unknown.suspected_marks = suspected_marks(world, scripts, stack);
         }
-        if is_guessed && count > stack.files.len() {
+        if may_be_part && count > stack.files.len() {
             unknown.candidates = Some(candidates.clone());
         }
         unknown.shared =
             unknown.candidates.is_some() || stack.files.iter().any(|it| shared.contains(it));
         let is_broken =
             |it: &&String| world.stack_files.get(*it).is_some_and(|it| it.is_unreadable);
-        for file in stack.files.iter().filter(|_| is_guessed).filter(is_broken) {
+        for file in stack.files.iter().filter(|_| may_be_part).filter(is_broken) {
             // YAML has no anchors across files, so a tool has to concatenate them.
             let text = tree.text_to_guess(file).unwrap_or_default();
             let own: FxHashSet<_> = names_after('&', &text).collect();
@@ -192,12 +197,12 @@ fn files_beside_copy(
     missing.iter().map(|it| world.tree.path(it)).collect()
 }
 
-/// Returns the anchors of the YAML files without services, each with its file.
+/// Returns the anchors of the YAML files, each with its file.
 fn shared_anchors(world: &World) -> FxHashMap<String, String> {
     let mut anchors = FxHashMap::default();
     for file in &world.tree.files {
         let is_yaml = matches!(file.rsplit_once('.'), Some((_, "yml" | "yaml")));
-        if is_yaml && world.stack_files.get(file).is_none_or(|it| !it.has_services) {
+        if is_yaml {
             let text = world.tree.text_to_guess(file).unwrap_or_default();
             anchors.extend(names_after('&', &text).map(|it| (it.to_owned(), file.clone())));
         }

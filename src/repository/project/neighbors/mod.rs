@@ -2,10 +2,12 @@
 //!
 //! | two deploys are | if | [`Tie`] |
 //! |---|---|---|
-//! | apart | they have the same name, other targets or inventories, or exclude each other | none |
+//! | apart | they have different known targets or inventories, or are alternatives | none |
 //! | together | they have the same inventory | `Nodes` |
 //! | together | one run of a script, job or Make target reaches both | `Deployed` |
 //! | probably together | they share an external network, or one file lists both | `Named` |
+//!
+//! Only stacks with the strongest evidence of their repository can be more than probably together.
 
 mod interests;
 mod variants;
@@ -14,6 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use crate::project::Evidence;
 use crate::project::deployment::Origin;
 use crate::project::kind::{Kind, kind};
 use crate::project::neighbors::variants::{StackTraits, common_folder};
@@ -53,6 +56,16 @@ pub(crate) struct Member<'a> {
     pub(crate) routes: &'a [Route],
     /// Whether it may be on a network that another stack uses.
     pub(crate) may_share_network: bool,
+    pub(crate) evidence: Evidence,
+}
+
+/// How the stacks of a run relate to each other. All indexes are those of the members.
+#[derive(Debug, Default)]
+pub(crate) struct Relations {
+    /// The neighbors of each chosen member.
+    pub(crate) neighbors: Vec<Vec<Neighbor>>,
+    /// The members that run on one swarm at the same time. Empty if no grouping was asked for.
+    pub(crate) swarms: Vec<Vec<usize>>,
 }
 
 /// Something that the stacks of a swarm can have in common.
@@ -75,24 +88,28 @@ pub fn neighbors(
     homes: &[Home],
     load: impl Fn(&[usize]) -> Vec<NeighborStack>,
 ) -> Vec<Arc<Neighbors>> {
-    let member = |home| Member { home, routes: &[], may_share_network: false };
+    let member =
+        |home| Member { home, routes: &[], may_share_network: false, evidence: Evidence::Deployed };
     let members: Vec<_> = homes.iter().map(member).collect();
-    let related = related_stacks(&members, homes.len(), load).into_iter();
-    related.map(|all| Arc::new(Neighbors(all.into_iter().map(|it| it.1).collect()))).collect()
+    let related = related_stacks(&members, homes.len(), false, load).neighbors.into_iter();
+    related.map(|all| Arc::new(Neighbors(all))).collect()
 }
 
-/// Returns the neighbors of the first `chosen` members, each with its index. `load` is called once.
+/// Returns the neighbors of the first `chosen` members. All members are grouped into swarms if one has an
+/// inventory, or if the caller `needs_swarms`. `load` is called once.
 pub(crate) fn related_stacks(
     members: &[Member],
     chosen: usize,
+    needs_swarms: bool,
     load: impl FnOnce(&[usize]) -> Vec<NeighborStack>,
-) -> Vec<Vec<(usize, Neighbor)>> {
+) -> Relations {
     let mut groups: BTreeMap<Bond, Vec<usize>> = BTreeMap::new();
     for (at, member) in members.iter().enumerate() {
         member.bonds().into_iter().for_each(|it| groups.entry(it).or_default().push(at));
     }
     groups.retain(|_, all| all.len() > 1 && all[0] < chosen);
-    let wanted: BTreeSet<usize> = groups.values().flatten().copied().collect();
+    let mut wanted: BTreeSet<usize> = groups.values().flatten().copied().collect();
+    wanted.extend((0..members.len()).filter(|_| needs_swarms));
     let wanted: Vec<usize> = wanted.into_iter().collect();
     let stacks: BTreeMap<usize, _> =
         wanted.iter().copied().zip(load(&wanted).into_iter().map(Arc::new)).collect();
@@ -116,24 +133,72 @@ pub(crate) fn related_stacks(
     let traits =
         stacks.iter().map(|(at, it)| (*at, StackTraits::of(members[*at].home, it, &common)));
     let traits: BTreeMap<usize, StackTraits> = traits.collect();
+    // A guess that two stacks are variants of one counts only if no command says otherwise.
+    let are_variants = |own: usize, at: usize, tie: Tie| {
+        let are_deployed = members[own].home.by.is_some() && members[at].home.by.is_some();
+        let traits = traits.get(&own).zip(traits.get(&at));
+        !(tie > Tie::Named && are_deployed)
+            && traits.is_some_and(|it| it.0.is_variant_of(it.1, tie))
+    };
+    let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
+    let swarms = if is_grouped {
+        swarms(members, |own, at| match members[own].tie(&members[at]) {
+            Some(tie) => !are_variants(own, at, tie),
+            None => members[own].adds_to(&members[at]),
+        })
+    } else {
+        Vec::new()
+    };
+    let swarm_of: BTreeMap<usize, usize> = swarms
+        .iter()
+        .enumerate()
+        .flat_map(|(swarm, all)| all.iter().map(move |it| (*it, swarm)))
+        .collect();
+    let strongest = members.iter().map(|it| it.evidence).max();
     let neighbor = |own: usize, at: usize| {
         let (one, other) = (&members[own], &members[at]);
         let (tie, stack) = (one.tie(other).filter(|_| own != at)?, stacks.get(&at)?);
-        let are_deployed = one.home.by.is_some() && other.home.by.is_some();
-        let (own, other) = (traits.get(&own)?, traits.get(&at)?);
-        let stack = if tie > Tie::Named && are_deployed || !own.is_variant_of(other, tie) {
+        let stack = if !are_variants(own, at, tie) {
             Arc::clone(stack)
-        } else if own.is_copy_of(other) {
+        } else if traits.get(&own)?.is_copy_of(traits.get(&at)?) {
             // Copies differ in their variables, so only the names of their services are certain.
             Arc::new(stack.names_only())
         } else {
             return None;
         };
-        Some((at, Neighbor { stack, tie }))
+        let is_certain = Some(one.evidence.min(other.evidence)) == strongest
+            && (one.has_target_of(other) || swarm_of.get(&own) == swarm_of.get(&at));
+        Some(Neighbor { stack, tie: if is_certain { tie } else { Tie::Named } })
     };
     let all = candidates.into_iter().enumerate();
-    all.map(|(own, others)| others.into_iter().filter_map(|at| neighbor(own, at)).collect())
-        .collect()
+    let neighbors =
+        all.map(|(own, others)| others.into_iter().filter_map(|at| neighbor(own, at)).collect());
+    Relations { neighbors: neighbors.collect(), swarms }
+}
+
+/// Puts each member into the first swarm in which it can run next to all others. The result does not
+/// depend on the order of the members, so it is the same whichever stacks the user chooses.
+fn swarms(members: &[Member], can_meet: impl Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
+    let mut order: Vec<usize> = (0..members.len()).collect();
+    order.sort_by_key(|at| {
+        let Member { home, routes, evidence, .. } = members[*at];
+        (
+            std::cmp::Reverse(evidence),
+            routes.first().map(|it| (&it.run, it.position)),
+            &home.files,
+            &home.name,
+        )
+    });
+    let mut swarms: Vec<Vec<usize>> = Vec::new();
+    for own in order {
+        let fits =
+            |at: &usize| members[own].home.nodes == members[*at].home.nodes && can_meet(own, *at);
+        match swarms.iter_mut().find(|all| all.iter().all(fits)) {
+            Some(swarm) => swarm.push(own),
+            None => swarms.push(vec![own]),
+        }
+    }
+    swarms
 }
 
 impl<'a> Member<'a> {
@@ -154,6 +219,25 @@ impl<'a> Member<'a> {
         pairs.filter(|(own, other)| own.meets(other))
     }
 
+    /// Whether one run deploys both stacks to the same target.
+    fn is_in_run_of(&self, other: &Self) -> bool {
+        self.meetings(other).any(|(one, other)| one.run == other.run && one.target == other.target)
+    }
+
+    /// Whether nothing shows a difference between the targets of the stacks.
+    fn has_target_of(&self, other: &Self) -> bool {
+        self.routes.is_empty()
+            || other.routes.is_empty()
+            || self.meetings(other).any(|it| it.0.target == it.1.target)
+    }
+
+    /// Whether both add their services to one stack. Otherwise, stacks of one name are alternatives.
+    fn adds_to(&self, other: &Self) -> bool {
+        self.home.name == other.home.name
+            && self.home.files != other.home.files
+            && self.is_in_run_of(other)
+    }
+
     /// Returns how sure it is that two stacks with a common bond share a swarm. `None` if they do not.
     pub(crate) fn tie(&self, other: &Self) -> Option<Tie> {
         let (own, others) = (self.home, other.home);
@@ -165,7 +249,7 @@ impl<'a> Member<'a> {
         match () {
             () if is_apart => None,
             () if inventories.is_some() => Some(Tie::Nodes),
-            () if self.meetings(other).any(|it| it.0.run == it.1.run) => Some(Tie::Deployed),
+            () if self.is_in_run_of(other) => Some(Tie::Deployed),
             () => Some(Tie::Named),
         }
     }

@@ -47,7 +47,7 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     }
     let target = script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|it| it.0);
     for (line, Deployment { name, files, mut state, prunes, directory }) in found {
-        state.trail.host = target.map(str::to_owned);
+        state.trail.host = target.map(|it| format!("doco-cd/{it}"));
         let file = |path: String| Wanted::File(Source { path, folders: vec![String::new()] });
         let files = files.into_iter().map(file).collect();
         let mut method = Method::with_tool(Tool::DocoCd);

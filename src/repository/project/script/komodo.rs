@@ -36,6 +36,8 @@ struct Config {
     /// Empty for a stack that Compose runs on one server.
     #[serde(alias = "swarm_id")]
     swarm: String,
+    #[serde(alias = "server_id")]
+    server: String,
     project_name: String,
     run_directory: String,
     file_paths: List,
@@ -94,12 +96,20 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     };
     let lines = source::Source::new("", script.text.as_str());
     for Stack { name, config } in resources.stack {
-        if config.swarm.is_empty() || !config.file_contents.trim().is_empty() {
+        if !config.file_contents.trim().is_empty() {
             continue;
         }
         let directory = path::join("", &config.run_directory);
+        let files = Some(config.file_paths.items()).filter(|it| !it.is_empty());
+        let file = |path: &str| Source { path: path.to_owned(), folders: vec![directory.clone()] };
+        let files: Vec<_> =
+            files.unwrap_or_else(|| vec!["compose.yaml"]).into_iter().map(file).collect();
+        if config.swarm.is_empty() {
+            facts.started.extend(files.into_iter().filter(|_| !config.server.is_empty()));
+            continue;
+        }
         let mut state = State::default();
-        state.trail.host = Some(config.swarm);
+        state.trail.host = Some(format!("komodo/{}", config.swarm));
         for file in config.additional_env_files.items() {
             let file = path::join(&directory, file);
             if world.tree.has(&file) {
@@ -131,11 +141,7 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
             generated_env_file: Some((path::join(&directory, env_file), generated)),
             ..Method::with_tool(Tool::Komodo)
         };
-        let files = Some(config.file_paths.items()).filter(|it| !it.is_empty());
-        let file = |path: &str| {
-            Wanted::File(Source { path: path.to_owned(), folders: vec![directory.clone()] })
-        };
-        let files = files.unwrap_or_else(|| vec!["compose.yaml"]).into_iter().map(file).collect();
+        let files = files.into_iter().map(Wanted::File).collect();
         let place = Place::line_of(&script.path, lines.line_of(name.span().start) + 1);
         let name =
             if config.project_name.is_empty() { name.into_inner() } else { config.project_name };

@@ -67,9 +67,13 @@ fn portainer_stack(
         Some(string.or(variable).unwrap_or_else(|| placeholder::variable(value, None)))
     };
     let keys = ["stack_file_path", "file_path_in_repository", "stack_file_content"];
-    let is_swarm = text("deployment_type").is_some_and(|it| it == "swarm");
-    let Some(file) = keys.into_iter().find_map(text).filter(|_| is_swarm) else { return };
+    let Some(file) = keys.into_iter().find_map(text) else { return };
     let mut state = start(&place.path);
+    match text("deployment_type").as_deref() {
+        Some("swarm") => {}
+        Some("standalone") => return facts.started.push(state.source(&file)),
+        _ => return,
+    }
     state.others = true;
     state.trail.host = text("endpoint_id").map(|it| format!("portainer/{it}"));
     let mut method = Method::with_tool(Tool::Portainer);

@@ -7,10 +7,10 @@ use crate::project::shell::run::{NESTING, Runner};
 use crate::project::shell::state::{Flow, Output, State};
 use crate::project::world::has_glob;
 
-const NAMES: [&str; 23] = [
+const NAMES: [&str; 24] = [
     "xargs", "cd", "pushd", "set", "source", ".", "exit", "return", "continue", "break", "shift",
     "eval", "echo", "printf", "pwd", "dirname", "basename", "realpath", "readlink", "git", "ls",
-    "find", "true",
+    "find", "true", "mktemp",
 ];
 
 impl Runner<'_, '_> {
@@ -113,6 +113,7 @@ impl Runner<'_, '_> {
                 }
                 print(&mut state, found.join("\n"));
             }
+            "mktemp" => print(&mut state, path::temporary(self.at)),
             "true" => {}
             _ => return None,
         }

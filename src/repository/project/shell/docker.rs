@@ -356,7 +356,10 @@ fn stack_name(words: &[String]) -> Option<String> {
 }
 
 /// Returns the words that belong to no option. `with_value` lists the options that take a value.
-pub(super) fn positionals<'w>(words: &'w [String], with_value: &[&str]) -> Vec<&'w String> {
+pub(in crate::repository::project) fn positionals<'w>(
+    words: &'w [String],
+    with_value: &[&str],
+) -> Vec<&'w String> {
     let (mut found, mut rest) = (Vec::new(), words.iter());
     while let Some(word) = rest.next() {
         if with_value.contains(&word.as_str()) {

@@ -41,7 +41,12 @@ impl Runner<'_, '_> {
             printed.text = None;
             printed.is_changed = true;
         }
-        let targets = written_files(program, words);
+        let mut targets = written_files(program, words);
+        // A script of the repository that gets a new temporary file writes it.
+        let is_new = |it: &&String| {
+            path::is_temporary(it) && self.facts.made.iter().all(|made| made.file.path != **it)
+        };
+        targets.extend(words.last().filter(|_| is_own_program(program)).filter(is_new).cloned());
         let is_file = |it: &&String| {
             !it.starts_with('-')
                 && !it.contains([' ', '\n'])
@@ -107,14 +112,13 @@ impl Runner<'_, '_> {
                 || letters.trim_start_matches(['E', 'r', 'p', '0']).starts_with('i')
         };
         let is_in_place = matches!(program, "sed" | "yq" | "perl") && words.iter().any(is_option);
-        if !is_in_place
-            && !program.contains('.')
-            && !EDITORS.iter().any(|it| program.starts_with(it))
-        {
+        if !is_in_place && !is_own_program(program) {
             return;
         }
         // The last word of an edit in place is a file, even if its name is not known.
-        let last = words.last().filter(|it| is_in_place && !placeholder::is_known(it));
+        let last = words
+            .last()
+            .filter(|it| is_in_place && (!placeholder::is_known(it) || path::is_temporary(it)));
         let (files, mut arguments): (Vec<_>, Vec<_>) =
             words.iter().partition(|it| is_yaml(it) || Some(*it) == last);
         let is_extended = words
@@ -130,6 +134,11 @@ impl Runner<'_, '_> {
             }
         }
     }
+}
+
+/// Returns whether a program is a script or an interpreter, which can do anything with its files.
+pub(in crate::repository::project) fn is_own_program(program: &str) -> bool {
+    program.contains('.') || EDITORS.iter().any(|it| program.starts_with(it))
 }
 
 fn is_yaml(word: &str) -> bool {

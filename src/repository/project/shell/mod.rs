@@ -21,8 +21,9 @@ mod state;
 mod trail;
 mod turns;
 
-pub(super) use docker::deploy_flags;
+pub(super) use docker::{deploy_flags, options, positionals};
 pub(super) use environment::is_name;
+pub(super) use files::is_own_program;
 pub(super) use filter::{Substitution, substitutions};
 pub(super) use processing::{FileEdit, Processing};
 pub(super) use relevant::used;

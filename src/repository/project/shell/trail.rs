@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use crate::deployers::Removal;
 use crate::project::placeholder::{self, Part};
-use crate::project::route::Branch;
+use crate::project::route::{Branch, Target};
 
 /// The maximum number of branches, and of removed stacks, that a trail keeps.
 const MAX_ENTRIES: usize = 64;
@@ -25,7 +25,7 @@ pub(in crate::repository::project) struct Trail {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Removed {
     name: String,
-    target: Option<String>,
+    target: Target,
     removal: Removal,
 }
 
@@ -42,33 +42,32 @@ impl Trail {
         self.branches.push(Branch { condition: condition.to_string(), arm: arm.to_string() });
     }
 
-    /// Returns the swarm that a Docker command reaches, as [`crate::project::Route::target`] describes it.
-    pub(in crate::repository::project) fn target(&self) -> Option<String> {
-        let context = self.context.as_ref().filter(|it| *it != "default");
-        let context = context.map(|it| format!("context {it}"));
-        let host = self.host.as_ref().map(|it| format!("host {}", host_name(it)));
-        let address = Some([host, context].into_iter().flatten().collect::<Vec<_>>().join(", "));
-        let address = address.filter(|it| !it.is_empty());
+    /// Returns the swarm that a Docker command reaches.
+    pub(in crate::repository::project) fn target(&self) -> Target {
+        let context = self.context.as_deref().filter(|it| *it != "default");
+        let host = self.host.as_deref().map(host_name);
         // A secret or a variable can have another value in each environment.
-        let is_known = address.as_deref().is_some_and(placeholder::is_known);
-        let environment = self.environment.as_ref().filter(|_| !is_known);
-        let parts = environment.map(|it| format!("environment {it}")).into_iter().chain(address);
-        let text = parts.collect::<Vec<_>>().join(", ");
-        let named = placeholder::parts(&text).into_iter().map(|it| match it {
-            Part::Known(text) => text.to_owned(),
-            Part::Variable(name, _) | Part::Content(name) | Part::Excerpt(name) => {
-                format!("${{{name}}}")
-            }
-            Part::Stream(_) => "${}".to_owned(),
-        });
-        Some(named.collect::<String>()).filter(|it| !it.is_empty())
+        let mut address = host.as_deref().into_iter().chain(context).peekable();
+        let is_known = address.peek().is_some() && address.all(placeholder::is_known);
+        let named = |text: &str| {
+            let parts = placeholder::parts(text).into_iter().map(|it| match it {
+                Part::Known(text) => text.to_owned(),
+                Part::Variable(name, _) | Part::Content(name) | Part::Excerpt(name) => {
+                    format!("${{{name}}}")
+                }
+                Part::Stream(_) => "${}".to_owned(),
+            });
+            parts.collect()
+        };
+        let environment = self.environment.as_deref().filter(|_| !is_known).map(named);
+        Target { environment, host: host.as_deref().map(named), context: context.map(named) }
     }
 
     /// Records that a stack is removed from `target`.
     pub(in crate::repository::project) fn remove(
         &mut self,
         name: &str,
-        target: Option<String>,
+        target: Target,
         removal: Removal,
     ) {
         self.removed.retain(|it| it.name != name || it.target != target);

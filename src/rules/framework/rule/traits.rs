@@ -21,6 +21,8 @@ pub(crate) struct Traits {
     /// Whether the rule reports a lack that another file of the stack could make up for. This is
     /// implied by [`Rule::is_of_absence`](super::Rule::is_of_absence).
     pub(crate) needs_all_files: bool,
+    /// Whether a warning is a conflict with a stack that is only probably on the same swarm.
+    pub(crate) is_of_conflict: bool,
 }
 
 impl Traits {
@@ -33,6 +35,7 @@ impl Traits {
         has_one_cause: false,
         suggests_spelling: false,
         needs_all_files: false,
+        is_of_conflict: false,
     };
     /// The traits of a rule whose errors stop the deploy.
     pub(crate) const STOPS_DEPLOY: Self = Self { stops: Stops::Deploy, ..Self::USUAL };

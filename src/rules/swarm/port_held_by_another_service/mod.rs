@@ -62,4 +62,4 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { is_in_diff: true, is_in_plan: true, ..Traits::STOPS_DEPLOY };
+    Traits { is_in_diff: true, is_of_conflict: true, ..Traits::STOPS_DEPLOY };

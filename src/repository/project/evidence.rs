@@ -1,0 +1,159 @@
+//! How sure it is that a stack exists, and the one function that chooses the stacks from all candidates.
+
+use rustc_hash::FxHashSet;
+
+use crate::project::deployment::Deployment;
+use crate::project::facts::Discovered;
+use crate::project::kind::{Kind, kind};
+use crate::project::path;
+use crate::project::world::World;
+
+/// The evidence for a stack, from the weakest to the strongest.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Evidence {
+    /// The file has the name of a stack file, or a key that only Swarm reads.
+    #[default]
+    Resembles,
+    /// A document or a comment has a command with its files and its name.
+    Described,
+    /// The settings list it, or a deploy tool, script, workflow, Makefile or playbook deploys it.
+    Deployed,
+}
+
+/// The files and names of the stacks that stronger evidence has established.
+#[derive(Debug, Default)]
+struct Explained {
+    files: FxHashSet<String>,
+    names: FxHashSet<String>,
+}
+
+impl Explained {
+    fn add(&mut self, stack: &Deployment) {
+        self.files.extend(stack.files.iter().cloned());
+        self.names.extend(stack.name.clone());
+    }
+
+    /// Whether a candidate with weaker evidence would be a second stack for these files or names.
+    fn covers(&self, stack: &Deployment) -> bool {
+        stack.files.iter().all(|it| self.files.contains(it))
+            || stack.name.as_ref().is_some_and(|it| self.names.contains(it))
+    }
+}
+
+/// Chooses the stacks, sorted by their files.
+///
+/// Candidates for the same stack are merged. Weaker evidence adds no second stack for a file or a name that
+/// stronger evidence explains, but it can supply a name or variables. `resembling` returns the candidates
+/// among the files that the stacks of the `commands` leave.
+pub(super) fn choose(
+    world: &mut World,
+    commands: Vec<Discovered>,
+    resembling: impl FnOnce(&mut World, &mut Vec<Discovered>) -> Vec<Discovered>,
+) -> Vec<Discovered> {
+    let mut chosen = Vec::new();
+    add(world, &mut chosen, commands);
+    let candidates = resembling(world, &mut chosen);
+    add(world, &mut chosen, candidates);
+    chosen.sort_by(|Discovered { stack: a, .. }, Discovered { stack: b, .. }| {
+        (&a.files, &a.name, &a.env_files).cmp(&(&b.files, &b.name, &b.env_files))
+    });
+    chosen
+}
+
+fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: Vec<Discovered>) {
+    let mut explained = Explained::default();
+    for evidence in [Evidence::Deployed, Evidence::Described, Evidence::Resembles] {
+        chosen.iter().for_each(|it| explained.add(&it.stack));
+        let first = chosen.len();
+        for mut new in candidates.extract_if(.., |it| it.facts.evidence == evidence) {
+            let has_command = !new.facts.routes.is_empty();
+            if !has_command {
+                // A file is worth checking for its own signs, even if it cannot have the name.
+                new.stack.name.take_if(|it| explained.names.contains(it));
+            }
+            if explained.covers(&new.stack) {
+                supply(&mut chosen[..first], &new.stack, &mut explained);
+                continue;
+            }
+            let peers = if has_command { &mut chosen[first..] } else { &mut [] };
+            match peers.iter_mut().find(|old| is_same(world, old, &new)) {
+                Some(old) => merge(old, new),
+                None => chosen.push(new),
+            }
+        }
+    }
+}
+
+/// Gives a stack without a name the name and the variables of weaker evidence for the same files.
+fn supply(chosen: &mut [Discovered], weaker: &Deployment, explained: &mut Explained) {
+    let Some(name) = weaker.name.as_ref().filter(|it| !explained.names.contains(*it)) else {
+        return;
+    };
+    let mut stacks = chosen.iter_mut().map(|it| &mut it.stack);
+    if let Some(stack) = stacks.find(|it| it.name.is_none() && it.files == weaker.files) {
+        stack.name = Some(name.clone());
+        stack.given.names.extend(weaker.given.names.iter().cloned());
+        explained.add(stack);
+    }
+}
+
+/// Returns whether a file is a test. Its commands deploy nothing.
+pub(super) fn is_test(file: &str) -> bool {
+    let name = path::name(file).to_ascii_lowercase();
+    let words: Vec<&str> = name.split(|it: char| !it.is_alphanumeric()).collect();
+    let is_named = words.iter().any(|it| matches!(*it, "test" | "tests" | "spec"));
+    let mut folders = path::folder(file).split('/');
+    match kind(file) {
+        Some(Kind::Code) if is_named => true,
+        // A directory or a script called `test` may be for an environment of that name.
+        Some(Kind::Code | Kind::Shell | Kind::Make | Kind::Just) => {
+            folders.any(|it| {
+                matches!(it, "tests" | "__tests__" | "testdata" | "spec" | "e2e")
+                    || it == "test" && is_named
+            }) || name.contains(".test.")
+        }
+        _ => false,
+    }
+}
+
+/// Returns whether two commands deploy the same stack, although one may show less of the deploy.
+fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
+    let (a, b) = (&one.stack, &other.stack);
+    let is_subset = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
+    let target = |it: &Discovered| {
+        let mut targets = it.facts.routes.iter().map(|it| &it.target);
+        targets.find(|it| it.is_given()).cloned().unwrap_or_default()
+    };
+    let is_used = |name: &String| {
+        let mut files = a.files.iter().map(|it| world.stack_files.get(it));
+        files.any(|it| it.is_none_or(|it| it.is_unread || it.variables.contains(name)))
+    };
+    let differs = |(name, value): (&String, &String)| {
+        other.facts.method.variables.get(name).is_some_and(|it| it != value) && is_used(name)
+    };
+    a.files == b.files
+        && (a.name == b.name || a.name.is_none() || b.name.is_none())
+        && (is_subset(&a.env_files, &b.env_files) || is_subset(&b.env_files, &a.env_files))
+        && !target(one).differs_from(&target(other))
+        && !one.facts.method.variables.iter().any(differs)
+}
+
+fn merge(kept: &mut Discovered, Discovered { stack: new, facts, processing }: Discovered) {
+    kept.processing.then(&processing);
+    let old = &mut kept.stack;
+    old.given.names.extend(new.given.names);
+    old.given.others |= new.given.others;
+    if old.name.is_none() {
+        old.name = new.name;
+        old.from = new.from;
+    }
+    if old.env_files.len() < new.env_files.len() {
+        old.env_files = new.env_files;
+    }
+    kept.facts.method.merge(facts.method);
+    kept.facts.routes.extend(facts.routes);
+    // If one command deploys just these files, they are a whole stack.
+    kept.facts.unknown.partial = facts.unknown.partial.and(kept.facts.unknown.partial.take());
+}
