@@ -1,22 +1,26 @@
 //! Runs the rules that need an inventory or the running state of the cluster.
 
 use std::borrow::Cow;
+use std::cell::OnceCell;
+use std::sync::OnceLock;
 
 use rustc_hash::FxHashSet;
 
+use crate::analysis::simulation::Simulation;
+use crate::analysis::swarm::{Member, Seat};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Scope};
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::found::Found;
 use crate::plan::diff::{Diff, Object};
-use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
-use crate::rule::{Deployment, Subjects};
+use crate::plan::{Plan, Policy, Survive};
+use crate::rule::{self, Deployment, Rule, Simulated, Subjects};
 use crate::rules;
-use crate::scheduler::{self, Options};
+use crate::scheduler::{self, Options, OrderMatters, Schedule};
 use crate::source::Sources;
 
-/// Schedules the stack on the swarm and runs the placement rules, then the rules about changes if the
-/// running state is known. `diff` is `None` if Docker refuses the files.
+/// Runs the placement rules on the simulation of the swarm, then the rules about changes if the running
+/// state is known. `diff` is `None` if Docker refuses the files.
 pub(super) fn run(
     prepared: &Prepared,
     diff: Option<&Diff>,
@@ -28,9 +32,6 @@ pub(super) fn run(
     let Prepared { stack, specs: all, context, calls, .. } = prepared;
     let Some(cluster) = prepared.swarm.as_deref() else { return };
     let networks = scheduler::network_drivers(all, cluster);
-    let options = Options { networks: networks.clone(), ..Options::default() };
-    // Services that Docker refuses cannot be scheduled. Omitting them causes no false errors: a task
-    // that does not fit without them does not fit with them either.
     let problems = stack.problems.iter().chain(&stack.incomplete);
     let refused = problems.filter(|it| it.refusal.is_some() || it.lacks_variable);
     let refused: FxHashSet<&str> = refused.filter_map(|it| it.service.as_deref()).collect();
@@ -39,33 +40,35 @@ pub(super) fn run(
     if all.services.keys().any(|it| is_left_out(it)) {
         schedulable.to_mut().services.retain(|name, _| !is_left_out(name));
     }
-    let specs = schedulable.as_ref();
-    let services: Vec<_> = specs.services.values().collect();
-    let schedule =
-        (!cluster.nodes.is_empty()).then(|| scheduler::schedule(&services, cluster, &options));
     let levels = context.request.levels;
     let configured = levels.policy();
     let policy = Policy {
         survive: configured.survive.iter().filter_map(|it| Survive::read(it, cluster)).collect(),
         min_available: configured.min_available.clone(),
     };
+    let seat = prepared.seat(sources);
     let deployment = Deployment {
         cluster,
         stack,
         name: context.request.stack_name,
-        specs,
+        specs: schedulable.as_ref(),
         all,
         networks: &networks,
         policy: &policy,
-        schedule: schedule.as_ref(),
+        schedule: seat.map(|it| it.simulation().schedule()),
         diff: None,
     };
-    let mut run = |subjects, deployment: Deployment| {
-        for rule in rules::about(subjects).filter(|it| scope.includes(it) && !levels.is_off(it)) {
-            rule.run_on_with(&deployment, calls, sources, levels.options(rule.id), found);
+    let run = |selected: &mut dyn Iterator<Item = &'static Rule>,
+               deployment: Deployment,
+               view: Option<&View>,
+               found: &mut Found| {
+        for rule in selected.filter(|it| scope.includes(it) && !levels.is_off(it)) {
+            let view = view.map(|it| it as &dyn Simulated);
+            rule.run_on_with(&deployment, view, calls, sources, levels.options(rule.id), found);
         }
     };
-    run(Subjects::CLUSTER, deployment);
+    let view = seat.map(|seat| View::new(seat, seat.certain_simulation(), deployment));
+    run(&mut rules::about(Subjects::CLUSTER), deployment, view.as_ref(), found);
     // An error elsewhere in the file must not hide what the rest of it changes.
     let of_rest = diff.is_none().then(|| prepared.compare()).flatten().map(|mut diff| {
         let prefix = format!("{}_", context.request.stack_name);
@@ -81,26 +84,34 @@ pub(super) fn run(
         diff
     });
     if let Some(diff) = diff.or(of_rest.as_ref()) {
-        run(Subjects::CHANGES, Deployment { diff: Some(diff), ..deployment });
+        let deployment = Deployment { diff: Some(diff), ..deployment };
+        run(&mut rules::about(Subjects::CHANGES), deployment, view.as_ref(), found);
     }
-    drop_passing_waits(prepared, &deployment, found);
+    let Some(seat) = seat else { return };
+    drop_passing_waits(seat, seat.simulation(), found);
 
-    // A real swarm shows what the other stacks reserve.
-    let is_real = context.running().is_some_and(|it| it.is_whole);
-    let reserved = context.reserved.filter(|_| schedule.is_some() && !is_real);
-    let has_pending = found.listed_mut().iter().any(is_of_pending);
-    if let Some(cluster) = &reserved.filter(|_| !has_pending).and_then(|it| it.crowd(cluster)) {
-        let schedule = scheduler::schedule(&services, cluster, &options);
-        let deployment = Deployment { cluster, schedule: Some(&schedule), ..deployment };
-        let rules = rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).is_of_pending);
-        for rule in rules.filter(|it| !levels.is_off(it)) {
-            rule.run_on_with(&deployment, calls, sources, levels.options(rule.id), found);
-        }
-        drop_passing_waits(prepared, &deployment, found);
-        for finding in found.listed_mut().iter_mut().filter(|it| is_of_pending(it)) {
-            finding.note("The stacks that are deployed before this one have reserved their share.");
+    let has_pending = found.listed().iter().any(is_of_pending);
+    let Some((last, is_certain)) = (!has_pending).then(|| seat.deployed_last()).flatten() else {
+        return;
+    };
+    let mut more = Found::default();
+    let deployment = Deployment { schedule: Some(last.schedule()), ..deployment };
+    let mut of_room = rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).is_of_room);
+    run(&mut of_room, deployment, Some(&View::new(seat, &last, deployment)), &mut more);
+    drop_passing_waits(seat, &last, &mut more);
+    more.listed_mut()
+        .retain(|new| found.listed().iter().all(|it| (it.rule, it.span) != (new.rule, new.span)));
+    for finding in more.listed_mut() {
+        if is_certain {
+            finding
+                .note("The stacks do not fit together, and nothing shows which is deployed first.");
+        } else {
+            finding
+                .at_most(Severity::Warning)
+                .note("This assumes that the stack runs next to the deployed ones.");
         }
     }
+    found.append(more);
 }
 
 fn is_of_pending(finding: &Diagnostic) -> bool {
@@ -108,16 +119,85 @@ fn is_of_pending(finding: &Diagnostic) -> bool {
 }
 
 /// Drops the findings about pending tasks that find a node once the deploy has replaced old tasks.
-fn drop_passing_waits(prepared: &Prepared, deployment: &Deployment, found: &mut Found) {
-    let Deployment { cluster, specs, policy, name, .. } = *deployment;
-    if cluster.tasks.is_none() || !found.listed_mut().iter().any(is_of_pending) {
+fn drop_passing_waits(seat: &Seat, simulation: &Simulation, found: &mut Found) {
+    if simulation.cluster().tasks.is_none() || !found.listed().iter().any(is_of_pending) {
         return;
     }
-    let (what_if, assumptions) = (&WhatIf::default(), Assumptions::default());
-    let request = plan::Request { stack: name, specs, cluster, policy, what_if, assumptions };
-    let plan = plan::brief_with(&request, &prepared.facts);
-    let placed = plan.services.iter().filter(|it| it.missing() == 0).filter_map(|it| it.key);
-    let placed: FxHashSet<&str> = placed.collect();
-    let is_placed = |it: &Diagnostic| it.service.as_deref().is_some_and(|it| placed.contains(it));
+    let plan = simulation.brief_plan();
+    let placed = plan.services.iter().filter(|it| it.missing() == 0);
+    let placed: FxHashSet<&str> = placed.map(|it| it.name).collect();
+    let is_placed = |it: &Diagnostic| {
+        let spec = it.service.as_ref().and_then(|it| seat.member().specs.services.get(it));
+        spec.is_some_and(|it| placed.contains(it.name.as_str()))
+    };
     found.listed_mut().retain(|it| !is_of_pending(it) || !is_placed(it));
+}
+
+/// What the rules of one stack read of a simulation.
+#[derive(Debug)]
+struct View<'a> {
+    seat: &'a Seat,
+    simulation: &'a Simulation,
+    deployment: Deployment<'a>,
+    rows: OnceCell<Option<Plan<'a>>>,
+}
+
+impl<'a> View<'a> {
+    fn new(seat: &'a Seat, simulation: &'a Simulation, deployment: Deployment<'a>) -> Self {
+        Self { seat, simulation, deployment, rows: OnceCell::new() }
+    }
+}
+
+impl Simulated for View<'_> {
+    fn certain_schedule(&self) -> Option<&Schedule<'_>> {
+        let schedule = self.simulation.schedule();
+        let is_same = self.deployment.schedule.is_some_and(|it| std::ptr::addr_eq(it, schedule));
+        (!is_same).then_some(schedule)
+    }
+
+    fn plan(&self) -> Option<&Plan<'_>> {
+        let rows =
+            || self.simulation.excess().is_none().then(|| self.seat.rows(self.simulation.plan()));
+        self.rows.get_or_init(rows).as_ref()
+    }
+
+    fn order(&self) -> Option<OrderMatters> {
+        let Deployment { specs, cluster, networks, .. } = self.deployment;
+        let services: Vec<_> = specs.services.values().collect();
+        scheduler::order_matters(
+            &services,
+            cluster,
+            &Options { networks: networks.clone(), ..Options::default() },
+        )
+    }
+}
+
+impl Rule {
+    /// Runs the rule's checks for changes if `deployment` has a diff, and its checks for the
+    /// cluster and for placement otherwise.
+    pub fn run_on(
+        &'static self,
+        deployment: &Deployment,
+        sources: &Sources,
+        options: &rule::Options,
+        out: &mut Found,
+    ) {
+        let Deployment { name, specs, stack, policy, cluster, .. } = *deployment;
+        let seat = deployment.schedule.map(|_| {
+            let uncertain = stack.services.iter().filter(|it| rules::disturbs_others(it));
+            let member = Member {
+                name: name.to_owned(),
+                specs: specs.clone(),
+                uncertain: uncertain.map(|it| it.name.value.clone()).collect(),
+                survive: policy.survive.iter().map(|it| it.word().to_owned()).collect(),
+                min_available: policy.min_available.clone(),
+                ..Member::default()
+            };
+            Seat::of(member, cluster, None, false)
+        });
+        let view =
+            seat.as_ref().map(|seat| View::new(seat, seat.certain_simulation(), *deployment));
+        let view = view.as_ref().map(|it| it as &dyn Simulated);
+        self.run_on_with(deployment, view, &OnceLock::new(), sources, options, out);
+    }
 }

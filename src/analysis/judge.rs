@@ -13,10 +13,9 @@ use crate::cluster::Cluster;
 use crate::cluster::running::Running;
 use crate::found::{self, Found, place};
 use crate::plan::diff::Diff;
-use crate::plan::{self, Assumptions, Plan, Policy, WhatIf};
+use crate::plan::{Assumptions, Plan};
 use crate::rule::{Rule, Stops, Subjects};
 use crate::rules;
-use crate::scheduler;
 use crate::source::{Sources, Span};
 use crate::suppression;
 
@@ -25,37 +24,32 @@ pub(crate) const MAX_PLACED_IN_EDITOR: usize = 200_000;
 
 /// The parts of an outcome that a command needs. The default is all findings, and no simulation.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Scope<'a> {
+pub(crate) struct Scope {
     /// Whether only the rules run whose findings decide the sign of an unchanged stack.
     pub is_verdict_only: bool,
-    pub simulation: Option<Simulation<'a>>,
+    pub simulation: Option<PlanRequest>,
 }
 
-/// The settings for simulating a deploy on its nodes.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Simulation<'a> {
-    /// The requirements under `[plan]` in the settings.
-    pub policy: &'a Policy,
+/// The kind of plan that a command needs.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct PlanRequest {
     pub assumptions: Assumptions,
     /// Whether only the deploy itself is simulated, and only on a swarm of moderate size.
     pub is_brief: bool,
 }
 
-impl Scope<'_> {
+impl Scope {
     /// Whether the findings of a rule are needed.
     pub(super) fn includes(self, rule: &Rule) -> bool {
         !self.is_verdict_only
             || rules::traits(rule.id).stops != Stops::Nothing
+            || rules::traits(rule.id).is_of_room
             || Subjects::of(&rule.check).meet(Subjects::CHANGES)
     }
 }
 
 /// Judges a deploy that was prepared with these sources.
-pub(crate) fn judge<'a>(
-    prepared: &'a Prepared,
-    sources: &Sources,
-    scope: Scope<'a>,
-) -> Judgment<'a> {
+pub(crate) fn judge<'a>(prepared: &'a Prepared, sources: &Sources, scope: Scope) -> Judgment<'a> {
     judge_all([(prepared, sources)], scope).pop().unwrap_or_default()
 }
 
@@ -63,7 +57,7 @@ pub(crate) fn judge<'a>(
 /// its code in the instruction cache.
 pub(crate) fn judge_all<'a, 's>(
     deploys: impl IntoIterator<Item = (&'a Prepared<'a>, &'s Sources)>,
-    scope: Scope<'a>,
+    scope: Scope,
 ) -> Vec<Judgment<'a>> {
     let trial = |(prepared, sources)| Trial { prepared, sources, scope, found: Found::default() };
     let mut trials: Vec<_> = deploys.into_iter().map(trial).collect();
@@ -87,7 +81,7 @@ pub fn knows_tasks(cluster: &Cluster, running: &Running) -> bool {
 struct Trial<'a, 's> {
     prepared: &'a Prepared<'a>,
     sources: &'s Sources,
-    scope: Scope<'a>,
+    scope: Scope,
     found: Found,
 }
 
@@ -121,27 +115,25 @@ impl<'a> Trial<'a, '_> {
         Judgment::new(diff, plan, report)
     }
 
-    /// Simulates the deploy, if that is wanted and the swarm is known well enough.
+    /// Returns the stack's rows in the plan of its swarm, if they are wanted and the swarm is known well enough.
     fn plan(&self) -> Option<Plan<'a>> {
-        let prepared = self.prepared;
-        let Simulation { policy, assumptions, is_brief } = self.scope.simulation?;
-        let cluster = prepared.swarm.as_deref().filter(|_| prepared.refusal().is_none())?;
-        let is_known = match &cluster.running {
-            Some(running) => knows_tasks(cluster, running),
-            None => !cluster.nodes.is_empty(),
-        };
-        let size = cluster.nodes.len().saturating_mul(prepared.specs.services.len());
-        if !is_known || is_brief && size > MAX_PLACED_IN_EDITOR {
+        let PlanRequest { assumptions, is_brief } = self.scope.simulation?;
+        let seat =
+            self.prepared.seat(self.sources).filter(|_| self.prepared.refusal().is_none())?;
+        let simulation = seat.simulation();
+        let cluster = simulation.cluster();
+        if cluster.running.as_ref().is_some_and(|it| !knows_tasks(cluster, it))
+            || is_brief && simulation.size() > MAX_PLACED_IN_EDITOR
+            || simulation.excess().is_some()
+        {
             return None;
         }
-        let what_if = const { &WhatIf { down: Vec::new(), drain: Vec::new() } };
-        let (stack, specs) = (prepared.context.request.stack_name, prepared.stored_specs());
-        let request = plan::Request { stack, specs, cluster, policy, what_if, assumptions };
-        Some(if is_brief {
-            plan::brief_with(&request, &prepared.facts)
+        let plan = if is_brief {
+            simulation.brief_plan()
         } else {
-            plan::full(&request, &prepared.facts, scheduler::Deploy::Together, &|_| {})
-        })
+            simulation.plan_with(None, assumptions, &|_| {})
+        };
+        Some(seat.rows(plan))
     }
 
     /// Runs the cluster rules and policies, drops uncertain and redundant findings, and applies the

@@ -9,23 +9,24 @@ mod cluster_rules;
 pub(crate) mod contents;
 mod filters;
 pub mod fix;
+pub(crate) mod inventory;
 pub(crate) mod judge;
 pub(crate) mod not_checked;
 pub(crate) mod outcome;
 pub(crate) mod policy;
 pub(crate) mod prepare;
 mod problems;
-mod reserved;
 pub mod settings;
+pub(crate) mod simulation;
 mod suppressions;
+pub(crate) mod swarm;
 mod tool_findings;
 mod unparsed;
 
 pub(crate) use contents::Contents;
-pub(crate) use judge::{Scope, Simulation, judge};
+pub(crate) use judge::{PlanRequest, Scope, judge};
 pub(crate) use outcome::Judgment;
 pub(crate) use prepare::{Context, Prepared, prepare, refusal};
-pub(crate) use reserved::{Claims, Reserved};
 
 use std::path::Path;
 use std::sync::Arc;
@@ -39,6 +40,7 @@ use crate::settings::Levels;
 use crate::source::{Files, SourceId, Sources};
 use crate::stack::environment::Environment;
 use crate::stack::neighbors::Neighbors;
+use crate::stack::nodes::NodeSigns;
 use crate::stack::{self, Input, Stack};
 use crate::suppression::Silenced;
 use crate::swarm::convert::Existing;
@@ -134,7 +136,9 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
                 flags,
                 contents,
                 earlier: crate::swarm::facts::SpecFacts::NONE,
-                reserved: None,
+                seat: None,
+                is_state_of_seat: false,
+                node_signs: NodeSigns::default(),
                 loaded: None,
                 is_export: false,
             },

@@ -42,6 +42,10 @@ pub(crate) enum Kind {
     SkippedFiles,
     /// The published ports that depend on unknown values. The names are those values.
     Ports,
+    /// The findings that are only info because the nodes are assumed. Each has the assumption as its reason.
+    AssumedNodes,
+    /// The stacks that Docker refuses, which a list of ports lacks.
+    RefusedStacks,
 }
 
 impl Kind {
@@ -63,13 +67,15 @@ impl Kind {
             Self::StackName => "add -s NAME, or list the stack under `[[stacks]]`",
             Self::SkippedFiles => "pass the file; `check -v` shows why",
             Self::Variables => "use --env-file, or `given` in settings",
+            Self::AssumedNodes => "list your nodes in nodes.yml; see `swarm-plan init`",
+            Self::RefusedStacks => "see `swarm-plan check`",
             Self::Ports => "set the values, or use --env-file",
         }
     }
 
     /// Whether nearly every report has this gap, so that it deserves no line of its own.
     pub(crate) fn is_usual(self) -> bool {
-        matches!(self, Self::Images | Self::StackName)
+        matches!(self, Self::Images | Self::StackName | Self::AssumedNodes)
     }
 }
 

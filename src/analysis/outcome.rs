@@ -90,6 +90,39 @@ pub(crate) fn sign(
     changes.chain(problems).chain(concerns).max().unwrap_or_default()
 }
 
+/// What the sign of a plan rests on besides the simulation.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PlanBasis {
+    /// The worst sign of the stacks by themselves.
+    pub stacks: DeploySign,
+    /// Whether Docker refuses a stack, so that it is not in the plan.
+    pub has_refused: bool,
+    /// Whether an unknown value decides how many tasks run, or where.
+    pub has_unknown: bool,
+    /// Whether the failures of the plan are certain. They are not on assumed nodes, or if they need a stack
+    /// with weak evidence.
+    pub is_certain: bool,
+}
+
+/// Returns the sign of the plan of a swarm.
+pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeploySign {
+    let most = if basis.is_certain { DeploySign::Fails } else { DeploySign::Risk };
+    let is_doubtful = basis.has_unknown || plan.cluster.down_nodes().next().is_some();
+    let others =
+        [basis.has_refused.then_some(DeploySign::Fails), is_doubtful.then_some(DeploySign::Risk)];
+    others
+        .into_iter()
+        .flatten()
+        .fold(sign(None, Some(plan), None).min(most).max(basis.stacks), Ord::max)
+}
+
+impl DeploySign {
+    /// The sign that a concern gives its deploy. It `breaks` the deploy, or is a risk.
+    pub(crate) fn of_concern(breaks: bool) -> Self {
+        if breaks { Self::Fails } else { Self::Risk }
+    }
+}
+
 fn sign_of_change(change: &Change) -> DeploySign {
     // A task without an error is still starting.
     let is_down = |it: &Remark| matches!(it, Remark::NotRunning { error: Some(_), .. });
@@ -126,7 +159,13 @@ fn sign_of_finding(finding: &Diagnostic, is_new: bool, is_idle: bool) -> DeployS
         (Severity::Error, Stops::Tasks) if is_certain && is_idle && !is_new => DeploySign::Risk,
         (Severity::Error, Stops::Deploy | Stops::Tasks) if is_certain => DeploySign::Fails,
         (_, Stops::Deploy | Stops::Tasks) if !is_certain && !is_idle => DeploySign::Risk,
-        _ if entry.is_some_and(|it| it.traits.is_of_conflict) => DeploySign::Risk,
+        // A stack that breaks `survive` or `min-available` fails in every command.
+        (Severity::Error, _) if is_certain && entry.is_some_and(|it| it.traits.is_of_room) => {
+            DeploySign::Fails
+        }
+        _ if entry.is_some_and(|it| it.traits.warns_of_failure || it.traits.is_of_room) => {
+            DeploySign::Risk
+        }
         _ if is_new && !is_of_nodes => DeploySign::Risk,
         _ => DeploySign::Works,
     }

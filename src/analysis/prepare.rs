@@ -6,7 +6,9 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, OnceLock};
 
 use crate::analysis::contents::Contents;
+use crate::analysis::inventory::Inventory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
+use crate::analysis::swarm::{Member, Seat};
 use crate::analysis::{Request, adapt, clearance};
 use crate::cluster::Cluster;
 use crate::cluster::running::Running;
@@ -16,11 +18,11 @@ use crate::rules;
 use crate::rules::calls::{self, Calls};
 use crate::source::Sources;
 use crate::stack::neighbors::Neighbors;
+use crate::stack::nodes::NodeSigns;
 use crate::stack::{self, Stack, Step, Verdict, beside, exposure};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
 use crate::swarm::{convert, manager, newer, unknown};
-use crate::value::constraint::Role;
 use crate::value::shared_paths::SharedPaths;
 
 /// The inputs of a deploy.
@@ -32,8 +34,12 @@ pub(crate) struct Context<'a> {
     pub neighbors: &'a Arc<Neighbors>,
     /// The directories that all nodes mount.
     pub shared_paths: &'a SharedPaths,
-    /// The resources that stacks deployed before this one reserve.
-    pub reserved: Option<&'a super::Reserved>,
+    /// The place of the stack among the others of its swarm, if there are any and the nodes are known.
+    pub seat: Option<&'a Seat>,
+    /// Whether the cluster of the request is the one that `seat` was made for.
+    pub is_state_of_seat: bool,
+    /// What the repository shows about its nodes.
+    pub node_signs: NodeSigns,
     /// The tool that deploys.
     pub method: &'a Method,
     pub flags: Flags,
@@ -63,6 +69,7 @@ pub(crate) struct Prepared<'a> {
     /// The swarm without those services.
     pub swarm: Option<Cow<'a, Cluster>>,
     stored: OnceCell<Specs>,
+    seat: OnceCell<Option<Seat>>,
     /// The table of calls, once something has asked for it.
     pub(super) calls: OnceLock<Calls>,
 }
@@ -97,6 +104,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
         removed,
         swarm,
         stored: OnceCell::new(),
+        seat: OnceCell::new(),
         calls: OnceLock::new(),
     }
 }
@@ -135,12 +143,9 @@ fn convert(
 fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
-    let nodes = request.cluster.map_or(&[][..], |it| &it.nodes);
     stack.surroundings = beside::StackContext {
         config_contents: calls::config::contents(stack, request.disk),
-        has_one_node: nodes.len() == 1,
-        has_only_managers: !nodes.is_empty()
-            && nodes.iter().all(|it| it.role.value == Role::Manager),
+        nodes: context.inventory().nodes_of(stack),
         shared_paths: context.shared_paths.clone(),
         built_images: Arc::clone(&context.method.built_images),
         ..beside::StackContext::read(stack, request.stack_name, request.disk)
@@ -152,6 +157,11 @@ fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context
 }
 
 impl<'a> Context<'a> {
+    /// The nodes of the deploy.
+    pub(crate) fn inventory(&self) -> Inventory<'a> {
+        Inventory::new(self.request.cluster, self.node_signs)
+    }
+
     /// The state that the deploy is compared with, if it is known.
     pub(crate) fn running(&self) -> Option<&'a Running> {
         self.request.cluster?.running.as_deref()
@@ -167,6 +177,21 @@ impl Prepared<'_> {
     /// Returns the calls of the stack, which was prepared with these sources.
     pub(crate) fn calls(&self, sources: &Sources) -> &Calls {
         self.calls.get_or_init(|| Calls::new(&self.stack, sources))
+    }
+
+    /// Returns the place of the stack in its swarm, or `None` if the nodes are only assumed.
+    pub(super) fn seat(&self, sources: &Sources) -> Option<&Seat> {
+        let Context { seat, is_state_of_seat, .. } = self.context;
+        let of = |cluster| Seat::of(Member::of(self, sources), cluster, seat, is_state_of_seat);
+        self.seat.get_or_init(|| self.context.inventory().known().map(of)).as_ref()
+    }
+
+    /// Returns a message if a plan of the stack would have too many tasks to fit in memory.
+    pub(crate) fn excess(&self) -> Option<String> {
+        crate::plan::too_many_tasks(
+            self.specs.services.values().collect(),
+            self.context.request.cluster?,
+        )
     }
 
     /// The specs that are compared with what runs. They invent no change for an unknown value.

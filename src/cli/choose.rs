@@ -22,7 +22,7 @@ pub(super) fn one(
     args: &Stack,
     projects: &mut Projects,
 ) -> Result<StackDeploy, Error> {
-    let mut deploys = one_swarm(words, args, projects)?;
+    let mut deploys = distinct(all(words, args, projects)?)?;
     if deploys.len() > 1 {
         let names: Vec<_> = deploys.iter().map(StackDeploy::stack_name).collect();
         return Err(Error::usage(format!(
@@ -32,36 +32,6 @@ pub(super) fn one(
         )));
     }
     deploys.pop().ok_or_else(|| none(args))
-}
-
-/// Like [`all`], but fails if two stacks have the same name and therefore cannot run together.
-fn one_swarm(
-    words: &[PathBuf],
-    args: &Stack,
-    projects: &mut Projects,
-) -> Result<Vec<StackDeploy>, Error> {
-    distinct(all(words, args, projects)?)
-}
-
-/// Like [`all`], with the stacks grouped by their swarms. Stacks stay together unless their inventories,
-/// targets or conditions say otherwise. With `--live`, or a format for one swarm, there is one group.
-pub(super) fn swarms(
-    words: &[PathBuf],
-    args: &Stack,
-    may_be_several: bool,
-    projects: &mut Projects,
-) -> Result<Vec<Vec<StackDeploy>>, Error> {
-    let mut swarms: Vec<Vec<StackDeploy>> = vec![Vec::new()];
-    for deploy in all(words, args, projects)? {
-        let fits = |swarm: &&mut Vec<StackDeploy>| {
-            !may_be_several || !swarm.iter().any(|it| it.is_apart_from(&deploy))
-        };
-        match swarms.iter_mut().find(fits) {
-            Some(swarm) => swarm.push(deploy),
-            None => swarms.push(vec![deploy]),
-        }
-    }
-    swarms.into_iter().map(distinct).collect()
 }
 
 /// Returns the stacks, unless two have the same name.

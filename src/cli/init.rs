@@ -11,18 +11,19 @@ use std::path::PathBuf;
 use serde_json::{Value, json};
 
 use crate::cli::args::Global;
-use crate::cli::choose::below;
+use crate::cli::choose::{self, below};
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::deploy;
+use crate::deploy::together::assumed_nodes;
+use crate::deploy::{self, Workspace};
 use crate::disk::Disk;
 use crate::output::escaped;
 use crate::project::name_of;
-use crate::project::{Origin, Project};
+use crate::project::{Evidence, Origin, Project};
 use crate::source::Files;
 use crate::value::interpolation::{Operator, substitute};
 
@@ -59,12 +60,15 @@ pub(super) fn run(
     let project = projects.around(&folder, Reach::Whole)?;
     let settings = SETTINGS.replace(EXAMPLE, &stacks(project, &folder));
     let settings = settings.replace(GIVEN, &given(project));
-    let mut has_example_nodes = false;
-    for (name, text) in [("swarm-plan.toml", settings.as_str()), ("nodes.yml", NODES)] {
+    let deploys = choose::below_directory(&folder, None, &mut projects).unwrap_or_default();
+    let nodes =
+        NODES.replace("nodes: {}\n", &assumed_nodes(&deploys, &Workspace::disk()).inventory());
+    let mut has_assumed_nodes = false;
+    for (name, text) in [("swarm-plan.toml", settings.as_str()), ("nodes.yml", &nodes)] {
         let path = args.folder.join(name);
         match write::create(&path, text) {
             Ok(()) => {
-                has_example_nodes |= text == NODES;
+                has_assumed_nodes |= text == nodes;
                 writeln!(out, "wrote {}", shown(&path))?;
             }
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {
@@ -74,8 +78,11 @@ pub(super) fn run(
         }
     }
     writeln!(out, "next: swarm-plan check")?;
-    if has_example_nodes {
-        writeln!(out, "for plans, replace the examples in nodes.yml with your nodes")?;
+    if has_assumed_nodes {
+        writeln!(
+            out,
+            "the nodes in nodes.yml are assumed, and count as real from now on: correct them first"
+        )?;
     }
     Ok(Outcome::Clean)
 }
@@ -91,6 +98,9 @@ fn stacks(project: &Project, folder: &Path) -> String {
     };
     for it in below(&project.root, folder, &project.stacks) {
         let by = match &it.from {
+            Origin::Deployed { path, line } if project.facts(it).evidence < Evidence::Deployed => {
+                format!("described in {}:{line}", escaped(path))
+            }
             Origin::Look => "looks like a stack".to_owned(),
             Origin::Deployed { path, line } => format!("deployed by {}:{line}", escaped(path)),
             Origin::Settings { path, line } => format!("listed in {}:{line}", escaped(path)),

@@ -8,12 +8,12 @@ use crate::cli::swarm_args::{Engine, Live};
 use crate::cli::terminal;
 use crate::cluster::snapshot::Snapshot;
 use crate::cluster::{Cluster, Kind, Problem, inventory};
-use crate::deploy::Swarm;
+use crate::deploy::LiveSwarm;
 use crate::engine;
 use crate::source::SourceId;
 
 /// The running swarm, if `--live` asks for it.
-pub(super) fn wanted(live: &Live, global: &Global) -> Result<Option<Arc<Swarm>>, Error> {
+pub(super) fn wanted(live: &Live, global: &Global) -> Result<Option<Arc<LiveSwarm>>, Error> {
     asked_for(live.live, &live.engine, global)
 }
 
@@ -22,10 +22,10 @@ pub(super) fn asked_for(
     live: bool,
     engine: &Engine,
     global: &Global,
-) -> Result<Option<Arc<Swarm>>, Error> {
+) -> Result<Option<Arc<LiveSwarm>>, Error> {
     if live {
         let snapshot = snapshot(engine, global)?;
-        return Ok(Some(Arc::new(Swarm::as_inventory(cluster(&snapshot)?, &snapshot.source))));
+        return Ok(Some(Arc::new(LiveSwarm::as_inventory(cluster(&snapshot)?, &snapshot.source))));
     }
     if engine.host.is_some() || engine.context.is_some() {
         return Err(Error::usage("`--host` and `--context` need `--live`"));

@@ -1,29 +1,31 @@
-//! `swarm-plan plan`: simulates a deploy on the nodes of the inventory.
+//! `swarm-plan plan`: simulates a deploy on the live, given or assumed nodes.
 
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::outcome::{self, DeploySign};
+use crate::analysis::outcome::{self, DeploySign, PlanBasis};
+use crate::analysis::simulation;
 use crate::cli::args::{self, DeployWords, Global, Stack};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::running_stacks;
+use crate::cli::swarm::Joining;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, swarm};
 use crate::cluster::Cluster;
-use crate::deploy::{StackDeploy, lookups};
-use crate::output::views::together::Together;
+use crate::deploy::lookups;
+use crate::output::views::planned::Deploys;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
-use crate::plan::{self, Assumptions, Policy, Survive, WhatIf};
+use crate::plan::{self, Assumptions, Survive, WhatIf};
 use crate::plural::plural;
 use crate::remote::progress::Bar;
 use crate::rules;
 use crate::settings;
-use crate::swarm::unknown::Unknowns;
 use crate::value::duration;
 
 #[derive(Debug, Args)]
@@ -98,23 +100,10 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut projects = Projects::new(global)?;
-    let may_be_several = !args.live.live && PlanFormat::from(args.format) == PlanFormat::Human;
-    let swarms = choose::swarms(&args.words, &args.stack, may_be_several, &mut projects)?;
-    swarm::for_each(swarms, terminal, |deploys, terminal| {
-        of_swarm(deploys, args, global, &mut projects, terminal)
-    })
-}
-
-fn of_swarm(
-    mut deploys: Vec<StackDeploy>,
-    args: &Arguments,
-    global: &Global,
-    projects: &mut Projects,
-    terminal: &mut Terminal,
-) -> Result<Outcome, Error> {
+    let mut deploys = choose::all(&args.words, &args.stack, &mut projects)?;
     if deploys.is_empty() && args.live.live {
         let name = args.stack.name.as_deref();
-        deploys = running_stacks::deploys(name, &args.live.engine, projects, global)?;
+        deploys = running_stacks::deploys(name, &args.live.engine, &mut projects, global)?;
     }
     if deploys.is_empty() {
         return Err(choose::none(&args.stack));
@@ -122,16 +111,38 @@ fn of_swarm(
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);
     }
-    let swarm::Nodes { mut cluster, shared_paths, .. } =
-        swarm::nodes(&deploys, &args.stack, &args.live, projects, global)?;
-    for deploy in &mut deploys {
-        deploy.shared_paths.clone_from(&shared_paths);
-    }
+    let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
+    let joining = match PlanFormat::from(args.format) {
+        PlanFormat::Human => Joining::Text,
+        PlanFormat::Markdown => Joining::Markdown,
+        PlanFormat::Json => Joining::Json,
+        PlanFormat::Html => Joining::Page,
+    };
+    let width = terminal.room();
+    let succeeds = swarm::report_each(swarms, joining, terminal, |deploys, out| {
+        of_swarm(deploys, args, global, &mut projects, width, out)
+    })?;
+    Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
+}
+
+/// Writes the plan of one swarm, and returns whether its deploys succeed.
+fn of_swarm(
+    mut deploys: Deploys,
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+    width: usize,
+    out: &mut dyn WriteColor,
+) -> Result<bool, Error> {
+    let (mut cluster, source) =
+        swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
     let manager = match cluster.running.as_deref().filter(|_| args.live.live) {
         Some(running) => Some((args.live.engine.target()?, running.clone())),
         None => None,
     };
-    lookups::enable(&mut deploys, args.deploy.images, manager, global.quiet);
+    let mut chosen: Vec<_> = deploys.chosen().cloned().collect();
+    lookups::enable(&mut chosen, args.deploy.images, manager, global.quiet);
+    deploys.all.iter_mut().filter(|it| it.1).zip(chosen).for_each(|(old, new)| old.0 = new);
     for text in &args.add {
         plan::add_nodes(&mut cluster, text).map_err(|it| Error::usage(format!("--add {it}")))?;
     }
@@ -140,85 +151,66 @@ fn of_swarm(
     }
     let what_if =
         WhatIf { down: nodes(&cluster, &args.down)?, drain: nodes(&cluster, &args.drain)? };
-    let survive = failures_to_survive(&deploys, &cluster)?;
-    let requested: Vec<String> = deploys.iter().map(StackDeploy::stack_name).collect();
-    let (together, is_accepted) = swarm::prepare(deploys, &cluster, &args.stack, projects)?;
-    if together.members.is_empty() {
-        return Ok(Outcome::Findings);
+    for deploy in deploys.chosen().filter(|_| source.assumed().is_none()) {
+        check_policy(deploy.levels.policy(), &cluster)?;
     }
-    if let Some(message) = plan::too_many_tasks(&together.specs, &together.cluster) {
+    let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack)?;
+    if planned.accepted.is_empty() {
+        return Ok(false);
+    }
+    if let Some(message) = planned.swarm.whole().excess() {
         return Err(Error::usage(message));
     }
-    let policy = Policy { survive, min_available: together.min_available() };
-    let title = swarm::title(&together);
-    let request = together.request(&title, &policy, &what_if, assumptions(&args.assume)?);
     let bar = Bar::new(label(plan::Stage::Placing), 0, global.quiet);
     let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
-    let mut plan = plan::full(&request, &together.facts, together.timing(), &show);
+    let shown: Vec<usize> = planned.accepted.iter().map(|it| it.index).collect();
+    let mut stacks = planned.names();
+    let title = simulation::title(stacks.iter().copied());
+    let (mut plan, is_certain) =
+        planned.swarm.plan(&shown, &what_if, assumptions(&args.assume)?, &show);
+    plan.stack = &title;
     drop(bar);
-    together.restore(&mut plan);
-    let blockers = if is_accepted { Vec::new() } else { refusals(&requested, &together) };
-    let assumed = together.unknown(Unknowns::names_of_placement);
-    let signs = together.members.iter().map(|it| it.sign);
-    let signs = signs.chain((!assumed.is_empty()).then_some(DeploySign::Risk));
-    let sign = signs.chain((!is_accepted).then_some(DeploySign::Fails)).max().unwrap_or_default();
-    let succeeds = outcome::sign(None, Some(&plan), [sign]) < DeploySign::Fails;
+    let unknown = planned.unknown_placement();
+    let basis = PlanBasis {
+        stacks: planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default(),
+        has_refused: !refused.is_empty(),
+        has_unknown: !unknown.is_empty(),
+        is_certain: is_certain && source.assumed().is_none(),
+    };
+    let sign = outcome::sign_of_plan(&plan, basis);
+    let succeeds = sign < DeploySign::Fails;
     let format = PlanFormat::from(args.format);
-    if !(global.quiet && succeeds && format == PlanFormat::Human) {
+    let is_brief = global.quiet && format == PlanFormat::Human;
+    if !(is_brief && succeeds) {
         let all = if global.verbose { &[Section::All][..] } else { &[] };
         let sections = args.show.iter().chain(all).flat_map(|it| it.shown()).copied().collect();
-        let view = PlanView { sections, width: terminal.room() };
-        let out = if format == PlanFormat::Human { terminal.text() } else { terminal.out() };
-        let mut stacks = together.names();
         if stacks.len() == 1 {
             stacks.clear();
         }
-        let is_brief = global.quiet && format == PlanFormat::Human;
-        let not_checked = if is_brief { NotChecked::default() } else { together.not_checked() };
-        let concerns: Vec<_> = together.members.iter().flat_map(|it| it.concerns.clone()).collect();
-        let (stacks, not_checked) = (&stacks, &not_checked);
+        let blocker = format!(
+            "Docker refuses the other {} {}",
+            plural(refused.len(), "stack"),
+            few(&refused)
+        );
+        let blockers = Vec::from_iter(basis.has_refused.then_some(blocker));
         let extras = PlanExtras {
-            stacks,
-            not_checked,
+            stacks: &stacks,
+            not_checked: &if is_brief { NotChecked::default() } else { planned.not_checked() },
             blockers: &blockers,
             sign,
-            assumed: &assumed,
-            concerns: &concerns,
-            connections: &together.connections,
+            is_certain: basis.is_certain,
+            assumed_nodes: source.assumed(),
+            assumed: &unknown,
+            concerns: &planned
+                .accepted
+                .iter()
+                .flat_map(|it| it.concerns.clone())
+                .collect::<Vec<_>>(),
+            connections: &planned.connections,
         };
-        format.write_with(&plan, &view, Some(extras), out)?;
+        format.write_with(&plan, &PlanView { sections, width }, Some(extras), out)?;
     }
-    Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
-}
-
-/// Returns every failure that the `survive` setting of any stack names. The stacks share one plan,
-/// so it must meet the strictest setting.
-fn failures_to_survive(deploys: &[StackDeploy], cluster: &Cluster) -> Result<Vec<Survive>, Error> {
-    let mut all = Vec::new();
-    for deploy in deploys {
-        for failure in policy(deploy.levels.policy(), cluster)?.survive {
-            if !all.contains(&failure) {
-                all.push(failure);
-            }
-        }
-    }
-    Ok(all)
-}
-
-/// Returns a clause for the `requested` stacks that Docker refuses, and one for each port that two
-/// stacks publish.
-fn refusals(requested: &[String], together: &Together) -> Vec<String> {
-    let accepted = together.names();
-    let refused: Vec<_> = requested.iter().filter(|it| !accepted.contains(&it.as_str())).collect();
-    let mut clauses = Vec::new();
-    if !refused.is_empty() {
-        let stacks = plural(refused.len(), "stack");
-        clauses.push(format!("Docker refuses the other {stacks} {}", few(&refused)));
-    }
-    for (port, holder, service) in together.port_conflicts() {
-        clauses.push(format!("{holder} and {service} both publish port {port}"));
-    }
-    clauses
+    Ok(succeeds)
 }
 
 /// Returns the indexes of the named nodes, without duplicates. Fails for an unknown name.
@@ -261,21 +253,16 @@ pub(super) fn assumptions(texts: &[String]) -> Result<Assumptions, Error> {
     Ok(assumptions)
 }
 
-/// Converts the `[plan]` settings. Fails if a `survive` entry is not a keyword, a node or a zone.
-pub(super) fn policy(wanted: &settings::Policy, cluster: &Cluster) -> Result<Policy, Error> {
-    let mut policy = Policy { min_available: wanted.min_available.clone(), ..Policy::default() };
-    for word in &wanted.survive {
-        let Some(survive) = Survive::read(word, cluster) else {
-            let words = Survive::WORDS.join(", ");
-            return Err(Error::usage(format!(
-                "`survive` in the settings cannot be `{}`: write {words}, or the name of a node or \
-                 zone",
-                word.value
-            )));
-        };
-        policy.survive.push(survive);
-    }
-    Ok(policy)
+/// Fails if a `survive` entry of the settings is not a keyword, a node or a zone.
+pub(super) fn check_policy(wanted: &settings::Policy, cluster: &Cluster) -> Result<(), Error> {
+    let Some(word) = wanted.survive.iter().find(|it| Survive::read(it, cluster).is_none()) else {
+        return Ok(());
+    };
+    Err(Error::usage(format!(
+        "`survive` in the settings cannot be `{}`: write {}, or the name of a node or zone",
+        word.value,
+        Survive::WORDS.join(", ")
+    )))
 }
 
 /// Names a stage in the progress bar.

@@ -1,21 +1,25 @@
 //! `swarm-plan ports`: lists the connections that a swarm needs, or writes firewall rules for them.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::cli::args::{Global, Stack};
 use crate::cli::error::{self, Error};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
+use crate::cli::swarm::{Joining, NodeSource};
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{check, choose, swarm};
-use crate::deploy::StackDeploy;
+use crate::output::views::planned::{Deploys, Planned};
 use crate::output::{self, Clients, Peers, PortsView};
 use crate::ports::{self, Matrix};
-use crate::scheduler::{self, Options};
+use crate::rules;
+use crate::swarm::spec::Specs;
 use crate::value::shell;
 
 #[derive(Debug, Args)]
@@ -106,68 +110,142 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut projects = Projects::new(global)?;
-    let may_be_several =
-        !args.live.live && args.rules.is_none() && matches!(args.format, PortsFormat::Human);
-    let swarms = choose::swarms(&args.words, &args.stack, may_be_several, &mut projects)?;
-    swarm::for_each(swarms, terminal, |deploys, terminal| {
-        of_swarm(deploys, args, global, &mut projects, terminal)
-    })
+    let deploys = choose::all(&args.words, &args.stack, &mut projects)?;
+    if deploys.is_empty() && args.stack.name.is_some() {
+        return Err(choose::none(&args.stack));
+    }
+    let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
+    let succeeds = if let Some(firewall) = args.rules {
+        write_rules(firewall, swarms, args, global, &mut projects, terminal)?
+    } else {
+        let joining = match args.format {
+            PortsFormat::Human => Joining::Text,
+            PortsFormat::Markdown => Joining::Markdown,
+            PortsFormat::Json => Joining::Json,
+        };
+        let width = terminal.room();
+        swarm::report_each(swarms, joining, terminal, |deploys, out| {
+            list(deploys, args, global, &mut projects, width, out)
+        })?
+    };
+    Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
 }
 
-fn of_swarm(
-    deploys: Vec<StackDeploy>,
+/// The stacks of one swarm on their nodes.
+struct Published {
+    planned: Planned,
+    source: NodeSource,
+    /// The names of the stacks that Docker refuses.
+    refused: Vec<String>,
+    /// Whether two stacks certainly publish the same port.
+    has_conflict: bool,
+}
+
+fn published(
+    mut deploys: Deploys,
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+) -> Result<Published, Error> {
+    let (cluster, source) = swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
+    if deploys.all.is_empty() && cluster.services.is_none() && !global.quiet {
+        terminal::complain("no stack found, so no published port is included; add `-c FILE`");
+    }
+    deploys.all.retain(|it| it.1);
+    let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack)?;
+    let concerns = planned.accepted.iter().flat_map(|it| &it.concerns);
+    let conflicts: Vec<_> = concerns
+        .filter(|it| it.breaks && it.rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE)
+        .collect();
+    for it in &conflicts {
+        terminal::complain(&output::escaped(&format!("{}:{}: {}", it.path, it.line, it.message)));
+    }
+    let has_conflict = !conflicts.is_empty();
+    Ok(Published { planned, source, refused, has_conflict })
+}
+
+/// Writes the ports of one swarm, and returns whether all of them are known to be usable.
+fn list(
+    deploys: Deploys,
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+    width: usize,
+    out: &mut dyn WriteColor,
+) -> Result<bool, Error> {
+    let Published { planned, source, refused, has_conflict } =
+        published(deploys, args, global, projects)?;
+    if planned.accepted.is_empty() && !refused.is_empty() {
+        return Ok(false);
+    }
+    let mut specs = Specs::default();
+    let unknown = planned.add_published(&mut specs);
+    let (names, simulation) = (planned.names(), planned.swarm.whole());
+    let stack = names.first().copied().filter(|_| names.len() == 1);
+    let matrix = ports::matrix(stack, &specs, simulation.cluster(), simulation.schedule());
+    let format = output::PortsFormat::from(args.format);
+    if !(global.quiet && matrix.is_open() && format == output::PortsFormat::Human) {
+        let view = PortsView {
+            inventory: if let NodeSource::File(path) = &source {
+                error::shown(path)
+            } else {
+                "the swarm".to_owned()
+            },
+            next: next(args, &matrix),
+            notes: global.verbose || !args.show.is_empty(),
+            width,
+        };
+        let mut gaps = planned.not_checked();
+        gaps.keep(Kind::PartialStack);
+        gaps.add(Kind::Ports, unknown);
+        gaps.add(Kind::RefusedStacks, &refused);
+        gaps.extend(&skipped_files(args, projects)?);
+        format.write_with(&matrix, &view, &gaps, source.assumed(), out)?;
+    }
+    Ok(matrix.is_open() && refused.is_empty() && !has_conflict)
+}
+
+/// Writes the rules of a firewall for all stacks that may run on the nodes, alternatives included.
+fn write_rules(
+    firewall: Firewall,
+    swarms: Vec<Deploys>,
     args: &Arguments,
     global: &Global,
     projects: &mut Projects,
     terminal: &mut Terminal,
-) -> Result<Outcome, Error> {
-    if deploys.is_empty() && args.stack.name.is_some() {
-        return Err(choose::none(&args.stack));
+) -> Result<bool, Error> {
+    let inventories: BTreeSet<_> =
+        swarms.iter().flat_map(Deploys::chosen).filter_map(|it| it.nodes.as_ref()).collect();
+    if inventories.len() > 1 {
+        let names: Vec<_> = inventories.iter().map(|it| error::shown(it)).collect();
+        return Err(Error::usage(format!(
+            "the stacks belong to different swarms ({}); pass the directory of one, or `-n FILE`",
+            output::few(&names)
+        )));
     }
-    let nodes = swarm::nodes(&deploys, &args.stack, &args.live, projects, global)?;
-    if deploys.is_empty() && nodes.cluster.services.is_none() && !global.quiet {
-        terminal::complain("no stack found, so no published port is included; add `-c FILE`");
-    }
-    let inventory = nodes.path.as_deref().map_or_else(|| "the swarm".to_owned(), error::shown);
-    let (together, is_accepted) = swarm::prepare(deploys, &nodes.cluster, &args.stack, projects)?;
-    if !is_accepted {
+    let all = swarms.into_iter().map(|it| published(it, args, global, projects));
+    let all: Vec<Published> = all.collect::<Result<_, _>>()?;
+    if all.iter().any(|it| it.has_conflict || !it.refused.is_empty()) {
         // A firewall without the ports of one stack would cut that stack off.
-        return Ok(Outcome::Findings);
+        return Ok(false);
     }
-    let (specs, unknown) = together.published();
-    if !unknown.is_empty() && args.rules.is_some() {
+    let Some(first) = all.iter().find(|it| it.source.assumed().is_none()) else {
+        return Err(Error::usage(
+            "firewall rules need your real nodes: write them with `swarm-plan nodes export -o nodes.yml`, or add `--live`",
+        ));
+    };
+    let mut specs = Specs::default();
+    let unknown: Vec<_> = all.iter().flat_map(|it| it.planned.add_published(&mut specs)).collect();
+    if !unknown.is_empty() {
         return Err(Error::usage(format!(
             "the ports or their nodes depend on {}; set the values, or add --env-file",
             output::few(&unknown)
         )));
     }
-    let (specs, cluster) = (&specs, &together.cluster);
-    let options = Options::of(specs, cluster);
-    let services: Vec<_> = specs.services.values().collect();
-    let schedule = scheduler::schedule(&services, cluster, &options);
-    let names = together.names();
-    let stack = names.first().copied().filter(|_| names.len() == 1);
-    let matrix = ports::matrix(stack, specs, cluster, &schedule);
-
-    let Some(firewall) = args.rules else {
-        let format = output::PortsFormat::from(args.format);
-        let view = PortsView {
-            inventory,
-            next: next(args, &matrix),
-            notes: global.verbose || !args.show.is_empty(),
-            width: terminal.room(),
-        };
-        if !(global.quiet && matrix.is_open() && format == output::PortsFormat::Human) {
-            let is_human = format == output::PortsFormat::Human;
-            let out = if is_human { terminal.text() } else { terminal.out() };
-            let mut gaps = together.not_checked();
-            gaps.keep(Kind::PartialStack);
-            gaps.add(Kind::Ports, unknown);
-            gaps.extend(&skipped_files(args, projects)?);
-            format.write_with(&matrix, &view, &gaps, out)?;
-        }
-        return Ok(if matrix.is_open() { Outcome::Clean } else { Outcome::Findings });
-    };
+    let (names, simulation) = (first.planned.names(), first.planned.swarm.whole());
+    let stack = names.first().copied().filter(|_| names.len() == 1 && all.len() == 1);
+    let cluster = simulation.cluster();
+    let matrix = ports::matrix(stack, &specs, cluster, simulation.schedule());
     let firewall = output::Firewall::from(firewall);
     let clients = Clients::read(&args.clients).map_err(|address| {
         Error::usage(format!(
@@ -185,7 +263,7 @@ fn of_swarm(
         }
     };
     firewall.write(&matrix, &peers, &clients, terminal.out())?;
-    Ok(Outcome::Clean)
+    Ok(true)
 }
 
 /// Returns the files that the search for stacks skipped, unless the arguments name the stacks.

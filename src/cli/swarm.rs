@@ -1,142 +1,182 @@
-//! The stacks of one swarm on its nodes, for `plan` and `ports`.
+//! The swarms of the chosen stacks and their nodes, for `plan` and `ports`.
 
-use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
+
+use serde_json::Value;
+use termcolor::{NoColor, WriteColor};
 
 use crate::cli::args::{Global, Stack};
-use crate::cli::error::{Error, shown};
-use crate::cli::outcome::Outcome;
+use crate::cli::error::Error;
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::Terminal;
-use crate::cli::{live, refusal, terminal};
-use crate::cluster::Cluster;
-use crate::deploy::{StackDeploy, Workspace, neighbors};
-use crate::output::escaped;
-use crate::output::few;
-use crate::output::views::together::{Rejected, Together};
-use crate::value::shared_paths::SharedPaths;
+use crate::cli::{live, refusal};
+use crate::cluster::{Cluster, inventory};
+use crate::deploy::{StackDeploy, Workspace, neighbors, together};
+use crate::output::views::planned::{Deploys, Planned, Rejected};
+use crate::output::{escaped, few};
+use crate::plural::count;
+use crate::secrecy::escape::write_json;
+use crate::source::SourceId;
 
-/// The nodes of a swarm.
-pub(super) struct Nodes {
-    pub cluster: Cluster,
-    /// The inventory; `None` for the running swarm.
-    pub path: Option<PathBuf>,
-    /// The directories that all nodes mount.
-    pub shared_paths: SharedPaths,
+/// Where the nodes of a swarm come from.
+pub(super) enum NodeSource {
+    Live,
+    File(PathBuf),
+    /// Holds their number in words, such as `one node`.
+    Assumed(String),
 }
 
-/// Reads the running swarm if `--live` asks for it, and otherwise the one inventory of the deploys.
+impl NodeSource {
+    /// Returns the number of the nodes in words, if they are assumed.
+    pub(super) fn assumed(&self) -> Option<&str> {
+        if let Self::Assumed(nodes) = self { Some(nodes) } else { None }
+    }
+}
+
+/// Returns the swarms that have one of the `chosen` stacks, with all of their stacks. A running swarm shows
+/// what the others do, so it gets only the chosen ones.
+pub(super) fn group(
+    mut chosen: Vec<StackDeploy>,
+    args: &Stack,
+    live: &Live,
+    projects: &mut Projects,
+) -> Vec<Deploys> {
+    let mut others = projects.others(&chosen, args.nodes.as_ref());
+    let workspace = Workspace::disk();
+    for deploy in chosen.iter_mut().chain(&mut others).filter(|_| live.live) {
+        deploy.read_shared_paths(&workspace);
+        // An empty path stands for the running swarm.
+        deploy.nodes = Some(PathBuf::new());
+    }
+    let swarms = neighbors::swarms(&mut chosen, &others, &workspace);
+    let (count, all) = (chosen.len(), [chosen, others].concat());
+    let strongest = all.iter().map(|it| it.evidence).max().unwrap_or_default();
+    let deploys = swarms
+        .into_iter()
+        .filter(|it| count == 0 || it.iter().any(|at| *at < count))
+        .map(|swarm| {
+            let deploys = swarm.into_iter().filter(|at| *at < count || !live.live);
+            Deploys { all: deploys.map(|at| (all[at].clone(), at < count)).collect(), strongest }
+        });
+    deploys.collect()
+}
+
+/// Reads the running swarm if `--live` asks for it, and otherwise the inventory of the deploys. Without one,
+/// the nodes are assumed.
 ///
 /// # Errors
 ///
-/// If there is no inventory, if there are several, or if it cannot be used.
+/// If the swarm or the inventory cannot be read or used.
 pub(super) fn nodes(
-    deploys: &[StackDeploy],
+    deploys: &mut Deploys,
     args: &Stack,
     live: &Live,
     projects: &mut Projects,
     global: &Global,
-) -> Result<Nodes, Error> {
+) -> Result<(Cluster, NodeSource), Error> {
     let live = live::wanted(live, global)?;
-    let path = if live.is_some() { None } else { Some(inventory(deploys, args, projects)?) };
-    // The running swarm does not know the shared paths.
-    let nodes = path.clone().or_else(|| inventory(deploys, args, projects).ok());
-    let inputs = StackDeploy { nodes, live, ..StackDeploy::default() }.read()?;
+    let path = match deploys.all.first() {
+        _ if live.is_some() => None,
+        Some((first, _)) => first.nodes.clone(),
+        None => args
+            .nodes
+            .clone()
+            .map_or_else(|| projects.nodes(&projects.here.clone()), |it| Ok(Some(it)))?,
+    };
+    if live.is_none() && path.is_none() {
+        let nodes = together::assumed_nodes(deploys.all.iter().map(|it| &it.0), &Workspace::disk());
+        let words =
+            if nodes.count() == 1 { "one node".to_owned() } else { count(nodes.count(), "node") };
+        return Ok((
+            inventory::read(SourceId::default(), &nodes.inventory()).0,
+            NodeSource::Assumed(words),
+        ));
+    }
+    let inputs = StackDeploy { nodes: path.clone(), live, ..StackDeploy::default() }.read()?;
     let is_usable = refusal::check_inventory(&inputs);
     let cluster = inputs.cluster.filter(|_| is_usable).ok_or(Error::Told)?;
-    Ok(Nodes { cluster, path, shared_paths: inputs.deploy.shared_paths })
-}
-
-fn inventory(
-    deploys: &[StackDeploy],
-    args: &Stack,
-    projects: &mut Projects,
-) -> Result<PathBuf, Error> {
-    let all: BTreeSet<&PathBuf> = deploys.iter().filter_map(|it| it.nodes.as_ref()).collect();
-    if all.len() > 1 {
-        let names: Vec<_> = all.iter().map(|it| shown(it)).collect();
-        return Err(Error::usage(format!(
-            "the stacks belong to different swarms ({}); pass the directory of one, or `-n FILE`",
-            few(&names)
-        )));
+    let is_snapshot = cluster.running.as_ref().is_some_and(|it| it.is_whole);
+    deploys.all.retain(|it| it.1 || !is_snapshot);
+    for (deploy, _) in deploys.all.iter_mut().filter(|_| path.is_some()) {
+        deploy.shared_paths.clone_from(&inputs.deploy.shared_paths);
     }
-    let found = match all.first().copied().or(args.nodes.as_ref()) {
-        Some(path) => Some(path.clone()),
-        None if deploys.is_empty() => projects.nodes(&projects.here.clone())?,
-        None => None,
-    };
-    found.ok_or_else(|| {
-        Error::usage(if Path::new("nodes.yml").is_file() {
-            "nodes.yml does not describe your swarm yet: replace its example nodes with yours, or add \
-             `-n FILE` or `--live`"
-        } else {
-            "no `nodes.yml` contains your nodes: write it with `swarm-plan nodes export -o nodes.yml` \
-             or `swarm-plan init`, or add `-n FILE` or `--live`"
-        })
-    })
+    Ok((cluster, path.map_or(NodeSource::Live, NodeSource::File)))
 }
 
-/// Prepares the deploys in their order. Reports what Docker refuses, and returns whether it
-/// accepts everything.
+/// Judges the deploys, and reports those that Docker refuses. Returns their names too.
 ///
 /// # Errors
 ///
 /// If a file cannot be read.
-pub(super) fn prepare(
-    mut deploys: Vec<StackDeploy>,
-    cluster: &Cluster,
+pub(super) fn judge(
+    deploys: Deploys,
+    cluster: Cluster,
+    source: &NodeSource,
     args: &Stack,
-    projects: &mut Projects,
-) -> Result<(Together, bool), Error> {
-    neighbors::sort_by_deploy_order(&mut deploys);
-    let mut others = projects.others(&deploys, args.nodes.as_ref());
-    let inventory = deploys.iter().find_map(|it| it.nodes.clone());
-    others.retain(|it| it.nodes == inventory);
-    for deploy in deploys.iter_mut().chain(&mut others) {
-        // Give all deploys the same inventory path, so that they count as neighbors.
-        deploy.nodes = Some(PathBuf::new());
-    }
-    neighbors::introduce(&mut deploys, &others, &Workspace::disk());
-    let mut together = Together::judge(deploys, cluster, args.show_secrets)?;
-    let rejected = std::mem::take(&mut together.rejected);
-    let conflicts = together.port_conflicts();
-    let is_accepted = rejected.is_empty() && conflicts.is_empty();
-    for (port, holder, refused) in conflicts {
-        terminal::complain(&format!(
-            "Swarm refuses {refused}: {holder} already publishes port {port}"
-        ));
-    }
-    for Rejected { inputs, refused } in rejected {
+) -> Result<(Planned, Vec<String>), Error> {
+    let mut planned =
+        Planned::judge(deploys, cluster, source.assumed().is_some(), args.show_secrets)?;
+    let mut names = Vec::new();
+    for Rejected { inputs, refused } in std::mem::take(&mut planned.rejected) {
         refusal::report(&inputs, refused, args);
+        names.push(inputs.name);
     }
-    Ok((together, is_accepted))
+    Ok((planned, names))
 }
 
-/// Runs a command for each swarm, with an empty line between the reports. Returns the worst outcome.
-pub(super) fn for_each(
-    swarms: Vec<Vec<StackDeploy>>,
+/// How the reports of several swarms are joined.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Joining {
+    /// Each has a line that names its stacks.
+    Text,
+    Markdown,
+    /// The first document has the others under `other_swarms`.
+    Json,
+    /// The page is that of the first swarm.
+    Page,
+}
+
+/// Calls `report` for each swarm, with the place to write to. Returns whether all calls succeeded.
+pub(super) fn report_each(
+    swarms: Vec<Deploys>,
+    joining: Joining,
     terminal: &mut Terminal,
-    mut run: impl FnMut(Vec<StackDeploy>, &mut Terminal) -> Result<Outcome, Error>,
-) -> Result<Outcome, Error> {
-    let (mut outcome, is_one) = (Outcome::Clean, swarms.len() == 1);
+    mut report: impl FnMut(Deploys, &mut dyn WriteColor) -> Result<bool, Error>,
+) -> Result<bool, Error> {
+    let (mut succeeds, is_one, mut documents) = (true, swarms.len() == 1, Vec::new());
+    let out = if joining == Joining::Text { terminal.text() } else { terminal.out() };
     for (index, deploys) in swarms.into_iter().enumerate() {
-        if !is_one {
-            let names: Vec<_> = deploys.iter().map(StackDeploy::stack_name).collect();
-            let gap = if index == 0 { "" } else { "\n" };
-            writeln!(terminal.text(), "{gap}The swarm of {}:\n", escaped(&few(&names)))?;
-        }
-        if run(deploys, terminal)? != Outcome::Clean {
-            outcome = Outcome::Findings;
-        }
+        let names: Vec<_> = deploys.chosen().map(StackDeploy::stack_name).collect();
+        let (names, gap) = (few(&names), if index == 0 { "" } else { "\n" });
+        let mut held = NoColor::new(Vec::new());
+        let target: &mut dyn WriteColor = match joining {
+            _ if is_one => out,
+            Joining::Text => {
+                writeln!(out, "{gap}The swarm of {}:\n", escaped(&names))?;
+                out
+            }
+            Joining::Markdown => {
+                write!(out, "{gap}")?;
+                out
+            }
+            Joining::Page if index == 0 => out,
+            Joining::Page => {
+                let names = escaped(&names);
+                crate::cli::terminal::complain(&format!(
+                    "the page shows one swarm; for {names}, pass the stacks by name"
+                ));
+                &mut held
+            }
+            Joining::Json => &mut held,
+        };
+        succeeds &= report(deploys, target)?;
+        documents.extend(serde_json::from_slice::<Value>(held.get_ref()).ok());
     }
-    Ok(outcome)
-}
-
-/// The name of one stack, or the number of several.
-pub(super) fn title(together: &Together) -> String {
-    match together.names().as_slice() {
-        [only] => (*only).to_owned(),
-        several => format!("{} stacks", several.len()),
+    if let [first, others @ ..] = &mut documents[..] {
+        first["other_swarms"] = others.to_vec().into();
+        write_json(out, first)?;
+        writeln!(out)?;
     }
+    Ok(succeeds)
 }

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::analysis::outcome::starts_tasks;
-use crate::analysis::{self, Context, Judgment, Prepared, Scope, Simulation};
+use crate::analysis::{self, Context, Judgment, PlanRequest, Prepared, Scope};
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, lookups, review};
 use crate::engine::may_hide_objects;
@@ -43,12 +43,13 @@ impl Refused {
 pub(crate) fn judge_after<T>(
     inputs: &Inputs,
     old: &OldState,
-    simulation: Option<Simulation>,
+    simulation: Option<PlanRequest>,
     work: impl FnOnce(&Prepared, &Judgment, &Sources) -> T,
 ) -> Result<T, Box<Refused>> {
     let mut sources = inputs.sources.clone();
+    let is_state_of_seat = old.stack.is_none() && inputs.context().running().is_some();
     let context =
-        Context { earlier: old.facts(), ..inputs.context_on(old.on(inputs.cluster.as_ref())) };
+        Context { earlier: old.facts(), is_state_of_seat, ..inputs.context_on(old.on(inputs)) };
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
     let mut outcome =
         analysis::judge(&prepared, &sources, Scope { simulation, ..Scope::default() });

@@ -183,7 +183,8 @@ impl StackDeploy {
             levels: new.levels.clone(),
             nodes: new.nodes.clone(),
             neighbors: Arc::clone(&new.neighbors),
-            reserved: new.reserved.clone(),
+            seat: new.seat.clone(),
+            node_signs: new.node_signs,
             created_earlier: Arc::clone(&new.created_earlier),
             ..self
         }

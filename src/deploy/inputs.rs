@@ -60,7 +60,8 @@ impl Inputs {
     /// Returns a copy of these inputs for another swarm.
     pub(crate) fn with_cluster(&self, cluster: Cluster) -> Self {
         let existing = self.deploy.existing_in(Some(&cluster));
-        Self { cluster: Some(cluster), inventory: Vec::new(), existing, ..self.clone() }
+        let deploy = StackDeploy { seat: None, ..self.deploy.clone() };
+        Self { deploy, cluster: Some(cluster), inventory: Vec::new(), existing, ..self.clone() }
     }
 
     /// Returns a copy in which every variable that is not set here is unknown, for comparing with a
@@ -96,7 +97,9 @@ impl Inputs {
             flags: deploy.flags(),
             contents: Contents::IfCompared,
             earlier: crate::swarm::facts::SpecFacts::NONE,
-            reserved: deploy.reserved.as_ref(),
+            seat: deploy.seat.as_ref(),
+            is_state_of_seat: true,
+            node_signs: deploy.node_signs,
             loaded: None,
             is_export: deploy.exported.is_some(),
         }
@@ -104,7 +107,8 @@ impl Inputs {
 
     /// Like [`Inputs::context`], for a deploy to another swarm than the one that was read.
     pub(crate) fn context_on<'a>(&'a self, cluster: &'a Cluster) -> Context<'a> {
-        Context { request: Request { cluster: Some(cluster), ..self.request() }, ..self.context() }
+        let request = Request { cluster: Some(cluster), ..self.request() };
+        Context { request, is_state_of_seat: false, ..self.context() }
     }
 
     /// Runs the rules. `sources` is a copy of [`Inputs::sources`], which fixes can have edited.

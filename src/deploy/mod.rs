@@ -22,6 +22,7 @@ mod paths;
 mod read;
 pub(crate) mod review;
 mod swarm;
+pub(crate) mod together;
 pub(crate) mod variables;
 
 pub(crate) use digests::CHANGED_BY_HAND;
@@ -29,12 +30,12 @@ pub(crate) use error::Error;
 pub(crate) use inputs::Inputs;
 pub(crate) use paths::{make_names_relative, relative};
 pub(crate) use read::{Texts, Workspace, directory_of, is_stdin, read_text};
-pub(crate) use swarm::Swarm;
+pub(crate) use swarm::LiveSwarm;
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::analysis::Reserved;
+use crate::analysis::swarm::Seat;
 use crate::deploy::lookups::Lookups;
 use crate::deploy::neighbors::Created;
 use crate::deployers::{Flags, Method};
@@ -45,6 +46,7 @@ use crate::project::{
 use crate::settings::Levels;
 use crate::stack::environment::Given;
 use crate::stack::neighbors::Neighbors;
+use crate::stack::nodes::NodeSigns;
 use crate::stack::unknown::Unknown;
 use crate::value::shared_paths::SharedPaths;
 
@@ -93,15 +95,17 @@ pub(crate) struct StackDeploy {
     /// The inventory that the stack's entry in the settings names.
     pub listed_nodes: Option<ListedNodes>,
     /// The running swarm, which replaces the inventory.
-    pub live: Option<Arc<Swarm>>,
+    pub live: Option<Arc<LiveSwarm>>,
     /// The directories that all nodes mount. Reading the deploy adds those of the inventory.
     pub shared_paths: SharedPaths,
     /// The other stacks of the swarm, as far as they are known.
     pub neighbors: Arc<Neighbors>,
     /// What the deploys of those stacks create before this one runs.
     pub created_earlier: Arc<Created>,
-    /// What they reserve before this one runs.
-    pub reserved: Option<Reserved>,
+    /// Its place among them, if they share an inventory.
+    pub seat: Option<Seat>,
+    /// What the repository shows about its nodes.
+    pub node_signs: NodeSigns,
     /// Whether the user names its file, and nothing deploys it. Such stacks probably share a swarm.
     pub is_named: bool,
     /// The ways in which the repository deploys the stack.
@@ -131,6 +135,7 @@ impl StackDeploy {
             unknown: facts.unknown,
             root: project.root.clone(),
             method: facts.method,
+            node_signs: NodeSigns { has_second_node: project.has_second_node, is_complete: true },
             routes: facts.routes,
             evidence: facts.evidence,
             comment: facts.comment,
@@ -173,7 +178,9 @@ impl StackDeploy {
     /// Treats all inputs as known, as for files that the user names: a variable that this process
     /// lacks is unset, and an absent file is missing.
     pub(crate) fn with_known_inputs(self) -> Self {
-        Self { unknown: Unknown::default(), ..self }
+        let node_signs =
+            NodeSigns { is_complete: self.evidence == Evidence::Deployed, ..self.node_signs };
+        Self { unknown: Unknown::default(), node_signs, ..self }
     }
 
     /// Replaces each path that reports show, for example by a relative one.
@@ -193,7 +200,7 @@ impl StackDeploy {
     /// Returns a copy without an inventory, a swarm or image lookups, for callers that only need
     /// the stack.
     pub(crate) fn without_nodes(&self) -> Self {
-        Self { nodes: None, live: None, lookups: Lookups::default(), ..self.clone() }
+        Self { nodes: None, live: None, seat: None, lookups: Lookups::default(), ..self.clone() }
     }
 
     /// The absolute directory of the first stack file.

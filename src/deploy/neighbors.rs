@@ -4,14 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::analysis::{Claims, Reserved, prepare};
-use crate::deploy::{StackDeploy, Workspace, is_stdin};
+use crate::deploy::{StackDeploy, Workspace, together};
 use crate::disk::{absolute, is_handed_over};
 use crate::parallel::in_parallel;
-use crate::project::{Home, Member, Origin, Route, related_stacks};
+use crate::project::Origin;
+use crate::project::{Home, Member, Route, related_stacks};
 use crate::source::{Named, Sources};
 use crate::stack::model::{Text, is_true, text};
-use crate::stack::neighbors::{NeighborStack, Neighbors, Tie, of_stack};
+use crate::stack::neighbors::{NeighborStack, Neighbors, of_stack};
 use crate::stack::{FileObject, Stack};
 use crate::swarm::convert::Existing;
 
@@ -83,7 +83,6 @@ impl Created {
 struct Footprint {
     created: Created,
     needed: Created,
-    claims: Claims,
     loaded: Option<Loaded>,
 }
 
@@ -103,10 +102,45 @@ pub(crate) fn introduce(
     others: &[StackDeploy],
     workspace: &Workspace,
 ) -> BTreeMap<usize, Loaded> {
-    let all: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
-    if all.len() < 2 {
+    if deploys.len() + others.len() < 2 {
         return BTreeMap::new();
     }
+    let (loaded, swarms) = relate(deploys, others, false, workspace);
+    let all: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
+    let strongest = all.iter().map(|it| it.evidence).max().unwrap_or_default();
+    let mut seats = Vec::new();
+    for swarm in swarms {
+        let members: Vec<_> = swarm.iter().map(|at| (all[*at], *at < deploys.len())).collect();
+        seats.extend(swarm.into_iter().zip(together::seats(&members, strongest, workspace)));
+    }
+    for (at, seat) in seats {
+        if let Some(deploy) = deploys.get_mut(at) {
+            deploy.seat = seat;
+        }
+    }
+    loaded
+}
+
+/// Like [`introduce`], but seats no deploy. Returns the swarms instead, each in the order of its deploys, as
+/// indexes into `deploys` followed by `others`.
+pub(crate) fn swarms(
+    deploys: &mut [StackDeploy],
+    others: &[StackDeploy],
+    workspace: &Workspace,
+) -> Vec<Vec<usize>> {
+    match deploys.len() + others.len() {
+        count @ ..2 => vec![(0..count).collect()],
+        _ => relate(deploys, others, true, workspace).1,
+    }
+}
+
+fn relate(
+    deploys: &mut [StackDeploy],
+    others: &[StackDeploy],
+    needs_swarms: bool,
+    workspace: &Workspace,
+) -> (BTreeMap<usize, Loaded>, Vec<Vec<usize>>) {
+    let all: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
     let is_live = deploys.iter().any(|it| it.live.is_some());
     let homes: Vec<Home> = all.iter().map(|it| home(it, is_live)).collect();
     let mentions: Vec<_> = homes.iter().map(|it| mentions_networks(it, workspace)).collect();
@@ -119,11 +153,17 @@ pub(crate) fn introduce(
             routes,
             may_share_network: networks && has_external,
             evidence: deploy.evidence,
+            place: match &deploy.from {
+                Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {
+                    Some((path.as_str(), *line))
+                }
+                _ => None,
+            },
         }
     });
     let members: Vec<Member> = members.collect();
     let mut footprints: BTreeMap<usize, Footprint> = BTreeMap::new();
-    let related = related_stacks(&members, deploys.len(), false, |indices| {
+    let related = related_stacks(&members, deploys.len(), needs_swarms, |indices| {
         let loaded = in_parallel(indices.to_vec(), |index| {
             load(all[index], index < deploys.len(), workspace)
         });
@@ -133,56 +173,34 @@ pub(crate) fn introduce(
     });
     let loaded =
         footprints.iter_mut().filter_map(|(at, it)| Some((*at, it.loaded.take()?))).collect();
-    let swarm = Swarms::new(&all, &members, footprints);
-    let found: Vec<_> =
-        (0..deploys.len()).map(|it| (swarm.created(it), swarm.reserved(it))).collect();
-    for ((deploy, neighbors), (created, reserved)) in
-        deploys.iter_mut().zip(related.neighbors).zip(found)
-    {
-        (deploy.created_earlier, deploy.reserved) = (Arc::new(created), reserved);
+    let objects = Objects::new(&members, footprints);
+    let created: Vec<_> = (0..deploys.len()).map(|it| objects.created(it)).collect();
+    for ((deploy, neighbors), created) in deploys.iter_mut().zip(related.neighbors).zip(created) {
+        deploy.created_earlier = Arc::new(created);
         deploy.neighbors = Arc::new(Neighbors(neighbors));
     }
-    loaded
+    (loaded, related.swarms)
 }
 
-/// The deploys that may share a swarm with another, and what they leave there.
-struct Swarms<'a> {
+/// The networks, secrets and configs that deploys create and need.
+struct Objects<'a> {
     members: &'a [Member<'a>],
     footprints: BTreeMap<usize, Footprint>,
     /// The deploys that create each network, secret and config.
     creators: [BTreeMap<String, Vec<usize>>; 3],
-    /// For each inventory, the deploys that reserve resources, in their order.
-    reserving: BTreeMap<&'a PathBuf, (Vec<usize>, Reserved)>,
 }
 
-impl<'a> Swarms<'a> {
-    fn new(
-        all: &[&StackDeploy],
-        members: &'a [Member],
-        footprints: BTreeMap<usize, Footprint>,
-    ) -> Self {
+impl<'a> Objects<'a> {
+    fn new(members: &'a [Member], footprints: BTreeMap<usize, Footprint>) -> Self {
         let mut creators: [BTreeMap<String, Vec<usize>>; 3] = Default::default();
-        let mut by_nodes: BTreeMap<_, Vec<usize>> = BTreeMap::new();
         for (at, footprint) in &footprints {
             for (index, names) in creators.iter_mut().zip(footprint.created.lists()) {
                 for name in names {
                     index.entry(name.clone()).or_default().push(*at);
                 }
             }
-            // A stack that no command deploys may be an alternative to another.
-            let home = members[*at].home;
-            if let (Some(nodes), Some(_), false) =
-                (&home.nodes, &home.by, footprint.claims.is_empty())
-            {
-                by_nodes.entry(nodes).or_default().push(*at);
-            }
         }
-        let reserving = by_nodes.into_iter().map(|(nodes, mut order)| {
-            order.sort_by_cached_key(|at| position(all[*at]));
-            let claims = order.iter().map(|at| footprints[at].claims.clone()).collect();
-            (nodes, (order, Reserved::new(claims)))
-        });
-        Self { members, creators, reserving: reserving.collect(), footprints }
+        Self { members, footprints, creators }
     }
 
     /// Returns the objects that a deploy needs and that another may create before it.
@@ -202,19 +220,6 @@ impl<'a> Swarms<'a> {
         });
         Created { networks, secrets, configs }
     }
-
-    /// Returns the reservations of the deploys that run before one on its nodes.
-    fn reserved(&self, own: usize) -> Option<Reserved> {
-        let member = &self.members[own];
-        let (order, reserved) = self.reserving.get(member.home.nodes.as_ref()?)?;
-        let earlier = order[..order.iter().position(|it| *it == own)?].iter().enumerate();
-        let is_together = |at: usize| member.tie(&self.members[at]) == Some(Tie::Nodes);
-        // Of stacks with one name, only one runs.
-        let mut names = BTreeSet::new();
-        let earlier =
-            earlier.filter(|it| is_together(*it.1) && names.insert(&self.members[*it.1].home.name));
-        Some(reserved.of(earlier.map(|it| it.0).collect()))
-    }
 }
 
 impl StackDeploy {
@@ -224,21 +229,6 @@ impl StackDeploy {
         let has_routes = !self.routes.is_empty() && !other.routes.is_empty();
         self.nodes.as_ref().zip(other.nodes.as_ref()).is_some_and(|it| it.0 != it.1)
             || has_routes && !self.routes.iter().any(meets)
-    }
-}
-
-/// Sorts deploys by the run that deploys them and their position in it. The others keep their order.
-pub(crate) fn sort_by_deploy_order(deploys: &mut [StackDeploy]) {
-    deploys.sort_by_cached_key(position);
-}
-
-fn position(deploy: &StackDeploy) -> (bool, String, usize) {
-    match (deploy.routes.first(), &deploy.from) {
-        (Some(route), _) => (false, route.run.clone(), route.position),
-        (None, Some(Origin::Deployed { path, line } | Origin::Settings { path, line })) => {
-            (false, path.clone(), *line)
-        }
-        _ => (true, String::new(), 0),
     }
 }
 
@@ -273,15 +263,12 @@ fn load(
 ) -> (NeighborStack, Footprint) {
     // Stacks can share their first file.
     let Some(last) = deploy.files.last() else { return Default::default() };
-    if deploy.files.iter().any(|it| is_stdin(it) || is_handed_over(it)) {
+    if !deploy.is_repeatable() {
         return Default::default();
     }
     let Ok(mut inputs) = deploy.without_nodes().read_from(workspace) else {
         return Default::default();
     };
-    // Only reservations need the specs.
-    let claims = (deploy.nodes.is_some() && deploy.script().is_some())
-        .then(|| Claims::of(&prepare(&mut inputs.sources.clone(), inputs.context()).specs));
     let stack = inputs.load();
     // An editor has absolute paths, which are too long for a message.
     let file = last.file_name().filter(|_| inputs.in_editor).unwrap_or(last.as_os_str());
@@ -291,5 +278,5 @@ fn load(
     let is_same = deploy.nodes.is_none() && deploy.live.is_none() && deploy.lookups.are_off();
     let loaded =
         (is_chosen && is_same && bytes < MAX_KEPT_BYTES).then_some((inputs.sources, stack));
-    (neighbor, Footprint { created, needed, claims: claims.unwrap_or_default(), loaded })
+    (neighbor, Footprint { created, needed, loaded })
 }

@@ -5,14 +5,13 @@ use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use crate::analysis::contents::running;
-use crate::analysis::{self, Contents, Context};
+use crate::analysis::{self, Contents, Context, swarm};
 use crate::cluster::Cluster;
 use crate::cluster::running::Running;
 use crate::deploy::Inputs;
 use crate::deploy::compare::Refused;
 use crate::deploy::review::Identity;
 use crate::hidden::Hidden;
-use crate::plan;
 use crate::source::Sources;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
@@ -111,13 +110,12 @@ impl OldState {
         self.stack.as_ref().map_or(SpecFacts::NONE, |it| &it.facts)
     }
 
-    /// The swarm before the deploy: the nodes, if they are known, with the tasks that run on them.
-    pub(super) fn on(&self, nodes: Option<&Cluster>) -> &Cluster {
+    /// The swarm before a deploy: the nodes, if they are known, with the tasks that run on them.
+    pub(super) fn on(&self, inputs: &Inputs) -> &Cluster {
         self.swarm.get_or_init(|| {
-            let mut cluster = nodes.cloned().unwrap_or_default();
-            let stack = self.stack.as_ref().filter(|it| !it.specs.services.is_empty());
-            if let Some(stack) = stack.filter(|_| nodes.is_some()) {
-                cluster = plan::deployed(&stack.specs, cluster);
+            let mut cluster = inputs.cluster.clone().unwrap_or_default();
+            if let Some(stack) = self.stack.as_ref().filter(|_| inputs.cluster.is_some()) {
+                cluster = swarm::before_deploy(&stack.specs, inputs.deploy.seat.as_ref(), cluster);
             }
             Cluster { running: Some(Box::new(self.running.clone())), ..cluster }
         })

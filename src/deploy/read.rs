@@ -76,10 +76,14 @@ impl StackDeploy {
     /// # Errors
     ///
     /// As [`StackDeploy::read`].
-    pub(crate) fn read_for(self, cluster: &Cluster) -> Result<Inputs, Error> {
+    pub(crate) fn read_for(
+        self,
+        cluster: &Cluster,
+        workspace: &Workspace,
+    ) -> Result<Inputs, Error> {
         let release = self.levels.docker(Some(cluster));
         let levels = self.levels.with_docker(release);
-        let inputs = Self { nodes: None, live: None, levels, ..self }.read()?;
+        let inputs = Self { nodes: None, live: None, levels, ..self }.read_from(workspace)?;
         Ok(Inputs { existing: inputs.deploy.existing_in(Some(cluster)), ..inputs })
     }
 

@@ -7,7 +7,7 @@ use crate::source::{Named, Sources};
 
 /// The state of a running swarm.
 #[derive(Clone, Debug)]
-pub(crate) struct Swarm {
+pub(crate) struct LiveSwarm {
     /// The address of the manager.
     name: String,
     /// The text that findings about the nodes point into.
@@ -18,7 +18,7 @@ pub(crate) struct Swarm {
     running: Option<Box<Running>>,
 }
 
-impl Swarm {
+impl LiveSwarm {
     /// A swarm whose findings quote the inventory that `nodes export` would write.
     pub(crate) fn as_inventory(cluster: Cluster, source: &str) -> Self {
         Self {

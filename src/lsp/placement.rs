@@ -2,11 +2,14 @@
 
 use std::fmt::Write;
 
+use crate::analysis::inventory::assume;
 use crate::analysis::judge::MAX_PLACED_IN_EDITOR;
-use crate::analysis::{Scope, Simulation, judge, prepare};
+use crate::analysis::{PlanRequest, Scope, judge, prepare};
+use crate::cluster::inventory;
 use crate::lsp::check::Snapshot;
-use crate::plan::{Assumptions, Plan, Policy, Update};
+use crate::plan::{Plan, Update};
 use crate::scheduler::Fate;
+use crate::source::SourceId;
 
 /// The placement of one service's tasks.
 #[derive(Clone, Debug)]
@@ -20,30 +23,37 @@ pub(super) struct Placement {
     /// Swarm's status message for pending tasks.
     pub message: Option<String>,
     pub update: Option<String>,
+    /// Whether there is no inventory, so that the nodes are assumed.
+    is_assumed: bool,
 }
 
 /// The maximum number of nodes named in a summary.
 const MAX_NAMED_NODES: usize = 4;
 
-/// Places the tasks of every service. Returns an empty list if there are no nodes, Docker refuses
+/// Places the tasks of every service. Returns an empty list if Docker refuses
 /// the stack, or the plan would be too large.
 pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
-    if snapshot.cluster.is_none() {
-        return Vec::new();
-    }
     let inputs = snapshot.with_unknown_variables();
     let mut sources = inputs.sources.clone();
-    let prepared = prepare(&mut sources, inputs.context());
-    let nodes = inputs.cluster.as_ref().map_or(0, |it| it.nodes.len());
+    let assumed = inputs.cluster.is_none().then(|| {
+        let nodes = assume([(&snapshot.analysis.stack, inputs.deploy.node_signs)].into_iter());
+        inventory::read(SourceId::default(), &nodes.inventory()).0
+    });
+    let prepared = prepare(
+        &mut sources,
+        assumed.as_ref().map_or_else(|| inputs.context(), |it| inputs.context_on(it)),
+    );
+    let nodes = prepared.context.request.cluster.map_or(0, |it| it.nodes.len());
     if prepared.verdict.is_some()
         || nodes.saturating_mul(prepared.specs.services.len()) > MAX_PLACED_IN_EDITOR
     {
         return Vec::new();
     }
-    let (policy, assumptions) = (&Policy::default(), Assumptions::default());
-    let simulation = Some(Simulation { policy, assumptions, is_brief: false });
-    let outcome = judge(&prepared, &sources, Scope { is_verdict_only: true, simulation });
-    outcome.plan.as_ref().map(of_plan).unwrap_or_default()
+    let scope = Scope { is_verdict_only: true, simulation: Some(PlanRequest::default()) };
+    let mut placements =
+        judge(&prepared, &sources, scope).plan.as_ref().map(of_plan).unwrap_or_default();
+    placements.iter_mut().for_each(|it| it.is_assumed = assumed.is_some());
+    placements
 }
 
 /// Extracts the placement of each of the stack's services from a plan.
@@ -70,6 +80,7 @@ pub(super) fn of_plan(plan: &Plan) -> Vec<Placement> {
             nodes: named.map(|(at, count)| (plan.node(at as u32).to_owned(), *count)).collect(),
             message: service.sentence().map(Into::into),
             update,
+            is_assumed: false,
         });
     }
     found
@@ -104,12 +115,16 @@ impl Placement {
         let more = if more == 0 { String::new() } else { format!(" and {more} more") };
         let waits = self.wanted.saturating_sub(self.placed as u64);
         let waits = if waits == 0 { String::new() } else { format!(", {waits} pending") };
-        format!("→ {}{more}{waits}", shown.join(", "))
+        let assumed = if self.is_assumed { " (assumed)" } else { "" };
+        format!("→ {}{more}{waits}{assumed}", shown.join(", "))
     }
 
     /// Formats the task counts, as in `3 of 3 tasks can run`, followed by the update summary.
     pub(super) fn counts(&self) -> String {
         let mut text = format!("{} of {} tasks can run", self.placed, self.wanted);
+        if self.is_assumed {
+            text.push_str(" on assumed nodes");
+        }
         if let Some(update) = self.update.as_ref().filter(|it| !it.is_empty()) {
             text.push_str(" · ");
             text.push_str(update);

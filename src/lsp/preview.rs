@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::analysis;
-use crate::analysis::Simulation;
+use crate::analysis::PlanRequest;
 use crate::deploy::Inputs;
 use crate::deploy::old_state::OldState;
 use crate::lsp::baseline::Baseline;
@@ -15,7 +15,6 @@ use crate::lsp::placement::{self, Placement};
 use crate::output::views::compare::{Options, compare};
 use crate::output::{Checked, masked};
 use crate::plan::diff::{Reach, Stage};
-use crate::plan::{Assumptions, Policy};
 use crate::stack::{Problem, Verdict};
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
@@ -34,14 +33,10 @@ impl DeployPreview {
     /// Computes the preview of a stack.
     ///
     /// If `baseline` is `None`, the stack is compared with the saved swarm in the inventory. If the
-    /// inventory only lists nodes, the summaries count the tasks that can run. Without an
-    /// inventory, there are no summaries.
+    /// inventory only lists nodes, or the nodes are assumed, the summaries count the tasks that can run.
     pub(super) fn compute(snapshot: &Snapshot, baseline: Option<&Baseline>) -> Self {
         if let Some(refusal) = analysis::refusal(&snapshot.analysis.stack) {
-            // Show the error only in stacks that would otherwise have lenses.
-            let has_lenses = baseline.is_some() || snapshot.cluster.is_some();
-            let summaries =
-                if has_lenses { refusal_summaries(snapshot, &refusal) } else { BTreeMap::new() };
+            let summaries = refusal_summaries(snapshot, &refusal);
             return Self { summaries, is_refused: true, ..Self::default() };
         }
         compare_with_baseline(snapshot, baseline).unwrap_or_else(|| {
@@ -92,8 +87,7 @@ fn compare_with_baseline(
             (snapshot, &saved, "the saved swarm")
         }
     };
-    let (policy, assumptions) = (&Policy::default(), Assumptions::default());
-    let simulation = Some(Simulation { policy, assumptions, is_brief: true });
+    let simulation = Some(PlanRequest { is_brief: true, ..PlanRequest::default() });
     let options = Options { simulation, show_secrets: false };
     // The deploy may set the variables that the editor lacks.
     let inputs = &inputs.with_unknown_variables();

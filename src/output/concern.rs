@@ -54,7 +54,7 @@ fn severity<S: Serializer>(severity: &Severity, serializer: S) -> Result<S::Ok, 
 impl ShownConcern {
     /// The sign that the finding gives its deploy.
     pub(crate) fn sign(&self) -> outcome::DeploySign {
-        if self.breaks { outcome::DeploySign::Fails } else { outcome::DeploySign::Risk }
+        outcome::DeploySign::of_concern(self.breaks)
     }
 
     /// Whether a plan reports the same problem, at least as severely.

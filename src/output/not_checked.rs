@@ -25,6 +25,14 @@ const MARGIN: usize = 2;
 pub(super) fn clause(not_checked: &NotChecked) -> String {
     let words = not_checked.iter().filter_map(|(kind, gaps)| match kind {
         Kind::Images => Some("images not checked".to_owned()),
+        Kind::AssumedNodes => {
+            let assumed = gaps.first().and_then(|it| it.reason.as_deref()).unwrap_or_default();
+            let verb = if gaps.len() == 1 { "applies" } else { "apply" };
+            Some(format!(
+                "assumed {assumed}; {} {verb} to several",
+                count(gaps.len(), "more finding")
+            ))
+        }
         Kind::StackName => Some(format!("stack {} guessed", plural(gaps.len(), "name"))),
         _ => None,
     });
@@ -66,7 +74,7 @@ fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
 /// at last details.
 fn rank(kind: Kind) -> u8 {
     match kind {
-        Kind::SkippedFiles | Kind::PartialStack | Kind::RunningState => 0,
+        Kind::SkippedFiles | Kind::RefusedStacks | Kind::PartialStack | Kind::RunningState => 0,
         Kind::ExternalNetworks
         | Kind::ExternalSecrets
         | Kind::ExternalConfigs
@@ -74,7 +82,7 @@ fn rank(kind: Kind) -> u8 {
         | Kind::PruneSwitch => 1,
         Kind::Placement | Kind::ImageLookups | Kind::Ports => 2,
         Kind::Variables | Kind::Files | Kind::PullSwitch => 3,
-        Kind::Images | Kind::StackName => 4,
+        Kind::Images | Kind::StackName | Kind::AssumedNodes => 4,
     }
 }
 
@@ -102,6 +110,10 @@ impl Line<'_> {
             Kind::StackName => noun("guessed stack name"),
             Kind::SkippedFiles => noun("skipped file"),
             Kind::Variables => noun("variable"),
+            Kind::AssumedNodes => {
+                format!("{} for several nodes", count(self.gaps.len(), "finding"))
+            }
+            Kind::RefusedStacks => noun("refused stack"),
             Kind::Ports => format!("ports that depend on {names}"),
         }
     }

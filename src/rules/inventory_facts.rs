@@ -2,9 +2,7 @@
 
 use crate::cluster::subnet::Subnet;
 use crate::cluster::{Cluster, Node};
-use crate::plan::{self, Assumptions, Plan, Request, WhatIf};
 use crate::rule::Deployment;
-use crate::rules::placement::unknown::specs_with;
 use crate::source::{Named, Place};
 use crate::stack::model::Port;
 use crate::stack::{Network, Service};
@@ -39,27 +37,4 @@ pub(super) fn published_places(service: &Service) -> BTreeMap<(u32, &'static str
     let place =
         |it: &Port| it.published.as_ref().map(|own| ((own.value, it.transport()), own.place));
     service.ports.iter().filter_map(place).collect()
-}
-
-/// Plans the deploy of the services that `is_included` selects, and passes the plan to `inspect`. Does
-/// nothing if the deployment has no schedule.
-pub(super) fn with_plan(
-    deployment: &Deployment,
-    is_included: fn(&Service) -> bool,
-    inspect: impl FnOnce(&Plan),
-) {
-    if deployment.schedule.is_none() {
-        return;
-    }
-    let specs = specs_with(deployment, |it| is_included(it));
-    let what_if = WhatIf::default();
-    let plan = plan::plan(&Request {
-        stack: deployment.name,
-        specs: &specs,
-        cluster: deployment.cluster,
-        policy: deployment.policy,
-        what_if: &what_if,
-        assumptions: Assumptions::default(),
-    });
-    inspect(&plan);
 }

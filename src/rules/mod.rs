@@ -62,6 +62,7 @@ mod inventory_facts;
 #[expect(clippy::allow_attributes, reason = "whether an import is unused differs between rules")]
 mod list;
 mod mounts;
+mod nodes;
 mod part;
 mod reach;
 mod refusals;
@@ -81,18 +82,22 @@ pub use entry::Entry;
 pub use former::{GONE, current, is_gone};
 pub use list::ALL;
 pub use part::{is_of_absence, is_part};
+pub(crate) use placement::placing::eligible;
+pub(crate) use placement::unknown::disturbs_others;
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;
 
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
-    use crate::rules::{compose, refusals, suppressions, variables};
+    use crate::rules::{compose, refusals, suppressions, swarm, variables};
 
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
     pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.rule.id;
     pub(crate) const MERGE_LOSES_ENTRY: &str = compose::merge_loses_entry::RULE.id;
     pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.rule.id;
+    pub(crate) const PORT_HELD_BY_ANOTHER_SERVICE: &str =
+        swarm::port_held_by_another_service::RULE.id;
     pub(crate) const REQUIRED_VARIABLE_MISSING: &str = refusals::REQUIRED_VARIABLE_MISSING.rule.id;
     pub(crate) const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;

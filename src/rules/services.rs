@@ -11,7 +11,7 @@ use crate::source::{Named, Place, Span};
 use crate::stack::field::{Field, could_start_with, has_unknown, known_items, known_start};
 use crate::stack::model::{Port, Text, UpdateConfig, text};
 use crate::stack::{Network, Service, Stack};
-use crate::value::constraint::{Constraint, Key, Operator};
+use crate::value::constraint::{Key, Operator};
 use crate::value::image::Image;
 
 /// Returns the image, or `None` if it is empty or unknown.
@@ -106,15 +106,6 @@ pub(super) fn has_one_node(service: &Named<Service>) -> bool {
     })
 }
 
-/// Like [`has_one_node`], but also true if an unknown constraint could name the node.
-pub(super) fn may_be_pinned(service: &Named<Service>) -> bool {
-    let could_pin = |it: &Text| {
-        !it.contains("!=")
-            && ["node.hostname", "node.id", "node.ip"].iter().any(|key| could_start_with(it, key))
-    };
-    has_one_node(service) || service.constraints().iter().any(could_pin)
-}
-
 /// Returns the published number of a port in host mode.
 pub(super) fn host_port(port: &Port) -> Option<u32> {
     let Field::Known(published) = Field::of(&port.published) else { return None };
@@ -144,21 +135,6 @@ pub(super) fn may_be_job(service: &Service) -> bool {
 /// Whether a failed update is rolled back.
 pub(super) fn rolls_back(service: &Service) -> bool {
     service.failure_action().is(|it| it == "rollback")
-}
-
-/// Returns whether the constraints might pin the tasks to one node. The stack file does not show
-/// how many nodes have a label or how many managers there are, so most constraints count, even with
-/// an unset variable. Exclusions, platforms and `node.role == worker` do not.
-pub(super) fn may_have_one_node(service: &Service) -> bool {
-    let placement = service.deploy.iter().map(|it| &it.placement);
-    let mut constraints = placement.flat_map(|it| it.constraints.iter().zip(&it.conditions));
-    let is_worker =
-        |it: &Constraint| it.key == Key::Role && it.value.text.eq_ignore_ascii_case("worker");
-    constraints.any(|(text, condition)| {
-        let text = text.value.to_lowercase();
-        let is_worker = condition.as_ref().is_some_and(is_worker);
-        !text.contains("!=") && !text.contains("platform") && !is_worker
-    })
 }
 
 /// Returns `deploy.update_config`.

@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use crate::analysis::Analysis;
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::deploy::{Inputs, make_names_relative};
 use crate::deployers::Tool;
 use crate::diagnostic::Diagnostic;
@@ -46,8 +46,19 @@ impl CheckedStack {
         clues: Clues,
     ) -> Self {
         let knows_nodes = inputs.cluster.as_ref().is_some_and(|it| !it.nodes.is_empty());
-        let not_checked = inputs.not_checked(&analysis.stack, &sources, knows_nodes);
+        let mut not_checked = inputs.not_checked(&analysis.stack, &sources, knows_nodes);
         make_names_relative(&mut sources);
+        let lowered = analysis.diagnostics.iter().filter_map(|finding| {
+            let source = sources.get(finding.span.source);
+            let name = format!(
+                "{} at {}:{}",
+                finding.rule,
+                source.name,
+                source.line_of(finding.span.start()) + 1
+            );
+            Some(Gap { is_minor: true, name, reason: Some(finding.lowered_for()?.to_owned()) })
+        });
+        not_checked.add(Kind::AssumedNodes, lowered);
         let mut diagnostics = std::mem::take(&mut analysis.diagnostics);
         // An exported stack has no file in which the user could look up a line.
         for finding in diagnostics.iter_mut().filter(|_| inputs.deploy.exported.is_some()) {

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::{Simulation, prepare};
+use crate::analysis::{PlanRequest, prepare};
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::sides::{Old, Pair};
@@ -20,7 +20,6 @@ use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::disk::{Recorded, shown};
 use crate::output::views::compare::{self, Options};
 use crate::output::{Review, Reviewed};
-use crate::plan;
 
 /// The result of comparing one stack.
 pub(super) enum Compared<T> {
@@ -57,11 +56,11 @@ pub(super) fn compare<T>(
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
     }
-    let required = inputs.deploy.levels.policy();
-    let policy = inputs.cluster.as_ref().map(|cluster| planning::policy(required, cluster));
-    let policy = &policy.transpose()?.unwrap_or_default();
+    if let Some(cluster) = &inputs.cluster {
+        planning::check_policy(inputs.deploy.levels.policy(), cluster)?;
+    }
     let assumptions = planning::assumptions(&args.assume)?;
-    let simulation = Some(Simulation { policy, assumptions, is_brief: false });
+    let simulation = Some(PlanRequest { assumptions, is_brief: false });
     let options = Options { simulation, show_secrets: args.stack.show_secrets };
     let mut show = |reviewed: &Reviewed| {
         if !(global.quiet && args.is_for_people()) {
@@ -88,11 +87,9 @@ pub(super) fn compare<T>(
             None => {}
         }
     }
-    if let Some(cluster) = &inputs.cluster {
-        let specs = prepare(&mut inputs.sources.clone(), inputs.context()).specs;
-        if let Some(message) = plan::too_many_tasks(&specs, cluster) {
-            return Err(Error::usage(message));
-        }
+    let excess = || prepare(&mut inputs.sources.clone(), inputs.context()).excess();
+    if let Some(message) = inputs.cluster.as_ref().and_then(|_| excess()) {
+        return Err(Error::usage(message));
     }
     let old = old_state(old, &inputs, args, global)?;
     compare::compare(&inputs, &old, options, show).unwrap_or_else(|refused| {

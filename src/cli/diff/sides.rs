@@ -12,7 +12,7 @@ use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::lookups;
-use crate::deploy::{self, StackDeploy, Swarm, Texts, Workspace, neighbors};
+use crate::deploy::{self, LiveSwarm, StackDeploy, Texts, Workspace, neighbors};
 use crate::disk::shown;
 
 /// One stack, before and after.
@@ -124,7 +124,7 @@ fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Resu
         snapshot = snapshot.without_secrets();
     }
     snapshot.sort();
-    let swarm = Arc::new(Swarm::as_snapshot(&snapshot));
+    let swarm = Arc::new(LiveSwarm::as_snapshot(&snapshot));
     for deploy in deploys {
         deploy.live = Some(Arc::clone(&swarm));
     }

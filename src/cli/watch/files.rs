@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::{Scope, Simulation, judge, prepare};
+use crate::analysis::{PlanRequest, Scope, judge, prepare};
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Engine;
 use crate::cli::{live, refusal};
 use crate::deploy::drift::{self, Differences};
 use crate::deploy::{Inputs, StackDeploy};
+use crate::plan::Assumptions;
 use crate::plan::diff::{Change, Remark};
-use crate::plan::{Assumptions, Policy};
 
 /// The stack files of a deploy, and the current state of the swarm.
 pub(super) struct DeclaredState(Inputs);
@@ -43,8 +43,7 @@ impl DeclaredState {
     pub(super) fn expected_durations(&self) -> BTreeMap<String, u64> {
         let mut sources = self.0.sources.clone();
         let prepared = prepare(&mut sources, self.0.context());
-        let (policy, assumptions) = (&Policy::default(), Assumptions::default());
-        let simulation = Some(Simulation { policy, assumptions, is_brief: false });
+        let simulation = Some(PlanRequest { assumptions: Assumptions::default(), is_brief: false });
         let outcome = judge(&prepared, &sources, Scope { is_verdict_only: true, simulation });
         let Some(plan) = outcome.plan else { return BTreeMap::new() };
         let updates = plan.updates.iter().filter_map(|update| {

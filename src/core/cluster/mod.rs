@@ -76,12 +76,32 @@ impl Cluster {
         }
     }
 
-    /// Returns the index of the node that matches `name` by name, else by ID, else by hostname.
+    /// Returns the index of the node that matches `name` by name, else by ID, else by hostname. The name of
+    /// a machine that has joined again means the node that runs.
     pub fn node(&self, name: &str) -> Option<usize> {
         let position = |is: &dyn Fn(&Named<Node>) -> bool| self.nodes.iter().position(is);
-        position(&|it| it.name.value == name)
+        let found = position(&|it| it.name.value == name)
             .or_else(|| position(&|it| it.id.value == name))
-            .or_else(|| position(&|it| it.hostname.value == name))
+            .or_else(|| position(&|it| it.hostname.value == name))?;
+        let is_hostname = self.nodes[found].hostname.value == name;
+        Some(self.living_twin(found).filter(|_| is_hostname).unwrap_or(found))
+    }
+
+    /// Returns the index of the node under which the machine of a dead node has joined again.
+    #[doc(hidden)]
+    pub fn living_twin(&self, index: usize) -> Option<usize> {
+        let dead = self.nodes.get(index).filter(|it| it.state.value != NodeStatus::Ready)?;
+        let mut nodes = self.nodes.iter();
+        nodes.position(|it| {
+            it.state.value == NodeStatus::Ready && it.hostname.value == dead.hostname.value
+        })
+    }
+
+    /// Returns the indexes of the nodes that are down, without the dead twins of those that run.
+    #[doc(hidden)]
+    pub fn down_nodes(&self) -> impl Iterator<Item = usize> {
+        let is_down = |at: &usize| self.nodes[*at].state.value != NodeStatus::Ready;
+        (0..self.nodes.len()).filter(is_down).filter(|at| self.living_twin(*at).is_none())
     }
 
     /// Returns the running service called `name`.

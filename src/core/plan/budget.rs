@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::cluster::Cluster;
 use crate::plan::Plan;
 use crate::plan::service::Service;
-use crate::swarm::spec::{Mode, Specs};
+use crate::swarm::spec::{Mode, ServiceSpec};
 
 /// The number of services, and of nodes plus tasks, up to which fixes are tried for every service.
 const SMALL_PLAN: (usize, usize) = (50, 500);
@@ -51,12 +51,12 @@ const MAX_TASKS: u64 = 500_000;
 
 /// Returns a message that names the largest service if a plan would have too many tasks to fit in memory.
 #[doc(hidden)]
-pub fn too_many_tasks(specs: &Specs, cluster: &Cluster) -> Option<String> {
+pub fn too_many_tasks(specs: Vec<&ServiceSpec>, cluster: &Cluster) -> Option<String> {
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
     for task in cluster.tasks.iter().flatten() {
         *counts.entry(&task.service.value).or_default() += task.count;
     }
-    for spec in specs.services.values() {
+    for spec in specs {
         let wanted = match &spec.mode {
             Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
             Mode::ReplicatedJob(mode) => mode.max_concurrent.unwrap_or(1),

@@ -21,6 +21,7 @@ pub mod effect;
 mod existing;
 mod failure;
 mod fix;
+mod frozen;
 mod job;
 mod load;
 mod local_data;
@@ -35,6 +36,7 @@ mod problem;
 mod quorum;
 mod rejected;
 mod service;
+mod stacks;
 mod stored_spec;
 mod subnet;
 #[cfg(test)]
@@ -59,6 +61,8 @@ pub use deploy::refusal;
 pub use deploy::replaces_all_tasks;
 pub use failure::{Failure, Hit, Lost, Move, Outcome};
 pub use fix::{Fix, Remedy};
+#[doc(hidden)]
+pub use frozen::Frozen;
 pub use job::Job;
 pub use load::{Load, Share};
 #[doc(hidden)]
@@ -69,6 +73,8 @@ pub use policy::{Breach, Policy, Survive};
 pub use problem::{Cause, Problem};
 pub use quorum::Quorum;
 pub use service::{Change, Down, Service, is_pending, is_running};
+#[doc(hidden)]
+pub use stacks::{Stacks, reserves};
 pub use update::{Happens, Step, Track, Update};
 pub use what_if::{WhatIf, add_nodes};
 pub use why::{Spread, Why};
@@ -80,9 +86,9 @@ use crate::plan::failure::FailureSimulator;
 use crate::plan::fix::PendingFixes;
 use crate::plan::place::Placed;
 use crate::rollout::Settled;
-use crate::scheduler::{self, EmptyCluster, Options, OrderMatters};
+use crate::scheduler::{self, EmptyCluster, OrderMatters};
 use crate::swarm::facts::SpecFacts;
-use crate::swarm::spec::{ServiceSpec, Specs};
+use crate::swarm::spec::Specs;
 
 /// The input of [`plan`].
 #[derive(Clone, Copy, Debug)]
@@ -149,30 +155,30 @@ pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
 
 /// Like [`plan`], but reports its progress to `watch`.
 pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> {
-    full(request, SpecFacts::NONE, scheduler::Deploy::Together, watch)
+    full(request, SpecFacts::NONE, &Stacks::one(request.specs), watch)
 }
 
-/// Like [`watched`], with the facts about the specs, and the timing in which the services reach the
-/// scheduler. Sequential services are deployed in the order of their keys.
+/// Like [`watched`], with the facts about the specs, for the services of `stacks`. The specs of the request
+/// supply the networks.
 #[doc(hidden)]
 pub fn full<'a>(
     request: &Request<'a>,
     facts: &SpecFacts,
-    timing: scheduler::Deploy,
+    stacks: &Stacks<'a>,
     watch: &dyn Fn(Progress),
 ) -> Plan<'a> {
     watch(Progress { stage: Stage::Placing, done: 0, of: 0 });
     let Request { stack, specs, cluster, policy, what_if, assumptions } = *request;
     let conditions = Conditions { assumptions, facts };
-    let wanted: Vec<&ServiceSpec> = specs.services.values().collect();
-    let options = Options { deploy: timing, ..Options::of(specs, cluster) };
-    let mut placed = place::of_stack(request, &wanted, &options, conditions);
+    let (wanted, options) = (stacks.specs(), stacks.options(specs, cluster));
+    let mut placed = place::of_stacks(stacks, cluster, &wanted, &options, conditions);
     let size = placed.size();
     let is_abridged = size > MAX_FULL_PLAN_SIZE;
     let mut order = None;
     if !is_abridged && placed.timeline.is_none() {
         place::varies(&wanted, cluster, &options, &mut placed.services);
-        order = scheduler::order_matters(&wanted, cluster, &options);
+        order = scheduler::order_matters(&wanted, cluster, &options)
+            .filter(|_| stacks.leave_order_to_chance(cluster, &options, conditions));
     }
     let order_waits = order.as_ref().and_then(|it| order::waits(&wanted, cluster, &options, it));
     let order_remedies = order.as_ref().map(|it| order::remedies(&wanted, cluster, &options, it));
@@ -253,8 +259,13 @@ pub fn full<'a>(
 
 /// Returns the cluster as it is after deploying `specs`.
 pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
-    let wanted: Vec<&ServiceSpec> = specs.services.values().collect();
-    let options = Options::of(specs, &cluster);
+    after_deploys(&Stacks::one(specs), specs, cluster)
+}
+
+/// Like [`deployed`] for several stacks. `specs` has their networks.
+#[doc(hidden)]
+pub fn after_deploys(stacks: &Stacks, specs: &Specs, cluster: Cluster) -> Cluster {
+    let (wanted, options) = (stacks.specs(), stacks.options(specs, &cluster));
     let conditions = Conditions { assumptions: Assumptions::default(), facts: SpecFacts::NONE };
     let placed = place::place(&wanted, &cluster, &options, conditions);
     let (services, tasks) = (placed.settled.services, placed.settled.tasks);
@@ -272,17 +283,16 @@ impl Plan<'_> {
 /// order. Unlike [`plan`], it skips node failures, remedies, future updates and crash
 /// simulations.
 pub fn brief<'a>(request: &Request<'a>) -> Plan<'a> {
-    brief_with(request, SpecFacts::NONE)
+    brief_with(request, SpecFacts::NONE, &Stacks::one(request.specs))
 }
 
-/// Like [`brief`], with the facts about the specs.
+/// Like [`brief`], with the arguments of [`full`].
 #[doc(hidden)]
-pub fn brief_with<'a>(request: &Request<'a>, facts: &SpecFacts) -> Plan<'a> {
+pub fn brief_with<'a>(request: &Request<'a>, facts: &SpecFacts, stacks: &Stacks<'a>) -> Plan<'a> {
     let Request { stack, specs, cluster, assumptions, .. } = *request;
     let conditions = Conditions { assumptions, facts };
-    let wanted: Vec<&ServiceSpec> = specs.services.values().collect();
-    let options = Options::of(specs, cluster);
-    let placed = place::of_stack(request, &wanted, &options, conditions);
+    let (wanted, options) = (stacks.specs(), stacks.options(specs, cluster));
+    let placed = place::of_stacks(stacks, cluster, &wanted, &options, conditions);
     let all = placed.specs();
     let schedule = scheduler::schedule(&all, &placed.settled, &options);
     let pending = pending::pending(&placed, &schedule, None);

@@ -2,7 +2,7 @@
 
 use crate::cluster::running::{RunningService, Shortfall};
 use crate::cluster::{Cluster, Service as Running, Task, TaskState};
-use crate::plan::Request;
+use crate::plan::Stacks;
 use crate::plan::assumptions::Conditions;
 use crate::plan::budget;
 use crate::plan::deploy::{self, DeployInput, ExistingServices};
@@ -44,15 +44,16 @@ impl Placed<'_> {
     }
 }
 
-/// Places the services of a stack and sets the stack file key of each.
-pub(super) fn of_stack<'a>(
-    request: &Request<'a>,
+/// Places the services of the stacks and sets the stack file key of each.
+pub(super) fn of_stacks<'a>(
+    stacks: &Stacks<'a>,
+    cluster: &'a Cluster,
     wanted: &[&'a ServiceSpec],
     options: &Options,
     conditions: Conditions,
 ) -> Placed<'a> {
-    let mut placed = place(wanted, request.cluster, options, conditions);
-    for (service, key) in placed.services.iter_mut().zip(request.specs.services.keys()) {
+    let mut placed = place(wanted, cluster, options, conditions);
+    for (service, (key, _)) in placed.services.iter_mut().zip(stacks.services.iter().flatten()) {
         service.key = Some(key);
     }
     placed

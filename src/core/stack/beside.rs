@@ -11,6 +11,7 @@ use crate::secret::is_encrypted;
 use crate::source::{Files, Named};
 use crate::stack::Stack;
 use crate::stack::model::{FileObject, is_true, text};
+use crate::stack::nodes::Nodes;
 use crate::value::env_file;
 use crate::value::sha256::sha256;
 use crate::value::shared_paths::SharedPaths;
@@ -45,10 +46,7 @@ pub struct StackContext {
     /// The keys of the secrets whose file is one line with a final newline. Only the secrets of
     /// programs that keep the newline are read.
     pub secrets_with_newline: IndexSet<String>,
-    /// Whether the inventory has exactly one node, so that no task can start on another.
-    pub has_one_node: bool,
-    /// Whether the inventory has nodes, and all of them are managers.
-    pub has_only_managers: bool,
+    pub nodes: Nodes,
     /// The directories that all nodes mount.
     pub shared_paths: SharedPaths,
     /// The images that scripts of the repository build, without their tags.

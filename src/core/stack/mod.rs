@@ -2,6 +2,8 @@
 //! first.
 
 mod answer;
+#[doc(hidden)]
+pub mod assumed_nodes;
 pub mod beside;
 pub mod check;
 mod decode;
@@ -24,6 +26,8 @@ pub mod marks;
 mod merge;
 pub mod model;
 pub mod neighbors;
+#[doc(hidden)]
+pub mod nodes;
 #[doc(hidden)]
 pub mod placeholder;
 pub mod problem;

@@ -106,8 +106,11 @@ pub(crate) struct PlanExtras<'a> {
     pub not_checked: &'a NotChecked,
     /// Problems that fail the plan although the planner does not see them, one clause each.
     pub blockers: &'a [String],
-    /// The worst sign of the stacks by themselves, without their placement.
     pub sign: outcome::DeploySign,
+    /// Whether the problems of the plan are certain, and do not rest on assumed nodes or stacks.
+    pub is_certain: bool,
+    /// The number of the nodes in words, if they are assumed.
+    pub assumed_nodes: Option<&'a str>,
     /// The unknown values that decide how many tasks run, or where.
     pub assumed: &'a [String],
     /// The findings that affect the verdict.
@@ -129,8 +132,6 @@ impl<'a> PlanExtras<'a> {
     /// Returns the concerns that the plan does not explain itself.
     fn shown(extras: Option<Self>, plan: &Plan) -> Vec<&'a ShownConcern> {
         let concerns = extras.map(|it| it.concerns).unwrap_or_default();
-        let has_blockers = extras.is_some_and(|it| !it.blockers.is_empty());
-        let is_blocker = |it: &ShownConcern| has_blockers && it.is_of_placement && it.breaks;
-        concerns.iter().filter(|it| !it.is_in_plan(plan) && !is_blocker(it)).collect()
+        concerns.iter().filter(|it| !it.is_in_plan(plan)).collect()
     }
 }

@@ -12,7 +12,12 @@ use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::ports::Matrix;
 
-pub(super) fn write(matrix: &Matrix, view: &PortsView, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(
+    matrix: &Matrix,
+    view: &PortsView,
+    assumed: Option<&str>,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let page = &mut Page { out, width: view.width };
     let what = matrix.stack.unwrap_or("the swarm");
     let has_firewall = matrix.cluster.nodes.iter().any(|it| it.firewall.is_some());
@@ -21,10 +26,13 @@ pub(super) fn write(matrix: &Matrix, view: &PortsView, out: &mut dyn WriteColor)
         (true, true) => {
             (Sign::Works, format!("no firewall in {} blocks a required port", view.inventory))
         }
-        (true, false) => (
-            Sign::Risk,
-            format!("these ports must be open; {} does not say whether they are", view.inventory),
-        ),
+        (true, false) => {
+            let doubt = assumed.map_or_else(
+                || format!("{} does not say whether they are", view.inventory),
+                |it| format!("assumed {it}"),
+            );
+            (Sign::Risk, format!("these ports must be open; {doubt}"))
+        }
     };
     page.verdict(sign, &format!("{what}: {text}"))?;
     let groups = words::groups(matrix);
@@ -32,7 +40,7 @@ pub(super) fn write(matrix: &Matrix, view: &PortsView, out: &mut dyn WriteColor)
     page.blank()?;
     page.table(&table(matrix, &groups))?;
     page.blank()?;
-    for warning in words::warnings(matrix) {
+    for warning in words::warnings(matrix).into_iter().chain(words::second_node(matrix, assumed)) {
         page.marked(0, Sign::Risk, &warning)?;
     }
     if view.notes {

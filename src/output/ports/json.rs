@@ -36,6 +36,12 @@ struct Document<'a> {
     unforeseen: &'a BTreeSet<&'a str>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     not_checked: &'a NotChecked,
+    /// Whether the nodes are assumed, because there is no inventory.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    assumed_nodes: bool,
+    /// If the stacks run on several swarms, or are alternatives, a document like this one for each other.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    other_swarms: &'a [serde_json::Value],
 }
 
 #[derive(Serialize)]
@@ -105,6 +111,7 @@ struct Closed<'a> {
 pub(super) fn write(
     matrix: &Matrix,
     not_checked: &NotChecked,
+    assumed_nodes: bool,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let nodes = matrix.cluster.nodes.iter().map(|it| Node {
@@ -121,6 +128,8 @@ pub(super) fn write(
         needs: matrix.rows.iter().map(|it| need(matrix, it)).collect(),
         unforeseen: &matrix.unforeseen,
         not_checked,
+        assumed_nodes,
+        other_swarms: &[],
     };
     write_json(out, &document)?;
     writeln!(out)

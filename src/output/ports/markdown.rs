@@ -6,9 +6,12 @@ use crate::output::markdown::plain;
 use crate::output::ports::words;
 use crate::ports::Matrix;
 
-pub(super) fn write(matrix: &Matrix, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write(matrix: &Matrix, assumed: Option<&str>, out: &mut dyn Write) -> io::Result<()> {
     let what = matrix.stack.unwrap_or("the swarm");
     writeln!(out, "### Ports of {}\n", plain(what))?;
+    if let Some(nodes) = assumed {
+        writeln!(out, "Assumed {nodes}.\n")?;
+    }
     let groups = words::groups(matrix);
     let mut blocked = false;
     for group in &groups {
@@ -34,7 +37,11 @@ pub(super) fn write(matrix: &Matrix, out: &mut dyn Write) -> io::Result<()> {
         )?;
     }
     writeln!(out)?;
-    for note in words::warnings(matrix).into_iter().chain(words::notes(matrix)) {
+    for note in words::warnings(matrix)
+        .into_iter()
+        .chain(words::second_node(matrix, assumed))
+        .chain(words::notes(matrix))
+    {
         writeln!(out, "- {}", plain(&note))?;
     }
     Ok(())

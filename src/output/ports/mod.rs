@@ -65,25 +65,27 @@ impl PortsFormat {
         view: &PortsView,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        self.write_with(matrix, view, &NotChecked::default(), out)
+        self.write_with(matrix, view, &NotChecked::default(), None, out)
     }
 
-    /// Like [`Self::write_view`], but includes the gaps that can hide a port.
+    /// Like [`Self::write_view`], but includes the gaps that can hide a port. `assumed` is the number
+    /// of the nodes in words, if there is no inventory.
     pub(crate) fn write_with(
         self,
         matrix: &Matrix,
         view: &PortsView,
         gaps: &NotChecked,
+        assumed: Option<&str>,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         match self {
             Self::Human => {
-                human::write(matrix, view, out)?;
+                human::write(matrix, view, assumed, out)?;
                 not_checked::human(gaps, view.width, out)
             }
-            Self::Json => json::write(matrix, gaps, out),
+            Self::Json => json::write(matrix, gaps, assumed.is_some(), out),
             Self::Markdown => {
-                markdown::write(matrix, out)?;
+                markdown::write(matrix, assumed, out)?;
                 write!(out, "{}", not_checked::markdown(gaps))
             }
         }

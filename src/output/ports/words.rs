@@ -252,3 +252,9 @@ pub(super) fn plain(purpose: &Purpose) -> String {
     let fits = |c: char| c.is_ascii_alphanumeric() || "-_ .".contains(c);
     text.chars().take(60).map(|c| if fits(c) { c } else { '-' }).collect()
 }
+
+/// Says which ports a single assumed node does not need yet.
+pub(super) fn second_node(matrix: &Matrix, assumed: Option<&str>) -> Option<String> {
+    let text = "The ports between nodes are needed only once there is a second node.";
+    (assumed.is_some() && matrix.cluster.nodes.len() == 1).then(|| text.to_owned())
+}

@@ -1,19 +1,19 @@
 //! The view of `diff` and of the editor's lenses: the outcome of a deploy that follows an earlier state.
 
 use crate::analysis::contents::running;
-use crate::analysis::{self, Contents, Context, Scope, Simulation};
+use crate::analysis::{self, Contents, Context, PlanRequest, Scope};
 use crate::deploy::compare::{Refused, judge_after, not_checked};
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, digests};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
-use crate::plan::{self, diff};
+use crate::plan::diff;
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Options<'a> {
+pub(crate) struct Options {
     /// `None` if no task is to be placed.
-    pub simulation: Option<Simulation<'a>>,
+    pub simulation: Option<PlanRequest>,
     pub show_secrets: bool,
 }
 
@@ -75,14 +75,7 @@ pub(crate) fn unchanged<T>(
     if !is_same() || prepared.verdict.is_some() || context.running().is_some() {
         return None;
     }
-    let is_plannable = |_: &Simulation| {
-        context
-            .request
-            .cluster
-            .is_some_and(|it| plan::too_many_tasks(&prepared.specs, it).is_none())
-    };
-    let scope =
-        Scope { is_verdict_only: true, simulation: options.simulation.filter(is_plannable) };
+    let scope = Scope { is_verdict_only: true, simulation: options.simulation };
     let mut outcome = analysis::judge(&prepared, &sources, scope);
     let running = running(old_name, &prepared.specs);
     outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));

@@ -4,4 +4,4 @@ mod about;
 pub(crate) mod compare;
 mod concerns;
 mod connections;
-pub(crate) mod together;
+pub(crate) mod planned;

@@ -81,21 +81,7 @@ pub(super) fn skip_reason(
     }
     let name = path::name(file).to_ascii_lowercase();
     let words: Vec<&str> = name.split(|it: char| !it.is_alphanumeric()).collect();
-    let is_among_stacks = folder.split('/').any(|it| it == "stacks");
-    // Under `stacks`, these are names of stacks.
-    let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
-    let is_sample =
-        |it: &str| SAMPLES.contains(&it) && !is_stack_name(it) || it.starts_with("legacy");
-    // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stacks_old`.
-    let is_hidden = |it: &str| {
-        it.starts_with('.')
-            && (!stack_file.is_for_swarm || it.split(['.', '_', '-']).any(is_sample))
-    };
-    if is_vendored(file)
-        || file.split('/').any(is_hidden)
-        || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
-        || words.iter().any(|it| matches!(*it, "example" | "sample" | "template"))
-    {
+    if is_sample(file, stack_file, context) {
         return Some(Reason::Sample);
     }
     let is_local = stack_file.builds || words.iter().any(|it| LOCAL.contains(it));
@@ -111,6 +97,28 @@ pub(super) fn skip_reason(
         return None;
     }
     Some(if stack_file.is_unreadable { Reason::Unreadable } else { Reason::NoSign })
+}
+
+/// Returns whether the path of a file shows that it is a sample, a test or a copy.
+pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &RepositoryContext) -> bool {
+    let (folder, name) = (path::folder(file), path::name(file).to_ascii_lowercase());
+    let is_near = context.folders.contains(folder);
+    let is_among_stacks = folder.split('/').any(|it| it == "stacks");
+    // Under `stacks`, these are names of stacks.
+    let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
+    let is_sample =
+        |it: &str| SAMPLES.contains(&it) && !is_stack_name(it) || it.starts_with("legacy");
+    // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stacks_old`.
+    let is_hidden = |it: &str| {
+        it.starts_with('.')
+            && (!stack_file.is_for_swarm || it.split(['.', '_', '-']).any(is_sample))
+    };
+    is_vendored(file)
+        || file.split('/').any(is_hidden)
+        || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
+        || name
+            .split(|it: char| !it.is_alphanumeric())
+            .any(|it| matches!(it, "example" | "sample" | "template"))
 }
 
 /// Returns whether Compose runs the files of a stack too.

@@ -3,11 +3,10 @@
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::cluster::{Cluster, Kind, inventory};
+use crate::cluster::{Kind, inventory};
 use crate::disk::decode::decode;
 use crate::project::settings::{SettingsFile, is_repository};
 use crate::rules::near;
@@ -16,8 +15,13 @@ use crate::source::{Files, SourceId};
 /// The file names of an inventory.
 const NAMES: [&str; 2] = ["nodes.yml", "nodes.yaml"];
 
-/// The example that `swarm-plan init` writes. Its nodes are fictional, so it is never used.
-const EXAMPLE: &str = include_str!("../../cli/init/nodes.yml");
+/// The nodes that `swarm-plan init` used to write. They are fictional, so such a file is never used.
+const EXAMPLE: [(&str, &str); 4] = [
+    ("manager-1", "192.0.2.11"),
+    ("manager-2", "192.0.2.12"),
+    ("manager-3", "192.0.2.13"),
+    ("worker-1", "192.0.2.21"),
+];
 
 /// Returns whether a file has the name of an inventory.
 pub fn is_named_inventory(path: &Path) -> bool {
@@ -77,18 +81,8 @@ fn is_inventory(path: &Path, files: &dyn Files) -> bool {
         }
         _ => false,
     });
-    foreign.count() < cluster.nodes.len() && names(&cluster) != *example()
-}
-
-/// Returns the name and address of each node.
-fn names(cluster: &Cluster) -> Vec<(String, String)> {
-    let nodes = cluster.nodes.iter();
-    nodes.map(|it| (it.name.value.clone(), it.address.value.clone())).collect()
-}
-
-fn example() -> &'static Vec<(String, String)> {
-    static NODES: OnceLock<Vec<(String, String)>> = OnceLock::new();
-    NODES.get_or_init(|| names(&inventory::read(SourceId::default(), EXAMPLE).0))
+    let nodes = cluster.nodes.iter().map(|it| (it.name.value.as_str(), it.address.value.as_str()));
+    foreign.count() < cluster.nodes.len() && !nodes.eq(EXAMPLE)
 }
 
 #[cfg(test)]
@@ -112,7 +106,11 @@ mod tests {
         assert_eq!(found(), None);
         fs::write(root.join("nodes.yaml"), ours).unwrap();
         assert_eq!(found(), Some(root.join("nodes.yaml")));
-        for other in [EXAMPLE, "all:\n  hosts: {a: }\n", "nodes:\n  a: {ip: 10.0.0.1, user: x}\n"] {
+        let example =
+            EXAMPLE.map(|(name, address)| format!("  {name}: {{address: {address}}}\n")).concat();
+        let example = format!("nodes:\n{example}");
+        for other in [&example, "all:\n  hosts: {a: }\n", "nodes:\n  a: {ip: 10.0.0.1, user: x}\n"]
+        {
             fs::write(below.join("nodes.yml"), other).unwrap();
             assert_eq!(found(), Some(root.join("nodes.yaml")), "{other}");
         }

@@ -67,16 +67,24 @@ use crate::project::kind::Kind;
 use crate::project::read::ClassifiedFiles;
 use crate::project::script::Script;
 use crate::project::script_facts::ScriptFacts;
+use crate::project::stack_file::StackFile;
 use crate::project::world::{Among, World};
 
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
 pub fn find(tree: &Tree) -> Found {
-    let (stacks, left_out) = discover(tree);
+    let Discovery { stacks, left_out, .. } = discover(tree);
     Found { deployments: stacks.into_iter().map(|it| it.stack).collect(), left_out }
 }
 
-/// Like [`find`], but also returns the facts about how each stack is deployed.
-fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
+/// Like [`Found`], with the facts about how each stack is deployed.
+struct Discovery {
+    stacks: Vec<Discovered>,
+    left_out: Vec<LeftOut>,
+    /// Whether a stack or a script shows that the swarm has a second node.
+    has_second_node: bool,
+}
+
+fn discover(tree: &Tree) -> Discovery {
     let ClassifiedFiles { stack_files, scripts, possible_callers, without_services, tools } =
         read::read(tree);
     let mut world = World::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
@@ -105,7 +113,14 @@ fn discover(tree: &Tree) -> (Vec<Discovered>, Vec<LeftOut>) {
     let unreadable = facts.unreadable.iter().cloned();
     left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
 
-    (stacks, left_out)
+    let is_sign = |(file, it): (&String, &StackFile)| {
+        it.shows_second_node && !heuristics::is_sample(file, it, &context)
+    };
+    let joins = |it: &&Script| {
+        it.kind != Kind::Document && it.text.contains("swarm join") && !evidence::is_test(&it.path)
+    };
+    let has_second_node = world.stack_files.iter().any(is_sign) || all_scripts.iter().any(joins);
+    Discovery { stacks, left_out, has_second_node }
 }
 
 /// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, or call one that

@@ -14,7 +14,9 @@ use crate::project::facts::Discovered;
 use crate::project::settings::{
     Configuration, NAME, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
-use crate::project::{DeployFacts, Deployment, Evidence, LeftOut, Origin, Reason, Tree, discover};
+use crate::project::{
+    DeployFacts, Deployment, Discovery, Evidence, LeftOut, Origin, Reason, Tree, discover,
+};
 use crate::settings::StackSetting;
 use crate::source::Files;
 use crate::stack::environment::Environment;
@@ -31,6 +33,8 @@ pub struct Project {
     pub left_out: Vec<LeftOut>,
     /// The facts about each of `stacks`, in the same order.
     facts: Vec<DeployFacts>,
+    /// Whether a stack or a script shows that the swarm has a second node.
+    pub(crate) has_second_node: bool,
     settings: SettingsCache,
     /// The directories that were searched, relative to the root. Empty if all were searched.
     asked: BTreeSet<String>,
@@ -100,7 +104,8 @@ impl Project {
                 listed.push(file);
             }
         }
-        let (found, left_out) = discover(tree);
+        let Discovery { stacks: found, left_out, has_second_node } = discover(tree);
+        project.has_second_node = has_second_node;
         let named = listed
             .iter()
             .flat_map(|it| it.settings.stacks.iter().map(|stack| project.listed(stack, it)));

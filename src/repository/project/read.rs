@@ -94,6 +94,7 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> 
     }
     let mentions_deploy = script::mentions_deploy(&text)
         || script::lists(path, kind, &text)
+        || kind != Kind::Document && memmem::find(text.as_bytes(), b"swarm join").is_some()
         // Compose commands matter too: a file that Compose starts is not a stack, but one that it
         // renders may be.
         || !matches!(kind, Kind::Document | Kind::Data) && memmem::find(text.as_bytes(), b"compose").is_some();

@@ -10,6 +10,7 @@ use crate::project::scan::scan;
 use crate::project::script;
 use crate::project::shell::{options, positionals, used};
 use crate::source::SourceId;
+use crate::stack::assumed_nodes::text_shows_second_node as shows_second_node;
 use crate::yaml::{self, Map, Node, Value};
 
 /// A summary of a file with services, or of one that only adds networks, volumes, secrets or
@@ -38,6 +39,8 @@ pub(super) struct StackFile {
     /// The paths that the file refers to: the files of configs and secrets, and the env files of
     /// services.
     pub(super) files: Vec<String>,
+    /// Whether it shows that the swarm has a second node. [`StackFile::glance`] sets this too.
+    pub(super) shows_second_node: bool,
     /// The literal deploy commands in its comments.
     pub(super) comments: Vec<CommentedDeploy>,
 }
@@ -110,6 +113,7 @@ impl StackFile {
                 stack_file.comments =
                     text.lines().zip(1..).filter_map(CommentedDeploy::read).collect();
             }
+            stack_file.shows_second_node = shows_second_node(text);
             stack_file.variables = used(text).collect();
             stack_file
         })
@@ -156,7 +160,12 @@ impl StackFile {
             && Self::names_images(text)
             && !is_template(text)
             && !is_inventory(text);
-        is_stack.then(|| Self { has_services: true, is_unread: true, ..Self::default() })
+        is_stack.then(|| Self {
+            has_services: true,
+            is_unread: true,
+            shows_second_node: shows_second_node(text),
+            ..Self::default()
+        })
     }
 
     /// Returns the summary of a stack whose `services` key is misspelled or whose YAML is invalid.

@@ -33,7 +33,8 @@ use crate::diagnostic::Severity;
 use crate::image::facts::ImageFacts;
 use crate::image::{is_official, repository};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{may_be_pinned, reference};
+use crate::rules::nodes::Holds;
+use crate::rules::services::reference;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -51,8 +52,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     // A service that is pinned to one node can use an image that was built on that node.
-    let is_pinned = stack.surroundings.has_one_node || may_be_pinned(service);
-    if image.domain != "docker.io" || written.value.contains('/') || is_pinned {
+    let moves = stack.surroundings.nodes.let_move(service);
+    if image.domain != "docker.io" || written.value.contains('/') || moves == Holds::No {
         return;
     }
     if service.build.is_none() && stack.images.facts(service).is_some_and(ImageFacts::exists) {
@@ -66,12 +67,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else {
         return;
     };
-    found.report(written, format!("{} {problem}, so other nodes cannot pull it", code(name))).help(
-        format!(
+    found
+        .report(written, format!("{} {problem}, so other nodes cannot pull it", code(name)))
+        .given(moves)
+        .help(format!(
             "push the image to a registry and use its full name: {}",
             code(&format!("REGISTRY/{name}"))
-        ),
-    );
+        ));
 }
 
 /// Returns whether an image name has no variable before its tag. Such a variable could add a

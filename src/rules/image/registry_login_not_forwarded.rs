@@ -36,9 +36,10 @@ use crate::diagnostic::Severity;
 use crate::image::facts::{Access, ScriptLogin};
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::image::registry_login_needed::PUBLIC;
-use crate::rules::services::{may_be_pinned, reference};
+use crate::rules::services::reference;
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::nodes::Holds;
 use crate::stack::{Service, Stack};
 use crate::value::image::Image;
 
@@ -75,7 +76,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         None | Some(Access::Unknown)
             if lacks_flag
                 && deploy.logins.iter().any(|login| is_for(login, image))
-                && !may_be_pinned(service) =>
+                && (service.constraints().is_empty()
+                    || stack.surroundings.nodes.let_move(service) != Holds::No) =>
         {
             let registry = code(&image.domain);
             let message =

@@ -40,6 +40,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::nodes::ONE_NODE;
 use crate::rules::services::{has_one_node, host_port, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -56,14 +57,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { warns_of_failure: true, ..Traits::STOPS_TASKS };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let Some(port) = service.ports.iter().find_map(host_port) else { return };
 
-    if let (true, Field::Known(at)) = (has_one_node(service), service.replicas()) {
-        found
+    let is_confined = has_one_node(service) || stack.surroundings.nodes.probably_confine(service);
+    if let (true, Field::Known(at)) = (is_confined, service.replicas()) {
+        let finding = found
             .report(
                 at,
                 format!(
@@ -73,5 +75,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             )
             .help("run 1 replica, or allow more nodes")
             .note("Docker's message: no suitable node (host-mode port already in use on 1 node)");
+        if !has_one_node(service) {
+            finding.at_most(Severity::Warning).note(ONE_NODE);
+        }
     }
 }

@@ -37,6 +37,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::nodes::Holds;
 use crate::rules::services::users;
 use crate::rules::words::code;
 use crate::stack::Stack;
@@ -55,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    if stack.surroundings.has_one_node {
+    if stack.surroundings.nodes.are_several() != Holds::Yes {
         return;
     }
     let used = users(stack);

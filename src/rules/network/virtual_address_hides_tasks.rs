@@ -52,7 +52,8 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::calls::{Answer, Balancing, Program, Source};
-use crate::rules::services::{may_have_one_node, may_skip_virtual_ip, mode, named, replicas};
+use crate::rules::nodes::Holds;
+use crate::rules::services::{may_skip_virtual_ip, mode, named, replicas};
 use crate::rules::traefik::{is_true, of_service};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -125,9 +126,7 @@ fn check_labels(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .help("remove this label, so that Traefik connects to the tasks");
 }
 
-fn has_several_tasks(service: &Service, stack: &Stack) -> bool {
+fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
     replicas(service).is_some_and(|it| it > 1)
-        || mode(service) == "global"
-            && !stack.surroundings.has_one_node
-            && !may_have_one_node(service)
+        || mode(service) == "global" && stack.surroundings.nodes.let_move(service) == Holds::Yes
 }

@@ -34,6 +34,7 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::nodes::Holds;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -50,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    if stack.surroundings.has_one_node {
+    if stack.surroundings.nodes.are_several() == Holds::No {
         return;
     }
     for it in parsed_constraints(service) {

@@ -49,7 +49,7 @@ use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::mounts::{data_mount, is_writable, local_volume};
 use crate::rules::placement::placing::eligible;
-use crate::rules::services::{known, may_have_one_node, replicas};
+use crate::rules::services::{known, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
@@ -66,8 +66,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    // `local-volume-unpinned` reports services without such a constraint.
-    if replicas(service) != Some(1) || !may_have_one_node(service) {
+    // `local-volume-unpinned` reports services without a constraint.
+    if replicas(service) != Some(1) || service.constraints().is_empty() {
         return;
     }
     // Caches and proxies can create their files again.

@@ -43,9 +43,13 @@ use crate::diagnostic::Severity;
 use crate::plan::Cause;
 use crate::rollout::DeadEndKind;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::nodes::ONE_NODE;
 use crate::rules::placement::updating::report_blocked;
+use crate::rules::services::{named, replicas, start_first};
 use crate::source::Named;
 use crate::stack::Service;
+use crate::stack::Stack;
+use crate::stack::field::Field;
 
 pub(crate) const RULE: Rule = Rule {
     id: "max-replicas-start-first",
@@ -53,11 +57,12 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Placement,
     severity: Severity::of(Cause::NextUpdateStuck),
     preset: Preset::Default,
-    check: Check::Cluster(check),
+    check: Check::Several(&[Check::Cluster(check), Check::Service(on_one_node)]),
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits =
+    Traits { is_in_plan: true, warns_of_failure: true, ..Traits::STOPS_TASKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let is_meant = |it: &Named<Service>| {
@@ -67,4 +72,27 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let help = "use `order: stop-first`, or increase `max_replicas_per_node`";
     let causes = [(DeadEndKind::StartFirstMaxReplicas, why)];
     report_blocked(is_meant, deployment, &causes, help, found);
+}
+
+fn on_one_node(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let (Some(order), Field::Known(most)) = (start_first(service), service.max_replicas_per_node())
+    else {
+        return;
+    };
+    if most.value > 0
+        && replicas(service) == Some(most.value)
+        && stack.surroundings.nodes.probably_confine(service)
+    {
+        found
+            .report(
+                order,
+                format!(
+                    "the next update of {} cannot finish: no node can run 1 more replica",
+                    named(service)
+                ),
+            )
+            .at_most(Severity::Warning)
+            .note(ONE_NODE)
+            .help("use `order: stop-first`, or increase `max_replicas_per_node`");
+    }
 }

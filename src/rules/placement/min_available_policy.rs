@@ -45,9 +45,9 @@
 use crate::diagnostic::Severity;
 use crate::plan::{Breach, Cause, Plan};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rule::{Simulated, Traits};
 use crate::rules::amounts::count;
-use crate::rules::inventory_facts::with_plan;
-use crate::rules::placement::unknown::{disturbs_others, has_unknown_count};
+use crate::rules::placement::unknown::has_unknown_count;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,13 +60,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
+pub(crate) const TRAITS: Traits = Traits { is_of_room: true, ..Traits::USUAL };
+
 fn check(deployment: &Deployment, found: &mut Findings) {
-    if !deployment.policy.min_available.is_empty() {
-        with_plan(
-            deployment,
-            |it| !has_unknown_count(it) && !disturbs_others(it),
-            |plan| report(plan, deployment, found),
-        );
+    if let Some(plan) = found
+        .simulation
+        .filter(|_| !deployment.policy.min_available.is_empty())
+        .and_then(Simulated::plan)
+    {
+        report(plan, deployment, found);
     }
 }
 
@@ -92,7 +94,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
         };
         let Some(key) = plan.services[at].key else { continue };
         let service = deployment.stack.services.iter().find(|it| it.name.value == key);
-        let Some(service) = service else { continue };
+        let Some(service) = service.filter(|it| !has_unknown_count(it)) else { continue };
         let has_unknown_update =
             service.update_order().is_unknown() || service.update_parallelism().is_unknown();
         if has_unknown_update && matches!(breach, Breach::Update { .. }) {

@@ -45,8 +45,8 @@
 
 use crate::diagnostic::Severity;
 use crate::plan::{Lost, Plan};
+use crate::rule::Simulated;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::inventory_facts::with_plan;
 use crate::rules::placement::unknown::has_unknown_placement;
 use crate::rules::services::{has_one_node, head};
 use crate::rules::words::code;
@@ -63,7 +63,9 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
-    with_plan(deployment, |it| !has_unknown_placement(it), |plan| report(plan, deployment, found));
+    if let Some(plan) = found.simulation.and_then(Simulated::plan) {
+        report(plan, deployment, found);
+    }
 }
 
 fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
@@ -81,7 +83,10 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
             else {
                 continue;
             };
-            let service = deployment.stack.service(key).filter(|it| !has_one_node(it));
+            let service = deployment
+                .stack
+                .service(key)
+                .filter(|it| !has_one_node(it) && !has_unknown_placement(it));
             let Some(service) = service else { continue };
             let node = code(plan.node(node));
             found

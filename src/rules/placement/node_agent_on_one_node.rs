@@ -32,7 +32,8 @@ use crate::diagnostic::Severity;
 use crate::image::is_node_agent;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::bind_source;
-use crate::rules::services::{image, may_be_global, may_have_one_node};
+use crate::rules::nodes::Holds;
+use crate::rules::services::{image, may_be_global};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -58,15 +59,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 || source.value.strip_prefix(it).is_some_and(|rest| rest.starts_with('/'))
         })
     });
-    if stack.surroundings.has_one_node
-        || may_be_global(service)
-        || may_have_one_node(service)
-        || !is_node_agent(&image.value, reads_node)
-    {
+    let moves = stack.surroundings.nodes.let_move(service);
+    if moves == Holds::No || may_be_global(service) || !is_node_agent(&image.value, reads_node) {
         return;
     }
     let name = code(&service.name.value);
     found
         .report(image, format!("{name} only sees its own node, and does not run on every node"))
+        .given(moves)
         .help("add `mode: global` under `deploy`");
 }

@@ -61,12 +61,11 @@
 
 use crate::diagnostic::Severity;
 use crate::plan::Cause;
+use crate::rule::Simulated;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::amounts::count;
 use crate::rules::placement::unknown::disturbs_others;
 use crate::rules::words::code;
-use crate::scheduler::{Options, order_matters};
-use crate::swarm::spec::ServiceSpec;
 
 pub(crate) const RULE: Rule = Rule {
     id: "placement-order-dependent",
@@ -95,9 +94,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     {
         return;
     }
-    let services: Vec<&ServiceSpec> = deployment.specs.services.values().collect();
-    let options = Options { networks: deployment.networks.clone(), ..Options::default() };
-    let Some(order) = order_matters(&services, deployment.cluster, &options) else { return };
+    let Some(order) = found.simulation.and_then(Simulated::order) else { return };
     if order.better_pending > 0 {
         return;
     }

@@ -112,10 +112,7 @@ pub(super) fn ready_nodes(cluster: &Cluster) -> impl Iterator<Item = &Named<Node
 }
 
 /// Returns the ready nodes that match every parsed constraint of a service.
-pub(in crate::rules) fn eligible<'a>(
-    service: &Named<Service>,
-    cluster: &'a Cluster,
-) -> Vec<&'a Named<Node>> {
+pub(crate) fn eligible<'a>(service: &Named<Service>, cluster: &'a Cluster) -> Vec<&'a Named<Node>> {
     let constraints = parsed_constraints(service);
     if constraints.is_empty() {
         return ready_nodes(cluster).collect();

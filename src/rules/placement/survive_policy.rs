@@ -49,10 +49,11 @@
 //! SwarmKit, `manager/orchestrator/replicated` and `manager/scheduler`.
 
 use crate::diagnostic::Severity;
+use crate::plan::reserves;
 use crate::plan::{Breach, Cause, Failure, Lost, Outcome, Plan};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rules::inventory_facts::with_plan;
-use crate::rules::placement::unknown::{disturbs_others, has_unknown_count};
+use crate::rule::{Simulated, Traits};
+use crate::rules::placement::unknown::has_unknown_count;
 use crate::rules::words::code;
 use rustc_hash::FxHashSet;
 
@@ -66,13 +67,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
+pub(crate) const TRAITS: Traits = Traits { is_of_room: true, ..Traits::USUAL };
+
 fn check(deployment: &Deployment, found: &mut Findings) {
-    if !deployment.policy.survive.is_empty() {
-        with_plan(
-            deployment,
-            |it| !has_unknown_count(it) && !disturbs_others(it),
-            |plan| report(plan, deployment, found),
-        );
+    if let Some(plan) =
+        found.simulation.filter(|_| !deployment.policy.survive.is_empty()).and_then(Simulated::plan)
+    {
+        report(plan, deployment, found);
     }
 }
 
@@ -91,16 +92,26 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
                 Outcome::NotMoved | Outcome::NotRestarted => "is not replaced",
                 Outcome::Gone => continue,
             };
-            let Some(key) = plan.services[it.service].key.filter(|_| reported.insert(it.service))
+            // The task of another stack can lack the room that this stack reserves.
+            let planned = &plan.services[it.service];
+            let competitor =
+                || plan.services.iter().filter(|it| reserves(it.spec)).find_map(|it| it.key);
+            let is_deployed_with = matches!(it.outcome, Outcome::Pending(..))
+                && deployment.cluster.service(planned.name).is_none();
+            let key = planned.key.or_else(|| competitor().filter(|_| is_deployed_with));
+            let service = key.and_then(|it| deployment.stack.service(it));
+            let Some(service) =
+                service.filter(|own| !has_unknown_count(own) && reported.insert(it.service))
             else {
                 continue;
             };
-            let service = deployment.stack.services.iter().find(|it| it.name.value == key);
-            let Some(service) = service else { continue };
-            let message =
-                format!("if {} fails, a task of {} {why}", lost(plan, failure), code(key));
+            let message = format!(
+                "if {} fails, a task of {} {why}",
+                lost(plan, failure),
+                code(planned.short_name())
+            );
             let finding = found.report(service.name.place, message);
-            finding.service = Some(key.to_owned());
+            finding.service = Some(service.name.value.clone());
             finding.note(format!("The setting `survive` contains {}.", code(policy)));
             if let Some(message) = it.outcome.message() {
                 finding.note(format!("Docker's message: {message}"));

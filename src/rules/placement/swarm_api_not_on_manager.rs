@@ -35,6 +35,7 @@ use crate::edit::{New, Patch};
 use crate::image::repository;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::nodes::Holds;
 use crate::rules::services::{has_unknown_option, head, image};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -99,7 +100,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     // A label can also keep the service on managers.
-    if stack.surroundings.has_only_managers || !service.constraints().is_empty() {
+    let has_worker = stack.surroundings.nodes.have_worker();
+    if has_worker == Holds::No || !service.constraints().is_empty() {
         return;
     }
     let site = found.site(service.name.span());
@@ -110,6 +112,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             head(service),
             format!("{} works only on a manager, but Swarm can start it on a worker", code(name)),
         )
+        .given(has_worker)
         .help("add the constraint `node.role == manager`")
         .fix(Patch::risky(patch, "add the constraint `node.role == manager`"));
 }

@@ -3,15 +3,10 @@
 //! The specs leave out unknown constraints, reservations and ports. That favors the service itself, but
 //! its tasks can then take room from other services on a node that they would never use.
 
-use std::borrow::Cow;
-
-use crate::rule::Deployment;
 use crate::rules::constraints::has_unknown_constraint;
-use crate::source::Named;
 use crate::stack::Service;
 use crate::stack::field::Field;
 use crate::stack::model::Port;
-use crate::swarm::spec::Specs;
 
 /// Whether the number of a service's tasks is unknown.
 pub(super) fn has_unknown_count(service: &Service) -> bool {
@@ -39,7 +34,7 @@ pub(super) fn has_unknown_placement(service: &Service) -> bool {
 }
 
 /// Whether an unknown value of a service decides how much room it leaves for other services.
-pub(super) fn disturbs_others(service: &Service) -> bool {
+pub(crate) fn disturbs_others(service: &Service) -> bool {
     let reserves = service.deploy.iter().any(|it| it.resources.reservations.is_some());
     (reserves || host_ports(service).next().is_some()) && has_unknown_placement(service)
 }
@@ -47,16 +42,4 @@ pub(super) fn disturbs_others(service: &Service) -> bool {
 /// Returns the ports that may be in host mode.
 fn host_ports(service: &Service) -> impl Iterator<Item = &Port> {
     service.ports.iter().filter(|it| Field::of(&it.mode).may_be(|it| it == "host"))
-}
-
-/// Returns the specs of the services that pass a test. They are borrowed if all pass.
-pub(in crate::rules) fn specs_with<'a>(
-    deployment: &Deployment<'a>,
-    test: impl Fn(&Named<Service>) -> bool,
-) -> Cow<'a, Specs> {
-    let mut specs = Cow::Borrowed(deployment.specs);
-    for service in deployment.stack.services.iter().filter(|it| !test(it)) {
-        specs.to_mut().services.remove(&service.name.value);
-    }
-    specs
 }

@@ -43,18 +43,18 @@
 
 use crate::diagnostic::Severity;
 use crate::plan::{Cause, Reason, grouped};
+use crate::rule::Simulated;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::amounts::{bytes, count, cpus, nodes_named};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::unknown::{
-    disturbs_others, has_unknown_count, has_unknown_generic_resource, specs_with,
+    disturbs_others, has_unknown_count, has_unknown_generic_resource,
 };
 use crate::rules::words::{code, listed};
-use crate::scheduler::{self, Fate, Lack, Options, Refusal, Schedule, Scheduled};
+use crate::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled};
 use crate::source::{Named, Place};
 use crate::stack::Service;
 use crate::stack::field::known_items;
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const RULE: Rule = Rule {
@@ -68,7 +68,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_of_pending: true, ..Traits::STOPS_TASKS };
+pub(crate) const TRAITS: Traits =
+    Traits { is_of_pending: true, is_of_room: true, ..Traits::STOPS_TASKS };
 
 /// The maximum number of distinct reasons that a finding lists.
 const MOST_REASONS: usize = 8;
@@ -86,18 +87,17 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     {
         return;
     }
-    let specs =
-        specs_with(deployment, |it| it.name.value == service.name.value || !disturbs_others(it));
-    let Cow::Owned(specs) = specs else {
+    let mut others =
+        deployment.stack.services.iter().filter(|it| it.name.value != service.name.value);
+    if !others.any(|it| disturbs_others(it)) {
         return report(service, schedule, scheduled, deployment, found);
-    };
+    }
     // Only the tasks that stay pending without the services of unknown size or place are certain to.
-    let services: Vec<_> = specs.services.values().collect();
-    let options = Options { networks: deployment.networks.clone(), ..Options::default() };
-    let schedule = scheduler::schedule(&services, deployment.cluster, &options);
-    let rest = schedule.services.iter().find(|it| it.name == scheduled.name && it.pending() > 0);
-    if let Some(scheduled) = rest {
-        report(service, &schedule, scheduled, deployment, found);
+    let Some(schedule) = found.simulation.and_then(Simulated::certain_schedule) else { return };
+    if let Some(scheduled) =
+        schedule.service(scheduled.name).filter(|it| it.is_deployed && it.pending() > 0)
+    {
+        report(service, schedule, scheduled, deployment, found);
     }
 }
 

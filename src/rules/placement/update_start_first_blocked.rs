@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { is_of_room: true, ..Traits::STOPS_TASKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     // `host-port-start-first` already reports the cases that need no inventory.

@@ -40,6 +40,7 @@
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::nodes::ONE_NODE;
 use crate::rules::services::{has_one_node, host_port, mode, replicas, start_first};
 use crate::rules::words::code;
 use crate::source::Named;
@@ -56,12 +57,23 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_in_plan: true, ..Traits::STOPS_TASKS };
+pub(crate) const TRAITS: Traits =
+    Traits { is_in_plan: true, warns_of_failure: true, ..Traits::STOPS_TASKS };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some((order, port)) = blocked(service) else { return };
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let is_certain = blocked(service).is_some();
+    let Some((order, port)) = start_first(service).zip(service.ports.iter().find_map(host_port))
+    else {
+        return;
+    };
+    if !(is_certain
+        || replicas(service).is_some_and(|it| it > 0)
+            && stack.surroundings.nodes.probably_confine(service))
+    {
+        return;
+    }
     let patch = found.site(order.span()).and_then(|it| it.replace("stop-first"));
-    found
+    let finding = found
         .report(
             order,
             format!(
@@ -75,6 +87,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
              does not roll back.",
         )
         .fix(Patch::safe(patch, "use `stop-first`"));
+    if !is_certain {
+        finding.at_most(Severity::Warning).note(ONE_NODE);
+    }
 }
 
 /// Returns the `order` setting and the host port if they block the next update on any cluster.

@@ -37,7 +37,8 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{holds, host_path};
-use crate::rules::services::{may_be_global, may_have_one_node, named};
+use crate::rules::nodes::Holds;
+use crate::rules::services::{may_be_global, named};
 use crate::rules::words::path;
 use crate::source::Named;
 use crate::stack::field::Field;
@@ -80,7 +81,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    if stack.surroundings.has_one_node || may_have_one_node(service) || may_be_global(service) {
+    let moves = stack.surroundings.nodes.let_move(service);
+    if moves == Holds::No || may_be_global(service) {
         return;
     }
     let mut needed: Vec<(&Text, &str)> =
@@ -101,6 +103,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             )
             .note("Swarm does not create or copy it. Without it, the node rejects the task.")
             .note("If all nodes mount it, list it under `shared-paths` in `nodes.yml`.")
+            .given(moves)
             .help(format!(
                 "add a placement constraint for the nodes that have it, such as \
                  `node.labels.{} == true`",

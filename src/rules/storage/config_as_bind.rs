@@ -35,7 +35,8 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{bind_source, ending};
-use crate::rules::services::{has_one_node, named};
+use crate::rules::nodes::Holds;
+use crate::rules::services::named;
 use crate::rules::words::path;
 use crate::source::Named;
 use crate::stack::model::is_true;
@@ -61,7 +62,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_file = ending(&target.value).is_some_and(|it| FILES.contains(&it));
         let is_shared = stack.surroundings.shared_paths.holds(&source.value);
         if is_file && !is_shared && ending(&source.value) == ending(&target.value) {
-            let message = if stack.surroundings.has_one_node || has_one_node(service) {
+            let message = if stack.surroundings.nodes.let_move(service) != Holds::Yes {
                 format!("the node of {} must have {}", named(service), path(&source.value))
             } else {
                 format!(

@@ -40,7 +40,8 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{is_writable, local_volume};
-use crate::rules::services::{may_have_one_node, may_have_one_per_node, named, replicas};
+use crate::rules::nodes::Holds;
+use crate::rules::services::{may_have_one_per_node, named, replicas};
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 use crate::rules::words::code;
 use crate::source::Named;
@@ -61,8 +62,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let one_each = may_have_one_per_node(service);
-    let are_together = stack.surroundings.has_one_node || may_have_one_node(service);
-    if one_each || are_together || second_writer(service, stack).is_some() {
+    let moves = stack.surroundings.nodes.let_move(service);
+    if one_each || moves == Holds::No || second_writer(service, stack).is_some() {
         return;
     }
     let written = service.volumes.iter().filter(|it| is_writable(it));
@@ -78,6 +79,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     code(&volume.value)
                 ),
             )
+            .given(moves)
             .help("use a volume that every node can reach, or run 1 replica");
     }
 }

@@ -41,9 +41,11 @@ use crate::diagnostic::Severity;
 use crate::image::Kind;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{data_mount, is_writable, local_volume};
-use crate::rules::services::{known, may_have_one_node, named, replicas};
+use crate::rules::nodes::Holds;
+use crate::rules::services::{known, named, replicas};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::nodes::Nodes;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -59,8 +61,11 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let moves = replicas(service).is_some_and(|it| it == 1) && !may_have_one_node(service);
-    if !moves || stack.surroundings.has_one_node {
+    let nodes = &stack.surroundings.nodes;
+    let moves = nodes.let_move(service);
+    // `local-volume-on-several-nodes` names the nodes that constraints allow.
+    let is_named = matches!(nodes, Nodes::Known { .. }) && !service.constraints().is_empty();
+    if replicas(service) != Some(1) || moves == Holds::No || is_named {
         return;
     }
     // Caches and proxies can recreate their files.
@@ -85,4 +90,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if data.is_none() {
         finding.at_most(Severity::Info);
     }
+    finding.given(moves);
 }

@@ -40,7 +40,7 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{bound_directory, ending, holds};
-use crate::rules::services::may_have_one_node;
+use crate::rules::nodes::Holds;
 use crate::rules::words::{code, path};
 use crate::source::Named;
 use crate::stack::field::Field;
@@ -89,9 +89,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         } else {
             "use a named volume, or an absolute path that exists on every node"
         });
-        if stack.surroundings.has_one_node || may_have_one_node(service) {
-            finding.at_most(Severity::Info);
-        }
+        match stack.surroundings.nodes.let_move(service) {
+            Holds::No => finding.at_most(Severity::Info),
+            moves => finding.given(moves),
+        };
     }
 }
 

@@ -39,6 +39,7 @@
 use crate::diagnostic::Severity;
 use crate::image::quirks::sqlite_directory;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::mounts::host_path;
 use crate::rules::mounts::{holds, is_writable, volume_option};
 use crate::rules::services::{image, named};
 use crate::source::Named;
@@ -59,7 +60,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let file_system = |mount: &Mount| match text(volume_option(mount, stack, "type")) {
         "nfs" | "nfs4" => Some("NFS"),
         "cifs" | "smb3" => Some("CIFS"),
-        _ => None,
+        _ => host_path(mount, stack)
+            .filter(|it| stack.surroundings.shared_paths.holds(it))
+            .map(|_| "shared storage"),
     };
     if !service.volumes.iter().any(|it| file_system(it).is_some()) {
         return;

@@ -45,7 +45,8 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{is_writable, local_volume};
-use crate::rules::services::{may_be_global, may_have_one_node};
+use crate::rules::nodes::Holds;
+use crate::rules::services::may_be_global;
 use crate::rules::words::{code, together};
 use crate::source::Named;
 use crate::stack::Service;
@@ -67,9 +68,7 @@ pub(crate) const RULE: Rule = Rule {
 type VolumeUser<'a> = (&'a Named<Service>, &'a Mount);
 
 fn check(stack: &Stack, found: &mut Findings) {
-    if stack.surroundings.has_one_node {
-        return;
-    }
+    let moves = |it: &VolumeUser| stack.surroundings.nodes.let_move(it.0);
     let mut users: BTreeMap<&str, Vec<VolumeUser>> = BTreeMap::new();
     for service in &stack.services {
         for mount in &service.volumes {
@@ -86,7 +85,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         // node.
         let is_offered = users.iter().any(|it| is_global(it) && !is_true(&it.1.read_only))
             && users.iter().all(|it| is_global(it) || !is_writable(it.1));
-        let meet = users.iter().all(|it| may_have_one_node(it.0))
+        let meet = users.iter().all(|it| moves(it) == Holds::No)
             || is_offered
             || users.iter().all(is_global);
         let only_read = users.iter().all(|it| !is_writable(it.1));
@@ -94,7 +93,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         }
         let (kept, free): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
-            users.iter().partition(|it| may_have_one_node(it.0));
+            users.iter().partition(|it| moves(it) == Holds::No);
         let (mount, other) = match (kept.as_slice(), free.as_slice()) {
             ([], [first, second, ..]) => (second.1, first.1),
             ([pinned, ..], [first, ..]) => (first.1, pinned.1),
@@ -105,6 +104,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             format!("{names} share the volume {} only if they run on the same node", code(volume));
         found
             .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
+            .given(users.iter().map(moves).max().unwrap_or(Holds::No))
             .related(other.place.span, "also mounted here")
             .help(if users.iter().any(is_global) {
                 "use a volume that every node can reach; a global service runs on all nodes"

@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_of_conflict: true, ..Traits::STOPS_DEPLOY };
+pub(crate) const TRAITS: Traits = Traits { warns_of_failure: true, ..Traits::STOPS_DEPLOY };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let neighbors = || stack.neighbors.0.iter();

@@ -73,13 +73,13 @@ struct Arrow {
 impl Map {
     /// Returns `None` if there is no arrow to draw, or if the swarm is too large for a map.
     pub(super) fn of(plan: &Plan, connections: &Connections) -> Option<Self> {
-        let own = plan.services.iter().take_while(|it| it.key.is_some()).count();
-        if own > MAX_SERVICES {
+        let own = (0..plan.services.len()).filter(|at| plan.services[*at].key.is_some());
+        if own.clone().count() > MAX_SERVICES {
             return None;
         }
         let dependents = connections.dependents();
         let mut builder = Builder::default();
-        for at in 0..own {
+        for at in own {
             let index = builder.index(Kind::Service, plan.services[at].name);
             builder.boxes[index] = service(plan, at, &dependents);
             for port in ports(plan.services[at].spec) {

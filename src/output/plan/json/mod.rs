@@ -46,6 +46,12 @@ struct Document<'a> {
     findings: &'a [ShownConcern],
     #[serde(flatten)]
     connections: &'a Connections,
+    /// Whether there is no inventory, so that the nodes are the fewest that can run the stacks.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    assumed_nodes: bool,
+    /// If the stacks run on several swarms, or are alternatives, a document like this one for each other.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    other_swarms: &'a [serde_json::Value],
 }
 
 /// The fields that the output of `plan` shares with the plan in the output of `diff`.
@@ -181,6 +187,8 @@ pub(super) fn write(
     let document = Document {
         connections: extras.map_or(&none, |it| it.connections),
         plan: plan_fields(plan, &verdict),
+        assumed_nodes: extras.is_some_and(|it| it.assumed_nodes.is_some()),
+        other_swarms: &[],
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
         not_checked: extras.map(|it| it.not_checked),
         findings: extras.map(|it| it.concerns).unwrap_or_default(),

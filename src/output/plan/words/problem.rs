@@ -3,7 +3,9 @@
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
 use crate::output::text::{few, listed};
-use crate::plan::{Addresses, Cause, Pending, Plan, Problem, Reason, Service, Update, is_pending};
+use crate::plan::{
+    Addresses, Cause, Fix, Pending, Plan, Problem, Reason, Service, Update, is_pending,
+};
 use crate::plural::count;
 use crate::rollout::DeadEndKind;
 use crate::scheduler::Lack;
@@ -157,6 +159,31 @@ fn pending(plan: &Plan, pending: &Pending) -> ProblemText {
     let has_node = own.next().is_some_and(|it| it.node.is_some());
     let mut fixes: Vec<Advice> = pending.remedies.iter().map(|it| advice(plan, it)).collect();
     let mut lacks = pending.reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
+    // A node that only its state rules out is the right one. The data of the service may be there.
+    let is_away = |it: &&Reason| {
+        let mut lacks = it.refusals.iter().flat_map(|it| &it.lacks).peekable();
+        lacks.peek().is_some()
+            && lacks.all(|it| matches!(it, Lack::Ready { .. } | Lack::Active { .. }))
+    };
+    let away = pending.reasons.iter().filter(is_away).flat_map(|it| &it.nodes);
+    let away: Vec<&str> = away
+        .filter(|it| plan.cluster.living_twin(**it as usize).is_none())
+        .map(|it| plan.node(*it))
+        .collect();
+    let is_pinned = plan.services[pending.service]
+        .spec
+        .task_template
+        .placement
+        .as_ref()
+        .is_some_and(|it| !it.constraints.is_empty());
+    if is_pinned && !away.is_empty() {
+        let activations =
+            pending.remedies.iter().filter(|it| matches!(it.fix, Fix::Activate { .. }));
+        fixes = activations.map(|it| advice(plan, it)).collect();
+        if fixes.is_empty() {
+            fixes.push(text(format!("bring {} back", few(&away))));
+        }
+    }
     if fixes.is_empty() && lacks.any(|it| matches!(it, Lack::Constraint { .. })) {
         fixes.push(text("correct the placement constraint".to_owned()));
     }

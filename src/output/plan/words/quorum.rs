@@ -1,6 +1,5 @@
 //! The wording of the managers' quorum.
 
-use crate::cluster::NodeStatus;
 use crate::output::text::{few, listed};
 use crate::plan::{Plan, Quorum};
 use crate::plural::{count, plural};
@@ -22,9 +21,7 @@ pub(in crate::output) fn quorum(quorum: &Quorum) -> Option<String> {
 
 /// Names the nodes that are down already, such as `the manager m2 and the worker w1 are down`.
 pub(in crate::output::plan) fn lost_nodes(plan: &Plan) -> Option<String> {
-    let nodes = (0_u32..).zip(&plan.cluster.nodes);
-    let lost: Vec<u32> =
-        nodes.filter(|it| it.1.state.value != NodeStatus::Ready).map(|it| it.0).collect();
+    let lost: Vec<u32> = plan.cluster.down_nodes().map(|it| it as u32).collect();
     let group = |(role, is_manager): (&str, bool)| {
         let own = lost.iter().filter(|it| plan.quorum.managers.contains(it) == is_manager);
         let names: Vec<&str> = own.map(|it| plan.node(*it)).collect();

@@ -35,9 +35,16 @@ pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtr
         )
     });
     let mut causes: Vec<_> = blockers.chain(causes(plan)).chain(concerns).chain(assumed).collect();
+    if extras.is_some_and(|it| !it.is_certain) {
+        let (first, count) = (extras.map_or(0, |it| it.blockers.len()), self::causes(plan).len());
+        // What fails only on assumed nodes is a risk like any other.
+        for (cause, _) in causes.iter_mut().skip(first).take(count).filter(|it| it.0.is_fatal()) {
+            *cause = Cause::OrderMatters;
+        }
+    }
     causes.sort_by_key(|it| !it.0.is_fatal());
     let fatal = causes.iter().filter(|it| it.0.is_fatal()).count();
-    let sign = outcome::sign(None, Some(plan), extras.map(|it| it.sign));
+    let sign = extras.map_or_else(|| outcome::sign(None, Some(plan), None), |it| it.sign);
     let all = success(plan);
     let text = match (causes.first(), sign) {
         (Some((_, text)), _) if fatal > 1 => {
@@ -50,12 +57,17 @@ pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtr
             "the deploy stops; `swarm-plan diff` shows where".to_owned()
         }
         (Some((_, text)), _) => format!("{all}, but {text}"),
+        (None, _) if plan.cluster.down_nodes().next().is_some() => all,
         (None, outcome::DeploySign::Risk) => format!("{all}, but `swarm-plan diff` shows a risk"),
         (None, outcome::DeploySign::Works) => all,
     };
     // Without a quorum, the problem itself names the managers.
     let text = match lost_nodes(plan).filter(|_| plan.quorum.is_kept()) {
         Some(nodes) => format!("{text}; {nodes}"),
+        None => text,
+    };
+    let text = match extras.and_then(|it| it.assumed_nodes) {
+        Some(nodes) => format!("{text}; assumed {nodes}"),
         None => text,
     };
     Conclusion { sign: sign.into(), text, causes }

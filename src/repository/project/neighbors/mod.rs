@@ -57,6 +57,8 @@ pub(crate) struct Member<'a> {
     /// Whether it may be on a network that another stack uses.
     pub(crate) may_share_network: bool,
     pub(crate) evidence: Evidence,
+    /// The file and the line of the evidence.
+    pub(crate) place: Option<(&'a str, usize)>,
 }
 
 /// How the stacks of a run relate to each other. All indexes are those of the members.
@@ -64,7 +66,7 @@ pub(crate) struct Member<'a> {
 pub(crate) struct Relations {
     /// The neighbors of each chosen member.
     pub(crate) neighbors: Vec<Vec<Neighbor>>,
-    /// The members that run on one swarm at the same time. Empty if no grouping was asked for.
+    /// The members that run on one swarm at the same time, in the order of their deploys. Empty if no grouping was asked for.
     pub(crate) swarms: Vec<Vec<usize>>,
 }
 
@@ -88,8 +90,13 @@ pub fn neighbors(
     homes: &[Home],
     load: impl Fn(&[usize]) -> Vec<NeighborStack>,
 ) -> Vec<Arc<Neighbors>> {
-    let member =
-        |home| Member { home, routes: &[], may_share_network: false, evidence: Evidence::Deployed };
+    let member = |home| Member {
+        home,
+        routes: &[],
+        may_share_network: false,
+        evidence: Evidence::Deployed,
+        place: None,
+    };
     let members: Vec<_> = homes.iter().map(member).collect();
     let related = related_stacks(&members, homes.len(), false, load).neighbors.into_iter();
     related.map(|all| Arc::new(Neighbors(all))).collect()
@@ -181,10 +188,10 @@ pub(crate) fn related_stacks(
 fn swarms(members: &[Member], can_meet: impl Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
     let mut order: Vec<usize> = (0..members.len()).collect();
     order.sort_by_key(|at| {
-        let Member { home, routes, evidence, .. } = members[*at];
+        let Member { home, routes, evidence, place, .. } = members[*at];
         (
             std::cmp::Reverse(evidence),
-            routes.first().map(|it| (&it.run, it.position)),
+            routes.first().map(|it| (it.run.as_str(), it.position)).or(place),
             &home.files,
             &home.name,
         )

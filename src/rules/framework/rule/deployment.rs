@@ -1,8 +1,10 @@
 //! The input of rules that check a stack against an inventory.
 
 use crate::cluster::Cluster;
+use crate::plan::Plan;
 use crate::plan::Policy;
 use crate::plan::diff::Diff;
+use crate::scheduler::OrderMatters;
 use crate::scheduler::{NetworkDrivers, Schedule, Scheduled};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
@@ -38,10 +40,24 @@ impl<'a> Deployment<'a> {
 
     /// Returns the simulated placement of a service's tasks, or `None` if it was not scheduled.
     pub fn scheduled(&self, service: &Named<Service>) -> Option<&'a Scheduled<'a>> {
-        let name = self.spec(service)?.name.as_str();
-        // The schedule lists the services of this stack first, sorted by name.
-        let services = &self.schedule?.services;
-        let deployed = services.get(..self.specs.services.len())?;
-        deployed.binary_search_by(|it| it.name.cmp(name)).ok().and_then(|at| deployed.get(at))
+        let name = self.specs.services.get(&service.name.value)?.name.as_str();
+        // The schedule of one stack lists its services first, sorted by name.
+        let schedule = self.schedule?;
+        let deployed = schedule.services.get(..self.specs.services.len())?;
+        let found = deployed.binary_search_by(|it| it.name.cmp(name)).ok().map(|at| &deployed[at]);
+        found.or_else(|| schedule.services.iter().find(|it| it.name == name))
     }
+}
+
+/// The simulation of a swarm, as one of its stacks sees it. Rules read it, and never start one.
+pub(crate) trait Simulated: std::fmt::Debug {
+    /// The placement without the services whose unknown values decide how much room they take. `None` if
+    /// the stack has no such service.
+    fn certain_schedule(&self) -> Option<&Schedule<'_>>;
+
+    /// The plan without those services. Only the services of the stack have keys.
+    fn plan(&self) -> Option<&Plan<'_>>;
+
+    /// A better and a worse order of the stack's services, if it decides how many tasks run.
+    fn order(&self) -> Option<OrderMatters>;
 }

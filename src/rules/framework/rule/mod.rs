@@ -8,6 +8,7 @@ mod subject;
 mod traits;
 
 pub use deployment::Deployment;
+pub(crate) use deployment::Simulated;
 pub use group::{Group, Preset};
 pub use subject::Subjects;
 pub(crate) use traits::{Stops, Traits};
@@ -140,6 +141,8 @@ pub struct Findings<'a> {
     discarded: Option<Diagnostic>,
     /// The stack and its table of calls, which the first rule that needs it fills.
     calls: Option<(&'a Stack, &'a OnceLock<Calls>)>,
+    /// The simulation of the swarm, if the rule checks the stack on known nodes.
+    pub(crate) simulation: Option<&'a dyn Simulated>,
 }
 
 impl<'a> Findings<'a> {
@@ -164,6 +167,7 @@ impl<'a> Findings<'a> {
             unknown: None,
             discarded: None,
             calls: None,
+            simulation: None,
         }
     }
 
@@ -414,22 +418,11 @@ impl Rule {
         }
     }
 
-    /// Runs the rule's checks for changes if `deployment` has a diff, and its checks for the
-    /// cluster and for placement otherwise.
-    pub fn run_on(
-        &'static self,
-        deployment: &Deployment,
-        sources: &Sources,
-        options: &Options,
-        out: &mut Found,
-    ) {
-        self.run_on_with(deployment, &OnceLock::new(), sources, options, out);
-    }
-
-    /// Like [`Self::run_on`], with a table of calls that several rules share.
+    /// Like [`Self::run_on`], with the simulation and the table of calls that all rules share.
     pub(crate) fn run_on_with(
         &'static self,
         deployment: &Deployment,
+        simulation: Option<&dyn Simulated>,
         calls: &OnceLock<Calls>,
         sources: &Sources,
         options: &Options,
@@ -437,6 +430,7 @@ impl Rule {
     ) {
         let found =
             &mut Findings::of(self, sources, options, out).with_files(deployment.stack, calls);
+        found.simulation = simulation;
         for check in self.checks() {
             match check {
                 Check::Cluster(check) if deployment.diff.is_none() => {

@@ -21,8 +21,10 @@ pub(crate) struct Traits {
     /// Whether the rule reports a lack that another file of the stack could make up for. This is
     /// implied by [`Rule::is_of_absence`](super::Rule::is_of_absence).
     pub(crate) needs_all_files: bool,
-    /// Whether a warning is a conflict with a stack that is only probably on the same swarm.
-    pub(crate) is_of_conflict: bool,
+    /// Whether a warning is an error that rests on an assumption, such as that two stacks share a swarm.
+    pub(crate) warns_of_failure: bool,
+    /// Whether the findings depend on how much room the other stacks of the swarm take.
+    pub(crate) is_of_room: bool,
 }
 
 impl Traits {
@@ -35,7 +37,8 @@ impl Traits {
         has_one_cause: false,
         suggests_spelling: false,
         needs_all_files: false,
-        is_of_conflict: false,
+        warns_of_failure: false,
+        is_of_room: false,
     };
     /// The traits of a rule whose errors stop the deploy.
     pub(crate) const STOPS_DEPLOY: Self = Self { stops: Stops::Deploy, ..Self::USUAL };

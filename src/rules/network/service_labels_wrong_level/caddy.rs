@@ -6,9 +6,10 @@ use crate::rule::Findings;
 use crate::rules::caddy::{is_label, proxies};
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::fixes::labels_to_deploy;
-use crate::rules::services::{has_one_node, may_be_pinned};
+use crate::rules::services::has_one_node;
 use crate::source::Named;
 use crate::stack::field::could_start_with;
+use crate::stack::nodes::Holds;
 use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
@@ -25,8 +26,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     let shares_node = |proxy: &Named<Service>| {
         let constraints = constraints(proxy);
         std::ptr::eq(proxy, service)
-            || may_be_pinned(proxy)
-                && may_be_pinned(service)
+            || [proxy, service].iter().all(|it| stack.surroundings.nodes.let_move(it) == Holds::No)
                 && (has_unknown_constraint(proxy) || has_unknown_constraint(service))
             || proxy.mode().may_be(|it| it == "global") && constraints.is_empty()
             || has_one_node(proxy) && constraints == self::constraints(service)

@@ -1,7 +1,8 @@
 //! Reports Traefik instances that each request the same certificates.
 
 use crate::rule::Findings;
-use crate::rules::services::{may_have_one_node, mode, replicas};
+use crate::rules::nodes::Holds;
+use crate::rules::services::{mode, replicas};
 use crate::rules::texts;
 use crate::rules::traefik::{options, version};
 use crate::rules::words::code;
@@ -10,10 +11,12 @@ use crate::stack::{Service, Stack};
 
 const STORES: &[&str] = &["boltdb", "consul", "etcd", "zookeeper"];
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_global = mode(service) == "global";
     let are_several = replicas(service).is_some_and(|it| it > 1);
-    if version(service).is_none() || !(are_several || is_global && !may_have_one_node(service)) {
+    if version(service).is_none()
+        || !(are_several || is_global && stack.surroundings.nodes.let_move(service) == Holds::Yes)
+    {
         return;
     }
     // Traefik 1 can share certificates in a key-value store, and then only one instance requests

@@ -48,12 +48,15 @@
 //! [Volumes with a service](https://docs.docker.com/engine/storage/volumes/#start-a-service-with-volumes).
 
 mod restart;
+mod returns;
 
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Change, Diff, FieldNote, Object, Outcome, Remark};
 use crate::plan::host_directory;
+use crate::plan::local_volumes;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{data_mount, host_path, local_volume};
+use crate::rules::nodes::Holds;
 use crate::rules::services;
 use crate::rules::words::code;
 use crate::source::{Named, Spanned};
@@ -76,18 +79,30 @@ pub(crate) const RULE: Rule = Rule {
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {
         let Some(key) = &change.key else { continue };
-        let (Some(old), Some(new), Some(service)) = (
-            predecessor(change, diff),
-            diff.specs.services.get(key),
-            deployment.stack.service(key),
-        ) else {
+        let (Some(new), Some(service)) =
+            (diff.specs.services.get(key), deployment.stack.service(key))
+        else {
             continue;
         };
-        if change.outcome != Outcome::Fails {
+        if change.outcome == Outcome::Fails {
+            continue;
+        }
+        let own = predecessor(change, diff);
+        if let Some(old) = own {
             replaced_mounts(old, new, service, found);
-            if !moved(change, (old, new), service, deployment.stack, found) {
-                restart::of_change(change, old, service, deployment, found);
-            }
+        }
+        // Data belongs to a volume, whichever service has written it.
+        let shares_volume = |old: &&ServiceSpec| {
+            local_volumes(new).any(|it| local_volumes(old).any(|old| old.source == it.source))
+        };
+        let others = diff.running.services.values().map(|it| &it.spec);
+        let mut writers =
+            own.into_iter().chain(others.take_while(|_| local_volumes(new).next().is_some()));
+        let Some(old) = writers.find(shares_volume).or(own) else { continue };
+        if !returns::to_earlier_node(change, old, service, deployment, found)
+            && !moved(change, (old, new), service, deployment.stack, found)
+        {
+            restart::of_change(change, old, service, deployment, found);
         }
     }
 }
@@ -166,7 +181,7 @@ fn moved(
     let directory = directory.filter(|it| !stack.surroundings.shared_paths.holds(&it.value));
     let volume = kept.clone().find_map(|it| local_volume(it, stack));
     let Some(storage) = volume.or(directory) else { return false };
-    if matches!(new.mode, Mode::Global(_)) || stack.surroundings.has_one_node {
+    if matches!(new.mode, Mode::Global(_)) || stack.surroundings.nodes.are_several() == Holds::No {
         return false;
     }
     let excludes = after.iter().any(|new| before.iter().any(|old| contradicts(old, new)));
@@ -176,7 +191,7 @@ fn moved(
     });
     let verb = match (excludes, moves) {
         (true, _) => "starts",
-        (false, _) if change.outcome < Outcome::Unknown => return false,
+        (false, _) if change.outcome < Outcome::Unknown || old.name != new.name => return false,
         (false, Some(false)) => return false,
         (false, _) => "might start",
     };

@@ -6,7 +6,8 @@ use crate::cluster::{Cluster, TaskState};
 use crate::plan::diff::{Change, Outcome};
 use crate::plan::{local_volumes, replaces_all_tasks};
 use crate::rule::{Deployment, Findings};
-use crate::rules::services::{may_have_one_node, named};
+use crate::rules::nodes::Holds;
+use crate::rules::services::named;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
@@ -21,7 +22,9 @@ pub(super) fn of_change(
     deployment: &Deployment,
     found: &mut Findings,
 ) {
-    if change.outcome == Outcome::Restart && change.replaced() != Some(0) {
+    if change.outcome == Outcome::Create
+        || change.outcome == Outcome::Restart && change.replaced() != Some(0)
+    {
         check(old, service, deployment, found);
     }
 }
@@ -58,19 +61,21 @@ fn check(
         Some((schedule, scheduled)) => {
             let nodes: Vec<usize> =
                 schedule.candidates(scheduled).map(|it| it.node as usize).collect();
-            nodes.len() > homes.len().max(1)
-                || !homes.is_empty() && nodes.iter().any(|it| !homes.contains(it))
+            let leaves = !homes.is_empty() && nodes.iter().any(|it| !homes.contains(it));
+            if leaves || nodes.len() > homes.len().max(1) { Holds::Yes } else { Holds::No }
         }
-        None => cluster.nodes.is_empty() && !may_have_one_node(service),
+        None if cluster.nodes.is_empty() => deployment.stack.surroundings.nodes.let_move(service),
+        None => Holds::No,
     };
-    if !can_move {
+    if can_move == Holds::No {
         return;
     }
     let written = service.volumes.iter().find(|it| text(it.target.as_ref()) == volume.target);
     let finding = found.report(
         written.map_or(service.name.place, |it| it.place),
         format!(
-            "this restart can move {} to another node, where its volume {} is empty",
+            "this {} can move {} to another node, where its volume {} is empty",
+            if old.name == new.name { "restart" } else { "deploy" },
             named(service),
             code(&volume.source)
         ),
@@ -78,10 +83,14 @@ fn check(
     finding.service = Some(service.name.value.clone());
     finding
         .note("Swarm does not keep a task on its node, and each node has its own local volumes.");
+    finding.given(can_move);
     // The tasks of earlier stack files are only simulated, so their nodes are a guess.
     let is_real = cluster.running.as_ref().is_none_or(|it| it.is_whole);
     let hosts: Vec<&str> =
         homes.iter().map(|it| cluster.nodes[*it].hostname.value.as_str()).collect();
+    if is_real && old.name != new.name && !hosts.is_empty() {
+        finding.note(format!("The data of {} stays on {}.", code(&old.name), hosts.join(", ")));
+    }
     finding.help(match hosts[..] {
         [host] if is_real => {
             format!("add the constraint {}", code(&format!("node.hostname == {host}")))

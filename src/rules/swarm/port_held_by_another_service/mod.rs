@@ -62,4 +62,4 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { is_in_diff: true, is_of_conflict: true, ..Traits::STOPS_DEPLOY };
+    Traits { is_in_diff: true, warns_of_failure: true, ..Traits::STOPS_DEPLOY };

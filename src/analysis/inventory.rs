@@ -1,0 +1,76 @@
+//! The nodes of a deploy. There always are some: they are live, given or assumed.
+
+use crate::cluster::Cluster;
+use crate::rules;
+use crate::stack::Stack;
+use crate::stack::assumed_nodes::{AssumedNodes, shows_second_node};
+use crate::stack::nodes::{NodeSigns, Nodes};
+use crate::value::constraint::Role;
+
+/// Where the nodes of a deploy come from.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Inventory<'a> {
+    /// A running swarm, or a snapshot of one.
+    Live(&'a Cluster),
+    /// A file that the user wrote or exported.
+    Given(&'a Cluster),
+    /// The signs in the repository. Nothing that rests on these nodes is an error.
+    Assumed(NodeSigns),
+}
+
+impl<'a> Inventory<'a> {
+    /// Takes the nodes of `cluster` if it has any.
+    pub(crate) fn new(cluster: Option<&'a Cluster>, signs: NodeSigns) -> Self {
+        match cluster.filter(|it| !it.nodes.is_empty()) {
+            Some(cluster) if cluster.running.as_ref().is_some_and(|it| it.is_whole) => {
+                Self::Live(cluster)
+            }
+            Some(cluster) => Self::Given(cluster),
+            None => Self::Assumed(signs),
+        }
+    }
+
+    /// The nodes, unless they are assumed.
+    pub(crate) fn known(self) -> Option<&'a Cluster> {
+        match self {
+            Self::Live(cluster) | Self::Given(cluster) => Some(cluster),
+            Self::Assumed(_) => None,
+        }
+    }
+
+    /// What the rules know about the nodes of a stack.
+    pub(super) fn nodes_of(self, stack: &Stack) -> Nodes {
+        match self {
+            Self::Live(cluster) | Self::Given(cluster) => {
+                let constrained = stack.services.iter().filter(|it| !it.constraints().is_empty());
+                Nodes::Known {
+                    count: (0..cluster.nodes.len())
+                        .filter(|it| cluster.living_twin(*it).is_none())
+                        .count(),
+                    has_workers: cluster.nodes.iter().any(|it| it.role.value != Role::Manager),
+                    eligible: constrained
+                        .map(|it| (it.name.value.clone(), rules::eligible(it, cluster).len()))
+                        .collect(),
+                }
+            }
+            Self::Assumed(signs) => Nodes::Assumed(NodeSigns {
+                has_second_node: signs.has_second_node || shows_second_node(stack),
+                ..signs
+            }),
+        }
+    }
+}
+
+/// Returns the fewest nodes that can run the stacks, each of which comes with the signs of its repository.
+pub(crate) fn assume<'a>(
+    stacks: impl Iterator<Item = (&'a Stack, NodeSigns)> + Clone,
+) -> AssumedNodes {
+    let has_sign =
+        |(stack, signs): (&Stack, NodeSigns)| signs.has_second_node || shows_second_node(stack);
+    let mut nodes = AssumedNodes::new(stacks.clone().any(has_sign));
+    let mut services: Vec<_> = stacks.flat_map(|it| &it.0.services).collect();
+    // The services with the most constraints have the fewest choices.
+    services.sort_by_key(|it| std::cmp::Reverse(it.constraints().len()));
+    services.into_iter().for_each(|it| nodes.add(it));
+    nodes
+}

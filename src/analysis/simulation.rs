@@ -1,0 +1,233 @@
+//! Simulates the deploys of some stacks on their nodes. Each part is computed once, when it is first read.
+
+use std::collections::BTreeSet;
+use std::fmt;
+use std::sync::{Arc, OnceLock};
+
+use rustc_hash::FxHashSet;
+use self_cell::self_cell;
+
+use crate::analysis::clearance;
+use crate::analysis::swarm::Member;
+use crate::cluster::Cluster;
+use crate::plan::{self, Assumptions, Frozen, Plan, Policy, Progress, Stacks, Survive, WhatIf};
+use crate::scheduler::{self, Schedule};
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::spec::Specs;
+
+/// A stack in a simulation.
+#[derive(Clone, Debug)]
+pub(super) struct Part {
+    pub member: Arc<Member>,
+    /// Whether it includes the services whose unknown values decide how much room they take.
+    pub is_whole: bool,
+}
+
+/// What is simulated.
+struct Input {
+    /// In the order of their deploys.
+    parts: Vec<Part>,
+    is_ordered: bool,
+    /// The name of the only stack, or the number of the stacks.
+    title: String,
+    /// The swarm without the services that the deploys remove first.
+    cluster: Cluster,
+    /// The networks of all stacks.
+    networks: Specs,
+    facts: SpecFacts,
+    /// What the settings of any stack require.
+    policy: Policy,
+    options: OnceLock<scheduler::Options>,
+}
+
+self_cell!(
+    struct OwnedSchedule {
+        owner: Arc<Input>,
+        #[covariant]
+        dependent: Schedule,
+    }
+);
+
+type FrozenPlan<'a> = Frozen<'a, Plan<'a>>;
+
+self_cell!(
+    struct OwnedPlan {
+        owner: Arc<Input>,
+        #[not_covariant]
+        dependent: FrozenPlan,
+    }
+);
+
+/// The one simulation of a set of stacks.
+pub(crate) struct Simulation {
+    input: Arc<Input>,
+    schedule: OnceLock<OwnedSchedule>,
+    brief: OnceLock<OwnedPlan>,
+    full: OnceLock<OwnedPlan>,
+}
+
+impl fmt::Debug for Simulation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Simulation").field(&self.input.title).finish()
+    }
+}
+
+const NO_FAILURE: &WhatIf = &WhatIf { down: Vec::new(), drain: Vec::new() };
+
+impl Simulation {
+    /// Takes the stacks in the order of their deploys, and the swarm before the first.
+    pub(super) fn new(parts: Vec<Part>, is_ordered: bool, before: &Cluster) -> Self {
+        let (mut networks, mut facts, mut policy) =
+            (Specs::default(), SpecFacts::default(), Policy::default());
+        let (mut removed, mut jobs) = (BTreeSet::new(), BTreeSet::new());
+        for member in parts.iter().map(|it| &it.member) {
+            facts.extend(&member.facts);
+            removed.extend(member.removed.iter().cloned());
+            jobs.extend(member.jobs.iter().cloned());
+            for (name, network) in &member.specs.networks {
+                networks.networks.entry(name.clone()).or_insert_with(|| network.clone());
+            }
+            networks.external_networks.extend(member.specs.external_networks.iter().cloned());
+            for failure in member.survive.iter().filter_map(|it| Survive::read(it, before)) {
+                if !policy.survive.contains(&failure) {
+                    policy.survive.push(failure);
+                }
+            }
+            for (key, count) in &member.min_available {
+                let name = member.specs.services.get(key).map_or(key, |spec| &spec.name);
+                policy.min_available.insert(name.clone(), *count);
+            }
+        }
+        networks.external_networks.retain(|name| !networks.networks.contains_key(name));
+        networks.external_networks.sort();
+        networks.external_networks.dedup();
+        let title = title(parts.iter().map(|it| it.member.name.as_str()));
+        let cluster = clearance::without(before, &removed, &jobs).into_owned();
+        let input = Arc::new(Input {
+            parts,
+            is_ordered,
+            title,
+            cluster,
+            networks,
+            facts,
+            policy,
+            options: OnceLock::new(),
+        });
+        Self { input, schedule: OnceLock::new(), brief: OnceLock::new(), full: OnceLock::new() }
+    }
+
+    /// The swarm without the services that the deploys remove first.
+    pub(crate) fn cluster(&self) -> &Cluster {
+        &self.input.cluster
+    }
+
+    /// Where the scheduler puts each task.
+    pub(crate) fn schedule(&self) -> &Schedule<'_> {
+        let schedule = || {
+            OwnedSchedule::new(Arc::clone(&self.input), |input| {
+                let (stacks, cluster) = (input.stacks(), &input.cluster);
+                let options =
+                    input.options.get_or_init(|| stacks.options(&input.networks, cluster));
+                scheduler::schedule(&stacks.specs(), cluster, options)
+            })
+        };
+        self.schedule.get_or_init(schedule).borrow_dependent()
+    }
+
+    /// The placement, and the updates that the deploys themselves make.
+    pub(super) fn brief_plan(&self) -> Plan<'_> {
+        let plan = || {
+            OwnedPlan::new(Arc::clone(&self.input), |input| {
+                plan::brief_with(
+                    &input.request(NO_FAILURE, Assumptions::default()),
+                    &input.facts,
+                    &input.stacks(),
+                )
+                .freeze()
+            })
+        };
+        self.brief.get_or_init(plan).with_dependent(|_, plan| plan())
+    }
+
+    /// The whole plan, with the usual times.
+    pub(super) fn plan(&self) -> Plan<'_> {
+        let plan = || {
+            OwnedPlan::new(Arc::clone(&self.input), |input| {
+                input.plan(NO_FAILURE, Assumptions::default(), &|_| {}).freeze()
+            })
+        };
+        self.full.get_or_init(plan).with_dependent(|_, plan| plan())
+    }
+
+    /// The whole plan, with the times and the failure that the user names.
+    pub(super) fn plan_with<'a>(
+        &'a self,
+        what_if: Option<&'a WhatIf>,
+        assumptions: Assumptions,
+        watch: &dyn Fn(Progress),
+    ) -> Plan<'a> {
+        match what_if {
+            None if assumptions == Assumptions::default() => self.plan(),
+            _ => self.input.plan(what_if.unwrap_or(NO_FAILURE), assumptions, watch),
+        }
+    }
+
+    /// The swarm after all deploys.
+    pub(super) fn into_result(self) -> Cluster {
+        plan::after_deploys(&self.input.stacks(), &self.input.networks, self.input.cluster.clone())
+    }
+
+    /// The product of the nodes and the services, which a plan's cost grows with.
+    pub(super) fn size(&self) -> usize {
+        let services: usize =
+            self.input.parts.iter().map(|it| it.member.specs.services.len()).sum();
+        self.input.cluster.nodes.len().saturating_mul(services)
+    }
+
+    /// Returns a message if a plan would have too many tasks to fit in memory.
+    pub(crate) fn excess(&self) -> Option<String> {
+        plan::too_many_tasks(self.input.stacks().specs(), &self.input.cluster)
+    }
+}
+
+impl Input {
+    fn stacks(&self) -> Stacks<'_> {
+        // If deploys add to one stack, the last one that has a service decides.
+        let mut names = FxHashSet::default();
+        let stacks = self.parts.iter().rev().map(|Part { member, is_whole }| {
+            let services = member
+                .specs
+                .services
+                .iter()
+                .filter(|it| *is_whole || !member.uncertain.contains(it.0));
+            let services = services.filter(|it| names.insert(&it.1.name));
+            services.map(|(key, spec)| (key.as_str(), spec)).collect()
+        });
+        let mut services: Vec<_> = stacks.collect();
+        services.reverse();
+        Stacks { services, is_ordered: self.is_ordered }
+    }
+
+    fn request<'a>(&'a self, what_if: &'a WhatIf, assumptions: Assumptions) -> plan::Request<'a> {
+        let Self { title, networks, cluster, policy, .. } = self;
+        plan::Request { stack: title, specs: networks, cluster, policy, what_if, assumptions }
+    }
+
+    fn plan<'a>(
+        &'a self,
+        what_if: &'a WhatIf,
+        assumptions: Assumptions,
+        watch: &dyn Fn(Progress),
+    ) -> Plan<'a> {
+        plan::full(&self.request(what_if, assumptions), &self.facts, &self.stacks(), watch)
+    }
+}
+
+/// Returns the name of one stack, or the number of several.
+pub(crate) fn title<'a>(names: impl Iterator<Item = &'a str>) -> String {
+    let names: BTreeSet<&str> = names.collect();
+    match names.first().filter(|_| names.len() == 1) {
+        Some(only) => (*only).to_owned(),
+        None => format!("{} stacks", names.len()),
+    }
+}

@@ -1,0 +1,268 @@
+//! The stacks of one swarm, in the order of their deploys, and the simulation that all commands read.
+//!
+//! Usually there is one simulation. There is a second one only if some stacks or services rest on a guess,
+//! because these must not make the others fail.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, OnceLock};
+
+use rustc_hash::FxHashSet;
+
+use crate::analysis::simulation::{Part, Simulation};
+use crate::analysis::unparsed::UnparsedLines;
+use crate::analysis::{Prepared, clearance};
+use crate::cluster::Cluster;
+use crate::plan::{self, Assumptions, Plan, Progress, WhatIf};
+use crate::rules;
+use crate::source::Sources;
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::spec::Specs;
+
+/// What a deploy brings to its swarm.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Member {
+    pub name: String,
+    /// The specs as the manager stores them, without the services that Docker refuses.
+    pub specs: Specs,
+    /// The keys of the services whose unknown values decide how much room they take.
+    pub(super) uncertain: BTreeSet<String>,
+    pub facts: SpecFacts,
+    /// The services that are removed before any is created.
+    pub(super) removed: BTreeSet<String>,
+    /// The jobs that run again.
+    pub(super) jobs: BTreeSet<String>,
+    /// The requirements of the settings.
+    pub(super) survive: Vec<String>,
+    pub(super) min_available: BTreeMap<String, u64>,
+}
+
+impl Member {
+    /// Takes a deploy that was prepared with these sources.
+    pub(crate) fn of(prepared: &Prepared, sources: &Sources) -> Self {
+        let Prepared { stack, context, .. } = prepared;
+        let unparsed = UnparsedLines::new(stack, sources);
+        // Omitting a service causes no false error: what does not fit without it does not fit with it.
+        let refused =
+            stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());
+        let refused: FxHashSet<&str> = refused.filter_map(|it| it.service.as_deref()).collect();
+        let mut specs = prepared.stored_specs().clone();
+        specs
+            .services
+            .retain(|key, _| !refused.contains(key.as_str()) && !unparsed.affects_service(key));
+        let incomplete =
+            stack.problems.iter().chain(&stack.incomplete).filter(|it| it.lacks_variable);
+        let disturbing = stack.services.iter().filter(|it| rules::disturbs_others(it));
+        let uncertain = disturbing
+            .map(|it| &it.name.value)
+            .chain(incomplete.filter_map(|it| it.service.as_ref()));
+        let policy = context.request.levels.policy();
+        Self {
+            name: context.request.stack_name.to_owned(),
+            uncertain: uncertain.filter(|it| specs.services.contains_key(*it)).cloned().collect(),
+            facts: prepared.facts.clone(),
+            removed: prepared.removed.clone(),
+            jobs: clearance::started_jobs(&specs, context),
+            survive: policy.survive.iter().map(|it| it.value.clone()).collect(),
+            min_available: policy.min_available.clone(),
+            specs,
+        }
+    }
+
+    fn is_like(&self, other: &Self) -> bool {
+        (&self.specs.services, &self.uncertain, &self.removed)
+            == (&other.specs.services, &other.uncertain, &other.removed)
+    }
+
+    /// The full names of its services.
+    fn names(&self) -> impl Iterator<Item = &str> {
+        self.specs.services.values().map(|it| it.name.as_str())
+    }
+}
+
+/// A stack of a swarm, and how sure its place is.
+#[derive(Clone, Debug)]
+pub(crate) struct Entry {
+    pub member: Arc<Member>,
+    /// Whether another stack of the repository has stronger evidence.
+    pub is_weak: bool,
+    /// The run of a script or tool that deploys it. Only stacks of one run have a known order.
+    pub run: Option<String>,
+}
+
+/// The stacks of one swarm on their nodes.
+#[derive(Debug)]
+pub(crate) struct Swarm {
+    entries: Vec<Entry>,
+    /// The swarm before the first deploy.
+    before: Arc<Cluster>,
+    /// The simulation of all stacks.
+    whole: OnceLock<Simulation>,
+    /// The simulation without what rests on a guess, if there is such a thing.
+    certain: OnceLock<Option<Simulation>>,
+}
+
+impl Swarm {
+    /// Takes the stacks in the order of their deploys.
+    pub(crate) fn new(mut entries: Vec<Entry>, before: Arc<Cluster>) -> Arc<Self> {
+        if let [only] = &mut entries[..] {
+            only.is_weak = false;
+        }
+        Arc::new(Self { entries, before, whole: OnceLock::new(), certain: OnceLock::new() })
+    }
+
+    fn simulate(&self, parts: impl Iterator<Item = (usize, bool)>) -> Simulation {
+        let parts: Vec<_> = parts.map(|(at, is_whole)| (&self.entries[at], is_whole)).collect();
+        let is_ordered = parts.iter().all(|it| it.0.run.is_some() && it.0.run == parts[0].0.run);
+        let parts = parts
+            .into_iter()
+            .map(|(it, is_whole)| Part { member: Arc::clone(&it.member), is_whole });
+        Simulation::new(parts.collect(), is_ordered, &self.before)
+    }
+
+    /// The indexes of the stacks with the strongest evidence.
+    fn strong(&self) -> impl Iterator<Item = usize> {
+        (0..self.entries.len()).filter(|at| !self.entries[*at].is_weak)
+    }
+
+    /// The simulation of all stacks.
+    pub(crate) fn whole(&self) -> &Simulation {
+        self.whole.get_or_init(|| self.simulate((0..self.entries.len()).map(|at| (at, true))))
+    }
+
+    /// The simulation of the stacks and services that rest on no guess.
+    pub(super) fn certain(&self) -> &Simulation {
+        let has_guess =
+            || self.entries.iter().any(|it| it.is_weak || !it.member.uncertain.is_empty());
+        let certain = || has_guess().then(|| self.simulate(self.strong().map(|at| (at, false))));
+        self.certain.get_or_init(certain).as_ref().unwrap_or_else(|| self.whole())
+    }
+
+    /// Returns the rows of the plan for the `shown` stacks, and whether its failures are certain. They are
+    /// not if they need a stack with weak evidence.
+    pub(crate) fn plan<'a>(
+        &'a self,
+        shown: &[usize],
+        what_if: &'a WhatIf,
+        assumptions: Assumptions,
+        watch: &dyn Fn(Progress),
+    ) -> (Plan<'a>, bool) {
+        let names = shown.iter().flat_map(|at| self.entries[*at].member.names()).collect();
+        let rows = |simulation: &'a Simulation| {
+            let mut plan = simulation.plan_with(Some(what_if), assumptions, watch);
+            plan.keep(&names);
+            plan
+        };
+        let plan = rows(self.whole());
+        let has_weak = self.entries.iter().any(|it| it.is_weak);
+        let is_certain = !has_weak || plan.succeeds() || !rows(self.certain()).succeeds();
+        (plan, is_certain)
+    }
+}
+
+/// The place of one stack in a swarm.
+#[derive(Clone, Debug)]
+pub(crate) struct Seat {
+    swarm: Arc<Swarm>,
+    index: usize,
+    /// The simulation of a stack that rests on a guess itself.
+    own: Arc<OnceLock<Simulation>>,
+}
+
+impl Seat {
+    /// Takes the index of the stack among the entries of the swarm.
+    pub(crate) fn new(swarm: &Arc<Swarm>, index: usize) -> Self {
+        Self { swarm: Arc::clone(swarm), index, own: Arc::default() }
+    }
+
+    /// Returns the seat of `member` on the nodes of `cluster`. That is `known`, unless it was made for other
+    /// files, such as those before a fix, or for another state of the swarm.
+    pub(super) fn of(
+        member: Member,
+        cluster: &Cluster,
+        known: Option<&Self>,
+        is_same_state: bool,
+    ) -> Self {
+        match known {
+            Some(seat) if is_same_state && seat.member().is_like(&member) => seat.clone(),
+            _ => {
+                let alone = || vec![Entry { member: Arc::default(), is_weak: false, run: None }];
+                let (mut entries, index) =
+                    known.map_or_else(|| (alone(), 0), |it| (it.swarm.entries.clone(), it.index));
+                entries[index].member = Arc::new(member);
+                Self::new(&Swarm::new(entries, Arc::new(cluster.clone())), index)
+            }
+        }
+    }
+
+    fn entry(&self) -> &Entry {
+        &self.swarm.entries[self.index]
+    }
+
+    pub(super) fn member(&self) -> &Member {
+        &self.entry().member
+    }
+
+    /// The simulation in which every failure of this stack is certain, given its own values.
+    pub(super) fn simulation(&self) -> &Simulation {
+        let (swarm, own) = (&self.swarm, self.index);
+        if self.entry().is_weak {
+            self.own.get_or_init(|| swarm.simulate([(own, true)].into_iter()))
+        } else if self.member().uncertain.is_empty() {
+            swarm.certain()
+        } else if swarm.entries.len() == 1 {
+            swarm.whole()
+        } else {
+            self.own.get_or_init(|| swarm.simulate(swarm.strong().map(|at| (at, at == own))))
+        }
+    }
+
+    /// Like [`Self::simulation`], without the stack's own services of unknown size.
+    pub(super) fn certain_simulation(&self) -> &Simulation {
+        if self.entry().is_weak { self.simulation() } else { self.swarm.certain() }
+    }
+
+    /// Returns the simulation in which this stack is deployed after those whose order is not known, if that
+    /// can take room from it. The flag says whether a failure in it is certain.
+    pub(super) fn deployed_last(&self) -> Option<(Simulation, bool)> {
+        let (swarm, own, entry) = (&self.swarm, self.index, self.entry());
+        let needs_room = |member: &Member| member.specs.services.values().any(plan::reserves);
+        if swarm.entries.len() < 2 || !needs_room(&entry.member) {
+            return None;
+        }
+        let is_earlier =
+            |at: &usize| *at < own || entry.run.is_none() || swarm.entries[*at].run != entry.run;
+        let earlier: Vec<usize> =
+            swarm.strong().filter(|at| *at != own).filter(is_earlier).collect();
+        let later =
+            earlier.iter().filter(|at| **at > own).flat_map(|at| swarm.entries[*at].member.names());
+        let later: FxHashSet<&str> = later.collect();
+        let schedule = || swarm.certain().schedule();
+        let lacks_room = |it: &crate::scheduler::Scheduled| {
+            later.contains(it.name) && it.pending() > 0 && plan::reserves(it.spec)
+        };
+        let is_contested =
+            entry.is_weak || !later.is_empty() && schedule().services.iter().any(lacks_room);
+        let parts = earlier.iter().map(|at| (*at, false)).chain([(own, true)]);
+        is_contested.then(|| (swarm.simulate(parts), !entry.is_weak))
+    }
+
+    /// Returns the rows of this stack in a plan of its swarm.
+    pub(super) fn rows<'a>(&'a self, mut plan: Plan<'a>) -> Plan<'a> {
+        plan.stack = &self.member().name;
+        plan.keep(&self.member().names().collect());
+        plan
+    }
+}
+
+/// Returns the nodes with what runs before a deploy: the `earlier` specs of its stack, and the other stacks
+/// of its swarm.
+pub(crate) fn before_deploy(earlier: &Specs, seat: Option<&Seat>, nodes: Cluster) -> Cluster {
+    if earlier.services.is_empty() && seat.is_none() {
+        return nodes;
+    }
+    let member = Member { specs: earlier.clone(), ..Member::default() };
+    let seat = Seat::of(member, &nodes, seat, false);
+    let (swarm, own) = (&seat.swarm, seat.index);
+    let parts = swarm.strong().filter(|_| !seat.entry().is_weak).map(|at| (at, at == own));
+    swarm.simulate(parts.chain(seat.entry().is_weak.then_some((own, true)))).into_result()
+}

@@ -1,0 +1,74 @@
+//! A plan that threads can share. A [`Plan`] itself has `Rc`s in its public fields.
+
+use std::rc::Rc;
+
+use crate::cluster::TaskState;
+use crate::plan::{Plan, Update};
+use crate::rollout::{Course, DeadEnd, Left, Stuck};
+
+/// Returns a new copy of a value on each call.
+#[doc(hidden)]
+pub type Frozen<'a, T> = Box<dyn Fn() -> T + Send + Sync + 'a>;
+
+/// Freezes a struct. The fields before the semicolon are cloned, and each other is frozen by its function.
+macro_rules! freeze {
+    ($value:expr, $name:ident { $($plain:ident),*; $($deep:ident: $how:expr),* }) => {{
+        let $name { $($plain,)* $($deep,)* } = $value;
+        $(let $deep = $how($deep);)*
+        Box::new(move || $name { $($plain: Clone::clone(&$plain),)* $($deep: $deep(),)* })
+    }};
+}
+
+impl<'a> Plan<'a> {
+    /// Turns the plan into a form that is `Send` and `Sync`.
+    #[doc(hidden)]
+    pub fn freeze(self) -> Frozen<'a, Self> {
+        freeze!(self, Self {
+            stack, cluster, services, loads, pending, order, order_waits, order_remedies, quorum,
+            failures, failures_left_out, what_if, addresses, capacities, jobs, assumptions,
+            breaches, is_abridged;
+            updates: each(update)
+        })
+    }
+}
+
+fn update(it: Update) -> Frozen<'static, Update> {
+    let dead_end = |it| -> Frozen<_> { freeze!(it, DeadEnd { kind, task; message: text }) };
+    freeze!(it, Update {
+        service, start_first, is_deploy, at_once, steps, tracks, crash, reasons, remedies,
+        less_is_no_help, shared;
+        course: self::course, dead_ends: each(dead_end)
+    })
+}
+
+fn course(it: Course) -> Frozen<'static, Course> {
+    let state = |(state, image): (TaskState, _)| -> Frozen<_> {
+        let image = text(image);
+        Box::new(move || (state, image()))
+    };
+    let left_task = |it| -> Frozen<_> {
+        freeze!(it, Left { task, place, node, state, desired, is_current; message: text })
+    };
+    let stuck_task =
+        |it| -> Frozen<_> { freeze!(it, Stuck { task, state, refused; message: text }) };
+    freeze!(it, Course {
+        service, update, done_at, initial_running, min_running, max_running, end_running,
+        max_alive, tasks_created, below_initial;
+        last: each(state), left: each(left_task), stuck: each(stuck_task)
+    })
+}
+
+fn text(it: Rc<str>) -> Frozen<'static, Rc<str>> {
+    let text = String::from(&*it);
+    drop(it);
+    Box::new(move || Rc::from(text.as_str()))
+}
+
+fn each<T: 'static>(
+    one: impl Fn(T) -> Frozen<'static, T>,
+) -> impl Fn(Vec<T>) -> Frozen<'static, Vec<T>> {
+    move |all| {
+        let all: Vec<_> = all.into_iter().map(&one).collect();
+        Box::new(move || all.iter().map(|it| it()).collect())
+    }
+}

@@ -1,0 +1,116 @@
+//! What the inventory tells rules about the nodes on which a service can run.
+
+use std::collections::BTreeMap;
+
+use crate::source::Named;
+use crate::stack::Service;
+use crate::stack::assumed_nodes::AssumedNodes;
+use crate::stack::field::Field;
+
+/// What a repository shows about its nodes if it has no inventory.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct NodeSigns {
+    /// Whether something shows that the swarm has a second node.
+    pub has_second_node: bool,
+    /// Whether the stack was found in its repository, so that the lack of such a sign means something. A
+    /// file that the user names may run on one node or on several.
+    pub is_complete: bool,
+}
+
+/// The nodes of a swarm, as far as rules need them.
+#[derive(Clone, Debug)]
+pub enum Nodes {
+    /// They are those of a running swarm or of an inventory.
+    Known {
+        count: usize,
+        has_workers: bool,
+        /// The number of nodes that meet the constraints of each service.
+        eligible: BTreeMap<String, usize>,
+    },
+    Assumed(NodeSigns),
+}
+
+impl Default for Nodes {
+    fn default() -> Self {
+        Self::Assumed(NodeSigns::default())
+    }
+}
+
+/// Whether something holds on the nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Holds {
+    No,
+    /// It does not hold on the assumed nodes, but would on one more. The string names what was assumed.
+    WithMoreNodes(&'static str),
+    Yes,
+}
+
+impl Nodes {
+    /// Whether the swarm has a second node, or at least nothing speaks against it.
+    pub fn are_several(&self) -> Holds {
+        match self {
+            Self::Known { count: ..=1, .. } => Holds::No,
+            Self::Assumed(NodeSigns { has_second_node: false, is_complete: true }) => {
+                Holds::WithMoreNodes("one node")
+            }
+            _ => Holds::Yes,
+        }
+    }
+
+    /// Whether the swarm has a worker.
+    pub fn have_worker(&self) -> Holds {
+        match self {
+            Self::Known { has_workers: false, .. } => Holds::No,
+            _ => self.are_several(),
+        }
+    }
+
+    /// Whether more than one node can run a service. An unknown constraint may allow only one.
+    pub fn let_move(&self, service: &Named<Service>) -> Holds {
+        if service.constraints().is_empty() {
+            return self.are_several();
+        }
+        let may_pin = |it: &str| !it.contains("!=") && !it.contains("platform");
+        if service.constraints().iter().any(|it| Field::of(it).is_unknown() && may_pin(it)) {
+            return Holds::No;
+        }
+        match self {
+            Self::Known { eligible, .. } => {
+                if eligible.get(&service.name.value).is_some_and(|it| *it > 1) {
+                    Holds::Yes
+                } else {
+                    Holds::No
+                }
+            }
+            Self::Assumed(signs) => {
+                let mut nodes = assumed(*signs, service);
+                if nodes.eligible(service).len() > 1 {
+                    return Holds::Yes;
+                }
+                nodes.add_worker();
+                match (nodes.eligible(service).len() > 1, signs) {
+                    (false, _) => Holds::No,
+                    (true, NodeSigns { is_complete: false, .. }) => Holds::Yes,
+                    (true, NodeSigns { has_second_node: true, .. }) => {
+                        Holds::WithMoreNodes("one worker")
+                    }
+                    (true, _) => Holds::WithMoreNodes("one node"),
+                }
+            }
+        }
+    }
+
+    /// Whether a service probably has only one node, although no inventory says so: the swarm shows no sign
+    /// of another, or the service needs a manager, of which most swarms have one.
+    pub fn probably_confine(&self, service: &Named<Service>) -> bool {
+        let Self::Assumed(signs) = self else { return false };
+        let is_unknown = service.constraints().iter().any(|it| Field::of(it).is_unknown());
+        !is_unknown && assumed(*signs, service).eligible(service) == [true]
+    }
+}
+
+fn assumed(signs: NodeSigns, service: &Service) -> AssumedNodes {
+    let mut nodes = AssumedNodes::new(signs.has_second_node);
+    nodes.add(service);
+    nodes
+}

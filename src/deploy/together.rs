@@ -1,0 +1,88 @@
+//! Seats the deploys of one swarm next to each other, so that they are simulated together.
+
+use std::sync::Arc;
+
+use crate::analysis::inventory::{Inventory, assume};
+use crate::analysis::prepare;
+use crate::analysis::swarm::{Entry, Member, Seat, Swarm};
+use crate::cluster::Cluster;
+use crate::deploy::{StackDeploy, Workspace, is_stdin};
+use crate::disk::is_handed_over;
+use crate::parallel::in_parallel;
+use crate::project::Evidence;
+use crate::stack::assumed_nodes::AssumedNodes;
+
+impl StackDeploy {
+    /// Whether its files can be read more than once, unlike a pipe.
+    pub(super) fn is_repeatable(&self) -> bool {
+        !self.files.iter().any(|it| is_stdin(it) || is_handed_over(it))
+    }
+
+    /// Returns the entry of the stack in a swarm. `strongest` is the strongest evidence of the repository.
+    pub(crate) fn entry(&self, member: Member, strongest: Evidence) -> Entry {
+        let run = self.routes.first().filter(|_| self.script().is_some()).map(|it| it.run.clone());
+        Entry { member: Arc::new(member), is_weak: self.evidence < strongest, run }
+    }
+
+    /// Returns what the deploy brings to a swarm, or `None` if its files cannot be read.
+    pub(crate) fn member(&self, cluster: &Cluster, workspace: &Workspace) -> Option<Member> {
+        let mut inputs =
+            self.is_repeatable().then(|| self.clone().read_for(cluster, workspace))?.ok()?;
+        let mut sources = std::mem::take(&mut inputs.sources);
+        let prepared = prepare(&mut sources, inputs.context_on(cluster));
+        Some(Member::of(&prepared, &sources))
+    }
+}
+
+/// Returns the seats of the deploys of one swarm that has an inventory. Each deploy comes with whether the
+/// user has chosen it. A running swarm shows what the others do, so they get no seat there.
+pub(super) fn seats(
+    deploys: &[(&StackDeploy, bool)],
+    strongest: Evidence,
+    workspace: &Workspace,
+) -> Vec<Option<Seat>> {
+    let mut seats = vec![None; deploys.len()];
+    let Some((first, _)) = deploys.iter().find(|it| it.1) else { return seats };
+    let is_stream = first.nodes.as_ref().is_some_and(|it| is_stdin(it) || is_handed_over(it));
+    if deploys.len() < 2 || is_stream {
+        return seats;
+    }
+    let nodes = StackDeploy {
+        nodes: first.nodes.clone(),
+        live: first.live.clone(),
+        ..StackDeploy::default()
+    };
+    let Ok(mut inputs) = nodes.read_from(workspace) else { return seats };
+    let Some(cluster) = inputs.cluster.take().map(Arc::new) else { return seats };
+    let is_live = match Inventory::new(Some(&cluster), first.node_signs) {
+        Inventory::Assumed(_) => return seats,
+        inventory => matches!(inventory, Inventory::Live(_)),
+    };
+    let seated: Vec<usize> = (0..deploys.len()).filter(|at| deploys[*at].1 || !is_live).collect();
+    let entries = in_parallel(seated.clone(), |at| {
+        let mut deploy = deploys[at].0.clone();
+        deploy.shared_paths.clone_from(&inputs.deploy.shared_paths);
+        if first.live.is_some() {
+            deploy.shared_paths.clone_from(&first.shared_paths);
+        }
+        deploy.entry(deploy.member(&cluster, workspace).unwrap_or_default(), strongest)
+    });
+    let swarm = Swarm::new(entries, cluster);
+    for (index, at) in seated.into_iter().enumerate() {
+        seats[at] = Some(Seat::new(&swarm, index));
+    }
+    seats
+}
+
+/// Returns the fewest nodes that can run the stacks. Those that cannot be read are skipped.
+pub(crate) fn assumed_nodes<'a>(
+    deploys: impl IntoIterator<Item = &'a StackDeploy>,
+    workspace: &Workspace,
+) -> AssumedNodes {
+    let deploys: Vec<_> = deploys.into_iter().filter(|it| it.is_repeatable()).collect();
+    let load = |it: &StackDeploy| {
+        Some((it.without_nodes().read_from(workspace).ok()?.load(), it.node_signs))
+    };
+    let stacks: Vec<_> = in_parallel(deploys, load).into_iter().flatten().collect();
+    assume(stacks.iter().map(|(stack, signs)| (stack, *signs)))
+}
