@@ -11,8 +11,9 @@
   verbose: true
 - id: swarm-plan-system
   name: swarm-plan
-  description: Check all Docker Swarm stacks of the repository, with the installed program.
-  entry: swarm-plan check
+  description: Check the Docker Swarm stacks that a commit changes, with the installed program.
+  entry: swarm-plan check --changed
   language: system
   always_run: true
-  pass_filenames: false
+  require_serial: true
+  verbose: true

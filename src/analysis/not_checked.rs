@@ -46,6 +46,11 @@ pub(crate) enum Kind {
     AssumedNodes,
     /// The stacks that Docker refuses, which a list of ports lacks.
     RefusedStacks,
+    /// The calls in the configuration of a proxy or of Prometheus that has a mistake, or a variable in a host.
+    /// The names are paths, each with the first such line.
+    ConfigCalls,
+    /// The effect of a changed file that a service mounts, or that the deploy loads in an unknown way.
+    ChangedFiles,
 }
 
 impl Kind {
@@ -69,6 +74,8 @@ impl Kind {
             Self::Variables => "use --env-file, or `given` in settings",
             Self::AssumedNodes => "list your nodes in nodes.yml; see `swarm-plan init`",
             Self::RefusedStacks => "see `swarm-plan check`",
+            Self::ConfigCalls => "check the host or the syntax there",
+            Self::ChangedFiles => "check by hand which services need it",
             Self::Ports => "set the values, or use --env-file",
         }
     }

@@ -2,6 +2,7 @@
 
 use rustc_hash::FxHashSet;
 
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::found::Unlisted;
 use crate::plan::Plan;
@@ -117,6 +118,13 @@ pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeploySign {
 }
 
 impl DeploySign {
+    /// The sign that its gaps give a comparison. A changed input whose effect is unknown is a risk.
+    pub(crate) fn of_gaps(gaps: &NotChecked) -> Self {
+        let hides_change =
+            gaps.iter().any(|it| matches!(it.0, Kind::ChangedFiles | Kind::RunningState));
+        if hides_change { Self::Risk } else { Self::Works }
+    }
+
     /// The sign that a concern gives its deploy. It `breaks` the deploy, or is a risk.
     pub(crate) fn of_concern(breaks: bool) -> Self {
         if breaks { Self::Fails } else { Self::Risk }

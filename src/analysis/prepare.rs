@@ -143,8 +143,12 @@ fn convert(
 fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
+    let (config_contents, unread_configs) = calls::config::contents(stack, request.disk);
+    let lacks_variable = stack.variables.iter().any(|it| !it.is_set);
     stack.surroundings = beside::StackContext {
-        config_contents: calls::config::contents(stack, request.disk),
+        config_contents,
+        unread_configs,
+        set_variables: request.environment.keys().take_while(|_| lacks_variable).cloned().collect(),
         nodes: context.inventory().nodes_of(stack),
         shared_paths: context.shared_paths.clone(),
         built_images: Arc::clone(&context.method.built_images),

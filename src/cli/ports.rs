@@ -182,7 +182,9 @@ fn list(
     let unknown = planned.add_published(&mut specs);
     let (names, simulation) = (planned.names(), planned.swarm.whole());
     let stack = names.first().copied().filter(|_| names.len() == 1);
-    let matrix = ports::matrix(stack, &specs, simulation.cluster(), simulation.schedule());
+    let services: Vec<_> = specs.services.values().collect();
+    let matrix =
+        ports::matrix_of(stack, &specs, simulation.cluster(), &services, &[simulation.schedule()]);
     let format = output::PortsFormat::from(args.format);
     if !(global.quiet && matrix.is_open() && format == output::PortsFormat::Human) {
         let view = PortsView {
@@ -245,7 +247,10 @@ fn write_rules(
     let (names, simulation) = (first.planned.names(), first.planned.swarm.whole());
     let stack = names.first().copied().filter(|_| names.len() == 1 && all.len() == 1);
     let cluster = simulation.cluster();
-    let matrix = ports::matrix(stack, &specs, cluster, simulation.schedule());
+    let known = all.iter().filter(|it| it.source.assumed().is_none());
+    let schedules: Vec<_> = known.map(|it| it.planned.swarm.whole().schedule()).collect();
+    let services: Vec<_> = specs.services.values().collect();
+    let matrix = ports::matrix_of(stack, &specs, cluster, &services, &schedules);
     let firewall = output::Firewall::from(firewall);
     let clients = Clients::read(&args.clients).map_err(|address| {
         Error::usage(format!(

@@ -146,8 +146,16 @@ pub(super) fn report_each(
 ) -> Result<bool, Error> {
     let (mut succeeds, is_one, mut documents) = (true, swarms.len() == 1, Vec::new());
     let out = if joining == Joining::Text { terminal.text() } else { terminal.out() };
+    let all: Vec<_> =
+        swarms.iter().flat_map(Deploys::chosen).map(StackDeploy::stack_name).collect();
+    let title = |deploy: &StackDeploy| {
+        let name = deploy.stack_name();
+        let is_repeated = all.iter().filter(|it| **it == name).nth(1).is_some();
+        let file = deploy.files.last().filter(|_| is_repeated);
+        file.map_or_else(|| name.clone(), |it| format!("{name} ({})", crate::cli::error::shown(it)))
+    };
     for (index, deploys) in swarms.into_iter().enumerate() {
-        let names: Vec<_> = deploys.chosen().map(StackDeploy::stack_name).collect();
+        let names: Vec<_> = deploys.chosen().map(title).collect();
         let (names, gap) = (few(&names), if index == 0 { "" } else { "\n" });
         let mut held = NoColor::new(Vec::new());
         let target: &mut dyn WriteColor = match joining {

@@ -5,6 +5,7 @@ use rustc_hash::FxHashSet;
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::analysis::outcome::starts_tasks;
 use crate::analysis::{self, Context, Judgment, PlanRequest, Prepared, Scope};
+use crate::deploy::old_state::OldStack;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, lookups, review};
 use crate::engine::may_hide_objects;
@@ -96,6 +97,12 @@ pub(crate) fn not_checked(
         for kind in [Kind::ExternalNetworks, Kind::ExternalSecrets, Kind::ExternalConfigs] {
             gaps.remove(kind);
         }
+    }
+    if let Some(files) = old.stack.as_ref().and_then(OldStack::files) {
+        gaps.add(
+            Kind::ChangedFiles,
+            inputs.unfollowed_changes(stack, files, &|it| changed.contains(it)),
+        );
     }
     if old.stack.as_ref().is_some_and(|it| it.is_refused) {
         gaps.add(Kind::RunningState, [&inputs.name]);

@@ -23,6 +23,7 @@ mod read;
 pub(crate) mod review;
 mod swarm;
 pub(crate) mod together;
+mod unfollowed;
 pub(crate) mod variables;
 
 pub(crate) use digests::CHANGED_BY_HAND;

@@ -3,9 +3,11 @@
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
+use crate::rules::calls;
 use crate::source::{Named, Sources};
 use crate::stack::model::{FileObject, is_true, text};
 use crate::stack::{Service, Stack};
+use std::path::PathBuf;
 
 /// The networks that every node has.
 const PREDEFINED_NETWORKS: [&str; 3] = ["host", "bridge", "none"];
@@ -40,15 +42,12 @@ impl Inputs {
         if stack.unknown.partial.is_some() {
             gaps.add(Kind::PartialStack, self.files.first().map(|id| &sources.get(*id).name));
         }
-        let elsewhere = stack.files_elsewhere.iter().map(|it| relative(it.into()));
-        // A path may come from a variable, so it could repeat a secret.
-        let elsewhere = elsewhere.map(|path| {
-            self.environment
-                .credentials()
-                .iter()
-                .fold(path.display().to_string(), |text, it| text.replace(it, "***"))
-        });
-        gaps.add(Kind::Files, elsewhere);
+        gaps.add(Kind::Files, stack.files_elsewhere.iter().map(|it| self.shown_path(it.into())));
+        let configs = calls::config::given_up(stack).into_iter();
+        gaps.add(
+            Kind::ConfigCalls,
+            configs.map(|(path, line)| format!("{}:{line}", self.shown_path(path.into()))),
+        );
         if stack.unknown.name {
             gaps.add(Kind::StackName, [&self.name]);
         }
@@ -60,6 +59,12 @@ impl Inputs {
             names.filter(|name| !listed.clone().any(|it| it.value == **name)),
         );
         gaps
+    }
+
+    /// Returns a path as the user sees it. It may come from a variable, so secrets in it are masked.
+    pub(super) fn shown_path(&self, path: PathBuf) -> String {
+        let credentials = self.environment.credentials().iter();
+        credentials.fold(relative(path).display().to_string(), |text, it| text.replace(it, "***"))
     }
 
     fn add_external_objects(&self, stack: &Stack, gaps: &mut NotChecked) {

@@ -12,6 +12,7 @@ use crate::deploy::Inputs;
 use crate::deploy::compare::Refused;
 use crate::deploy::review::Identity;
 use crate::hidden::Hidden;
+use crate::source::Files;
 use crate::source::Sources;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
@@ -42,6 +43,11 @@ pub(crate) struct OldStack {
 }
 
 impl OldStack {
+    /// The files among which the stack was read; `None` if it did not exist.
+    pub(super) fn files(&self) -> Option<&dyn Files> {
+        Some(&*self.inputs.as_ref()?.disk.0)
+    }
+
     pub(super) fn findings(&self) -> &[Identity] {
         self.findings.get_or_init(|| {
             let Some(inputs) = &self.inputs else { return Vec::new() };

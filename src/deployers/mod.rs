@@ -131,6 +131,8 @@ pub(crate) struct Method {
     pub(crate) logins: Vec<Login>,
     /// The Compose command that prints the stack.
     pub(crate) pipeline: Option<compose::Pipeline>,
+    /// Whether the output of `docker stack config` is deployed, so that variables are replaced twice.
+    pub(crate) interpolates_twice: bool,
     /// The values with which the stack file is rendered as a Go template.
     pub(crate) values_file: Option<String>,
     /// The parts of the stack that are written in a playbook.
@@ -213,7 +215,9 @@ impl Method {
         if !self.variables.is_empty() {
             environment = environment.with_defaults(&self.variables);
         }
-        let is_plain = self.lost_variables.is_empty() && self.compose_use == ComposeUse::No;
+        let is_plain = self.lost_variables.is_empty()
+            && !self.interpolates_twice
+            && self.compose_use == ComposeUse::No;
         if self.tool() == Tool::Docker && self.removal.is_none() && is_plain {
             return environment;
         }
@@ -256,6 +260,7 @@ impl Loader for ToolLoader {
         let hasty = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = hasty.map(|it| (it.path.clone(), it.line));
         stack.tool.lost_variables.clone_from(&self.method.lost_variables);
+        stack.tool.interpolates_twice = self.method.interpolates_twice;
         stack.tool.compose_use = self.method.compose_use;
         stack
     }

@@ -80,6 +80,10 @@ impl Overlay {
 }
 
 impl Files for Overlay {
+    fn list(&self, directory: &Path) -> Vec<String> {
+        Disk.list(directory)
+    }
+
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         self.open(path).map_or_else(|| Disk.read(path), |it| Ok(it.as_bytes().to_vec()))
     }

@@ -74,14 +74,18 @@ fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
 /// at last details.
 fn rank(kind: Kind) -> u8 {
     match kind {
-        Kind::SkippedFiles | Kind::RefusedStacks | Kind::PartialStack | Kind::RunningState => 0,
+        Kind::SkippedFiles
+        | Kind::RefusedStacks
+        | Kind::PartialStack
+        | Kind::RunningState
+        | Kind::ChangedFiles => 0,
         Kind::ExternalNetworks
         | Kind::ExternalSecrets
         | Kind::ExternalConfigs
         | Kind::HiddenObjects
         | Kind::PruneSwitch => 1,
         Kind::Placement | Kind::ImageLookups | Kind::Ports => 2,
-        Kind::Variables | Kind::Files | Kind::PullSwitch => 3,
+        Kind::Variables | Kind::Files | Kind::PullSwitch | Kind::ConfigCalls => 3,
         Kind::Images | Kind::StackName | Kind::AssumedNodes => 4,
     }
 }
@@ -114,6 +118,8 @@ impl Line<'_> {
                 format!("{} for several nodes", count(self.gaps.len(), "finding"))
             }
             Kind::RefusedStacks => noun("refused stack"),
+            Kind::ConfigCalls => format!("calls in {names}"),
+            Kind::ChangedFiles => noun("changed file"),
             Kind::Ports => format!("ports that depend on {names}"),
         }
     }

@@ -74,7 +74,7 @@ pub(super) fn run(
         check_all(deploys.collect(), &workspace, args, fixer.as_mut(), &bar, terminal);
     drop(bar);
     let settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
-    since_head::add_refusals(changed, &mut checked, &folder, settings);
+    since_head::add_concerns(changed, &mut checked, &folder, settings);
     let failed = has_errors || selection.failed;
 
     for baseline in baselines {

@@ -2,19 +2,22 @@
 
 use std::path::{Path, PathBuf};
 
+use crate::analysis::outcome::Concern;
 use crate::analysis::outcome::DeploySign;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::deploy::compare::judge_after;
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::old_state::OldState;
+use crate::deploy::review::has_check;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::disk::Disk;
 use crate::project::root_of;
+use crate::rule::Check;
 
-/// Adds to each checked stack what `diff --git HEAD` would fail on. These are warnings, because the last
+/// Adds to each checked stack what `diff --git HEAD` would report about the change. These are warnings, because the last
 /// commit may not be what runs. Without a readable commit, nothing is added.
-pub(super) fn add_refusals(
+pub(super) fn add_concerns(
     mut deploys: Vec<StackDeploy>,
     checked: &mut [CheckedStack],
     here: &Path,
@@ -32,32 +35,36 @@ pub(super) fn add_refusals(
     for ((new, old), about) in deploys.into_iter().zip(versions).zip(abouts) {
         let stack = checked.iter_mut().find(|it| it.about == about);
         if let Some((stack, old)) = stack.zip(old) {
-            let refusals = refusals(new, old, &revision).unwrap_or_default();
-            stack.add(refusals);
+            let concerns = concerns(new, old, &revision).unwrap_or_default();
+            stack.add(concerns);
         }
     }
 }
 
-fn refusals(new: StackDeploy, old: StackDeploy, revision: &Workspace) -> Option<Vec<Diagnostic>> {
+fn concerns(new: StackDeploy, old: StackDeploy, revision: &Workspace) -> Option<Vec<Diagnostic>> {
     let inputs = new.read().ok()?;
     // A running or saved swarm is better evidence, and the check has used it.
     if inputs.context().running().is_some() {
         return None;
     }
     let old = OldState::revision(old.read_from(revision).ok()?, "HEAD");
-    let lowered = |finding: &Diagnostic| {
-        let mut finding = finding.clone();
-        finding
-            .at_most(Severity::Warning)
-            .note("This stops the deploy if the last commit is what runs.");
+    let lowered = |concern: Concern| {
+        let mut finding = concern.finding.clone();
+        finding.at_most(Severity::Warning).note(if concern.sign == DeploySign::Fails {
+            "This stops the deploy if the last commit is what runs."
+        } else {
+            "This applies if the last commit is what runs."
+        });
         finding
     };
-    let refusals = judge_after(&inputs, &old, None, |_, outcome, _| {
-        let concerns = outcome.concerns().into_iter();
-        concerns
-            .filter(|it| it.is_new && it.sign == DeploySign::Fails)
-            .map(|it| lowered(it.finding))
-            .collect()
+    // The check has already run the rules that need no earlier state.
+    let is_added = |it: &Concern| {
+        it.is_new
+            && (it.sign == DeploySign::Fails
+                || has_check(it.finding, |it| matches!(it, Check::Change(_))))
+    };
+    let concerns = judge_after(&inputs, &old, None, |_, outcome, _| {
+        outcome.concerns().into_iter().filter(is_added).map(lowered).collect()
     });
-    refusals.ok()
+    concerns.ok()
 }

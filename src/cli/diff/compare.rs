@@ -20,6 +20,7 @@ use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::disk::{Recorded, shown};
 use crate::output::views::compare::{self, Options};
 use crate::output::{Review, Reviewed};
+use crate::stack::Stack;
 
 /// The result of comparing one stack.
 pub(super) enum Compared<T> {
@@ -73,9 +74,11 @@ pub(super) fn compare<T>(
         && (if_same != IfSame::Compare || args.changed)
     {
         let answer = OnceCell::new();
-        let ask = || {
+        let ask = |stack: &Stack| {
             *answer.get_or_init(|| {
-                earlier.has_same_inputs(&inputs.deploy) && files.are_same_in(&**old_files)
+                earlier.has_same_inputs(&inputs.deploy)
+                    && files.are_same_in(&**old_files)
+                    && inputs.unfollowed_changes(stack, &**old_files, &|_| false).is_empty()
             })
         };
         let is_shown = if_same != IfSame::Count;

@@ -81,17 +81,37 @@ pub fn matrix<'a>(
     cluster: &'a Cluster,
     schedule: &Schedule<'a>,
 ) -> Matrix<'a> {
+    matrix_of(stack, specs, cluster, &[], &[schedule])
+}
+
+/// Like [`matrix`], for alternatives that each have a schedule on the same nodes. The `services` replace the
+/// scheduled ones of their names. One that no schedule has may run on any node.
+#[doc(hidden)]
+pub fn matrix_of<'a>(
+    stack: Option<&'a str>,
+    specs: &'a Specs,
+    cluster: &'a Cluster,
+    services: &[&'a ServiceSpec],
+    schedules: &[&Schedule<'a>],
+) -> Matrix<'a> {
     let all: Vec<u32> = (0..cluster.nodes.len() as u32).collect();
     let mut rows = node_ports(specs, cluster, &all);
     let (mut ingress, mut host) = (Published::new(), Published::new());
     let mut unforeseen = BTreeSet::new();
-    for service in &schedule.services {
+    let scheduled = || schedules.iter().flat_map(|it| &it.services);
+    let mut nodes_of: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
+    for service in scheduled() {
         let running =
             service.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
-        let nodes: BTreeSet<u32> = running.filter_map(|it| it.node).collect();
-        for (ports, is_ingress) in published(service.spec) {
+        nodes_of.entry(service.name).or_default().extend(running.filter_map(|it| it.node));
+    }
+    let replaced: BTreeSet<&str> = services.iter().map(|it| it.name.as_str()).collect();
+    let others = scheduled().filter(|it| !replaced.contains(it.name)).map(|it| (it.name, it.spec));
+    for (name, spec) in services.iter().map(|it| (it.name.as_str(), *it)).chain(others) {
+        let nodes = nodes_of.get(name).cloned().unwrap_or_else(|| all.iter().copied().collect());
+        for (ports, is_ingress) in published(spec) {
             let Some(ports) = ports else {
-                unforeseen.insert(service.name);
+                unforeseen.insert(name);
                 continue;
             };
             let Ports::Of(transport, range) = &ports else { continue };
@@ -99,7 +119,7 @@ pub fn matrix<'a>(
             let key = (*transport as u8, *range.start());
             let entry =
                 place.entry(key).or_insert_with(|| (ports, BTreeSet::new(), BTreeSet::new()));
-            entry.1.insert(service.name);
+            entry.1.insert(name);
             entry.2.extend(nodes.iter().copied());
         }
     }

@@ -12,6 +12,18 @@ pub trait Files {
     /// Returns the file's size in bytes without reading it. Follows symbolic links.
     fn size(&self, path: &Path) -> io::Result<u64>;
 
+    /// Returns the sorted names of the files in a directory, or none if it cannot be listed.
+    #[doc(hidden)]
+    fn list(&self, _directory: &Path) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// If these are the files of a commit, returns the absolute paths of all at or below `path`.
+    #[doc(hidden)]
+    fn committed(&self, _path: &Path) -> Vec<PathBuf> {
+        Vec::new()
+    }
+
     /// Whether the file is committed to a repository in its current form.
     fn is_tracked(&self, _path: &Path) -> bool {
         false

@@ -43,6 +43,10 @@ pub struct StackContext {
     /// The contents of the configuration files that can name hosts, by their absolute paths. The caller of
     /// [`Self::read`] sets them.
     pub config_contents: BTreeMap<String, String>,
+    /// The absolute paths of such files that exist, but cannot be read.
+    pub unread_configs: Vec<String>,
+    /// The variables that the deploy sets, if the stack uses one that it does not set.
+    pub set_variables: Vec<String>,
     /// The keys of the secrets whose file is one line with a final newline. Only the secrets of
     /// programs that keep the newline are read.
     pub secrets_with_newline: IndexSet<String>,

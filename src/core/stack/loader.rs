@@ -20,6 +20,8 @@ pub trait Loader: Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
 pub struct ToolEffects {
     /// Whether the documents differ from the files, so that edits to the files cannot be derived from them.
     pub is_rewritten: bool,
+    /// Whether the output of `docker stack config` is deployed, so that variables are replaced twice.
+    pub interpolates_twice: bool,
     /// Whether Compose merged the files instead of Docker.
     pub is_merged: bool,
     /// Whether the tool can attach services to networks that the files do not name.
@@ -99,6 +101,8 @@ pub struct LostVariable {
 pub enum Loss {
     /// The shell assigns or sources it without `export`.
     NotExported,
+    /// The env files of this deploy lack it, and the one at the path, of another deploy, has it.
+    Forgotten,
     /// `sudo` starts Docker with a new environment.
     Sudo,
 }

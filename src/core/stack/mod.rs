@@ -18,6 +18,7 @@ mod image;
 pub mod images;
 mod interpolate;
 pub mod keys;
+mod known_part;
 mod load;
 #[doc(hidden)]
 pub mod loader;
@@ -149,6 +150,10 @@ impl Stack {
     /// Removes the problems that an unknown value may resolve.
     pub(crate) fn without_given(&self, mut problems: Vec<Problem>) -> Vec<Problem> {
         if !self.given.is_empty() {
+            for problem in &mut problems {
+                problem.lacks_variable &=
+                    !(self.is_unknown(problem.span) && self.holds_for_any_value(problem));
+            }
             problems.retain(|problem| match &problem.fact {
                 Fact::ExternalMissing { name, .. } if name.contains("${") => false,
                 _ if self.unknown_values.keys.contains(&problem.span) => false,

@@ -104,12 +104,13 @@ fn name<'t>(text: &'t str, range: &Range<usize>) -> &'t str {
     &text[range.start + 2..range.end - 1]
 }
 
-/// Whether a tool replaces a value before Docker sees it: SOPS decrypts `ENC[…]`, and Komodo fills in
+/// Whether a tool replaces a value before Docker sees it: SOPS decrypts `ENC[…]`, dotenvx `encrypted:…`, and Komodo fills in
 /// `[[NAME]]`.
 pub(crate) fn is_filled_by_tool(value: &str) -> bool {
     let is_name =
         |it: &str| !it.is_empty() && it.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_');
     value.starts_with("ENC[AES256_GCM,")
+        || value.starts_with("encrypted:")
         || value.split("[[").skip(1).any(|it| it.split_once("]]").is_some_and(|it| is_name(it.0)))
 }
 

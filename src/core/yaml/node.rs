@@ -61,6 +61,21 @@ pub struct Key {
     pub via: Option<Span>,
 }
 
+impl Key {
+    /// Returns the text of `source` that starts at the tag of the key's value. Trees do not keep tags, because
+    /// Docker ignores those that it does not know.
+    #[doc(hidden)]
+    pub fn tag<'s>(&self, source: &'s str) -> &'s str {
+        let after = source.get(self.span.end()..).unwrap_or_default();
+        let value =
+            after.trim_start_matches(' ').strip_prefix(':').unwrap_or_default().trim_start();
+        match value.strip_prefix('&') {
+            Some(anchor) => anchor.trim_start_matches(|it: char| !it.is_whitespace()).trim_start(),
+            None => value,
+        }
+    }
+}
+
 impl PartialEq for Node {
     fn eq(&self, other: &Self) -> bool {
         self.value == other.value

@@ -4,7 +4,7 @@ use indexmap::IndexMap;
 
 use crate::deployers::tree;
 use crate::source::Sources;
-use crate::yaml::{Entry, Key, Map, Node, Value};
+use crate::yaml::{Entry, Map, Node, Value};
 
 /// Keys whose lists are replaced instead of extended.
 const REPLACED: [&str; 3] = ["command", "entrypoint", "test"];
@@ -49,7 +49,7 @@ impl Merger<'_> {
         let entries = std::mem::take(&mut base.entries).into_iter();
         let mut entries: IndexMap<_, _> = entries.map(|it| (it.key.text.clone(), it)).collect();
         for Entry { key, node } in later.entries {
-            let tag = self.tag(&key);
+            let tag = key.tag(&self.sources.get(key.span.source).text);
             match entries.get_mut(&key.text) {
                 _ if tag.starts_with("!reset") => drop(entries.shift_remove(&key.text)),
                 Some(earlier) if !tag.starts_with("!override") => {
@@ -67,19 +67,6 @@ impl Merger<'_> {
         let mut map = Map::default();
         self.merge_entries(&mut map, later);
         Node::new(Value::Map(map), node.place)
-    }
-
-    /// Returns the text that starts at the tag of an entry. Trees do not keep tags, because Docker ignores
-    /// those that it does not know.
-    fn tag(&self, key: &Key) -> &str {
-        let after =
-            self.sources.get(key.span.source).text.get(key.span.end()..).unwrap_or_default();
-        let value =
-            after.trim_start_matches(' ').strip_prefix(':').unwrap_or_default().trim_start();
-        match value.strip_prefix('&') {
-            Some(anchor) => anchor.trim_start_matches(|it: char| !it.is_whitespace()).trim_start(),
-            None => value,
-        }
     }
 }
 

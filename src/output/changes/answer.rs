@@ -144,7 +144,7 @@ impl Answer {
 fn remark(reviewed: &Reviewed) -> Option<&'static str> {
     if reviewed.review.is_old_refused {
         return Some(
-            "Docker refuses the old version, so it never ran and all services count as new.",
+            "Docker refuses the old version, so what runs is not known. All services count as new.",
         );
     }
     let mut running = reviewed

@@ -16,6 +16,7 @@ use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Review, Reviewed, View};
 use crate::output::markdown::{Comment, code, plain, with_code};
 use crate::output::plan::causes;
+use crate::output::plan::problems;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::signs::Sign;
@@ -127,9 +128,14 @@ impl StackChange {
             out.write_all(comment.into_text().as_bytes())?;
         } else if format == PlanFormat::Human {
             human::body(&answer, view, &mut out)?;
-            // The body has no plan, so the row must say why a stack without changes can fail.
+            // The row says why a stack without changes can fail.
             let causes = it.plan.filter(|_| answer.halt.is_empty()).map(causes).unwrap_or_default();
             verdict.extend(causes.iter().flat_map(|it| ["; ", it.2.as_str()]));
+            if let Some(plan) =
+                it.plan.filter(|it| !it.pending.is_empty() && answer.halt.is_empty())
+            {
+                problems(plan, &mut out)?;
+            }
         }
         let (body, not_checked) = (out.into_inner(), answer.not_checked);
         Ok(Self { about, state, sign, verdict, report, body, left: Vec::new(), not_checked })

@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
+use crate::analysis::not_checked::Kind;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeploySign};
 use crate::output::changes::{Comparison, words};
+use crate::output::text::few;
 use crate::output::{Connections, ShownConcern, counted};
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
@@ -39,7 +41,11 @@ impl<'a> Deref for Reviewed<'a> {
 impl Reviewed<'_> {
     pub(crate) fn sign(&self) -> DeploySign {
         let concerns = self.review.concerns.iter().map(ShownConcern::sign);
-        outcome::sign(Some(self.diff), self.plan, concerns)
+        outcome::sign(
+            Some(self.diff),
+            self.plan,
+            concerns.chain([DeploySign::of_gaps(&self.review.not_checked)]),
+        )
     }
 
     /// Whether the exit code is 0: the deploy certainly finishes, and its tasks then run.
@@ -61,7 +67,15 @@ impl Reviewed<'_> {
             none if none.is_empty() => none,
             some => format!("; {start} {}", some.replace(", ", " and ")),
         };
+        let files = self.review.not_checked.iter().filter(|it| it.0 == Kind::ChangedFiles);
+        let files: Vec<&str> = files.flat_map(|it| it.1).map(|it| it.name.as_str()).collect();
+        let unfollowed = if files.is_empty() {
+            String::new()
+        } else {
+            format!("; the effect of the change to {} is not known", few(&files))
+        };
         words::verdict(self.diff, self.plan)
+            + &unfollowed
             + &clause(true, "the change adds")
             + &clause(false, "the stack already had")
     }

@@ -8,6 +8,7 @@ use crate::deploy::{Inputs, digests};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
 use crate::plan::diff;
+use crate::stack::Stack;
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug)]
@@ -64,7 +65,7 @@ pub(crate) fn compare<T>(
 pub(crate) fn unchanged<T>(
     inputs: &Inputs,
     old_name: &str,
-    is_same: impl FnOnce() -> bool,
+    is_same: impl FnOnce(&Stack) -> bool,
     with_calls: bool,
     options: Options,
     show: impl FnOnce(&Reviewed) -> T,
@@ -72,7 +73,7 @@ pub(crate) fn unchanged<T>(
     let mut sources = inputs.sources.clone();
     let context = Context { contents: Contents::Read, ..inputs.context() };
     let prepared = analysis::prepare(&mut sources, context);
-    if !is_same() || prepared.verdict.is_some() || context.running().is_some() {
+    if !is_same(&prepared.stack) || prepared.verdict.is_some() || context.running().is_some() {
         return None;
     }
     let scope = Scope { is_verdict_only: true, simulation: options.simulation };

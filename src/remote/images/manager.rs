@@ -44,10 +44,14 @@ pub(super) fn ask(
 }
 
 fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFacts {
-    const TOO_SLOW: &str = "the manager did not answer in time";
+    // The deploy gives up on such a registry too, and then drops the digest.
+    let too_slow = || ImageFacts {
+        is_unreachable: true,
+        ..ImageFacts::unknown("the manager did not answer in time")
+    };
     let slow = || SLOW_REGISTRIES.lock().unwrap_or_else(PoisonError::into_inner);
     if slow().contains(&image.domain) {
-        return ImageFacts::unknown(TOO_SLOW);
+        return too_slow();
     }
     let login = if sends_login { CLIENT.logins.engine_header(&image.domain) } else { None };
     let reference = with_tag(image);
@@ -71,7 +75,7 @@ fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFa
         },
         Ok(Resolution::Slow) => {
             slow().insert(image.domain.clone());
-            ImageFacts::unknown(TOO_SLOW)
+            too_slow()
         }
         Ok(Resolution::Failed(500)) => ImageFacts {
             is_unreachable: true,

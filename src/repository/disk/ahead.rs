@@ -39,6 +39,10 @@ impl ReadAhead {
 }
 
 impl Files for ReadAhead {
+    fn list(&self, directory: &Path) -> Vec<String> {
+        Disk.list(directory)
+    }
+
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         self.0.get(path.as_os_str()).map_or_else(|| Disk.read(path), |it| Ok(it.clone()))
     }

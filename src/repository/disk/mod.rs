@@ -40,7 +40,19 @@ pub const LARGEST: u64 = 64 << 20;
 /// The path that users pass for an empty file.
 const DEV_NULL: &str = "/dev/null";
 
+/// The most entries of a directory that are listed.
+const MAX_LISTED: usize = 10_000;
+
 impl Files for Disk {
+    fn list(&self, directory: &Path) -> Vec<String> {
+        let entries = fs::read_dir(directory).into_iter().flatten().flatten().take(MAX_LISTED);
+        let files = entries.filter(|it| it.path().is_file());
+        let mut names: Vec<String> =
+            files.filter_map(|it| it.file_name().into_string().ok()).collect();
+        names.sort_unstable();
+        names
+    }
+
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         let content = read_regular(path)?;
         boundary::observe(path, &content);

@@ -25,6 +25,10 @@ impl Recorded {
 }
 
 impl Files for Recorded {
+    fn list(&self, directory: &Path) -> Vec<String> {
+        Disk.list(directory)
+    }
+
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         self.record(path);
         Disk.read(path)

@@ -78,6 +78,10 @@ fn entries(folder: &Path) -> Option<Vec<Entry>> {
 }
 
 impl Files for Remembered {
+    fn list(&self, directory: &Path) -> Vec<String> {
+        Disk.list(directory)
+    }
+
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         Disk.read(path)
     }

@@ -243,6 +243,22 @@ impl Revision {
 }
 
 impl Files for Revision {
+    fn list(&self, directory: &Path) -> Vec<String> {
+        let files =
+            self.committed(directory).into_iter().filter(|it| it.parent() == Some(directory));
+        files.filter_map(|it| Some(it.file_name()?.to_str()?.to_owned())).collect()
+    }
+
+    fn committed(&self, path: &Path) -> Vec<PathBuf> {
+        let path = clean(path);
+        let inside = path.strip_prefix(&self.root).ok().and_then(Path::to_str);
+        let (Some(inside), Ok(entries)) = (inside, self.entries()) else { return Vec::new() };
+        let start = if cfg!(windows) { inside.replace('\\', "/") } else { inside.to_owned() };
+        let below = entries.range(start.clone()..).take_while(|it| it.0.starts_with(&start));
+        let files = below.filter(|it| *it.1 == Entry::File).map(|it| self.root.join(it.0));
+        files.filter(|it| it.starts_with(&path)).collect()
+    }
+
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         match self.origin(path)? {
             Origin::Commit(path) => self.check_out(&path),

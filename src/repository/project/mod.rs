@@ -18,6 +18,7 @@ mod deployment;
 mod earlier;
 mod evidence;
 mod facts;
+mod forgotten;
 mod gather;
 mod heuristics;
 mod inventory;
@@ -108,6 +109,7 @@ fn discover(tree: &Tree) -> Discovery {
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
     let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
+    forgotten::record(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
 
     let unreadable = facts.unreadable.iter().cloned();

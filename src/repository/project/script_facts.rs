@@ -23,13 +23,13 @@ pub(super) struct ScriptFacts {
     /// The number of deploys before the current run.
     first_of_run: usize,
     /// The number of undecided conditions so far in the current run.
-    conditions: usize,
+    pub(super) conditions: usize,
     /// The scripts and Make targets that the run has called and that have not returned yet.
     pub(super) calls: Vec<String>,
     /// Whether the file that is being read is documentation.
     pub(super) is_example: bool,
-    /// The variables that a workflow step sets for later steps.
-    pub(super) handed_on: Vec<(String, String)>,
+    /// What a workflow step writes to `$GITHUB_ENV` for later steps.
+    pub(super) handed_on: Vec<Output>,
     /// Files that Compose starts.
     pub(super) started: Vec<Source>,
     /// The images that `docker build` names, without their tags.
@@ -198,10 +198,7 @@ impl ScriptFacts {
         }
         from.processing.saved_as.push(path::name(&file.path).to_owned());
         if file.path == placeholder::variable("GITHUB_ENV", None) {
-            let lines =
-                from.text.iter().flat_map(|it| it.lines()).filter_map(|it| it.split_once('='));
-            self.handed_on
-                .extend(lines.map(|(name, value)| (name.trim().to_owned(), value.to_owned())));
+            self.handed_on.push(from);
         } else if !matches!(file.path.as_str(), "/dev/null" | "" | "&1" | "&2") {
             self.made.push(Made { by: place.path.clone(), file, from });
         }

@@ -169,7 +169,8 @@ fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
 }
 
 /// Returns the absolute paths of the missing files that may exist where a script copies the stack file.
-/// A file is left out if the script also copies one of its directories, since it should then be here.
+/// A file is left out if the script also copies one of its directories, since it should then be here, or
+/// a file of nearly its name.
 fn files_beside_copy(
     world: &World,
     scripts: &[&Script],
@@ -192,9 +193,19 @@ fn files_beside_copy(
     };
     missing.retain(|file| {
         let directories = path::ancestors(path::folder(file));
+        let is_meant = |it: &str| is_misspelling(path::name(file), it) && copies(script, it);
         !directories.iter().any(|it| world.has_folder(it) && copies(script, it))
+            && !world.below(path::folder(file), false).any(is_meant)
     });
     missing.iter().map(|it| world.tree.path(it)).collect()
+}
+
+/// Whether two names differ in one letter. Names that differ in a digit are usually both meant.
+fn is_misspelling(one: &str, other: &str) -> bool {
+    let letters = |it: &str| it.replace(|it: char| it.is_ascii_digit(), "");
+    one.len().abs_diff(other.len()) < 2
+        && letters(one) != letters(other)
+        && strsim::damerau_levenshtein(one, other) == 1
 }
 
 /// Returns the anchors of the YAML files, each with its file.

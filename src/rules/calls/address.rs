@@ -135,7 +135,8 @@ impl Scanner<'_> {
         for (at, authority) in rest.split(is_end).next().unwrap_or(rest).split(',').enumerate() {
             let (host, port) = split_port(authority);
             let number = port.and_then(|it| it.parse().ok());
-            if number.is_some() || port.is_none_or(|it| it.is_empty() || it.starts_with('$')) {
+            if number.is_some() || port.is_none_or(|it| it.is_empty() || it.starts_with(['$', '{']))
+            {
                 self.add(scheme, host, number, at > 0 && port.is_none());
             }
         }
@@ -160,7 +161,7 @@ impl Scanner<'_> {
                 || expect != Expect::Anything && !is_settings && !has_user && address == value;
             let is_guess = match port {
                 Some(_) if number.is_some() => expect == Expect::Anything,
-                Some(port) if !port.starts_with('$') => continue,
+                Some(port) if !port.starts_with(['$', '{']) => continue,
                 _ if !may_be_host || SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host)) => {
                     continue;
                 }

@@ -13,6 +13,7 @@ pub(super) mod key_ignored;
 pub(super) mod log_option_refused;
 pub(super) mod logging_driver_unknown;
 pub(super) mod merge_loses_entry;
+pub(super) mod merge_tag_ignored;
 pub(super) mod mount_key_ignored;
 pub(super) mod not_a_stack_file;
 pub(super) mod port_host_ip_ignored;

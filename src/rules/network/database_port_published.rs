@@ -41,6 +41,7 @@ use crate::image::{self, Kind};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{host_port, known, published_at};
 use crate::source::Named;
+use crate::source::Place;
 use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
@@ -64,13 +65,17 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             None => image::serving(target.value),
         };
         let Some(product) = product.filter(|it| it.kind != Kind::Proxy) else { continue };
+        // Whatever number the deploy chooses, the known target is published.
+        let mut place = published_at(port);
         if Field::of(&port.published).is_unknown() {
-            continue;
+            let number = target.value.to_string();
+            let Some(at) = found.text(target.span()).rfind(&number) else { continue };
+            place = Place { span: target.span().part(at, at + number.len()), ..target.place };
         }
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
         found
             .report(
-                published_at(port),
+                place,
                 format!("everyone who can reach {node} can connect to {}", product.speaks),
             )
             .note("Docker opens published ports before `ufw` and `firewalld` can block them.")

@@ -88,7 +88,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     for label in stack.services.iter().flat_map(|it| of_service(it)) {
         let name = label.name.value.to_ascii_lowercase();
         let is_list = router(&name).is_some_and(|it| it.1 == "entrypoints");
-        if is_list && !label.value.place.is_interpolated() {
+        if is_list && !label.value.place.is_unset() {
             let value = label.value.value.to_ascii_lowercase();
             unknown.extend(missing(&value, &names).map(|it| (label.value.place, it)));
         }
@@ -120,7 +120,7 @@ fn missing(list: &str, names: &BTreeSet<String>) -> impl Iterator<Item = String>
 /// elsewhere.
 fn entry_points(proxy: &Service) -> Option<BTreeSet<String>> {
     let words = proxy.command.iter().chain(&proxy.entrypoint).flatten();
-    let is_open = words.into_iter().any(|it| it.place.is_interpolated());
+    let is_open = words.into_iter().any(|it| it.place.is_unset());
     let name = |option: &str| {
         let rest = option.strip_prefix("entrypoints.")?;
         rest.split(['.', '=']).next().map(str::to_owned)

@@ -83,7 +83,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         Some([2]) => Some([2, 11]),
         _ => None,
     };
-    for label in labels.iter().filter(|it| !it.name.place.is_interpolated()) {
+    for label in labels.iter().filter(|it| !it.name.place.is_unset()) {
         let name = label.name.value.to_ascii_lowercase();
         if let Some(unknown) = unknown_option(&name) {
             report(label, &name, &unknown, release.is_some_and(|it| it <= NEWEST_TRAEFIK), found);

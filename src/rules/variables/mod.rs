@@ -2,7 +2,9 @@
 
 pub(super) mod dotenv_not_loaded;
 pub(super) mod env_file_literal;
+pub(super) mod expression_garbled;
 pub(super) mod home_not_set;
+pub(super) mod interpolated_twice;
 pub(super) mod required_variable_forgotten;
 pub(super) mod unescaped_dollar;
 pub(super) mod unset_variable;

@@ -133,16 +133,22 @@ fn report_misspelled(
         )
         .at_most(Severity::Warning)
         .note(GIVEN)
-        .help(guess(meant));
+        .help(if stack.variables.iter().any(|it| it.name == meant) {
+            guess(meant)
+        } else {
+            format!("use the same name in both places; the stack does not use {}", code(meant))
+                .into()
+        });
 }
 
-/// Returns a variable of the stack that has a value and whose name differs in one letter.
+/// Returns a variable that has a value and whose name differs in one letter.
 fn meant<'a>(name: &str, stack: &'a Stack) -> Option<&'a str> {
     let letters = |it: &str| it.replace(|it: char| it.is_ascii_digit(), "");
     let is_near = |it: &&str| {
         name.len() > 4 && letters(it) != letters(name) && damerau_levenshtein(it, name) == 1
     };
-    stack.variables.iter().filter(|it| it.is_set).map(|it| it.name.as_str()).find(is_near)
+    let used = stack.variables.iter().filter(|it| it.is_set).map(|it| it.name.as_str());
+    used.chain(stack.surroundings.set_variables.iter().map(String::as_str)).find(is_near)
 }
 
 /// Returns Docker's error if it refuses the value that uses the variable.

@@ -3,7 +3,7 @@
 //! ## Why
 //!
 //! Docker does not replace variables in a default. In the container, `${A:-${B}}` becomes the text
-//! `${B}`.
+//! `${B}`. The default ends at the first `}`, so if `A` is set, a stray `}` follows its value.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Write the full value, or set the variable before the deploy:
+//! Write the full value, or compute it in the deploy script and use only that variable:
 //!
 //! ```yaml good
 //! services:
@@ -63,11 +63,14 @@ fn look(it: &VariableUse, text: &str, place: Place, found: &mut Findings) {
     if !is_default || !is_variable || !it.braced {
         return;
     }
-    let span = found.part(text, &it.range, place);
-    found
-        .report(
-            span,
-            format!("Docker does not replace the variable in the default of {}", code(&it.written)),
-        )
-        .help(format!("write the full value, or set {} before the deploy", code(&it.written)));
+    let (span, name) = (found.part(text, &it.range, place), code(&it.written));
+    let finding = found
+        .report(span, format!("Docker does not replace the variable in the default of {name}"));
+    if it.argument.contains("${") {
+        finding.note(format!("If {name} is set, Docker adds a stray `}}` to its value."));
+    }
+    finding.help(format!(
+        "write the full value, or compute it before the deploy and write only {}",
+        code(&format!("${{{}}}", it.written))
+    ));
 }

@@ -6,6 +6,9 @@
 //! drops them unless it is configured otherwise. Docker then uses the default or an empty string,
 //! and prints no error.
 //!
+//! The rule also reports a variable without a default that the env file of one environment sets, and that
+//! of another does not.
+//!
 //! ## Example
 //!
 //! ```sh deploy.sh
@@ -58,6 +61,10 @@ fn check(stack: &Stack, found: &mut Findings) {
                 format!("variable {name} is set but not exported, so Docker does not see it"),
                 "add `export`, or run `set -a` before it is assigned or sourced",
             ),
+            Loss::Forgotten => {
+                forgotten(&lost.name, &command, stack, found);
+                continue;
+            }
             Loss::Sudo => (
                 format!("`sudo` does not pass variable {name} to Docker"),
                 "use `sudo -E`, or name the variable in `--preserve-env`",
@@ -69,4 +76,20 @@ fn check(stack: &Stack, found: &mut Findings) {
             .note(format!("The deploy at {command} gets {instead} instead."))
             .help(help);
     }
+}
+
+/// Reports a variable that only the env file of another environment sets, at the place `other`.
+fn forgotten(name: &str, other: &str, stack: &Stack, found: &mut Findings) {
+    let Some(used) =
+        stack.variables.iter().find(|it| it.name == name && !it.is_set && !it.has_default)
+    else {
+        return;
+    };
+    found
+        .report(
+            Place { span: used.span, ..used.place },
+            format!("the env file of this deploy does not set variable {}", code(name)),
+        )
+        .note(format!("Another deploy of these files gets it from {other}."))
+        .help("set it in each environment, or write a default");
 }

@@ -43,8 +43,11 @@ pub(super) fn write(
         concern.write(Some(view.width), page.out)?;
     }
     failure::write_asked(plan, &PlanExtras::dependents(extras), page)?;
-    service::write(plan, view.is_whole(), page)?;
-    if verdict.sign != Sign::Fails {
+    // What a failure does to nodes that are only assumed is shown on request.
+    let is_assumed = extras.is_some_and(|it| it.assumed_nodes.is_some());
+    let has_failures = !is_assumed || view.shows(PlanSection::Failures);
+    service::write(plan, view.is_whole(), has_failures, page)?;
+    if verdict.sign != Sign::Fails && has_failures {
         risks(plan, view, page)?;
     }
     for section in PlanSection::ALL.into_iter().filter(|it| view.shows(*it)) {
@@ -56,12 +59,12 @@ pub(super) fn write(
             PlanSection::Capacity => limits::write_capacities(plan, page)?,
         }
     }
-    footer(plan, view, verdict.sign != Sign::Fails, page)
+    footer(plan, view, verdict.sign != Sign::Fails, is_assumed, page)
 }
 
 /// Writes the table of services and their nodes.
 pub(in crate::output) fn placement(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
-    service::write(plan, false, &mut Page { out, width: WIDTH })
+    service::write(plan, false, true, &mut Page { out, width: WIDTH })
 }
 
 /// Writes the problems of a plan with their reasons and fixes.
@@ -98,8 +101,18 @@ fn capitalized(text: &str) -> String {
 
 /// Writes the quorum, the limits of the simulation and the available sections. If the plan `works`,
 /// also names the services that the inventory describes only in part.
-fn footer(plan: &Plan, view: &PlanView, works: bool, page: &mut Page) -> io::Result<()> {
-    let quorum = words::quorum(&plan.quorum);
+fn footer(
+    plan: &Plan,
+    view: &PlanView,
+    works: bool,
+    is_assumed: bool,
+    page: &mut Page,
+) -> io::Result<()> {
+    let quorum = if is_assumed {
+        Some("For your real nodes, add --live, or describe them with `swarm-plan init`.".to_owned())
+    } else {
+        words::quorum(&plan.quorum)
+    };
     let more = PlanSection::ALL.into_iter().filter(|it| !view.shows(*it));
     let more: Vec<&str> = more.map(PlanSection::word).collect();
     let left_out = words::left_out(plan);

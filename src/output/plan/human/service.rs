@@ -17,8 +17,13 @@ const BLOCKS: usize = 10;
 /// The maximum number of node names in a row.
 const NODES: usize = 3;
 
-/// Writes the table of services. With `whole`, no service is left out.
-pub(super) fn write(plan: &Plan, whole: bool, page: &mut Page) -> io::Result<()> {
+/// Writes the table of services. With `whole`, no service is left out. `has_failures` adds the effect of a lost node.
+pub(super) fn write(
+    plan: &Plan,
+    whole: bool,
+    has_failures: bool,
+    page: &mut Page,
+) -> io::Result<()> {
     if let Some(failure) = &plan.what_if {
         return write_after(words::rows_after(plan, failure), whole, page);
     }
@@ -33,12 +38,21 @@ pub(super) fn write(plan: &Plan, whole: bool, page: &mut Page) -> io::Result<()>
     page.blank()?;
     if !rows.is_empty() {
         let update = column(plan);
+        rows.iter_mut().filter(|_| !has_failures).for_each(|it| it.failure = None);
         let tables = (2..=NODES).rev().map(|nodes| table(&rows, update, nodes));
+        let tables = tables.map(|it| {
+            if has_failures {
+                it
+            } else {
+                let [placement, _] = split(it);
+                placement
+            }
+        });
         let fits = |it: &Table| page.width >= WIDTH && it.width() <= page.width;
         if let Some(table) = tables.into_iter().find(fits) {
             page.table(&table)?;
-        } else if let Some([placement, failures]) =
-            Some(split(table(&rows, update, NODES))).filter(|it| it.iter().all(fits))
+        } else if let Some([placement, failures]) = Some(split(table(&rows, update, NODES)))
+            .filter(|it| has_failures && it.iter().all(fits))
         {
             page.table(&placement)?;
             page.blank()?;

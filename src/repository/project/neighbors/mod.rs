@@ -21,6 +21,8 @@ use crate::project::deployment::Origin;
 use crate::project::kind::{Kind, kind};
 use crate::project::neighbors::variants::{StackTraits, common_folder};
 use crate::project::route::Route;
+use crate::stack::field::known_items;
+use crate::stack::model::text;
 use crate::stack::neighbors::{Neighbor, NeighborStack, Neighbors, Tie};
 
 /// The facts that determine which swarm a stack runs in.
@@ -149,7 +151,18 @@ pub(crate) fn related_stacks(
     };
     let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
     let swarms = if is_grouped {
+        let ports: BTreeMap<_, _> =
+            stacks.iter().map(|(at, it)| (*at, ingress_ports(it))).collect();
         swarms(members, |own, at| match members[own].tie(&members[at]) {
+            // Nothing says that they share a swarm, and they cannot.
+            Some(Tie::Named)
+                if ports
+                    .get(&own)
+                    .zip(ports.get(&at))
+                    .is_some_and(|it| !it.0.is_disjoint(it.1)) =>
+            {
+                false
+            }
             Some(tie) => !are_variants(own, at, tie),
             None => members[own].adds_to(&members[at]),
         })
@@ -181,6 +194,18 @@ pub(crate) fn related_stacks(
     let neighbors =
         all.map(|(own, others)| others.into_iter().filter_map(|at| neighbor(own, at)).collect());
     Relations { neighbors: neighbors.collect(), swarms }
+}
+
+/// Returns the known ports that a stack publishes on all nodes, each with its protocol.
+fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static str)> {
+    let ports = stack
+        .services
+        .iter()
+        .flat_map(|it| &it.service.ports)
+        .filter(|it| text(it.mode.as_ref()) != "host");
+    let numbers =
+        ports.filter_map(|it| Some((known_items(&it.published).next()?.value, it.transport())));
+    numbers.filter(|it| it.0 > 0).collect()
 }
 
 /// Puts each member into the first swarm in which it can run next to all others. The result does not

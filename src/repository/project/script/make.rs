@@ -236,11 +236,13 @@ impl<'s, 't> Scope<'s, 't> {
 
     /// Reads the env files that the Makefile includes.
     fn include(&mut self) {
-        for file in
-            self.make.env_files.iter().filter(|it| self.budget.spend(SEARCH + 64 * it.len()))
-        {
-            let found = self.world.find(&self.state.folders, file, Among::Files);
-            let Some(it) = found.first() else {
+        for file in &self.make.env_files {
+            if !self.budget.spend(SEARCH + 64 * file.len()) {
+                return;
+            }
+            let file = self.expand(file, 0);
+            let found = self.world.find(&self.state.folders, &file, Among::Files);
+            let Some(it) = found.first().filter(|_| placeholder::is_known(&file)) else {
                 self.state.others |= self.make.exports_all;
                 self.included = None;
                 continue;
@@ -581,7 +583,9 @@ fn read_into(
                             make.rules = rules;
                         }
                         None => {
-                            make.env_files.extend(file.contains("env").then(|| file.to_owned()));
+                            make.env_files.extend(
+                                file.to_ascii_lowercase().contains("env").then(|| file.to_owned()),
+                            );
                         }
                     }
                 }

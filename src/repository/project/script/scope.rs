@@ -7,7 +7,9 @@ use crate::project::placeholder;
 use crate::project::script::budget::Budget;
 use crate::project::script::scalar;
 use crate::project::script::text::Dialect;
+use crate::project::shell::Output;
 use crate::project::shell::State;
+use crate::project::world::Among;
 use crate::project::world::World;
 use crate::yaml::{Entry, Map, Node, Value};
 
@@ -25,8 +27,8 @@ pub(super) struct Scope {
     pub(super) choices: Vec<Rc<(String, Vec<String>)>>,
     /// The language of the commands.
     pub(super) dialect: Dialect,
-    /// Whether variables have the values that the file gives them, as in a Taskfile or a playbook. The
-    /// settings of a CI service can override those of a pipeline.
+    /// Whether variables have the values that the file gives them, as in a Taskfile or a playbook. In a
+    /// pipeline, only literal values are known.
     pub(super) has_final_values: bool,
 }
 
@@ -65,7 +67,12 @@ impl Scope {
             }
             "hosts" | "delegate_to" => self.state.trail.host = Some(value),
             // The inputs of an action that runs a script over SSH.
-            "host" if has(&["script", "command"]) => self.state.trail.host = Some(value),
+            "host" if has(&["script", "command"]) => {
+                self.state.trail.host = Some(value);
+                if !has(&["envs"]) {
+                    self.state.forget_literals();
+                }
+            }
             // Conditions that compare the same value with different ones are alternatives.
             "if" | "when" => {
                 let text = map.get(key).and_then(Node::as_text).unwrap_or_default();
@@ -93,7 +100,33 @@ impl Scope {
         }
     }
 
-    fn set_variable(&mut self, entry: &Entry, budget: &Budget) {
+    /// Applies what a step has written to `$GITHUB_ENV`. It `is_certain` if no condition decides that.
+    pub(super) fn receive(
+        &mut self,
+        written: &Output,
+        is_certain: bool,
+        world: &World,
+        budget: &Budget,
+    ) {
+        let lines = written.text.iter().flat_map(|it| it.lines());
+        for (name, value) in lines.filter_map(|it| it.split_once('=')) {
+            self.state.given.insert(name.trim().to_owned());
+            self.state.variables.insert(name.trim().to_owned(), value.to_owned());
+            self.state.set_literal(
+                name.trim(),
+                Some(value).filter(|it| is_certain && placeholder::is_known(it)),
+            );
+        }
+        for source in &written.sources {
+            let found = world.find(&source.folders, &source.path, Among::Files);
+            match found.first().filter(|_| is_certain && placeholder::is_known(&source.path)) {
+                Some(file) => self.state.read_env_file(world, &file.path, true, budget),
+                None => self.state.others = true,
+            }
+        }
+    }
+
+    fn set_variable(&mut self, entry: &Entry, is_reference: bool, budget: &Budget) {
         let name = &entry.key.text;
         if self.has_final_values {
             let value = scalar(&entry.node).unwrap_or_default();
@@ -107,6 +140,9 @@ impl Scope {
             if let Some(value) = entry.node.as_text() {
                 self.state.variables.insert(name.clone(), expressions(value));
             }
+            let is_literal =
+                |it: &String| !is_reference && !it.contains(['$', '`']) && !it.contains("{{");
+            self.state.set_literal(name, scalar(&entry.node).filter(is_literal).as_deref());
         }
     }
 }
@@ -117,7 +153,9 @@ fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
             let names = |text: &str| text.split('=').next().unwrap_or_default().trim().to_owned();
             match &node.value {
                 Value::Map(map) => {
-                    map.entries.iter().for_each(|it| scope.set_variable(it, budget));
+                    map.entries
+                        .iter()
+                        .for_each(|it| scope.set_variable(it, key == "secrets", budget));
                 }
                 Value::List(items) => {
                     scope.state.given.extend(items.iter().filter_map(Node::as_text).map(names));

@@ -183,16 +183,18 @@ impl Reader<'_, '_> {
                 }
                 let mut scope = scope.clone();
                 for (index, item) in items.iter().enumerate() {
-                    let (before, steps) = (self.trail.clone(), self.steps);
+                    let (before, steps, conditions) =
+                        (self.trail.clone(), self.steps, self.facts.conditions);
                     self.child(index, item, &scope, key);
                     if steps == self.steps {
                         self.trail.wait();
                     } else if item.get("if").or_else(|| item.get("when")).is_some() {
                         self.trail.intersect(&before);
                     }
-                    for (name, value) in self.facts.handed_on.drain(..) {
-                        scope.state.given.insert(name.clone());
-                        scope.state.variables.insert(name, value);
+                    let is_certain =
+                        item.get("if").is_none() && self.facts.conditions == conditions;
+                    for written in std::mem::take(&mut self.facts.handed_on) {
+                        scope.receive(&written, is_certain, self.world, &self.facts.budget);
                     }
                 }
             }
@@ -376,6 +378,10 @@ impl Reader<'_, '_> {
         }
         let mut keys = inputs.as_map().into_iter().flat_map(|it| &it.entries);
         scope.state.others |= is_portainer || keys.any(|it| it.key.text.contains("env"));
+        if is_portainer {
+            // Portainer does not see the variables of the workflow.
+            scope.state.forget_literals();
+        }
         let name = input(&NAMES).map(|name| {
             if is_portainer && placeholder::is_known(&name) {
                 portainer::stack_name(&name)
@@ -432,10 +438,10 @@ impl Reader<'_, '_> {
     }
 }
 
-/// Returns whether a command can log in, choose a context, remove a stack, or render or edit a stack file, for
+/// Returns whether a command can log in, set a variable, choose a context, remove a stack, or render or edit a stack file, for
 /// a deploy in a later step.
 fn prepares_deploy(text: &str) -> bool {
-    ["docker login", "context use", "yq -i"].iter().any(|it| text.contains(it))
+    ["docker login", "context use", "yq -i", "GITHUB_ENV"].iter().any(|it| text.contains(it))
         || mentions_removal(text)
         || text.contains("compose ") && text.contains(" config")
 }

@@ -44,6 +44,8 @@ impl Runner<'_, '_> {
             let sources = options(&words[at..], &["-c", "--compose-file"]);
             let sources = sources.iter().map(|it| state.source(it)).collect();
             state.output = Output { sources, ..Output::default() };
+            state.output.processing.is_interpolated =
+                !words.iter().any(|it| it.starts_with("--skip-interpolation"));
             return Some(vec![state]);
         }
         if let Some(at) = subcommand(words, &["docker"], &["login"]) {

@@ -11,6 +11,8 @@ use crate::project::shell::filter::filtered;
 pub(in crate::repository::project) struct Processing {
     /// The Compose command that printed it.
     pub(super) compose: Option<Box<Pipeline>>,
+    /// Whether `docker stack config` printed it, with its variables replaced.
+    pub(super) is_interpolated: bool,
     /// The programs that it was piped through, each followed by its arguments.
     pub(in crate::repository::project) filters: Vec<Vec<String>>,
     /// The names, without directories, of the files in which it was saved.
@@ -33,6 +35,7 @@ impl Processing {
     /// Appends the steps that follow.
     pub(in crate::repository::project) fn then(&mut self, later: &Self) {
         self.compose = later.compose.clone().or(self.compose.take());
+        self.is_interpolated |= later.is_interpolated;
         self.filters.extend_from_slice(&later.filters);
         self.saved_as.extend_from_slice(&later.saved_as);
     }
@@ -43,7 +46,19 @@ impl Processing {
         method: &Method,
         edits: &[FileEdit],
     ) -> Method {
-        let Some(mut pipeline) = self.compose.as_deref().cloned() else { return method.clone() };
+        let Some(mut pipeline) = self.compose.as_deref().cloned() else {
+            // A filter may double the dollar signs again.
+            let is_escaped = self
+                .filters
+                .iter()
+                .chain(edits.iter().map(|it| &it.words))
+                .flatten()
+                .any(|it| it.contains('$'));
+            return Method {
+                interpolates_twice: self.is_interpolated && !is_escaped,
+                ..method.clone()
+            };
+        };
         pipeline.is_saved = !self.saved_as.is_empty();
         let edits = edits
             .iter()

@@ -4,6 +4,7 @@ use crate::project::path;
 use crate::project::placeholder::{self, Part};
 use crate::project::script::budget::COMMAND;
 use crate::project::shell::command::Simple;
+use crate::project::shell::docker::options;
 use crate::project::shell::docker::ssh_destination;
 use crate::project::shell::run::{Runner, distinct};
 use crate::project::shell::state::{Output, Shared, State};
@@ -12,7 +13,7 @@ use crate::project::shell::state::{Output, Shared, State};
 const INSTANT: [&str; 10] = ["tee", "[", "[[", "test", ":", "cat", "grep", "sed", "envsubst", "cp"];
 
 /// Programs that inject variables from an external source into the command that they run.
-const ENV_INJECTORS: [&str; 14] = [
+const ENV_INJECTORS: [&str; 12] = [
     "doppler",
     "infisical",
     "op",
@@ -24,10 +25,11 @@ const ENV_INJECTORS: [&str; 14] = [
     "summon",
     "teller",
     "berglas",
-    "dotenvx",
-    "dotenv",
     "sops",
 ];
+
+/// Programs that run a command with the variables of env files, by default those of `.env`.
+const ENV_LOADERS: [&str; 4] = ["dotenv", "dotenvx", "env-cmd", "godotenv"];
 
 impl Runner<'_, '_> {
     pub(super) fn simple(&mut self, state: State, command: &Simple) -> Vec<State> {
@@ -120,6 +122,13 @@ impl Runner<'_, '_> {
                 words.iter().filter(|it| content(it).is_none()).cloned().collect();
             return ways.into_iter().flat_map(|it| self.program(it, &words)).collect();
         }
+        let docker = words.iter().position(|it| path::name(it) == "docker");
+        if words.iter().take(2).any(|it| ENV_LOADERS.contains(&path::name(it))) {
+            match docker {
+                Some(at) => return self.with_env_files(&state, &words[..at], &words[at..]),
+                None => state.others = true,
+            }
+        }
         state.others |= ENV_INJECTORS.contains(&program.as_str());
         if matches!(program.as_str(), "read" | "unset" | "getopts" | "mapfile") {
             for name in words {
@@ -153,6 +162,27 @@ impl Runner<'_, '_> {
             state.wait();
         }
         self.filter(&mut state, &program, &words[1..]);
+        vec![state]
+    }
+
+    /// Interprets a `command` that runs with the env files that the words of a `loader` name.
+    fn with_env_files(
+        &mut self,
+        state: &State,
+        loader: &[String],
+        command: &[String],
+    ) -> Vec<State> {
+        let mut files = options(loader, &["-e", "-f", "--env-file", "--file"]);
+        files.extend(files.is_empty().then(|| ".env".to_owned()));
+        let mut ways = vec![state.clone()];
+        for file in &files {
+            ways =
+                distinct(ways.into_iter().flat_map(|it| self.env_file(it, file, true)).collect());
+        }
+        let after: Vec<State> = ways.into_iter().flat_map(|it| self.program(it, command)).collect();
+        let mut state = state.clone();
+        state.resume(&after);
+        state.output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
         vec![state]
     }
 

@@ -167,7 +167,7 @@ impl State {
     }
 
     /// Forgets all exact values, after a command that can set or export any variable.
-    pub(super) fn forget_literals(&mut self) {
+    pub(in crate::repository::project) fn forget_literals(&mut self) {
         self.literals = Shared::default();
         self.unexported = Shared::default();
     }

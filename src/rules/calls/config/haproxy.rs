@@ -1,27 +1,29 @@
 //! The servers in `haproxy.cfg`.
 
-use crate::rules::calls::config::{Upstream, lines, make_sticky};
+use crate::rules::calls::config::Reading;
+use crate::rules::calls::config::tokens::{Syntax, directives};
 
-pub(super) fn upstreams(content: &str) -> Vec<Upstream<'_>> {
-    let mut found = Vec::new();
+pub(super) fn read(content: &str) -> Reading<'_> {
+    let mut reading = Reading::default();
     // The first server of the current section, and whether that is sticky.
     let (mut start, mut is_sticky) = (0, false);
-    for line in lines(content).chain(["backend"]) {
-        match line.split_whitespace().collect::<Vec<_>>()[..] {
+    let lines = directives(content, Syntax::HaProxy, &mut reading).into_iter().map(|it| it.words);
+    for words in lines.chain([vec!["backend"]]) {
+        match words[..] {
             ["backend" | "defaults" | "frontend" | "listen" | "peers", ..] => {
                 if is_sticky {
-                    make_sticky(&mut found[start..]);
+                    reading.make_sticky(start);
                 }
-                (start, is_sticky) = (found.len(), false);
+                (start, is_sticky) = (reading.upstreams.len(), false);
             }
             ["cookie", ..] | ["balance", "source", ..] | ["stick", "on" | "match", ..] => {
                 is_sticky = true;
             }
             [name @ "server", _, address, ..] | [name @ "server-template", _, _, address, ..] => {
-                found.push(Upstream::new(name, address));
+                reading.add(name, address);
             }
             _ => {}
         }
     }
-    found
+    reading
 }

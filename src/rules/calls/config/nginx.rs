@@ -2,69 +2,72 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::rules::calls::config::{Upstream, lines, make_sticky};
+use crate::rules::calls::config::Reading;
+use crate::rules::calls::config::tokens::{Directive, End, Syntax, directives};
 
-/// Returns the words of each directive, and the character that ends it.
-fn directives(content: &str) -> Vec<(Vec<&str>, char)> {
-    let (mut found, mut words) = (Vec::new(), Vec::new());
-    for part in lines(content).flat_map(|it| it.split_inclusive([';', '{', '}'])) {
-        let end = part.chars().next_back().filter(|it| matches!(it, ';' | '{' | '}'));
-        words.extend(part.trim_end_matches([';', '{', '}']).split_whitespace());
-        // The braces of `${NAME}` in a template do not delimit a block.
-        let is_of_variable = part.ends_with("${") || end == Some('}') && !words.is_empty();
-        if let Some(end) = end.filter(|_| !is_of_variable) {
-            found.push((std::mem::take(&mut words), end));
-        }
-    }
-    found
-}
+/// The blocks whose lines are data, not directives.
+const TABLES: [&str; 5] = ["charset_map", "geo", "map", "split_clients", "types"];
 
-/// Returns the names of the `upstream` blocks.
-pub(super) fn groups(content: &str) -> impl Iterator<Item = &str> {
-    directives(content).into_iter().filter_map(|(words, _)| match words[..] {
-        ["upstream", name] => Some(name),
+/// Returns the names of the `upstream` blocks in lowercase, since nginx ignores their case.
+pub(super) fn groups(content: &str) -> Vec<String> {
+    let all = directives(content, Syntax::Nginx, &mut Reading::default()).into_iter();
+    let name = |it: Directive| match it.words[..] {
+        ["upstream", name] => Some(name.to_ascii_lowercase()),
         _ => None,
-    })
+    };
+    all.filter_map(name).collect()
 }
 
-/// Returns the addresses that nginx passes requests to. The names in `groups` are not hosts.
+/// Reads the addresses that nginx passes requests to. The names in `groups` are not hosts.
 ///
 /// The setting is `resolve` or `set` for an address that nginx does not resolve when it starts.
-pub(super) fn upstreams<'a>(content: &'a str, groups: &FxHashSet<&str>) -> Vec<Upstream<'a>> {
-    let (mut found, mut block_start, mut is_sticky) = (Vec::new(), 0, false);
-    let directives = directives(content);
+pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<'a> {
+    let mut reading = Reading::default();
+    let directives = directives(content, Syntax::Nginx, &mut reading);
     let is_pass = |name: &str| name.ends_with("_pass");
-    let passed = directives.iter().filter(|it| it.0.first().is_some_and(|it| is_pass(it)));
-    let variables =
-        passed.filter_map(|it| it.0.get(1)?.split('$').nth(1)?.split([':', '/']).next());
-    let variables: FxHashSet<_> = variables.collect();
-    for (words, end) in &directives {
+    let variables = |test: &dyn Fn(&str) -> bool| -> FxHashSet<&str> {
+        let all = directives.iter().filter(|it| it.words.first().is_some_and(|it| test(it)));
+        all.filter_map(|it| host(it.words.get(1)?).strip_prefix('$')).collect()
+    };
+    let (passed, set) = (variables(&is_pass), variables(&|it| it == "set"));
+    let is_host = |address: &str| {
+        !address.contains("unix:") && !groups.contains(&host(address).to_ascii_lowercase())
+    };
+    let (mut block_start, mut is_sticky, mut is_table) = (0, false, false);
+    for Directive { words, end } in &directives {
         match (&words[..], end) {
-            (_, '{' | '}') => {
+            (_, End::Open | End::Close) => {
                 if std::mem::take(&mut is_sticky) {
-                    make_sticky(&mut found[block_start..]);
+                    reading.make_sticky(block_start);
                 }
-                block_start = found.len();
+                block_start = reading.upstreams.len();
+                is_table = *end == End::Open && words.first().is_some_and(|it| TABLES.contains(it));
             }
+            _ if is_table => {}
             (["hash" | "ip_hash" | "sticky", ..], _) => is_sticky = true,
-            (["server", address, options @ ..], _) => {
-                let setting = if options.contains(&"resolve") { "resolve" } else { "server" };
-                found.push(Upstream::new(setting, address));
+            (["server", address, options @ ..], _) if !address.starts_with("unix:") => {
+                reading
+                    .add(if options.contains(&"resolve") { "resolve" } else { "server" }, address);
             }
-            (["set", name, value], _) if variables.contains(name.trim_start_matches('$')) => {
-                found.push(Upstream::new("set", value));
+            (["set", name, value], _)
+                if passed.contains(name.trim_start_matches('$')) && is_host(value) =>
+            {
+                reading.add("set", value);
             }
-            ([name, address], _) if is_pass(name) && !address.contains('$') => {
-                found.push(Upstream::new(name, address));
+            ([name, address], _) if is_pass(name) && is_host(address) => {
+                if !host(address).strip_prefix('$').is_some_and(|it| set.contains(it)) {
+                    reading.add(if address.contains('$') { "resolve" } else { name }, address);
+                }
             }
             _ => {}
         }
     }
-    found.retain(|it| {
-        let rest = it.address.split_once("://").map_or(it.address, |it| it.1);
-        let host = rest.trim_matches(['"', '\'']).split('/').next().unwrap_or(rest);
-        let is_server = matches!(it.setting, "server" | "resolve");
-        !host.starts_with("unix:") && !host.contains('$') && (is_server || !groups.contains(host))
-    });
-    found
+    reading
+}
+
+/// Returns the host of an address, or the variable that it starts with.
+fn host(address: &str) -> &str {
+    let rest = address.split_once("://").map_or(address, |it| it.1);
+    let ends = |(at, it): &(usize, char)| matches!(it, ':' | '/') || *it == '$' && *at > 0;
+    &rest[..rest.char_indices().find(ends).map_or(rest.len(), |it| it.0)]
 }

@@ -1,45 +1,61 @@
 //! The targets, alert managers and remote stores of Prometheus.
 
 use crate::rules::calls::call::Balancing;
-use crate::rules::calls::config::{Upstream, items};
+use crate::rules::calls::config::Reading;
 use crate::source::SourceId;
 use crate::yaml::{self, Node};
 
-pub(super) fn upstreams(content: &str) -> Vec<Upstream<'_>> {
-    let root = yaml::parse(SourceId::default(), content).root;
-    let mut found = Vec::new();
+pub(super) fn read(content: &str) -> Reading<'_> {
+    let yaml::Document { root, errors, .. } = yaml::parse(SourceId::default(), content);
+    let mut reading = Reading::default();
+    reading
+        .given_up
+        .extend(errors.first().map(|it| content.get(it.span.start()..).unwrap_or(content)));
+    let mut add = |setting, node: &Node, balancing| {
+        let start = reading.upstreams.len();
+        if let Some(address) = node.as_text().and_then(|_| content.get(node.span().range())) {
+            reading.add(setting, address);
+        }
+        reading.upstreams[start..].iter_mut().for_each(|it| it.balancing = balancing);
+    };
     for job in items(&root, "scrape_configs") {
         let sets_address = |it: &&Node| text(it, "target_label") == Some("__address__");
         // Prometheus then asks an exporter about each target.
         if let Some(rule) = items(job, "relabel_configs").iter().find(sets_address) {
-            let address = rule.get("replacement");
-            found.extend(address.and_then(|it| Upstream::of_node("replacement", it, content)));
+            // A replacement with a group of the pattern is made from the target.
+            let address = rule
+                .get("replacement")
+                .filter(|it| it.as_text().is_some_and(|it| !it.contains('$')));
+            address.into_iter().for_each(|it| add("replacement", it, Balancing::Any));
             continue;
         }
         // The replicas of a Prometheus have the same series.
         let is_federation = text(job, "metrics_path") == Some("/federate");
         let balancing = if is_federation { Balancing::Any } else { Balancing::Scrape };
-        found.extend(targets(job, content).into_iter().map(|it| Upstream { balancing, ..it }));
+        targets(job).for_each(|(key, it)| add(key, it, balancing));
     }
     for manager in root.get("alerting").into_iter().flat_map(|it| items(it, "alertmanagers")) {
-        found.extend(targets(manager, content));
+        targets(manager).for_each(|(key, it)| add(key, it, Balancing::Any));
     }
     for store in items(&root, "remote_write").iter().chain(items(&root, "remote_read")) {
-        found.extend(store.get("url").and_then(|it| Upstream::of_node("url", it, content)));
+        store.get("url").into_iter().for_each(|it| add("url", it, Balancing::Any));
     }
-    found
+    reading
 }
 
 fn text<'a>(node: &'a Node, key: &str) -> Option<&'a str> {
     node.get(key)?.as_text()
 }
 
-/// Returns the static targets of a job, and the names that it looks up.
-fn targets<'a>(job: &Node, content: &'a str) -> Vec<Upstream<'a>> {
-    let mut found = Vec::new();
-    for (section, key) in [("static_configs", "targets"), ("dns_sd_configs", "names")] {
-        let all = items(job, section).iter().flat_map(|it| items(it, key));
-        found.extend(all.filter_map(|it| Upstream::of_node(key, it, content)));
-    }
-    found
+/// Returns the items of the list under a key.
+fn items<'a>(node: &'a Node, key: &str) -> &'a [Node] {
+    node.get(key).and_then(Node::as_list).unwrap_or_default()
+}
+
+/// Returns the static targets of a job and the names that it looks up, each with its key.
+fn targets(job: &Node) -> impl Iterator<Item = (&'static str, &Node)> {
+    let sections = [("static_configs", "targets"), ("dns_sd_configs", "names")].into_iter();
+    sections.flat_map(|(section, key)| {
+        items(job, section).iter().flat_map(move |it| items(it, key)).map(move |it| (key, it))
+    })
 }

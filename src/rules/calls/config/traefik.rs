@@ -1,59 +1,121 @@
 //! The servers, the authentication services and the Docker endpoint in the files of Traefik.
 
-use crate::rules::calls::config::{Upstream, items, lines, make_sticky};
-use crate::source::SourceId;
-use crate::yaml::{self, Node};
+use std::borrow::Cow;
+use std::ops::Range;
 
-pub(super) fn upstreams(content: &str) -> Vec<Upstream<'_>> {
-    let document = yaml::parse(SourceId::default(), content);
-    if document.root.as_map().is_none() || !document.errors.is_empty() {
-        return of_toml(content);
-    }
-    let section = |outer: &str, inner: &str| {
-        let map = document.root.get(outer).and_then(|it| it.get(inner)).and_then(Node::as_map);
-        map.into_iter().flat_map(|it| &it.entries).map(|it| &it.node)
-    };
-    let value = |node: &Node, key: &'static str| Upstream::of_node(key, node.get(key)?, content);
-    let mut found = Vec::new();
-    let services = ["http", "tcp", "udp"].into_iter().flat_map(|it| section(it, "services"));
-    for balancer in services.filter_map(|it| it.get("loadBalancer")) {
-        let (start, servers) = (found.len(), items(balancer, "servers").iter());
-        found.extend(servers.filter_map(|it| value(it, "url").or_else(|| value(it, "address"))));
-        if balancer.get("sticky").is_some() {
-            make_sticky(&mut found[start..]);
+use rustc_hash::FxHashSet;
+use toml::de::{DeTable, DeValue};
+
+use crate::rules::calls::config::Reading;
+use crate::source::SourceId;
+use crate::yaml::{self, Node, Value};
+
+/// The depth of the deepest setting that matters.
+const MAX_DEPTH: usize = 8;
+
+/// A value that is not a list or a table. Its keys are in lowercase, since Traefik ignores their case.
+struct Setting {
+    keys: Vec<String>,
+    range: Range<usize>,
+}
+
+/// Reads a file in TOML, or else in YAML.
+pub(super) fn read(content: &str, is_toml: bool) -> Reading<'_> {
+    let mut reading = Reading::default();
+    let settings = settings(content, is_toml, &mut reading);
+    let is_sticky = |it: &&Setting| it.keys.get(4).is_some_and(|it| it == "sticky");
+    let sticky: FxHashSet<&[String]> =
+        settings.iter().filter(is_sticky).map(|it| &it.keys[..3]).collect();
+    for Setting { keys, range } in &settings {
+        let setting = match keys.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+            [_, "services", _, "loadbalancer", "servers", "url"] => "url",
+            [_, "services", _, "loadbalancer", "servers", "address"]
+            | ["http", "middlewares", _, "forwardauth", "address"] => "address",
+            ["providers", "docker", "endpoint"] => "providers.docker.endpoint",
+            ["providers", "swarm", "endpoint"] => "providers.swarm.endpoint",
+            _ => continue,
+        };
+        let start = reading.upstreams.len();
+        reading.add(setting, content.get(range.clone()).unwrap_or_default());
+        if sticky.contains(&keys[..3]) {
+            reading.make_sticky(start);
         }
     }
-    let logins = section("http", "middlewares").filter_map(|it| it.get("forwardAuth"));
-    found.extend(logins.filter_map(|it| value(it, "address")));
-    for (provider, setting) in
-        [("docker", "providers.docker.endpoint"), ("swarm", "providers.swarm.endpoint")]
-    {
-        let endpoint =
-            document.root.get("providers").and_then(|it| it.get(provider)?.get("endpoint"));
-        found.extend(endpoint.and_then(|it| Upstream::of_node(setting, it, content)));
+    reading
+}
+
+/// Returns the directory from which a static configuration loads more files.
+pub(super) fn directory(content: &str, is_toml: bool) -> Option<&str> {
+    if !content.contains("irectory") {
+        return None;
     }
+    let mut settings = settings(content, is_toml, &mut Reading::default()).into_iter();
+    let setting = settings.find(|it| it.keys == ["providers", "file", "directory"])?;
+    Some(content.get(setting.range)?.trim_matches(['"', '\'']))
+}
+
+fn settings<'a>(content: &'a str, is_toml: bool, reading: &mut Reading<'a>) -> Vec<Setting> {
+    let (text, mut found) = (without_actions(content), Vec::new());
+    let error = if is_toml {
+        let (table, errors) = DeTable::parse_recoverable(&text);
+        of_toml(&DeValue::Table(table.into_inner()), 0..0, &mut Vec::new(), &mut found);
+        errors.first().map(|it| it.span().map_or(0, |it| it.start))
+    } else {
+        let document = yaml::parse(SourceId::default(), &text);
+        of_yaml(&document.root, &mut Vec::new(), &mut found);
+        document.errors.first().map(|it| it.span.start())
+    };
+    reading.given_up.extend(error.map(|at| content.get(at..).unwrap_or(content)));
     found
 }
 
-/// Returns the addresses of a TOML file, by the table that they are in.
-fn of_toml(content: &str) -> Vec<Upstream<'_>> {
-    let (mut found, mut table) = (Vec::new(), "");
-    for line in lines(content).map(str::trim) {
-        if line.starts_with('[') {
-            table = line.trim_matches(['[', ']']);
-        }
-        let Some((key, value)) = line.split_once('=') else { continue };
-        let setting = match (table, key.trim()) {
-            ("providers.docker", "endpoint") => "providers.docker.endpoint",
-            ("providers.swarm", "endpoint") => "providers.swarm.endpoint",
-            (_, key @ ("address" | "url"))
-                if table.ends_with(".servers") || table.ends_with(".forwardAuth") =>
-            {
-                key
-            }
-            _ => continue,
-        };
-        found.push(Upstream::new(setting, value.trim()));
+/// Overwrites the actions of a Go template, such as `{{ env "HOST" }}`, and keeps all offsets. A line that has
+/// only an action becomes blank.
+fn without_actions(content: &str) -> Cow<'_, str> {
+    if !content.contains("{{") {
+        return content.into();
     }
-    found
+    let mut text = String::with_capacity(content.len());
+    for mut line in content.split_inclusive(['\n', '\r']) {
+        let filler =
+            if line.trim().starts_with("{{") && line.trim().ends_with("}}") { " " } else { "x" };
+        while let Some((before, (action, rest))) =
+            line.split_once("{{").and_then(|it| Some((it.0, it.1.split_once("}}")?)))
+        {
+            text.extend([before, &filler.repeat(action.len() + "{{}}".len())]);
+            line = rest;
+        }
+        text.push_str(line);
+    }
+    text.into()
+}
+
+fn of_yaml(node: &Node, keys: &mut Vec<String>, found: &mut Vec<Setting>) {
+    match &node.value {
+        Value::Map(map) if !map.entries.is_empty() && keys.len() < MAX_DEPTH => {
+            for entry in &map.entries {
+                keys.push(entry.key.text.to_ascii_lowercase());
+                of_yaml(&entry.node, keys, found);
+                keys.pop();
+            }
+        }
+        Value::List(items) => items.iter().for_each(|it| of_yaml(it, keys, found)),
+        _ => found.push(Setting { keys: keys.clone(), range: node.span().range() }),
+    }
+}
+
+fn of_toml(value: &DeValue, range: Range<usize>, keys: &mut Vec<String>, found: &mut Vec<Setting>) {
+    match value {
+        DeValue::Table(table) if !table.is_empty() && keys.len() < MAX_DEPTH => {
+            for (key, value) in table {
+                keys.push(key.get_ref().to_ascii_lowercase());
+                of_toml(value.get_ref(), value.span(), keys, found);
+                keys.pop();
+            }
+        }
+        DeValue::Array(items) => {
+            items.iter().for_each(|it| of_toml(it.get_ref(), it.span(), keys, found))
+        }
+        _ => found.push(Setting { keys: keys.clone(), range }),
+    }
 }

@@ -1,0 +1,30 @@
+//! Decides whether a fault in a text with an unknown part lies outside that part.
+
+use crate::source::Span;
+use crate::stack::check::ViolationKind;
+use crate::stack::fault::Misread;
+use crate::stack::{Fact, Problem, Stack};
+use crate::value::port;
+
+impl Stack {
+    /// Whether Docker finds a problem whatever the unknown parts of its text are.
+    pub(super) fn holds_for_any_value(&self, problem: &Problem) -> bool {
+        match &problem.fact {
+            // An unknown part is taken to be a word, which closes no quote.
+            Fact::Value { reason: Misread::Command(_), .. }
+            | Fact::ReplicasWithoutReplicated { .. } => true,
+            Fact::Shape(violation) if matches!(violation.kind, ViolationKind::InvalidPort) => {
+                self.has_invalid_target(problem.span)
+            }
+            _ => false,
+        }
+    }
+
+    /// Whether the end of a short port, which is the port of the container, is known and invalid.
+    fn has_invalid_target(&self, span: Span) -> bool {
+        let values = &self.unknown_values;
+        let target = values.texts.get(&span).and_then(|it| it.rsplit_once(':')).map(|it| it.1);
+        target
+            .is_some_and(|it| !values.names.are_in(it) && port::read_as(it, self.release).is_err())
+    }
+}

@@ -1,0 +1,85 @@
+//! Finds the changed files that can affect a deploy, although a comparison of its specs cannot show how.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use crate::deploy::Inputs;
+use crate::disk::Disk;
+use crate::source::{Files, clean};
+use crate::stack::Stack;
+use crate::stack::field::known_items;
+use crate::stack::model::text;
+
+/// The most files of one mount that are compared.
+const MAX_FILES: usize = 2000;
+
+impl Inputs {
+    /// Returns the paths of the files that differ from the commit `old`, and that a service of `stack` mounts
+    /// or that can set one of its variables. The mounts of services that `restarts` accepts are left out.
+    pub(crate) fn unfollowed_changes(
+        &self,
+        stack: &Stack,
+        old: &dyn Files,
+        restarts: &dyn Fn(&str) -> bool,
+    ) -> Vec<String> {
+        let services = stack.services.iter().filter(|it| !restarts(&it.name.value));
+        let binds =
+            services.flat_map(|it| &it.volumes).filter(|it| text(it.kind.as_ref()) == "bind");
+        let sources: BTreeSet<&String> =
+            binds.flat_map(|it| known_items(&it.source)).map(|it| &it.value).collect();
+        let mounted = sources.into_iter().filter_map(|it| first_change(Path::new(it), old));
+        mounted.chain(self.changed_env_files(stack, old)).map(|it| self.shown_path(it)).collect()
+    }
+
+    /// Returns the env files in which a variable has changed that the stack needs and that has no known value.
+    fn changed_env_files(&self, stack: &Stack, old: &dyn Files) -> Vec<PathBuf> {
+        let used = stack.variables.iter().map(|it| it.name.as_str());
+        let open: BTreeSet<&str> = used.filter(|it| !self.environment.contains_key(*it)).collect();
+        let root = &self.deploy.root;
+        let Some(script) = self.deploy.script().filter(|_| !open.is_empty()) else {
+            return Vec::new();
+        };
+        let script = Disk.read(&root.join(script)).unwrap_or_default();
+        let script = String::from_utf8_lossy(&script);
+        let is_named = |path: &Path| {
+            path.file_name().and_then(|it| it.to_str()).is_some_and(|it| script.contains(it))
+        };
+        let may_be_loaded = |path: &PathBuf| {
+            let inside = path.strip_prefix(root).unwrap_or(path).to_string_lossy();
+            let is_near = |it: &Path| clean(&self.working_dir).starts_with(it) || is_named(it);
+            inside.contains("env")
+                && (is_named(path)
+                    || self.deploy.given.others
+                        && !["example", "sample"].iter().any(|it| inside.contains(it))
+                        && path.parent().is_some_and(is_near))
+        };
+        let lines = |files: &dyn Files, path: &Path| -> Vec<String> {
+            let bytes = files.read(path).unwrap_or_default();
+            let text = String::from_utf8_lossy(&bytes);
+            let sets = |line: &&str| {
+                line.trim_start_matches("export ")
+                    .split_once(['=', ':'])
+                    .is_some_and(|it| open.contains(it.0.trim()))
+            };
+            text.lines().map(str::trim).filter(sets).map(str::to_owned).collect()
+        };
+        let files = old.committed(root).into_iter().filter(may_be_loaded);
+        files.filter(|it| lines(old, it) != lines(&Disk, it)).collect()
+    }
+}
+
+/// Returns a file at or below `source` that was changed, added or removed since the commit `old`.
+fn first_change(source: &Path, old: &dyn Files) -> Option<PathBuf> {
+    let committed: BTreeSet<PathBuf> = old.committed(source).into_iter().collect();
+    if committed.len() > MAX_FILES {
+        return None;
+    }
+    let directories: BTreeSet<&Path> =
+        committed.iter().filter_map(|it| it.parent()).filter(|it| it.starts_with(source)).collect();
+    let mut listed =
+        directories.into_iter().flat_map(|at| Disk.list(at).into_iter().map(move |it| at.join(it)));
+    let changed = committed.iter().find(|it| Disk.read(it).ok() != old.read(it).ok()).cloned();
+    changed.or_else(|| {
+        listed.find(|it| !committed.contains(it) && !it.is_symlink() && !Disk.is_ignored(it))
+    })
+}

@@ -1,0 +1,165 @@
+//! Finds the configuration files that a service gets, as its program would.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use crate::rules::calls::config::{Program, traefik};
+use crate::source::{self, Files, Place};
+use crate::stack::field::known_items;
+use crate::stack::model::{is_true, text};
+use crate::stack::{Service, Stack};
+
+/// The size of the largest file that is read, in bytes.
+const LARGEST: u64 = 1_024_000;
+
+/// The usual paths of the files, which are looked up in mounted directories.
+const USUAL_PATHS: &[&str] = &[
+    "/etc/caddy/Caddyfile",
+    "/etc/nginx/nginx.conf",
+    "/etc/prometheus/prometheus.yml",
+    "/etc/traefik/traefik.toml",
+    "/etc/traefik/traefik.yaml",
+    "/etc/traefik/traefik.yml",
+    "/usr/local/etc/haproxy/haproxy.cfg",
+];
+
+/// The directories of which nginx loads all files, with the ending that they need.
+const OF_NGINX: [(&str, &str); 2] =
+    [("/etc/nginx/conf.d", ".conf"), ("/etc/nginx/templates", ".template")];
+
+/// The contents of files by their absolute paths.
+type Contents = BTreeMap<String, String>;
+
+/// A configuration file of a service.
+pub(super) struct Mounted {
+    pub program: Program,
+    /// The absolute path in the repository.
+    pub path: String,
+    /// Whether its name in the container says that it is TOML.
+    pub is_toml: bool,
+    /// The location of the config or the mount in the service.
+    pub place: Place,
+}
+
+/// Returns the configuration files that a service gets as configs, or mounts from the stack's directory.
+/// `list` returns the names of the files in a directory.
+fn find(
+    service: &Service,
+    stack: &Stack,
+    contents: &Contents,
+    list: &dyn Fn(&str) -> Vec<String>,
+) -> Vec<Mounted> {
+    let file = |path: &str, target: &str, place| {
+        let (program, is_toml) =
+            (Program::of(target, service)?, target.rsplit('.').next() == Some("toml"));
+        Some(Mounted { program, path: path.to_owned(), is_toml, place })
+    };
+    let mut found = Vec::new();
+    for reference in &service.configs {
+        let key = text(reference.source.as_ref());
+        let config = stack.configs.iter().find(|it| it.name.value == key && !is_true(&it.external));
+        if let Some(path) = config.and_then(|it| known_items(&it.file).next()) {
+            found.extend(file(
+                path,
+                reference.target.as_ref().map_or(key, |it| it),
+                reference.place,
+            ));
+        }
+    }
+    let binds = service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "bind");
+    let binds = binds.filter_map(|mount| {
+        let source = known_items(&mount.source)
+            .find(|it| Path::new(&it.value).starts_with(&stack.working_dir))?;
+        Some((
+            source.value.as_str(),
+            text(mount.target.as_ref()).trim_end_matches('/'),
+            mount.place,
+        ))
+    });
+    let binds: Vec<_> = binds.filter(|it| !it.1.is_empty()).collect();
+    // The innermost mount has the file.
+    let origin = |path: &str| {
+        let holders =
+            binds.iter().filter(|it| Path::new(path).starts_with(it.1) && path.starts_with(it.1));
+        let (source, target, place) = holders.max_by_key(|it| it.1.len())?;
+        Some((format!("{source}{}", &path[target.len()..]), *place))
+    };
+    let add = |found: &mut Vec<Mounted>, target: &str| {
+        let new = origin(target).and_then(|(path, place)| file(&path, target, place));
+        let new = new.filter(|new| found.iter().all(|it| it.path != new.path));
+        found.extend(new);
+    };
+    for target in binds.iter().map(|it| it.1).chain(USUAL_PATHS.iter().copied()) {
+        add(&mut found, target);
+    }
+    let of_traefik = found.iter().filter(|it| it.program == Program::Traefik);
+    let named = of_traefik.filter_map(|it| traefik::directory(contents.get(&it.path)?, it.is_toml));
+    let named: Vec<&str> = named.chain(directory_option(service)).collect();
+    for (directory, ending) in
+        named.into_iter().map(|it| (it.trim_end_matches('/'), "")).chain(OF_NGINX)
+    {
+        let names = origin(directory).map(|it| list(&it.0)).unwrap_or_default();
+        for name in names.iter().filter(|it| it.ends_with(ending) && !it.starts_with('.')) {
+            add(&mut found, &format!("{directory}/{name}"));
+        }
+    }
+    found
+}
+
+/// Returns the value of Traefik's option `providers.file.directory`.
+fn directory_option(service: &Service) -> Option<&str> {
+    let mut words = service.command.iter().flatten().filter_map(|it| it.value.split_once('='));
+    let option =
+        words.find(|it| it.0.eq_ignore_ascii_case("--providers.file.directory")).map(|it| it.1);
+    let variable = || {
+        service.environment.iter().find(|it| it.name.value == "TRAEFIK_PROVIDERS_FILE_DIRECTORY")
+    };
+    option.or_else(|| Some(text(variable()?.value.as_ref())))
+}
+
+/// Returns the configuration files of a service that were read, each with its content.
+pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, &'s str)> {
+    let contents = &stack.surroundings.config_contents;
+    if contents.is_empty() {
+        return Vec::new();
+    }
+    let list = |directory: &str| {
+        let names = contents.keys().filter_map(|it| it.strip_prefix(directory)?.strip_prefix('/'));
+        names.filter(|it| !it.contains('/')).map(str::to_owned).collect()
+    };
+    let files = find(service, stack, contents, &list).into_iter();
+    files.filter_map(|it| contents.get(&it.path).map(|content| (it, content.as_str()))).collect()
+}
+
+/// Returns the contents of the configuration files of a stack, and the paths of those that exist but cannot
+/// be read.
+pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String>) {
+    let (mut found, mut unread) = (Contents::new(), Vec::new());
+    for service in &stack.services {
+        // A file can name a directory with more files.
+        for _ in 0..2 {
+            let before = found.len();
+            for Mounted { path, .. } in find(service, stack, &found, &|it| disk.list(Path::new(it)))
+            {
+                if found.contains_key(&path) || unread.contains(&path) {
+                    continue;
+                }
+                let Ok(size) = disk.size(Path::new(&path)) else { continue };
+                match (size <= LARGEST).then(|| disk.read(Path::new(&path)).ok()).flatten() {
+                    Some(bytes) => drop(found.insert(path, decode(bytes))),
+                    None => unread.push(path),
+                }
+            }
+            if found.len() == before {
+                break;
+            }
+        }
+    }
+    (found, unread)
+}
+
+/// Decodes a file. If it is not UTF-8 or UTF-16, each byte outside ASCII becomes `?`.
+fn decode(bytes: Vec<u8>) -> String {
+    let ascii = |it: &u8| if it.is_ascii() { char::from(*it) } else { '?' };
+    source::decode(bytes.clone()).unwrap_or_else(|_| bytes.iter().map(ascii).collect())
+}

@@ -1,0 +1,76 @@
+//! Docker ignores `!reset` and `!override`.
+//!
+//! ## Why
+//!
+//! In Compose, these tags remove or replace the value of an earlier file. `docker stack deploy` merges the
+//! files as if the tag were not there, so it still publishes a port that the tag should remove.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     ports: !override ["80:80"]
+//! ```
+//!
+//! ## Fix
+//!
+//! Move the earlier value to a file that this deploy does not use, and remove the tag:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     ports: ["80:80"]
+//! ```
+//!
+//! ## Source
+//!
+//! Docker CLI 28.2.2, `cli/compose/loader/merge.go`.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::texts::{self, Item};
+use crate::rules::words::code;
+use crate::stack::Stack;
+use crate::yaml::Value;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "merge-tag-ignored",
+    summary: "Docker ignores `!reset` and `!override`",
+    group: Group::Compose,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+fn check(stack: &Stack, found: &mut Findings) {
+    const TAGS: [&str; 2] = ["!override", "!reset"];
+    if stack.tool.is_merged
+        || !texts::is_any(stack, found, |text| TAGS.iter().any(|it| text.contains(it)))
+    {
+        return;
+    }
+    texts::each(stack, &mut |_, item| {
+        let Item::Key(entry) = item else { return };
+        let written = entry.key.tag(found.whole_text(entry.key.span));
+        let Some(tag) = TAGS.iter().find(|it| written.starts_with(*it)) else { return };
+        // These are replaced without a tag, too.
+        let is_replaced = ["command", "entrypoint", "test"].contains(&&*entry.key.text)
+            || !matches!(entry.node.value, Value::List(_) | Value::Map(_));
+        if *tag == "!reset" || !is_replaced {
+            found
+                .report(
+                    entry.key.span,
+                    format!(
+                        "Docker ignores {}, and keeps {} of earlier files",
+                        code(tag),
+                        code(&entry.key.text)
+                    ),
+                )
+                .help("move the earlier value to a file that this deploy does not use");
+        }
+    });
+}

@@ -1,0 +1,85 @@
+//! Docker garbles an expression that it does not know.
+//!
+//! ## Why
+//!
+//! Docker has no `${NAME:+text}`, and no other form of the shell besides defaults and required values. It
+//! usually refuses such a string. If a valid variable follows, it only drops the `$`: `${A:+x${A}}` becomes
+//! `{A:+xVALUE}`.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     environment:
+//!       URL: ${SITE:+https://${SITE:-example.org}}
+//! ```
+//!
+//! ## Fix
+//!
+//! Compute the value before the deploy, or write `$$` to leave the expression to a shell in the container:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     environment:
+//!       URL: https://${SITE:-example.org}
+//! ```
+//!
+//! ## Source
+//!
+//! Docker CLI 28.2.2, `cli/compose/template/template.go`.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::texts::{self, Item};
+use crate::rules::words::code;
+use crate::stack::Stack;
+use crate::value::interpolation::{ErrorKind, substitute};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "expression-garbled",
+    summary: "Docker garbles an expression that it does not know",
+    group: Group::Variables,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+fn check(stack: &Stack, found: &mut Findings) {
+    if !texts::hold(stack, b'$', found) {
+        return;
+    }
+    texts::each(stack, &mut |_, item| {
+        let Item::Text(text, node) = item else { return };
+        let substitution = substitute(text, &|_| Some("VALUE".to_owned()));
+        let is_garbled = |it: &&crate::value::interpolation::Error| {
+            matches!(it.kind, ErrorKind::Format { .. }) && text[it.range.start..].starts_with("${")
+        };
+        let Some(lost) =
+            substitution.lost.iter().find(is_garbled).filter(|_| substitution.result.is_ok())
+        else {
+            return;
+        };
+        let name = text[lost.range.start + 2..]
+            .split(|it: char| !it.is_ascii_alphanumeric() && it != '_')
+            .next()
+            .unwrap_or_default();
+        let span =
+            found.part(text, &(lost.range.start..lost.range.start + 2 + name.len()), node.place);
+        found
+            .report(
+                span,
+                format!(
+                    "Docker does not know this expression, so the value has the text {}",
+                    code(&format!("{{{name}…}}"))
+                ),
+            )
+            .help(
+                "compute the value before the deploy, or write `$$` for a shell in the container",
+            );
+    });
+}

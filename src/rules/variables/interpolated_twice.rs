@@ -1,0 +1,62 @@
+//! Deploy replaces variables twice.
+//!
+//! ## Why
+//!
+//! `docker stack config` prints `$$` as `$`. If its output is deployed, Docker replaces variables again, so
+//! the container gets a value of the deploying shell, or nothing.
+//!
+//! ## Example
+//!
+//! ```sh deploy.sh
+//! docker stack config -c stack.yml | docker stack deploy -c - shop
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     command: [sh, -c, 'exec serve --name "$$HOSTNAME"']
+//! ```
+//!
+//! ## Fix
+//!
+//! Give the files to `docker stack deploy` itself, or add `--skip-interpolation`:
+//!
+//! ```sh deploy.sh good
+//! docker stack config --skip-interpolation -c stack.yml | docker stack deploy -c - shop
+//! ```
+//!
+//! ## Source
+//!
+//! Docker CLI 28.2.2, `cli/command/stack/config.go`.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::texts::{self, Item};
+use crate::rules::words::code;
+use crate::stack::Stack;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "interpolated-twice",
+    summary: "deploy replaces variables twice",
+    group: Group::Variables,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+fn check(stack: &Stack, found: &mut Findings) {
+    if !stack.tool.interpolates_twice {
+        return;
+    }
+    texts::each(stack, &mut |_, item| {
+        let Item::Text(text, node) = item else { return };
+        // Four dollar signs survive both rounds.
+        let Some(at) = text.replace("$$$$", "....").find("$$") else { return };
+        let span = found.part(text, &(at..at + 2), node.place);
+        found
+            .report(span, format!("the deploy replaces variables twice, so {} does not reach the container as `$`", code("$$")))
+            .help("add `--skip-interpolation` to `docker stack config`");
+    });
+}
