@@ -176,6 +176,42 @@ fn no_commands_import_each_other() {
     assert!(uses.is_empty(), "these files of src/cli import each other: {uses:#?}");
 }
 
+/// Returns the source files outside the core and `analysis` whose code, without its tests, matches a pattern.
+fn files_outside_analysis_with(pattern: &str) -> Vec<String> {
+    let pattern = regex::Regex::new(pattern).unwrap();
+    let is_free = |file: &Path| {
+        ["src/core", "src/analysis"].iter().any(|it| file.starts_with(root().join(it)))
+            || file.extension().is_none_or(|it| it != "rs")
+            || file.ends_with("tests.rs")
+    };
+    let matches = |file: &Path| {
+        let text = read(file);
+        let lines = text.split("#[cfg(test)]\nmod").next().unwrap().lines();
+        pattern.is_match(&lines.filter(|it| !it.trim().starts_with("//")).collect::<String>())
+    };
+    files("src")
+        .iter()
+        .filter(|it| !is_free(it) && matches(it))
+        .map(|it| it.display().to_string())
+        .collect()
+}
+
+/// All commands give one answer, because they read one simulation.
+#[test]
+fn only_the_analysis_simulates() {
+    let calls = r"\b(scheduler::(schedule|order_matters)|plan::(plan|watched|full|brief\w*|after_deploys))\b[(,;]";
+    let imports = r"use crate::(scheduler|plan)::\{[^}]*\b(schedule|order_matters|plan|watched|full|brief\w*|after_deploys)[,}]";
+    assert_eq!(files_outside_analysis_with(&format!("{calls}|{imports}")), [""; 0]);
+}
+
+/// Other code only compares a sign, or matches on it.
+#[test]
+fn only_the_analysis_builds_a_sign() {
+    let built =
+        r"([^=!<>]= |=> |: |\{ +|Some\(|return )(outcome::)?DeploySign::(Works|Risk|Fails) *[;,})]";
+    assert_eq!(files_outside_analysis_with(built), [""; 0]);
+}
+
 #[test]
 fn every_source_file_has_a_module_comment() {
     for file in files("src").iter().filter(|it| it.extension().is_some_and(|it| it == "rs")) {

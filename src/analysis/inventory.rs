@@ -4,6 +4,7 @@ use crate::cluster::Cluster;
 use crate::rules;
 use crate::stack::Stack;
 use crate::stack::assumed_nodes::{AssumedNodes, shows_second_node};
+use crate::stack::field::has_unknown;
 use crate::stack::nodes::{NodeSigns, Nodes};
 use crate::value::constraint::Role;
 
@@ -55,6 +56,7 @@ impl<'a> Inventory<'a> {
             }
             Self::Assumed(signs) => Nodes::Assumed(NodeSigns {
                 has_second_node: signs.has_second_node || shows_second_node(stack),
+                may_hide_sign: stack.services.iter().any(|it| has_unknown(it.constraints())),
                 ..signs
             }),
         }

@@ -118,6 +118,9 @@ pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeploySign {
 }
 
 impl DeploySign {
+    /// The sign of a stack whose files Docker refuses.
+    pub(crate) const REFUSED: Self = Self::Fails;
+
     /// The sign that its gaps give a comparison. A changed input whose effect is unknown is a risk.
     pub(crate) fn of_gaps(gaps: &NotChecked) -> Self {
         let hides_change =

@@ -136,7 +136,11 @@ impl StackDeploy {
             unknown: facts.unknown,
             root: project.root.clone(),
             method: facts.method,
-            node_signs: NodeSigns { has_second_node: project.has_second_node, is_complete: true },
+            node_signs: NodeSigns {
+                has_second_node: project.has_second_node,
+                is_complete: true,
+                ..NodeSigns::default()
+            },
             routes: facts.routes,
             evidence: facts.evidence,
             comment: facts.comment,

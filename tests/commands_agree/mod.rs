@@ -210,10 +210,10 @@ fn stacks_of_one_name_are_alternatives() {
         [("test.yml", &*stack), ("live.yml", &stack), ("Makefile", makefile), ("nodes.yml", NODES)];
     let folder = repository(&files);
     let output = folder.run("plan -s shop");
-    assert!(
-        output.code == 2 && output.err.contains("`-c live.yml` or `-c test.yml`"),
-        "{output:?}"
-    );
+    assert_eq!(output.code, 0, "{output:?}");
+    for file in ["live.yml", "test.yml"] {
+        assert!(output.out.contains(&format!("The swarm of shop ({file}):")), "{output:?}");
+    }
     assert_eq!(folder.json("plan . live.yml")["summary"]["tasks"], 1);
 }
 
@@ -262,14 +262,12 @@ fn a_forced_update_is_not_advised_for_a_service_with_local_data() {
 }
 
 #[test]
-fn plan_asks_for_real_nodes_after_init() {
+fn plan_accepts_the_nodes_that_init_writes() {
     let folder = Repository::with(&[("stack.yml", &web("    deploy: {replicas: 2}\n"))]);
+    assert!(folder.run("plan").out.contains("assumed one node"));
     assert_eq!(folder.run("init").code, 0);
-    let message = folder.run("plan").err;
-    assert!(
-        message.contains("replace its example nodes") && !message.contains("init"),
-        "{message}"
-    );
+    let output = folder.run("plan");
+    assert!(output.code == 0 && !output.out.contains("assumed"), "{output:?}");
 }
 
 #[test]

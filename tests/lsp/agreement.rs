@@ -86,10 +86,14 @@ fn uses_an_inventory_next_to_the_stack() {
 #[test]
 fn ignores_the_example_inventory_and_unrelated_nodes_files() {
     let folder = Repository::with(&[("stack.yml", FLOPPY), (".git/HEAD", "")]);
-    let example = Repository::with(&[]);
-    printed(example.path(), &["init"]);
-    let example = std::fs::read_to_string(example.path().join("nodes.yml")).unwrap();
-    for nodes in [example.as_str(), "all:\n  hosts: {a: }\n", "nodes:\n  a: {ip: 10.0.0.1}\n"] {
+    let example = "\
+nodes:
+  manager-1: {role: manager, address: 192.0.2.11}
+  manager-2: {role: manager, address: 192.0.2.12}
+  manager-3: {role: manager, address: 192.0.2.13}
+  worker-1: {address: 192.0.2.21}
+";
+    for nodes in [example, "all:\n  hosts: {a: }\n", "nodes:\n  a: {ip: 10.0.0.1}\n"] {
         folder.write("nodes.yml", nodes);
         let mut client = Client::in_folder(&folder);
         let uri = folder.uri("stack.yml");

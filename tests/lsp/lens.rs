@@ -49,7 +49,10 @@ pub(super) fn lenses(client: &mut Client, uri: &str) -> Vec<String> {
 
 #[test]
 fn lenses_show_the_effect_of_a_deploy() {
-    let folder = repository(&[("stack.yml", STACK)]);
+    let folder = repository(&[
+        ("stack.yml", STACK),
+        ("join.sh", "docker swarm join --token \"$1\" m1:2377\n"),
+    ]);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.open(&uri, STACK);

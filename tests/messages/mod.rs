@@ -31,10 +31,10 @@ fn rules_describes_a_policy() {
 }
 
 #[test]
-fn init_mentions_the_example_nodes_only_if_it_wrote_them() {
-    assert!(Repository::with(&[]).run("init").out.contains("replace the examples"));
+fn init_mentions_the_assumed_nodes_only_if_it_wrote_them() {
+    assert!(Repository::with(&[]).run("init").out.contains("are assumed"));
     let output = Repository::with(&[("nodes.yml", "nodes: {m1: {role: manager}}\n")]).run("init");
-    assert!(output.out.contains("kept") && !output.out.contains("examples"), "{output:?}");
+    assert!(output.out.contains("kept") && !output.out.contains("assumed"), "{output:?}");
 }
 
 #[test]

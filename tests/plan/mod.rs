@@ -683,20 +683,20 @@ fn invalid_options_are_usage_errors() {
         let error = String::from_utf8(output.stderr).unwrap();
         assert!(error.contains(message), "{error}");
     }
-    // Without `-n`, the nearest inventory is used. It is an error if there is none.
+    // Without `-n`, the nearest inventory is used. The nodes are assumed if there is none.
     let fits = root().join("fixtures/plan/fits");
     let alone = TempDir::new().unwrap();
     fs::create_dir(alone.path().join(".git")).unwrap();
     fs::copy(fits.join("stack.yml"), alone.path().join("stack.yml")).unwrap();
-    for (folder, code) in [(fits.as_path(), 0), (alone.path(), 2)] {
+    for (folder, is_assumed) in [(fits.as_path(), false), (alone.path(), true)] {
         let output = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
             .current_dir(folder)
             .args(["plan", "-c", "stack.yml"])
             .output()
             .unwrap();
-        let error = String::from_utf8(output.stderr).unwrap();
-        assert_eq!(output.status.code(), Some(code), "{error}");
-        assert_eq!(error.contains("contains your nodes"), code == 2, "{error}");
+        let report = String::from_utf8(output.stdout).unwrap();
+        assert_eq!(output.status.code(), Some(0), "{report}");
+        assert_eq!(report.contains("; assumed"), is_assumed, "{report}");
     }
 }
 
@@ -715,7 +715,10 @@ fn two_stacks(blog: &str, shop: &str) -> Repository {
 #[test]
 fn headline_fails_if_one_of_several_stacks_is_refused() {
     for (blog, headline) in [
-        (WEB, "blog_web and shop_web both publish port 80"),
+        (
+            WEB,
+            "port 80/tcp is also published by `shop_web` of `shop/stack.yml`, and 1 more problem",
+        ),
         (
             "services: {web: {image: 'nginx:1.27', replica: 2}}\n",
             "Docker refuses the other stack blog",
@@ -827,7 +830,7 @@ nodes:
     let stack = "services: {web: {image: web:1}}\n";
     let folder = Repository::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
     let output = squeezed(&folder.run("plan -s shop -c stack.yml").out);
-    let headline = "✓ shop: the only task can run; the manager m2 and the worker w1 are down";
+    let headline = "! shop: the only task can run; the manager m2 and the worker w1 are down";
     assert!(output.starts_with(headline), "{output}");
 }
 

@@ -83,6 +83,72 @@ fn an_update_moves_a_database_away_from_its_volume() {
     assert!(code == 0 && out.starts_with('!') && out.contains(&constraint), "{out}");
 }
 
+/// Returns a stack whose service has a local volume, and one constraint.
+fn with_volume(service: &str, constraint: &str) -> String {
+    format!(
+        "services:\n  {service}:\n    image: lab/busybox:1\n    stop_grace_period: 1s\n    volumes: [data:/data]\n    \
+         deploy: {{placement: {{constraints: [{constraint}]}}}}\nvolumes: {{data: {{}}}}\n"
+    )
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn a_renamed_service_starts_away_from_its_volume() {
+    let (swarm, folder) = (Swarm::of_the_lab(), Repository::with(&[]));
+    let file = folder.path().join("stack.yml");
+    folder.write("stack.yml", with_volume("board", "node.labels.disk == ssd"));
+    swarm.deploy("shop", &file).unwrap();
+    swarm.settled();
+    let before = nodes_with_tasks(&swarm);
+    let constraint = format!("node.hostname == {}", swarm.host_names()[&before[0]]);
+    let busy = format!(
+        "services:\n  web:\n    image: lab/busybox:1\n    \
+         deploy: {{replicas: 3, placement: {{constraints: [{constraint}]}}}}\n"
+    );
+    folder.write("busy.yml", busy);
+    swarm.deploy("busy", &folder.path().join("busy.yml")).unwrap();
+    swarm.settled();
+
+    folder.write("stack.yml", with_volume("site", "node.labels.disk == ssd"));
+    for command in ["diff", "plan"] {
+        let words = format!("{command} --live --prune --resolve-image never -c stack.yml shop");
+        let (code, out) = run(&swarm, &folder, &words);
+        assert!(code == 0 && out.starts_with('!') && out.contains(&constraint), "{out}");
+    }
+    swarm.deploy_with("shop", &file, &["--prune"]).unwrap();
+    wait_until(
+        "the new task runs on another node",
+        || matches!(&nodes_with_tasks(&swarm)[..], [node] if *node != before[0]),
+    );
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn a_return_to_the_node_with_the_data_is_not_advised_against() {
+    let (swarm, folder) = (Swarm::of_the_lab(), Repository::with(&[]));
+    let file = folder.path().join("stack.yml");
+    let move_to = |node: &str| {
+        folder.write("stack.yml", with_volume("search", &format!("node.hostname == {node}")));
+        swarm.deploy("shop", &file).unwrap();
+        wait_until(
+            "the task has moved",
+            || matches!(&nodes_with_tasks(&swarm)[..], [id] if swarm.host_names()[id] == node),
+        );
+    };
+    move_to("n2");
+    move_to("n1");
+
+    folder.write("stack.yml", with_volume("search", "node.hostname == n2"));
+    for command in ["diff", "plan"] {
+        let words = format!("{command} --live --resolve-image never -c stack.yml shop");
+        let (_, out) = run(&swarm, &folder, &words);
+        assert!(out.contains("where it ran before") && !out.contains("copy the volume"), "{out}");
+    }
+    move_to("n2");
+    let (code, out) = run(&swarm, &folder, "watch -c stack.yml shop");
+    assert!(code == 0 && !out.contains("node.hostname == n1"), "{out}");
+}
+
 /// Forwards connections from a new port on the same address as `target`, until the flag is set. Returns
 /// that address with its port.
 fn forward(target: &str, is_down: Arc<AtomicBool>) -> String {

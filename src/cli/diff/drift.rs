@@ -119,7 +119,7 @@ fn compared(
     let pair = Pair { old: old.clone(), new: Some(deploy.clone()) };
     let mut show = |outcome: &Reviewed| Ok(differences(outcome, extras));
     let Compared::Shown(now) = compare(pair, IfSame::Compare, args, global, &mut show)? else {
-        extras.sign = DeploySign::Fails;
+        extras.sign = DeploySign::REFUSED;
         return Ok(Drifted::Refused);
     };
     if now.is_empty() {

@@ -7,6 +7,7 @@ use serde_json::Value;
 use crate::cluster::TaskState;
 use crate::plan::local_volumes;
 use crate::swarm::spec::{Mount, ServiceSpec};
+use crate::value::constraint::{self, Key, Operator};
 use crate::watch::Task;
 
 /// A task that runs on another node than the one that has its data.
@@ -35,14 +36,23 @@ pub fn moved_tasks(service: &Value, tasks: &[Task]) -> Vec<MovedTask> {
         own.partition(|it| it.created.as_str() < started);
     old.sort_by_key(|it| &it.created);
     let ran = old.into_iter().filter(|it| it.state != TaskState::Rejected);
-    let homes: BTreeMap<u64, &String> = ran.map(|it| (it.slot, &it.node)).collect();
-    let running = new.into_iter().filter(|it| it.state == TaskState::Running);
+    let homes: BTreeMap<u64, &String> = ran.clone().map(|it| (it.slot, &it.node)).collect();
+    // A constraint that names a node on which the service ran before brings it back to its data.
+    let is_return = |task: &Task| names_node(service) && ran.clone().any(|it| it.node == task.node);
+    let running = new.into_iter().filter(|it| it.state == TaskState::Running && !is_return(it));
     let strays = running.filter(|task| homes.values().all(|it| **it != task.node));
     let moved = |task: &Task| {
         let (from, to) = ((*homes.get(&task.slot)?).clone(), task.node.clone());
         Some(MovedTask { service: name.to_owned(), volume: volume.clone(), from, to })
     };
     strays.filter_map(moved).collect()
+}
+
+/// Whether a constraint of the service allows only one node.
+fn names_node(service: &Value) -> bool {
+    let all = service.pointer("/Spec/TaskTemplate/Placement/Constraints").and_then(Value::as_array);
+    let mut all = all.into_iter().flatten().filter_map(|it| constraint::read(it.as_str()?).ok());
+    all.any(|it| it.operator == Operator::Equal && matches!(it.key, Key::Hostname | Key::Id))
 }
 
 /// Returns a local volume that the service has, and had before its last update.

@@ -15,6 +15,8 @@ pub struct NodeSigns {
     /// Whether the stack was found in its repository, so that the lack of such a sign means something. A
     /// file that the user names may run on one node or on several.
     pub is_complete: bool,
+    /// Whether the stack has an unknown constraint, which may be a sign of a second node.
+    pub may_hide_sign: bool,
 }
 
 /// The nodes of a swarm, as far as rules need them.
@@ -50,7 +52,7 @@ impl Nodes {
     pub fn are_several(&self) -> Holds {
         match self {
             Self::Known { count: ..=1, .. } => Holds::No,
-            Self::Assumed(NodeSigns { has_second_node: false, is_complete: true }) => {
+            Self::Assumed(NodeSigns { has_second_node: false, is_complete: true, .. }) => {
                 Holds::WithMoreNodes("one node")
             }
             _ => Holds::Yes,
@@ -105,7 +107,16 @@ impl Nodes {
     pub fn probably_confine(&self, service: &Named<Service>) -> bool {
         let Self::Assumed(signs) = self else { return false };
         let is_unknown = service.constraints().iter().any(|it| Field::of(it).is_unknown());
-        !is_unknown && assumed(*signs, service).eligible(service) == [true]
+        !is_unknown
+            && assumed(
+                NodeSigns {
+                    has_second_node: signs.has_second_node || signs.may_hide_sign,
+                    ..*signs
+                },
+                service,
+            )
+            .eligible(service)
+                == [true]
     }
 }
 
