@@ -48,7 +48,7 @@ YAML
 
     # Tests the command of the `swarm-plan` hook. A local hook runs it with PROGRAM, so nothing is compiled.
     mkdir "$work/other" && cd "$work/other" && git init --quiet
-    entry=$(sed -n 's/^  entry: \(.*--changed\)$/\1/p' "$project/.pre-commit-hooks.yaml")
+    entry=$(sed -n 's/^  entry: \(.*--changed\)$/\1/p' "$project/.pre-commit-hooks.yaml" | sort -u)
     cat > .pre-commit-config.yaml << YAML
 repos:
   - repo: local

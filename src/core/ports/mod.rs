@@ -98,15 +98,15 @@ pub fn matrix_of<'a>(
     let mut rows = node_ports(specs, cluster, &all);
     let (mut ingress, mut host) = (Published::new(), Published::new());
     let mut unforeseen = BTreeSet::new();
-    let scheduled = || schedules.iter().flat_map(|it| &it.services);
+    let placed = || schedules.iter().flat_map(|it| &it.services);
     let mut nodes_of: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
-    for service in scheduled() {
+    for service in placed() {
         let running =
             service.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
         nodes_of.entry(service.name).or_default().extend(running.filter_map(|it| it.node));
     }
     let replaced: BTreeSet<&str> = services.iter().map(|it| it.name.as_str()).collect();
-    let others = scheduled().filter(|it| !replaced.contains(it.name)).map(|it| (it.name, it.spec));
+    let others = placed().filter(|it| !replaced.contains(it.name)).map(|it| (it.name, it.spec));
     for (name, spec) in services.iter().map(|it| (it.name.as_str(), *it)).chain(others) {
         let nodes = nodes_of.get(name).cloned().unwrap_or_else(|| all.iter().copied().collect());
         for (ports, is_ingress) in published(spec) {

@@ -133,6 +133,11 @@ accessors! {
 
 #[doc(hidden)]
 impl Service {
+    /// Whether a part of the image is unknown. If that is only its tag, the image itself counts as known.
+    pub fn has_unknown_image_part(&self) -> bool {
+        self.image.as_ref().is_some_and(|it| it.contains("${"))
+    }
+
     /// `deploy.placement.constraints`. Each item may be unknown.
     pub fn constraints(&self) -> &[Text] {
         deploy(self).map_or(&[], |it| &it.placement.constraints)

@@ -10,6 +10,7 @@ use crate::rules::calls::script::Script;
 use crate::secret;
 use crate::source::Sources;
 use crate::stack::field::known_items;
+use crate::stack::field::known_start;
 use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
@@ -157,7 +158,7 @@ impl Reader<'_> {
         }
         let span = self.sources.and_then(|it| locate::span(text, &address.host, text.place, it));
         // An unset variable leaves no trace in the value, so only the file shows that the host is whole.
-        if text.place.is_unset() && span.is_none() && !text.contains("${") {
+        if text.place.is_unset() && span.is_none() && known_start(text).is_none() {
             return;
         }
         let role = match source {

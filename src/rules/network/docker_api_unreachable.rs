@@ -102,7 +102,7 @@ fn may_serve_api(service: &Service) -> bool {
         ["dind", "dockerd", "podman", "socat", "ssh"].iter().any(|it| word.contains(it))
     };
     // An unknown tag may be `dind`.
-    text(service.image.as_ref()).contains("${")
+    service.has_unknown_image_part()
         || program(service).is_none_or(|it| it == "docker" || it.contains("socket-proxy"))
         || serves(text(service.image.as_ref()))
         || command_line(service).any(|it| serves(it))

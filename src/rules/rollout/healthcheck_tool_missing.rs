@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (Some(it), Some(known)) = (&service.healthcheck, known(service)) else { return };
     // An unknown tag may name a variant that has the program.
-    if stack.images.is_built(service) || service.image.iter().any(|it| it.contains("${")) {
+    if stack.images.is_built(service) || service.has_unknown_image_part() {
         return;
     }
     let words = match it.test.first().map(|it| it.value.as_str()) {

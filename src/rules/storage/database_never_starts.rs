@@ -76,7 +76,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let is_server = command.starts_with('-') || [*server, "mysqld"].contains(&command);
     let tag = tag(&image.value).unwrap_or_default();
     let numbers = version(tag);
-    let may_be_old = tag.contains("${") && numbers.first().is_none_or(|it| *it <= 12);
+    let may_be_old = service.has_unknown_image_part() && numbers.first().is_none_or(|it| *it <= 12);
     let is_old = *name == "postgres" && (may_be_old || starts_without(&numbers));
     let has_password =
         service.environment.iter().any(|it| enough.iter().any(|part| it.name.value.contains(part)));

@@ -33,6 +33,13 @@ pub(super) fn read(content: &str, is_toml: bool) -> Reading<'_> {
             | ["http", "middlewares", _, "forwardauth", "address"] => "address",
             ["providers", "docker", "endpoint"] => "providers.docker.endpoint",
             ["providers", "swarm", "endpoint"] => "providers.swarm.endpoint",
+            // Traefik expects a table here.
+            [_, "services", _] | [_, "services", _, "loadbalancer", "servers"]
+                if !range.is_empty() =>
+            {
+                reading.given_up.extend(content.get(range.clone()));
+                continue;
+            }
             _ => continue,
         };
         let start = reading.upstreams.len();
