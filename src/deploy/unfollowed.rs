@@ -76,8 +76,9 @@ fn first_change(source: &Path, old: &dyn Files) -> Option<PathBuf> {
     }
     let directories: BTreeSet<&Path> =
         committed.iter().filter_map(|it| it.parent()).filter(|it| it.starts_with(source)).collect();
-    let mut listed =
-        directories.into_iter().flat_map(|at| Disk.list(at).into_iter().map(move |it| at.join(it)));
+    let mut listed = directories
+        .into_iter()
+        .flat_map(|at| Disk.file_names(at).into_iter().map(move |it| at.join(it)));
     let changed = committed.iter().find(|it| Disk.read(it).ok() != old.read(it).ok()).cloned();
     changed.or_else(|| {
         listed.find(|it| !committed.contains(it) && !it.is_symlink() && !Disk.is_ignored(it))

@@ -80,8 +80,8 @@ impl Overlay {
 }
 
 impl Files for Overlay {
-    fn list(&self, directory: &Path) -> Vec<String> {
-        Disk.list(directory)
+    fn file_names(&self, directory: &Path) -> Vec<String> {
+        Disk.file_names(directory)
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {

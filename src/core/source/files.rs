@@ -14,7 +14,7 @@ pub trait Files {
 
     /// Returns the sorted names of the files in a directory, or none if it cannot be listed.
     #[doc(hidden)]
-    fn list(&self, _directory: &Path) -> Vec<String> {
+    fn file_names(&self, _directory: &Path) -> Vec<String> {
         Vec::new()
     }
 

@@ -39,8 +39,8 @@ impl ReadAhead {
 }
 
 impl Files for ReadAhead {
-    fn list(&self, directory: &Path) -> Vec<String> {
-        Disk.list(directory)
+    fn file_names(&self, directory: &Path) -> Vec<String> {
+        Disk.file_names(directory)
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {

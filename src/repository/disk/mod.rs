@@ -44,7 +44,7 @@ const DEV_NULL: &str = "/dev/null";
 const MAX_LISTED: usize = 10_000;
 
 impl Files for Disk {
-    fn list(&self, directory: &Path) -> Vec<String> {
+    fn file_names(&self, directory: &Path) -> Vec<String> {
         let entries = fs::read_dir(directory).into_iter().flatten().flatten().take(MAX_LISTED);
         let files = entries.filter(|it| it.path().is_file());
         let mut names: Vec<String> =

@@ -25,8 +25,8 @@ impl Recorded {
 }
 
 impl Files for Recorded {
-    fn list(&self, directory: &Path) -> Vec<String> {
-        Disk.list(directory)
+    fn file_names(&self, directory: &Path) -> Vec<String> {
+        Disk.file_names(directory)
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {

@@ -78,8 +78,8 @@ fn entries(folder: &Path) -> Option<Vec<Entry>> {
 }
 
 impl Files for Remembered {
-    fn list(&self, directory: &Path) -> Vec<String> {
-        Disk.list(directory)
+    fn file_names(&self, directory: &Path) -> Vec<String> {
+        Disk.file_names(directory)
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {

@@ -243,7 +243,7 @@ impl Revision {
 }
 
 impl Files for Revision {
-    fn list(&self, directory: &Path) -> Vec<String> {
+    fn file_names(&self, directory: &Path) -> Vec<String> {
         let files =
             self.committed(directory).into_iter().filter(|it| it.parent() == Some(directory));
         files.filter_map(|it| Some(it.file_name()?.to_str()?.to_owned())).collect()

@@ -98,8 +98,8 @@ fn find(
     for (directory, ending) in
         named.into_iter().map(|it| (it.trim_end_matches('/'), "")).chain(OF_NGINX)
     {
-        let names = origin(directory).map(|it| list(&it.0)).unwrap_or_default();
-        for name in names.iter().filter(|it| it.ends_with(ending) && !it.starts_with('.')) {
+        let files = origin(directory).map(|it| list(&it.0)).unwrap_or_default();
+        for name in files.iter().filter(|it| it.ends_with(ending) && !it.starts_with('.')) {
             add(&mut found, &format!("{directory}/{name}"));
         }
     }
@@ -139,7 +139,8 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
         // A file can name a directory with more files.
         for _ in 0..2 {
             let before = found.len();
-            for Mounted { path, .. } in find(service, stack, &found, &|it| disk.list(Path::new(it)))
+            for Mounted { path, .. } in
+                find(service, stack, &found, &|it| disk.file_names(Path::new(it)))
             {
                 if found.contains_key(&path) || unread.contains(&path) {
                     continue;
