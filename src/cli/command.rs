@@ -6,6 +6,7 @@ use crate::cli::args::Global;
 use crate::cli::check;
 use crate::cli::completions;
 use crate::cli::config;
+use crate::cli::convert;
 use crate::cli::diff;
 use crate::cli::dump;
 use crate::cli::explain;
@@ -61,6 +62,8 @@ pub(super) enum Command {
     Explain(explain::Arguments),
     /// Create `swarm-plan.toml` and `nodes.yml`
     Init(init::Arguments),
+    /// Write a stack file for a Compose project
+    Convert(convert::Arguments),
     /// Start the language server for editors
     Lsp {
         /// For editors that add it; the server always uses standard input and output

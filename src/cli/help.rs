@@ -104,6 +104,13 @@ const EXAMPLES: &[(&str, &[Example])] = &[
     ("explain", &[("Explain a message", "explain 'services.web.depends_on must be a list'")]),
     ("lsp", &[("The command to configure in an editor", "lsp")]),
     ("init", &[("Create the files in the current directory", "init")]),
+    (
+        "convert",
+        &[
+            ("Write `stack.yml` for the project in this directory", "convert"),
+            ("Merge two files, with a profile", "convert compose.yml prod.yml --profile mail"),
+        ],
+    ),
     ("schema", &[("Save the schema of `check --format json`", "schema check > check.json")]),
     ("completions", &[("Save the completions for Bash", "completions bash > swarm-plan.bash")]),
     ("man", &[("Write one page for each command", "man -o man/man1")]),

@@ -7,6 +7,7 @@ mod choose;
 mod command;
 mod completions;
 mod config;
+mod convert;
 mod diff;
 mod dump;
 mod error;
@@ -82,6 +83,7 @@ fn run(arguments: Arguments) -> ExitCode {
         Command::Explain(args) => explain::run(&args, global, &mut terminal),
         Command::Lsp { .. } => lsp::run(global),
         Command::Init(args) => init::run(&args, global, &mut terminal),
+        Command::Convert(args) => convert::run(&args, global, &mut terminal),
         Command::Completions(args) => completions::run(&args, &Arguments::command(), &mut terminal),
         Command::Man(args) => completions::manual(&args, Arguments::command(), &mut terminal),
         Command::Schema(args) => schema::run(&args, &mut terminal),

@@ -15,6 +15,11 @@ pub(super) struct Arguments {
 /// The name, summary and content of each schema.
 const SCHEMAS: &[(&str, &str, &str)] = &[
     ("check", "what `check --format json` prints", include_str!("../../schemas/check.schema.json")),
+    (
+        "convert",
+        "what `convert --format json` prints",
+        include_str!("../../schemas/convert.schema.json"),
+    ),
     ("diff", "what `diff --format json` prints", include_str!("../../schemas/diff.schema.json")),
     ("diffs", "the same over several stacks", include_str!("../../schemas/diffs.schema.json")),
     (

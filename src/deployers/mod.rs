@@ -18,6 +18,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 pub(crate) use ansible::{InlineMapping, InlineMappings};
+pub(crate) use compose::convert;
 pub(crate) use dokploy::NETWORK as DOKPLOY_NETWORK;
 pub(crate) use table::Tool;
 

@@ -82,7 +82,7 @@ struct Finding<'a> {
 /// A part of a file. The end is not included.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-struct Range {
+pub(super) struct Range {
     start: Position,
     end: Position,
 }
@@ -211,7 +211,7 @@ fn path(sources: &Sources, span: Span) -> &str {
     &sources.get(span.source).name
 }
 
-fn range(sources: &Sources, span: Span) -> Range {
+pub(super) fn range(sources: &Sources, span: Span) -> Range {
     let position = |at| {
         let (line, column) = place(sources, span, at);
         Position { line, column }

@@ -64,7 +64,8 @@ fn main() -> ExitCode {
         let feature = case.parent().and_then(Path::file_name).unwrap().display();
         let name = format!("{feature}::{}", case.file_stem().unwrap().display());
         let text = fs::read(script(&case)).unwrap();
-        let needs_docker = String::from_utf8_lossy(&text).contains("docker_accepts");
+        let text = String::from_utf8_lossy(&text);
+        let needs_docker = text.contains("docker_accepts") || text.contains("docker stack config");
         let is_ignored = !cfg!(target_os = "linux") || needs_docker && !has_docker;
         Trial::test(name, move || run(&case)).with_ignored_flag(is_ignored)
     });

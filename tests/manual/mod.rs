@@ -60,6 +60,11 @@ fn failure_in_the_shop(command: &str) -> Option<String> {
     if command.contains("old.yml") {
         fs::copy(shop.path().join("stack.yml"), shop.path().join("old.yml")).unwrap();
     }
+    if command.contains("swarm-plan convert") {
+        fs::rename(shop.path().join("stack.yml"), shop.path().join("compose.yml")).unwrap();
+        let mail = "services: {mail: {image: example/mail:1.0, profiles: [mail]}}";
+        fs::write(shop.path().join("prod.yml"), mail).unwrap();
+    }
     // Firewall rules need the addresses of the nodes.
     if command.contains("ports --as") {
         let nodes = "nodes: {m1: {role: manager, address: 10.0.0.1}}";

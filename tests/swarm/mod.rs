@@ -4,6 +4,7 @@
 //! `SWARM_LAB_ONLY=cpus cargo test swarm:: -- --ignored --nocapture --test-threads=1`.
 
 mod case;
+mod converted;
 mod difference;
 mod docker;
 mod edits;

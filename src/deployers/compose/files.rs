@@ -12,8 +12,8 @@ use crate::value::interpolation::substitute;
 use crate::yaml::{self, Document, Entry, Map, Node, Value};
 
 /// The maximum number of files in a project, and the maximum length of a chain of `extends`.
-const MAX_FILES: usize = 200;
-const MAX_EXTENDS: usize = 16;
+pub(super) const MAX_FILES: usize = 200;
+pub(super) const MAX_EXTENDS: usize = 16;
 
 /// The files of a project, in the same order as its documents.
 pub(super) struct Project {

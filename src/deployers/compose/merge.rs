@@ -2,6 +2,7 @@
 
 use indexmap::IndexMap;
 
+use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 use crate::source::Sources;
 use crate::yaml::{Entry, Map, Node, Value};
@@ -14,7 +15,7 @@ const MAPPINGS: [&str; 7] =
     ["environment", "labels", "sysctls", "args", "annotations", "networks", "depends_on"];
 
 /// Keys that take a list, or a single string.
-const LISTS: [&str; 4] = ["dns", "dns_search", "env_file", "tmpfs"];
+const LISTS: [&str; 5] = ["dns", "dns_search", "env_file", "label_file", "tmpfs"];
 
 pub(super) struct Merger<'a> {
     pub(super) sources: &'a Sources,
@@ -31,6 +32,11 @@ impl Merger<'_> {
         if MAPPINGS.contains(&key) && base.as_map().is_some() != later.as_map().is_some() {
             list_to_mapping(base);
             list_to_mapping(&mut later);
+        }
+        // The options of one logging driver mean nothing to another.
+        let drivers = base.get("driver").zip(later.get("driver"));
+        if key == "logging" && drivers.is_some_and(|it| it.0 != it.1) {
+            base.value = Value::Null;
         }
         match (&mut base.value, later.value) {
             (Value::Map(base), Value::Map(later)) => self.merge_entries(base, later),
@@ -78,13 +84,16 @@ fn identity(key: &str, item: &Node) -> Option<String> {
             "volumes" => field("target"),
             "secrets" | "configs" => field("target").or_else(|| field("source")),
             "env_file" => field("path"),
-            "ports" => Some(format!("{}:{}", field("published")?, field("target")?))
-                .filter(|_| field("protocol").is_none_or(|it| it == "tcp")),
+            "ports" => {
+                let address = field("host_ip").map(|it| it + ":").unwrap_or_default();
+                Some(format!("{address}{}:{}", field("published")?, field("target")?))
+                    .filter(|_| field("protocol").is_none_or(|it| it == "tcp"))
+            }
             _ => None,
         };
     };
     let part = match key {
-        "volumes" => text.split(':').take(2).last(),
+        "volumes" => fields(&text).into_iter().take(2).next_back(),
         "ports" => Some(text.trim_end_matches("/tcp")),
         _ if MAPPINGS.contains(&key) => text.split('=').next(),
         _ => Some(text.as_str()),

@@ -7,6 +7,7 @@
 //! It covers the differences between Compose and Docker that are known to change the verdict or the specs.
 //! Piping the real output to `swarm-plan check -` gives an exact answer.
 
+pub(crate) mod convert;
 mod files;
 mod merge;
 mod output;
@@ -65,7 +66,12 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
 fn directory_name(pipeline: &Pipeline, root: &Path, input: &Input) -> String {
     let directory = pipeline.project_directory.as_ref().map(|it| root.join(it));
     let directory = directory.as_deref().unwrap_or(input.working_dir);
-    let mut name = directory.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+    project_name(&directory.file_name().unwrap_or_default().to_string_lossy())
+}
+
+/// Returns a text without the characters that Compose does not allow in the name of a project.
+fn project_name(text: &str) -> String {
+    let mut name = text.to_lowercase();
     name.retain(|it| it.is_ascii_alphanumeric() || matches!(it, '_' | '-'));
     name.trim_start_matches(['_', '-']).to_owned()
 }

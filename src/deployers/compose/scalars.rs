@@ -70,7 +70,7 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
 }
 
 /// Reads a duration with days or weeks, such as `1d12h`, in nanoseconds.
-fn read_long_duration(text: &str) -> Option<i64> {
+pub(super) fn read_long_duration(text: &str) -> Option<i64> {
     if !text.contains(LONG_UNITS.map(|it| it.0)) {
         return None;
     }

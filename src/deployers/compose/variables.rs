@@ -5,7 +5,7 @@ use crate::stack::environment::Environment;
 use crate::yaml::Node;
 
 /// The maximum depth of nested expressions.
-const MAX_DEPTH: usize = 16;
+pub(super) const MAX_DEPTH: usize = 16;
 
 /// Rewrites `${A:+b}`, nested expressions and lone dollar signs, so that the interpolation of Docker gives
 /// the result of Compose. Returns whether anything changed.
@@ -78,10 +78,21 @@ fn simplify_expression(inner: &str, environment: &Environment, depth: usize) -> 
 }
 
 /// Returns the offset of the brace that closes the one at the start of `text`.
-fn closing_brace(text: &str) -> Option<usize> {
+pub(super) fn closing_brace(text: &str) -> Option<usize> {
     let mut depth = 0_usize;
     text.bytes().position(|byte| {
         depth = depth + usize::from(byte == b'{') - usize::from(byte == b'}');
         depth == 0
     })
+}
+
+/// Splits a port or a mount at the colons that are not inside a variable. Returns at least one field.
+pub(super) fn fields(text: &str) -> Vec<&str> {
+    let mut depth = 0_usize;
+    let is_separator = |character: char| {
+        depth =
+            (depth + usize::from(character == '{')).saturating_sub(usize::from(character == '}'));
+        character == ':' && depth == 0
+    };
+    text.split(is_separator).collect()
 }

@@ -1,0 +1,211 @@
+//! The state of a conversion, and what all translations need.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use crate::deployers::compose::convert::{
+    Conversion, Invalid, Kind, NewFile, Note, Request, nodes, template,
+};
+use crate::deployers::tree;
+use crate::source::{self, SourceId, Sources, Span, clean, go_error};
+use crate::value::shell;
+use crate::yaml::Node;
+
+/// What differs in a swarm, and what a person can do about it.
+pub(super) type Topic = (&'static str, &'static str);
+
+const FIXED: Topic = (
+    "Docker cannot take this value from a variable, so it is written for the present one",
+    "keep it, and change the stack file when the variable changes",
+);
+
+const FOR_SHELL: Topic = (
+    "Docker does not read `.env`, and a shell reads these lines differently than Compose",
+    "write each as `NAME='value'` before you export the file",
+);
+
+pub(super) struct Converter<'a, 'r> {
+    pub(super) request: &'a mut Request<'r>,
+    pub(super) sources: &'a mut Sources,
+    /// The name of the project.
+    pub(super) name: String,
+    /// The directory of the first Compose file.
+    pub(super) project_directory: PathBuf,
+    pub(super) compose_files: Vec<SourceId>,
+    /// The files whose variables fill in the Compose files, such as `.env`.
+    pub(super) dotenv: Vec<PathBuf>,
+    /// The variables that these files set, and the process does not.
+    pub(super) from_files: Vec<String>,
+    /// The lines of these files that a shell reads differently.
+    pub(super) unsuited: Vec<(Span, String)>,
+    /// The variables that the stack file needs.
+    pub(super) used: BTreeSet<String>,
+    pub(super) inputs: Vec<PathBuf>,
+    pub(super) files: Vec<NewFile>,
+    pub(super) notes: Vec<Note>,
+    pub(super) preparations: Vec<String>,
+    /// Whether a password of an env file has moved into the stack file.
+    pub(super) has_password: bool,
+    /// The path of the object that is being translated.
+    owner: Vec<String>,
+}
+
+impl<'a, 'r> Converter<'a, 'r> {
+    pub(super) fn new(request: &'a mut Request<'r>, sources: &'a mut Sources) -> Self {
+        Self {
+            request,
+            sources,
+            name: String::new(),
+            project_directory: PathBuf::new(),
+            compose_files: Vec::new(),
+            dotenv: Vec::new(),
+            from_files: Vec::new(),
+            unsuited: Vec::new(),
+            used: BTreeSet::new(),
+            inputs: Vec::new(),
+            files: Vec::new(),
+            notes: Vec::new(),
+            preparations: Vec::new(),
+            has_password: false,
+            owner: Vec::new(),
+        }
+    }
+
+    /// Makes the following notes belong to the object at `path`.
+    pub(super) fn enter(&mut self, path: &[&str]) {
+        self.owner = path.iter().map(|it| (*it).to_owned()).collect();
+    }
+
+    /// Returns the name of the object that is being translated.
+    pub(super) fn owner(&self) -> &str {
+        self.owner.last().map_or("", String::as_str)
+    }
+
+    /// Adds a note about a key of the current object, or about the object if `key` is empty.
+    pub(super) fn note(
+        &mut self,
+        kind: Kind,
+        (key, span, item): (&str, Span, &str),
+        (message, choices): (&str, &'static str),
+    ) {
+        let mut path = self.owner.clone();
+        path.extend((!key.is_empty()).then(|| key.to_owned()));
+        let (message, item) = (message.to_owned(), item.to_owned());
+        self.notes.push(Note { kind, path, span, message, item, choices });
+    }
+
+    pub(super) fn translated(&mut self, key: &str, span: Span, message: &str) {
+        self.note(Kind::Translation, (key, span, ""), (message, ""));
+    }
+
+    pub(super) fn decide(&mut self, key: &str, span: Span, item: &str, topic: Topic) {
+        self.note(Kind::Decision, (key, span, item), topic);
+    }
+
+    pub(super) fn remark(&mut self, key: &str, span: Span, topic: Topic) {
+        self.note(Kind::Remark, (key, span, ""), topic);
+    }
+
+    /// Returns the present value of a text with variables.
+    pub(super) fn expand(&self, text: &str) -> String {
+        template::value(text, &self.request.variables)
+    }
+
+    /// Returns the present value of a scalar. It is empty for any other node.
+    pub(super) fn value(&self, node: Option<&Node>) -> String {
+        self.expand(&node.and_then(tree::scalar_text).unwrap_or_default())
+    }
+
+    /// Like [`Self::value`], for a setting that the stack file spells out. Reports its variables.
+    pub(super) fn fixed(&mut self, key: &str, node: &Node) -> String {
+        let names = template::names_in(node.as_text().unwrap_or_default());
+        if !names.is_empty() {
+            self.decide(key, node.span(), &names.join(", "), FIXED);
+        }
+        self.value(Some(node))
+    }
+
+    /// Returns the directory of the stack file, where the relative paths of the tree start.
+    pub(super) fn base(&self) -> &Path {
+        self.request.output.parent().unwrap_or(&self.request.output)
+    }
+
+    /// Returns the absolute path for the present value of a path in the tree.
+    pub(super) fn resolve(&self, value: &str) -> PathBuf {
+        let home = self.request.variables.get("HOME");
+        match (value.strip_prefix("~/"), home) {
+            (Some(rest), Some(home)) => clean(&Path::new(home).join(rest)),
+            _ => clean(&self.base().join(value)),
+        }
+    }
+
+    /// Returns a path as reports show it.
+    pub(super) fn shown(&self, path: &Path) -> String {
+        relative(path, &self.request.directory)
+    }
+
+    pub(super) fn exists(&self, path: &Path) -> bool {
+        self.request.disk.size(path).is_ok()
+    }
+
+    /// Reads a file, once. `named_at` is the place that names it.
+    pub(super) fn read(
+        &mut self,
+        path: &Path,
+        named_at: Option<Span>,
+    ) -> Result<SourceId, Invalid> {
+        let name = self.shown(path);
+        if let Some((id, _)) = self.sources.all().find(|it| it.1.name == name) {
+            return Ok(id);
+        }
+        let unread =
+            |why: String| Invalid { span: named_at, message: format!("cannot read {name}: {why}") };
+        let bytes = self.request.disk.read(path).map_err(|it| unread(go_error(&it)))?;
+        let text = source::decode(bytes).map_err(|at| unread(format!("byte {at} is not UTF-8")))?;
+        self.inputs.push(path.to_owned());
+        Ok(self.sources.add(name, text))
+    }
+
+    /// Adds a file to the directory next to the stack file. Returns its path for the stack file.
+    pub(super) fn add_file(&mut self, wanted: &str, text: String, is_private: bool) -> String {
+        let directory = self.request.output.with_extension("files");
+        let is_safe = |it: char| it.is_ascii_alphanumeric() || "_-.".contains(it);
+        let wanted = wanted.trim_start_matches('.').replace(|it| !is_safe(it), "_");
+        let known = |name: &str| self.files.iter().find(|it| it.path == directory.join(name));
+        let is_taken =
+            |name: &str| name.is_empty() || known(name).is_some_and(|it| it.text != text);
+        let name = nodes::free_name(&wanted, is_taken);
+        let path = directory.join(&name);
+        let written = format!("./{}", template::escape(&relative(&path, self.base())));
+        if known(&name).is_none() {
+            self.files.push(NewFile { shown: self.shown(&path), path, text, is_private });
+        }
+        written
+    }
+
+    pub(super) fn finish(mut self, text: String) -> Conversion {
+        let path = self.request.output.clone();
+        let is_private = self.has_password;
+        self.files.push(NewFile { shown: self.shown(&path), path, text, is_private });
+        if self.from_files.iter().any(|it| self.used.contains(it)) {
+            let run =
+                |path: &PathBuf| format!(". {}; ", shell::word(&format!("./{}", self.shown(path))));
+            let files: String = self.dotenv.iter().map(run).collect();
+            self.preparations.insert(0, format!("set -a; {files}set +a"));
+            self.enter(&[]);
+            for (span, name) in std::mem::take(&mut self.unsuited) {
+                self.decide("", span, &name, FOR_SHELL);
+            }
+        }
+        let Self { name, files, inputs, notes, preparations, .. } = self;
+        Conversion { name, files, inputs, notes, preparations }
+    }
+}
+
+/// Returns the way from the directory `from` to `path`, with `/` between its parts. Both are absolute.
+pub(super) fn relative(path: &Path, from: &Path) -> String {
+    let shared = path.components().zip(from.components()).take_while(|it| it.0 == it.1).count();
+    let up = from.components().skip(shared).map(|_| "..".into());
+    let down = path.components().skip(shared).map(|it| it.as_os_str().to_string_lossy());
+    up.chain(down).collect::<Vec<_>>().join("/")
+}

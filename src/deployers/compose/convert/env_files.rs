@@ -1,0 +1,197 @@
+//! Translates `env_file`, `label_file` and `labels`.
+
+use std::path::Path;
+
+use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::dotenv::{self, Line};
+use crate::deployers::compose::convert::template::{self, Variables};
+use crate::deployers::compose::convert::variables::without_templates;
+use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::tree;
+use crate::secret::is_secret_name;
+use crate::source::SourceId;
+use crate::value::env_file;
+use crate::yaml::Node;
+
+const ABSENT: Topic = (
+    "Docker has no optional env files, so one that is absent is left out",
+    "do without, or create the file and add it to `env_file`",
+);
+
+const NOT_EXPORTED: Topic = (
+    "a shell cannot export this variable of `.env`, so the service does not get it",
+    "set it in `environment`, or in an env file of its own",
+);
+
+const PROXY: Topic = (
+    "a proxy in a swarm reads the labels of the service, and these stay on the container",
+    "move them to `deploy.labels`, name the port, and switch the proxy to its provider for Swarm",
+);
+
+impl Converter<'_, '_> {
+    pub(super) fn env_files(&mut self, service: &mut Node) -> Result<(), Invalid> {
+        let mut kept = Vec::new();
+        // The values so far, for which later lines can ask, and those that no env file can hold.
+        let (mut known, mut moved) = (Variables::new(), Vec::<Line>::new());
+        for item in nodes::items(service.get("env_file")) {
+            let mut written = item.get("path").unwrap_or(item).clone();
+            let path = self.resolve(&self.value(Some(&written)));
+            if item.get("required").is_some_and(|it| self.value(Some(it)) == "false")
+                && !self.exists(&path)
+            {
+                self.decide("env_file", item.span(), written.as_text().unwrap_or_default(), ABSENT);
+                continue;
+            }
+            let source = self.read(&path, Some(written.span()))?;
+            if item.as_map().is_some() {
+                self.translated("env_file", item.span(), "an env file is named by its path alone");
+            }
+            if self.value(item.get("format")) == "raw" {
+                let lines = env_file::parse(self.sources.get(source).text.as_bytes());
+                let lines = lines.unwrap_or_default();
+                moved.retain(|it| lines.iter().all(|line| line.name != it.name));
+            } else {
+                let lines = self.read_lines(source, &mut known)?;
+                moved.retain(|it| lines.iter().all(|line| line.name != it.name));
+                if !self.reads_the_same(source, &lines) {
+                    let copy = self.copy(&path, item, lines, &mut moved);
+                    tree::set_text(&mut written, copy);
+                }
+            }
+            kept.push(written);
+        }
+        nodes::set_items(service, "env_file", kept);
+        for Line { name, text, span, .. } in moved {
+            let text = text.unwrap_or_default();
+            let has_password = |(name, value): (&String, &String)| {
+                is_secret_name(name)
+                    && template::names_in(value).is_empty()
+                    && !value.is_empty()
+                    && text.contains(value)
+            };
+            self.has_password |= text.contains('\n') || known.iter().any(has_password);
+            nodes::add_pair(service, "environment", &name, &text, span);
+            self.translated("env_file", span, &format!("`{name}` moves to `environment`"));
+        }
+        Ok(())
+    }
+
+    /// Reads an env file, and fills in the variables that only it and the earlier files set.
+    fn read_lines(&self, source: SourceId, known: &mut Variables) -> Result<Vec<Line>, Invalid> {
+        let mut lines = dotenv::parse(source, &self.sources.get(source).text)?;
+        for line in &mut lines {
+            let Some(parts) = line.text.as_deref().and_then(template::parse) else { continue };
+            let sizes = template::names(&parts).into_iter().filter_map(|it| known.get(it));
+            if sizes.map(String::len).sum::<usize>() > dotenv::MAX_VALUE {
+                return Err(Invalid::at(line.span, "the variables make this value too long"));
+            }
+            let text = template::inline(&parts, known, &self.request.variables);
+            self.checked_value(&text, line.span)?;
+            if !self.request.variables.contains_key(&line.name) {
+                known.insert(line.name.clone(), text.clone());
+            }
+            line.text = Some(text);
+        }
+        Ok(lines)
+    }
+
+    /// Returns whether Docker gets the same variables from the file as Compose.
+    fn reads_the_same(&self, source: SourceId, lines: &[Line]) -> bool {
+        let literal = env_file::parse(self.sources.get(source).text.as_bytes());
+        let is_same = |(docker, compose): (&env_file::Variable, &Line)| {
+            let value = compose.text.as_deref().map(|it| without_templates(&self.expand(it)));
+            docker.name == compose.name && docker.value == value
+        };
+        literal.is_ok_and(|it| it.len() == lines.len() && it.iter().zip(lines).all(is_same))
+    }
+
+    /// Writes an env file in the syntax of Docker, and returns its path. Adds the other lines to `moved`.
+    fn copy(
+        &mut self,
+        path: &Path,
+        item: &Node,
+        lines: Vec<Line>,
+        moved: &mut Vec<Line>,
+    ) -> String {
+        let is_exported = self.dotenv.iter().any(|it| it == path);
+        let mut plain =
+            vec![format!("# Written by `swarm-plan convert` from {}.", self.shown(path))];
+        if is_exported {
+            plain.push("# Docker takes the values from the exported variables.".to_owned());
+        }
+        for line in lines {
+            moved.retain(|it| it.name != line.name);
+            match &line.text {
+                _ if is_exported && !template::is_name(&line.name) => {
+                    self.decide("env_file", item.span(), &line.name, NOT_EXPORTED);
+                }
+                Some(text) if !is_exported => {
+                    if text.contains(['\n', '\r']) || !template::names_in(text).is_empty() {
+                        moved.push(line);
+                    } else {
+                        plain.push(format!(
+                            "{}={}",
+                            line.name,
+                            without_templates(&self.expand(text))
+                        ));
+                    }
+                }
+                _ => {
+                    self.used.insert(line.name.clone());
+                    plain.push(line.name);
+                }
+            }
+        }
+        self.translated("env_file", item.span(), "an env file is copied in the syntax of Docker");
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        self.add_file(&name, plain.join("\n") + "\n", true)
+    }
+
+    pub(super) fn labels(&mut self, service: &mut Node) -> Result<(), Invalid> {
+        let files = tree::remove(service, "label_file").map(|it| it.node);
+        let (mut known, mut lines) = (Variables::new(), Vec::new());
+        for item in nodes::items(files.as_ref()) {
+            let source = self.read(&self.resolve(&self.value(Some(item))), Some(item.span()))?;
+            lines.extend(self.read_lines(source, &mut known)?);
+            self.translated("label_file", item.span(), "`label_file` is copied into `labels`");
+        }
+        for (index, line) in lines.iter().enumerate() {
+            if lines[index + 1..].iter().all(|it| it.name != line.name) {
+                let text = line.text.as_deref().unwrap_or_default();
+                nodes::add_pair(service, "labels", &line.name, text, line.span);
+            }
+        }
+        let is_for_proxy = |name: &str| name.starts_with("traefik.") || name.starts_with("caddy");
+        let labels = nodes::names(service.get("labels"));
+        if let Some((_, span)) = labels.into_iter().find(|it| is_for_proxy(it.0)) {
+            self.decide("labels", span, "", PROXY);
+        }
+        for key in ["labels", "environment"] {
+            if let Some(pairs) = tree::get_mut(service, &[key]) {
+                self.keep_variables_in_names(pairs);
+            }
+        }
+        Ok(())
+    }
+
+    /// Turns a mapping back into a list if a merge has made keys of items with variables, since keys have none.
+    fn keep_variables_in_names(&self, pairs: &mut Node) {
+        let was_item = |key: &crate::yaml::Key| {
+            let written = self.sources.get(key.span.source).text.get(key.span.range());
+            key.text.contains('$') && written.is_some_and(|it| it.contains('='))
+        };
+        if !tree::entries(pairs).iter().any(|it| was_item(&it.key)) {
+            return;
+        }
+        let items = tree::entries(pairs).iter().map(|it| {
+            let name = if was_item(&it.key) {
+                it.key.text.clone()
+            } else {
+                template::escape(&it.key.text)
+            };
+            let value = tree::scalar_text(&it.node).map(|it| format!("={it}"));
+            nodes::text(name + &value.unwrap_or_default(), it.key.span)
+        });
+        pairs.value = crate::yaml::Value::List(items.collect());
+    }
+}

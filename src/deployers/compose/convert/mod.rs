@@ -1,0 +1,170 @@
+//! Converts a Compose project into a stack file.
+//!
+//! ```text
+//! files ─ project ─▶ one tree ─ translations ─▶ the tree of the stack ─ text ─▶ the first file, edited
+//! ```
+//!
+//! The trees are never interpolated. The present value of a variable only decides which translation applies.
+
+mod commands;
+mod converter;
+mod dotenv;
+mod env_files;
+mod keys;
+mod mounts;
+mod networks;
+mod nodes;
+mod objects;
+mod ports;
+mod project;
+mod services;
+mod template;
+mod text;
+mod variables;
+mod verify;
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+pub(crate) use services::{CPU_PERIOD, MOVED_KEYS};
+
+use crate::deployers::compose::convert::converter::Converter;
+use crate::deployers::tree;
+use crate::source::{Files, Sources, Span};
+use crate::yaml::Node;
+
+/// A project to convert. All paths are absolute.
+pub(crate) struct Request<'a> {
+    /// The Compose files. If there is none, they are searched as Compose does, from `directory`.
+    pub(crate) files: Vec<PathBuf>,
+    /// The files that replace `.env`.
+    pub(crate) env_files: Vec<PathBuf>,
+    /// The profiles that replace `COMPOSE_PROFILES`.
+    pub(crate) profiles: &'a [String],
+    pub(crate) output: PathBuf,
+    /// The current directory, from which reports name files.
+    pub(crate) directory: PathBuf,
+    /// The variables of the process.
+    pub(crate) variables: BTreeMap<String, String>,
+    pub(crate) disk: &'a dyn Files,
+    pub(crate) is_executable: fn(&Path) -> bool,
+}
+
+/// The files to write, and what a person must know about them.
+pub(crate) struct Conversion {
+    /// The name of the project, which the stack needs to find its volumes.
+    pub(crate) name: String,
+    /// The stack file comes last.
+    pub(crate) files: Vec<NewFile>,
+    /// The absolute paths of all files that the project reads.
+    pub(crate) inputs: Vec<PathBuf>,
+    pub(crate) notes: Vec<Note>,
+    /// The shell commands that must run before the deploy, in order.
+    pub(crate) preparations: Vec<String>,
+}
+
+/// A file to write.
+pub(crate) struct NewFile {
+    /// The absolute path.
+    pub(crate) path: PathBuf,
+    /// The path from the current directory.
+    pub(crate) shown: String,
+    pub(crate) text: String,
+    /// Whether it may hold passwords from an env file.
+    pub(crate) is_private: bool,
+}
+
+/// One difference between the project and the stack file.
+pub(crate) struct Note {
+    pub(crate) kind: Kind,
+    /// The keys that lead to it, such as `services`, `web` and `ports`. Empty for a line of `.env`.
+    pub(crate) path: Vec<String>,
+    pub(crate) span: Span,
+    /// What differs. Notes with the same message are reported together.
+    pub(crate) message: String,
+    /// The item that it is about, such as a port. It may be empty, and never has the value of a variable.
+    pub(crate) item: String,
+    /// What a person can do. Empty for a translation.
+    pub(crate) choices: &'static str,
+}
+
+/// What a [`Note`] asks of a person.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Kind {
+    /// Nothing: the stack file says the same in other words.
+    Translation,
+    /// To know how a swarm differs.
+    Remark,
+    /// To check the safe choice that was made.
+    Decision,
+}
+
+impl Note {
+    /// Returns the name of the service that the note is about.
+    pub(crate) fn service(&self) -> Option<&str> {
+        self.path.get(1).filter(|_| self.path[0] == "services").map(String::as_str)
+    }
+}
+
+/// The reason why a project cannot be converted.
+#[derive(Debug)]
+pub(crate) struct Invalid {
+    pub(crate) span: Option<Span>,
+    pub(crate) message: String,
+}
+
+impl Invalid {
+    fn at(span: Span, message: impl Into<String>) -> Self {
+        Self { span: Some(span), message: message.into() }
+    }
+}
+
+/// Converts a project. Adds the files that it reads to `sources`, and the variables of `.env` to the request.
+///
+/// # Errors
+///
+/// Fails if a file cannot be read, if Compose would refuse the project, or if Docker would refuse the result.
+pub(crate) fn convert(request: &mut Request, sources: &mut Sources) -> Result<Conversion, Invalid> {
+    let mut converter = Converter::new(request, sources);
+    let (first, mut root) = converter.read_project()?;
+    converter.require_variables(&root)?;
+    let left_out = converter.choose_services(&mut root)?;
+    converter.translate(&mut root)?;
+    converter.verify(first.source, &root)?;
+    let names: Vec<_> = left_out.iter().map(String::as_str).collect();
+    let text = text::write(&converter, &first, root, &names);
+    Ok(converter.finish(text))
+}
+
+impl Converter<'_, '_> {
+    fn translate(&mut self, root: &mut Node) -> Result<(), Invalid> {
+        let mut services =
+            tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
+        let awaited = self.awaited(&services);
+        let links = self.links(&services);
+        self.rename_dotted(root, &mut services);
+        for entry in tree::entries_mut(&mut services) {
+            self.enter(&["services", &entry.key.text]);
+            // A service that was renamed is still known by the place of its name.
+            let place = entry.key.span;
+            self.image(entry)?;
+            let service = &mut entry.node;
+            self.limits(service);
+            self.restart(service, awaited.contains(&place));
+            self.start_order(service);
+            self.commands(service);
+            self.env_files(service)?;
+            self.labels(service)?;
+            self.ports(service)?;
+            let aliases = links.iter().filter(|it| it.0 == place).map(|it| it.1.clone());
+            self.attachments(service, aliases.collect(), root)?;
+            self.mounts(service, root)?;
+        }
+        self.networks(root);
+        self.objects(root, &services)?;
+        nodes::set(root, &["services"], services);
+        self.keys(root)?;
+        self.variables(root);
+        Ok(())
+    }
+}

@@ -1,0 +1,274 @@
+//! Translates `volumes`, `tmpfs` and `shm_size`.
+
+use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::variables::fields;
+use crate::deployers::tree;
+use crate::source::Span;
+use crate::value::{path, size};
+use crate::yaml::{Node, Value};
+
+/// The size in bytes from which older managers refuse a config or a secret.
+const MAX_CONFIG: u64 = 500 * 1024;
+
+/// The paths that every node has, with all that is below them.
+const ON_EVERY_NODE: [&str; 9] = [
+    "/dev",
+    "/etc/localtime",
+    "/etc/timezone",
+    "/lib/modules",
+    "/proc",
+    "/run",
+    "/sys",
+    "/var/lib/docker",
+    "/var/run",
+];
+
+const STORAGE: Topic = (
+    "each node has its own volumes and paths, so a task that moves leaves its data behind",
+    "pin each service to a node with a constraint, or use shared storage; a path must exist on that \
+     node, and a file that is only read can be a config",
+);
+
+const MOUNT_OPTION: Topic = (
+    "a stack file cannot set this option of a mount, so it is left out",
+    "do without, or prepare the path on the node",
+);
+
+const IMAGE_MOUNT: Topic = (
+    "only recent versions of Docker can mount an image in a service",
+    "test it, or copy the files into the image of the service",
+);
+
+/// A mount as it is written, with its variables.
+struct Mount {
+    kind: String,
+    source: String,
+    target: String,
+    is_read_only: bool,
+}
+
+impl Converter<'_, '_> {
+    pub(super) fn mounts(&mut self, service: &mut Node, root: &mut Node) -> Result<(), Invalid> {
+        let mut kept = Vec::new();
+        let list = service.get("volumes").and_then(Node::as_list).map(<[_]>::to_vec);
+        let mut targets = Vec::new();
+        for mut item in list.clone().unwrap_or_default() {
+            let (mount, span) = (self.read_mount(&item), item.span());
+            let source = self.expand(&mount.source);
+            targets.push(self.expand(&mount.target));
+            if mount.kind == "bind" && self.as_config(&mount, span, service, root) {
+                continue;
+            }
+            self.mount_options(&mut item)?;
+            let is_local = match mount.kind.as_str() {
+                "bind" => {
+                    source != "/"
+                        && !ON_EVERY_NODE
+                            .iter()
+                            .any(|it| std::path::Path::new(&source).starts_with(it))
+                }
+                "volume" if !source.is_empty() => {
+                    let volume = nodes::get(root, &["volumes", &source]).ok_or_else(|| {
+                        Invalid::at(span, format!("the volume `{}` is not declared", mount.source))
+                    })?;
+                    let kind = self.value(nodes::get(volume, &["driver_opts", "type"]));
+                    matches!(&*self.value(volume.get("driver")), "" | "local")
+                        && matches!(&*kind, "" | "none" | "bind")
+                }
+                "image" => {
+                    self.decide("volumes", span, &mount.source, IMAGE_MOUNT);
+                    false
+                }
+                _ => false,
+            };
+            if is_local {
+                self.decide(
+                    "volumes",
+                    span,
+                    &format!("{}:{}", mount.source, mount.target),
+                    STORAGE,
+                );
+            }
+            kept.push(item);
+        }
+        if list.is_some() {
+            nodes::set_items(service, "volumes", kept);
+        }
+        self.memory_mounts(service, targets)
+    }
+
+    fn read_mount(&self, item: &Node) -> Mount {
+        let Some(text) = item.as_text() else {
+            let written = |key| item.get(key).and_then(tree::scalar_text).unwrap_or_default();
+            let (kind, is_read_only) =
+                (self.value(item.get("type")), self.value(item.get("read_only")) == "true");
+            return Mount {
+                kind,
+                source: written("source"),
+                target: written("target"),
+                is_read_only,
+            };
+        };
+        let (source, target, options) = match fields(text)[..] {
+            [source, target] => (source, target, ""),
+            [source, target, options] => (source, target, options),
+            // A Windows path, or a variable that holds several fields.
+            _ if self.expand(text).contains(':') => {
+                return Mount {
+                    kind: String::new(),
+                    source: String::new(),
+                    target: text.to_owned(),
+                    is_read_only: false,
+                };
+            }
+            _ => ("", text, ""),
+        };
+        let value = self.expand(source);
+        let is_path =
+            value.starts_with(['.', '/', '~', '\\']) || value.contains(':') || value.len() == 1;
+        Mount {
+            kind: if is_path { "bind" } else { "volume" }.to_owned(),
+            source: source.to_owned(),
+            target: target.to_owned(),
+            is_read_only: self.expand(options).split(',').any(|it| it == "ro"),
+        }
+    }
+
+    /// Replaces the bind mount of a small file of the project that is only read. Returns whether it did.
+    fn as_config(
+        &mut self,
+        mount: &Mount,
+        span: Span,
+        service: &mut Node,
+        root: &mut Node,
+    ) -> bool {
+        let source = self.expand(&mount.source);
+        let file = self.resolve(&source);
+        let is_of_project = file.starts_with(&self.project_directory)
+            || !path::is_absolute(&source) && !source.starts_with('~');
+        let is_small = self.request.disk.size(&file).is_ok_and(|it| (1..MAX_CONFIG).contains(&it));
+        if !(mount.is_read_only && is_of_project && is_small) {
+            return false;
+        }
+        let Ok(content) = self.request.disk.read(&file) else { return false };
+        let is_key = String::from_utf8_lossy(&content).contains("PRIVATE KEY-----");
+        let (section, word) = if is_key { ("secrets", "secret") } else { ("configs", "config") };
+        // The name of the file could come from a variable, so the target gives the name.
+        let last = mount.target.rsplit('/').next().unwrap_or_default();
+        let words = last.split(|it: char| !it.is_ascii_alphanumeric()).filter(|it| !it.is_empty());
+        let mut wanted = words.collect::<Vec<_>>().join("_").to_lowercase();
+        wanted.truncate(32);
+        let wanted = Some(wanted.trim_end_matches('_')).filter(|it| !it.is_empty()).unwrap_or(word);
+        let object = nodes::mapping([("file", nodes::text(&mount.source, span))], span);
+        let name = nodes::free_name(wanted, |name| {
+            nodes::get(root, &[section, name]).is_some_and(|it| *it != object)
+        });
+        nodes::set(root, &[section, &name], object);
+        let names =
+            [("source", nodes::text(name, span)), ("target", nodes::text(&mount.target, span))];
+        let mut reference = nodes::mapping(names, span);
+        if (self.request.is_executable)(&file) {
+            nodes::set(&mut reference, &["mode"], nodes::new(Value::Int(0o555), span));
+        }
+        nodes::push(service, &[section], reference);
+        self.translated("volumes", span, &format!("a file that is only read becomes a {word}"));
+        true
+    }
+
+    /// Removes the options that Docker ignores, and writes the size of a tmpfs in bytes.
+    fn mount_options(&mut self, item: &mut Node) -> Result<(), Invalid> {
+        let span = item.span();
+        if let Some(text) = item.as_text()
+            && let [source, target, options] = fields(text)[..]
+            && options.split(',').any(|it| it.eq_ignore_ascii_case("z"))
+        {
+            let kept: Vec<_> =
+                options.split(',').filter(|it| !it.eq_ignore_ascii_case("z")).collect();
+            let text = format!("{source}:{target}:{}", kept.join(","));
+            tree::set_text(item, text.trim_end_matches(':').to_owned());
+            self.decide("volumes", span, "the label for SELinux", MOUNT_OPTION);
+        }
+        for (group, supported) in
+            [("bind", "propagation"), ("volume", "nocopy"), ("tmpfs", "size"), ("image", "")]
+        {
+            let Some(options) = tree::get_mut(item, &[group]) else { continue };
+            tree::retain(options, |option| {
+                let is_kept = option.key.text == supported;
+                if !is_kept && !nodes::is_blank(&option.node) {
+                    let name = format!("{group}.{}", option.key.text);
+                    self.decide("volumes", nodes::extent(option), &name, MOUNT_OPTION);
+                }
+                is_kept
+            });
+            if nodes::is_blank(options) {
+                tree::remove(item, group);
+            }
+        }
+        if let Some(size) =
+            tree::get_mut(item, &["tmpfs", "size"]).filter(|it| it.as_text().is_some())
+        {
+            *size = self.bytes("volumes", size)?;
+            self.translated("volumes", span, "the size of a tmpfs is written in bytes");
+        }
+        Ok(())
+    }
+
+    /// Turns `tmpfs` and `shm_size` into mounts, unless `targets` has their path.
+    fn memory_mounts(
+        &mut self,
+        service: &mut Node,
+        mut targets: Vec<String>,
+    ) -> Result<(), Invalid> {
+        let mut wanted = Vec::new();
+        let tmpfs = tree::remove(service, "tmpfs").map(|it| it.node);
+        for item in nodes::items(tmpfs.as_ref()) {
+            let text =
+                item.as_text().ok_or_else(|| Invalid::at(item.span(), "this must be a path"))?;
+            let (target, mut size) = (fields(text)[0], None);
+            for option in text[target.len()..].trim_start_matches(':').split(',') {
+                match option.strip_prefix("size=") {
+                    Some(value) if !value.ends_with('%') => {
+                        size = Some(self.bytes("tmpfs", &nodes::text(value, item.span()))?);
+                    }
+                    _ if matches!(option, "" | "rw" | "noexec" | "nosuid" | "nodev") => {}
+                    _ => self.decide("tmpfs", item.span(), option, MOUNT_OPTION),
+                }
+            }
+            self.translated("tmpfs", item.span(), "`tmpfs` becomes a mount");
+            wanted.push((nodes::text(target, item.span()), size));
+        }
+        if let Some(entry) =
+            tree::remove(service, "shm_size").filter(|it| !self.value(Some(&it.node)).is_empty())
+        {
+            self.translated("shm_size", entry.key.span, "`shm_size` becomes a tmpfs on `/dev/shm`");
+            wanted.push((
+                nodes::text("/dev/shm", entry.key.span),
+                Some(self.bytes("shm_size", &entry.node)?),
+            ));
+        }
+        for (target, size) in wanted {
+            let (path, span) = (self.value(Some(&target)), target.span());
+            if !targets.contains(&path) {
+                let mut mount = nodes::mapping(
+                    [("type", nodes::text("tmpfs", span)), ("target", target)],
+                    span,
+                );
+                if let Some(size) = size {
+                    nodes::set(&mut mount, &["tmpfs", "size"], size);
+                }
+                nodes::push(service, &["volumes"], mount);
+                targets.push(path);
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns a size such as `64m` as a number of bytes.
+    fn bytes(&mut self, key: &str, node: &Node) -> Result<Node, Invalid> {
+        let bytes = size::read(&self.fixed(key, node));
+        let bytes =
+            bytes.map_err(|_| Invalid::at(node.span(), "this is not a size, such as `64m`"))?;
+        Ok(nodes::new(Value::Int(bytes), node.span()))
+    }
+}

@@ -1,0 +1,146 @@
+//! Translates the top-level `configs` and `secrets`, and removes objects that lose their services.
+
+use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::{Invalid, nodes, template};
+use crate::deployers::tree;
+use crate::source::Span;
+use crate::value::shell;
+use crate::yaml::{Entry, Node, Value};
+
+const FROM_VARIABLE: Topic = (
+    "a stack file cannot take the content from a variable, so the object is external",
+    "create it with the command below, or use a `file` that Git ignores",
+);
+
+const WITH_VARIABLES: Topic = (
+    "Docker fills no variables into a config, so it is external",
+    "fill them into the file and create it with the command below, or use `template_driver: golang`",
+);
+
+const WITH_DEFAULTS: Topic = (
+    "Docker fills no variables into a config, so its file has their defaults",
+    "edit the file, or use `template_driver: golang`",
+);
+
+const IMMUTABLE: Topic = (
+    "Swarm copies the file of a config or secret once, and refuses a new content under the same name",
+    "give the object a new `name` when its file changes",
+);
+
+/// Returns the names by which a service refers to the objects of a section, as they are written.
+fn references<'n>(service: &'n Node, section: &str) -> Vec<(&'n str, Span)> {
+    if section == "networks" {
+        return nodes::names(service.get(section));
+    }
+    let sources =
+        nodes::items(service.get(section)).iter().map(|it| it.get("source").unwrap_or(it));
+    sources.filter_map(|it| Some((it.as_text()?, it.span()))).collect()
+}
+
+impl Converter<'_, '_> {
+    /// Removes what only the services in `left_out` use. Docker would create it, or miss its file.
+    pub(super) fn remove_orphans(&mut self, root: &mut Node, services: &Node, left_out: &[Entry]) {
+        for section in ["networks", "configs", "secrets"] {
+            let Some(objects) = tree::get_mut(root, &[section]) else { continue };
+            tree::retain(objects, |object| {
+                let name = object.key.text.as_str();
+                let may_name = |it: &str| {
+                    it == name || it.contains('$') && it.contains(name) || self.expand(it) == name
+                };
+                let uses =
+                    |it: &Entry| references(&it.node, section).iter().any(|it| may_name(it.0));
+                let is_needed = name == "default" || tree::entries(services).iter().any(uses);
+                let file = object.node.get("file").map(|it| self.resolve(&self.value(Some(it))));
+                let is_kept = is_needed
+                    || !left_out.iter().any(uses) && file.is_none_or(|it| self.exists(&it));
+                if !is_kept {
+                    self.enter(&[section, name]);
+                    self.translated(
+                        "",
+                        object.key.span,
+                        &format!("`{name}` is left out, because no service uses it"),
+                    );
+                }
+                is_kept
+            });
+            if nodes::is_blank(objects) {
+                tree::remove(root, section);
+            }
+        }
+    }
+
+    pub(super) fn objects(&mut self, root: &mut Node, services: &Node) -> Result<(), Invalid> {
+        for (section, word) in [("configs", "config"), ("secrets", "secret")] {
+            let mut users = Vec::new();
+            for service in tree::entries(services) {
+                for (written, span) in references(&service.node, section) {
+                    let name = self.expand(written);
+                    if nodes::get(root, &[section, &name]).is_none() {
+                        return Err(Invalid::at(
+                            span,
+                            format!("the {word} `{written}` is not declared"),
+                        ));
+                    }
+                    users.push((name, service.key.text.as_str()));
+                }
+            }
+            for object in tree::get_mut(root, &[section]).into_iter().flat_map(tree::entries_mut) {
+                let name = object.key.text.clone();
+                self.enter(&[section, &name]);
+                if let Some(file) = object.node.get("file") {
+                    self.inputs.push(self.resolve(&self.value(Some(file))));
+                    self.remark("file", file.span(), IMMUTABLE);
+                }
+                let Some((span, topic)) = self.content(word, object) else { continue };
+                let mut own = users.iter().filter(|it| it.0 == name).peekable();
+                if own.peek().is_none() {
+                    self.decide("", span, "", topic);
+                }
+                for (_, service) in own {
+                    self.enter(&["services", service]);
+                    self.decide(section, span, &name, topic);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Replaces `content` and `environment`. Returns the decision that this needs.
+    fn content(&mut self, word: &str, object: &mut Entry) -> Option<(Span, Topic)> {
+        let entry = tree::remove(&mut object.node, "content")
+            .or_else(|| tree::remove(&mut object.node, "environment"))?;
+        let (span, text) = (entry.key.span, tree::scalar_text(&entry.node).unwrap_or_default());
+        let names = template::names_in(&text);
+        let is_set =
+            |it: &&str| *it != template::PROJECT && self.request.variables.contains_key(*it);
+        if entry.key.text == "content" && !names.iter().any(is_set) {
+            let file = self.add_file(&object.key.text, self.expand(&text), word == "secret");
+            nodes::set(&mut object.node, &["file"], nodes::text(file, span));
+            self.translated("content", span, "`content` moves to a file");
+            return (!names.is_empty()).then_some((span, WITH_DEFAULTS));
+        }
+        if object.node.get("name").is_none() {
+            let name = nodes::text(format!("{}_{}", self.name, object.key.text), span);
+            nodes::set(&mut object.node, &["name"], name);
+        }
+        tree::retain(&mut object.node, |it| it.key.text == "name");
+        nodes::set(&mut object.node, &["external"], nodes::new(Value::Bool(true), span));
+        let create =
+            format!("docker {word} create {}", shell::word(&self.value(object.node.get("name"))));
+        if entry.key.text == "content" {
+            let file = self.add_file(&object.key.text, text.replace("$$", "$"), false);
+            let file = self.shown(&self.resolve(&self.expand(&file)));
+            self.preparations.push(format!("{create} {}", shell::argument(&file)));
+            return Some((span, WITH_VARIABLES));
+        }
+        let variable = self.expand(&text);
+        let print = if template::is_name(&variable) {
+            format!("printf %s \"${variable}\"")
+        } else {
+            format!("printenv {}", shell::argument(&variable))
+        };
+        self.preparations.push(format!("{print} | {create} -"));
+        self.used.insert(variable);
+        Some((nodes::extent(&entry), FROM_VARIABLE))
+    }
+}

@@ -1,0 +1,137 @@
+//! Translates `ports`. A port that Compose publishes on one address is never opened to all.
+
+use std::collections::BTreeSet;
+
+use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::{Invalid, nodes, template};
+use crate::deployers::compose::variables::fields;
+use crate::deployers::tree;
+use crate::yaml::{Node, Value};
+
+const PRIVATE: Topic = (
+    "Swarm cannot publish a port on one address, so the port is left out",
+    "reach it through a network of the stack or a proxy, or publish it behind a firewall",
+);
+
+const ADDRESS_VARIABLE: Topic = (
+    "Swarm publishes this port on all addresses, whatever its variable says",
+    "keep it if it is meant to be public, or remove it",
+);
+
+const RANGE: Topic = (
+    "Compose takes one port of a range and Swarm takes all, so only the first is published",
+    "keep it, or choose another",
+);
+
+const MESH: Topic = (
+    "published ports go through the routing mesh, which hides the address of the client",
+    "use `mode: host` if a service needs it",
+);
+
+/// The present values of a port.
+struct Port {
+    address: String,
+    published: String,
+    target: String,
+    protocol: String,
+}
+
+impl Converter<'_, '_> {
+    pub(super) fn ports(&mut self, service: &mut Node) -> Result<(), Invalid> {
+        let Some(list) = service.get("ports").and_then(Node::as_list) else { return Ok(()) };
+        let is_on_host = self.value(service.get("network_mode")) == "host";
+        let (mut kept, mut seen) = (Vec::new(), BTreeSet::new());
+        for item in list {
+            let (port, span, shown) = (self.read_port(item), item.span(), shown(item));
+            if !port.target.starts_with(|it: char| it.is_ascii_digit()) {
+                return Err(Invalid::at(span, "this port has no number for the container"));
+            }
+            if !matches!(port.address.as_str(), "" | "0.0.0.0" | "::" | "[::]") {
+                self.decide("ports", span, &shown, PRIVATE);
+                continue;
+            }
+            let key = (port.published.clone(), port.target.clone(), port.protocol.clone());
+            if !seen.insert(key) {
+                self.translated("ports", span, "one port serves IPv4 and IPv6");
+                continue;
+            }
+            let mut item = item.clone();
+            let address = match item.as_text().map(fields) {
+                Some(parts) => parts.first().filter(|_| parts.len() > 2).map(|it| (*it).to_owned()),
+                None => {
+                    tree::remove(&mut item, "host_ip").and_then(|it| tree::scalar_text(&it.node))
+                }
+            };
+            if address.is_some_and(|it| !template::names_in(&it).is_empty()) {
+                self.decide("ports", span, &shown, ADDRESS_VARIABLE);
+            }
+            if let Some((first, _)) =
+                port.published.split_once('-').filter(|_| !port.target.contains('-'))
+            {
+                self.decide("ports", span, &shown, RANGE);
+                self.lengthen(&mut item, &port);
+                nodes::set(&mut item, &["published"], nodes::text(first, span));
+            } else if port.published.is_empty() {
+                tree::remove(&mut item, "published");
+            }
+            if is_on_host {
+                // The routing mesh cannot reach the network of the host, where Compose needs no ports.
+                self.translated(
+                    "ports",
+                    span,
+                    "a port on the network of the host bypasses the mesh",
+                );
+                if port.target.contains('-') {
+                    continue;
+                }
+                self.lengthen(&mut item, &port);
+                nodes::set(&mut item, &["mode"], nodes::text("host", span));
+            }
+            kept.push(item);
+        }
+        if let Some(port) = kept.iter().find(|it| self.value(it.get("mode")) != "host") {
+            self.remark("ports", port.span(), MESH);
+        }
+        nodes::set_items(service, "ports", kept);
+        Ok(())
+    }
+
+    fn read_port(&self, item: &Node) -> Port {
+        let [address, published, target, protocol] = if item.as_map().is_some() {
+            ["host_ip", "published", "target", "protocol"].map(|key| self.value(item.get(key)))
+        } else {
+            let value = self.value(Some(item));
+            let (numbers, protocol) = value.split_once('/').unwrap_or((&value, ""));
+            let mut parts = numbers.rsplitn(3, ':');
+            let [target, published, address] = [(); 3].map(|()| parts.next().unwrap_or_default());
+            [address, published, target, protocol].map(str::to_owned)
+        };
+        let protocol = if protocol.is_empty() { "tcp".to_owned() } else { protocol };
+        Port { address, published, target, protocol }
+    }
+
+    /// Turns a port into the long form.
+    fn lengthen(&mut self, item: &mut Node, port: &Port) {
+        if item.as_map().is_some() {
+            return;
+        }
+        self.fixed("ports", item);
+        item.value = Value::Null;
+        for (key, value) in
+            [("target", &port.target), ("published", &port.published), ("protocol", &port.protocol)]
+        {
+            if !value.is_empty() {
+                let node = nodes::text(value, item.span());
+                nodes::set(item, &[key], node);
+            }
+        }
+    }
+}
+
+/// Returns a port as it is written, in the short form.
+fn shown(item: &Node) -> String {
+    tree::scalar_text(item).unwrap_or_else(|| {
+        let parts = ["host_ip", "published", "target"].iter();
+        parts.filter_map(|it| tree::scalar_text(item.get(it)?)).collect::<Vec<_>>().join(":")
+    })
+}

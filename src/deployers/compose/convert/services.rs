@@ -1,0 +1,226 @@
+//! Chooses the services, and translates their images, limits, restarts and dependencies.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::tree;
+use crate::source::Span;
+use crate::yaml::{Entry, Node};
+
+/// The keys of a service whose values mean the same at another path.
+pub(crate) const MOVED_KEYS: &[(&str, &[&str])] = &[
+    ("mem_limit", &["deploy", "resources", "limits", "memory"]),
+    ("cpus", &["deploy", "resources", "limits", "cpus"]),
+    ("pids_limit", &["deploy", "resources", "limits", "pids"]),
+    ("mem_reservation", &["deploy", "resources", "reservations", "memory"]),
+    ("scale", &["deploy", "replicas"]),
+];
+
+/// The period of `cpu_quota` unless `cpu_period` is set, in microseconds.
+pub(crate) const CPU_PERIOD: f64 = 100_000.0;
+
+const PROFILE: Topic = (
+    "Swarm has no profiles, so the services of inactive ones are left out",
+    "do without them, or convert again with `--profile NAME`",
+);
+
+const PROVIDER: Topic =
+    ("Swarm has no providers, so the service is left out", "run it as an ordinary service");
+
+const BUILD: Topic = (
+    "Swarm does not build or load images",
+    "push the image to a registry that all nodes can reach, and name it in `image`",
+);
+
+const ORDER: Topic = (
+    "Swarm starts all services at once, so none waits for its `depends_on`",
+    "make sure that the service retries or exits on a failure, or wait in its entrypoint",
+);
+
+impl Converter<'_, '_> {
+    /// Removes the services that Compose would not start, and what only they use. Returns their names.
+    pub(super) fn choose_services(&mut self, root: &mut Node) -> Result<Vec<String>, Invalid> {
+        let from_variable = self.expand("${COMPOSE_PROFILES}");
+        let mut active = self.request.profiles.to_vec();
+        if active.is_empty() {
+            active = from_variable.split(',').map(|it| it.trim().to_owned()).collect();
+        }
+        let start = root.span().part(0, 0);
+        let mut services =
+            tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
+        let (mut left_out, mut offered) = (Vec::new(), BTreeSet::from(["*".to_owned()]));
+        tree::retain(&mut services, |service| {
+            self.enter(&["services", &service.key.text]);
+            let Some(entry) = tree::remove(&mut service.node, "profiles") else { return true };
+            let own: Vec<_> =
+                nodes::items(Some(&entry.node)).iter().map(|it| self.value(Some(it))).collect();
+            let is_active = own.is_empty() || active.iter().any(|it| it == "*" || own.contains(it));
+            if is_active {
+                self.translated("profiles", entry.key.span, "the profile is active");
+            } else {
+                self.decide("profiles", service.key.span, &own.join(", "), PROFILE);
+                left_out.push(service.clone());
+            }
+            offered.extend(own);
+            is_active
+        });
+        if let Some(unknown) = self.request.profiles.iter().find(|it| !offered.contains(*it)) {
+            let message = format!("no service has the profile `{unknown}`");
+            return Err(Invalid { span: None, message });
+        }
+        self.check_dependencies(&services)?;
+        tree::retain(&mut services, |service| {
+            let Some(entry) = tree::remove(&mut service.node, "provider") else { return true };
+            self.enter(&["services", &service.key.text]);
+            self.decide("provider", nodes::extent(&entry), "", PROVIDER);
+            left_out.push(service.clone());
+            false
+        });
+        if tree::entries(&services).is_empty() {
+            let advice =
+                if left_out.is_empty() { "" } else { "; choose some with `--profile NAME`" };
+            return Err(Invalid::at(
+                start,
+                format!("the project has no service to deploy{advice}"),
+            ));
+        }
+        self.remove_orphans(root, &services, &left_out);
+        nodes::set(root, &["services"], services);
+        Ok(left_out.into_iter().map(|it| it.key.text).collect())
+    }
+
+    /// Fails if a service needs one that is missing, or if services need each other.
+    fn check_dependencies(&self, services: &Node) -> Result<(), Invalid> {
+        let mut waiting = BTreeMap::new();
+        for service in tree::entries(services) {
+            let (dependencies, mut needed) = (service.node.get("depends_on"), Vec::new());
+            for (written, span) in nodes::names(dependencies) {
+                let name = self.expand(written);
+                let required = dependencies.and_then(|it| nodes::get(it, &[written, "required"]));
+                if services.get(&name).is_some() {
+                    needed.push((name, span));
+                } else if self.value(required) != "false" {
+                    let message =
+                        format!("`{written}` is not a service, or its profile is not active");
+                    return Err(Invalid::at(span, message));
+                }
+            }
+            waiting.insert(service.key.text.as_str(), needed);
+        }
+        loop {
+            let blocked = |it: &&(String, Span)| waiting.contains_key(it.0.as_str());
+            let ready = waiting.iter().filter(|it| !it.1.iter().any(|it| blocked(&it)));
+            let ready: Vec<&str> = ready.map(|it| *it.0).collect();
+            if ready.is_empty() {
+                let first = waiting.values().flatten().find(blocked);
+                return first
+                    .map_or(Ok(()), |it| Err(Invalid::at(it.1, "`depends_on` has a cycle")));
+            }
+            for name in ready {
+                waiting.remove(name);
+            }
+        }
+    }
+
+    /// Returns the places of the names of the services whose end another one awaits.
+    pub(super) fn awaited(&self, services: &Node) -> Vec<Span> {
+        let all = tree::entries(services).iter().filter_map(|it| it.node.get("depends_on"));
+        all.flat_map(tree::entries)
+            .filter(|it| self.value(it.node.get("condition")) == "service_completed_successfully")
+            .filter_map(|it| Some(services.as_map()?.entry(&it.key.text)?.key.span))
+            .collect()
+    }
+
+    pub(super) fn image(&mut self, entry: &mut Entry) -> Result<(), Invalid> {
+        let service = &mut entry.node;
+        let build = tree::remove(service, "build").filter(|it| !it.node.is_null());
+        if service.get("image").is_none_or(nodes::is_blank) {
+            let build = build.as_ref().ok_or_else(|| {
+                Invalid::at(
+                    entry.key.span,
+                    format!("`{}` has neither `image` nor `build`", entry.key.text),
+                )
+            })?;
+            let name = format!("{}-{}", self.name, entry.key.text).to_lowercase();
+            nodes::set(service, &["image"], nodes::text(name, build.key.span));
+        }
+        if let Some(build) = &build {
+            self.decide("build", nodes::extent(build), "", BUILD);
+        }
+        if let Some(policy) = tree::remove(service, "pull_policy") {
+            if build.is_none() && matches!(&*self.value(Some(&policy.node)), "never" | "build") {
+                self.decide("pull_policy", nodes::extent(&policy), "", BUILD);
+            } else {
+                let message = "`pull_policy` is removed, because a deploy resolves the tag";
+                self.translated("pull_policy", policy.key.span, message);
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn limits(&mut self, service: &mut Node) {
+        for (key, path) in MOVED_KEYS {
+            let Some(entry) = tree::remove(service, key) else { continue };
+            self.translated(key, entry.key.span, &format!("`{key}` becomes `{}`", path.join(".")));
+            if nodes::get(service, path).is_none() {
+                nodes::set(service, path, entry.node);
+            }
+        }
+        let period = tree::remove(service, "cpu_period");
+        let Some(quota) = tree::remove(service, "cpu_quota") else { return };
+        let mut number = |entry: &Entry| {
+            self.fixed(&entry.key.text, &entry.node).parse().ok().filter(|it: &f64| *it > 0.0)
+        };
+        let period = period.as_ref().and_then(&mut number).unwrap_or(CPU_PERIOD);
+        let path = ["deploy", "resources", "limits", "cpus"];
+        if let Some(share) = number(&quota).filter(|_| nodes::get(service, &path).is_none()) {
+            // Docker refuses more digits than a whole number of nanoseconds has.
+            let cpus = (share / period * 1e6).round() / 1e6;
+            nodes::set(service, &path, nodes::text(cpus.to_string(), quota.key.span));
+        }
+        self.translated(
+            "cpu_quota",
+            quota.key.span,
+            "`cpu_quota` becomes `deploy.resources.limits.cpus`",
+        );
+    }
+
+    /// Keeps Swarm from restarting a service that Compose does not restart.
+    pub(super) fn restart(&mut self, service: &mut Node, is_awaited: bool) {
+        let path = ["deploy", "restart_policy", "condition"];
+        let (restart, written) =
+            (self.value(service.get("restart")), self.value(nodes::get(service, &path)));
+        let is_job = self.value(nodes::get(service, &["deploy", "mode"])).ends_with("-job");
+        let is_open = written.is_empty() || is_awaited && written == "any";
+        if is_job || !is_open {
+            return;
+        }
+        let condition = match restart.split(':').next() {
+            Some("no") => "none",
+            // Docker reads `restart` only if there is no policy.
+            Some("on-failure") if nodes::get(service, &path[..2]).is_none() => return,
+            Some("on-failure") => "on-failure",
+            _ if is_awaited => "on-failure",
+            _ => return,
+        };
+        let mut span = service.span().part(0, 0);
+        if let Some(entry) = tree::remove(service, "restart") {
+            self.fixed("restart", &entry.node);
+            span = entry.key.span;
+        }
+        nodes::set(service, &path, nodes::text(condition, span));
+        let message = format!("the service gets `condition: {condition}`, so that it can end");
+        self.translated("restart", span, &message);
+    }
+
+    pub(super) fn start_order(&mut self, service: &mut Node) {
+        let Some(entry) = tree::remove(service, "depends_on") else { return };
+        let names: Vec<_> = nodes::names(Some(&entry.node)).into_iter().map(|it| it.0).collect();
+        if names.is_empty() {
+            self.translated("depends_on", entry.key.span, "an empty `depends_on` is removed");
+        } else {
+            self.decide("depends_on", nodes::extent(&entry), &names.join(", "), ORDER);
+        }
+    }
+}

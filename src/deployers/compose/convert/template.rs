@@ -1,0 +1,145 @@
+//! Text with variables, as Compose reads it.
+
+use std::collections::BTreeMap;
+
+use crate::deployers::compose::variables::{MAX_DEPTH, closing_brace};
+
+pub(super) type Variables = BTreeMap<String, String>;
+
+/// The variable that only Compose sets.
+pub(super) const PROJECT: &str = "COMPOSE_PROJECT_NAME";
+
+pub(super) enum Part<'t> {
+    /// Characters that stand for themselves. A dollar sign is not doubled.
+    Text(&'t str),
+    Variable(Variable<'t>),
+}
+
+/// `$NAME`, or `${NAME}` with an optional operator and its argument.
+pub(super) struct Variable<'t> {
+    pub(super) name: &'t str,
+    pub(super) is_braced: bool,
+    /// One of `-`, `+` and `?`, with or without a leading colon, or empty.
+    pub(super) operator: &'t str,
+    pub(super) argument: Vec<Part<'t>>,
+}
+
+impl Variable<'_> {
+    /// Returns whether the operator regards this value as set.
+    pub(super) fn accepts(&self, value: Option<&String>) -> bool {
+        value.is_some_and(|it| !it.is_empty() || !self.operator.starts_with(':'))
+    }
+
+    /// Returns whether the argument takes the place of this value.
+    pub(super) fn uses_argument(&self, value: Option<&String>) -> bool {
+        self.operator.ends_with(if self.accepts(value) { '+' } else { '-' })
+    }
+}
+
+/// Splits a text into its parts. Returns `None` if Compose refuses an expression.
+pub(super) fn parse(text: &str) -> Option<Vec<Part<'_>>> {
+    parse_nested(text, 0)
+}
+
+fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<Part<'_>>> {
+    let mut parts = Vec::new();
+    while let Some((before, after)) = text.split_once('$') {
+        parts.push(Part::Text(before));
+        let (name, rest) = split_name(after);
+        if after.starts_with('{') {
+            let end = closing_brace(after).or_else(|| after.rfind('}'))?;
+            let (name, rest) = split_name(&after[1..end]);
+            let operator = [":-", ":+", ":?", "-", "+", "?"].into_iter();
+            let operator = operator.into_iter().find(|it| rest.starts_with(it)).unwrap_or_default();
+            if name.is_empty() || operator.is_empty() != rest.is_empty() || depth > MAX_DEPTH {
+                return None;
+            }
+            let argument = parse_nested(&rest[operator.len()..], depth + 1)?;
+            parts.push(Part::Variable(Variable { name, is_braced: true, operator, argument }));
+            text = &after[end + 1..];
+        } else if name.is_empty() {
+            parts.push(Part::Text("$"));
+            text = after.strip_prefix('$').unwrap_or(after);
+        } else {
+            let variable = Variable { name, is_braced: false, operator: "", argument: Vec::new() };
+            parts.push(Part::Variable(variable));
+            text = rest;
+        }
+    }
+    parts.push(Part::Text(text));
+    Some(parts)
+}
+
+/// Splits a text after the name of a variable at its start, which may be empty.
+fn split_name(text: &str) -> (&str, &str) {
+    if text.starts_with(|it: char| it.is_ascii_digit()) {
+        return ("", text);
+    }
+    text.split_at(
+        text.find(|it: char| !it.is_ascii_alphanumeric() && it != '_').unwrap_or(text.len()),
+    )
+}
+
+/// Returns whether a shell can export a variable of this name.
+pub(super) fn is_name(text: &str) -> bool {
+    !text.is_empty() && split_name(text).1.is_empty()
+}
+
+/// Returns the value of the parts, or the name of a required variable that has none.
+pub(super) fn evaluate<'t>(parts: &[Part<'t>], variables: &Variables) -> Result<String, &'t str> {
+    let mut result = String::new();
+    for part in parts {
+        match part {
+            Part::Text(text) => result.push_str(text),
+            Part::Variable(it) => match variables.get(it.name) {
+                value if it.uses_argument(value) => result += &evaluate(&it.argument, variables)?,
+                value if it.operator.ends_with('?') && !it.accepts(value) => return Err(it.name),
+                value => result.push_str(value.map_or("", String::as_str)),
+            },
+        }
+    }
+    Ok(result)
+}
+
+/// Returns the present value of a text. It is empty if Compose refuses the text.
+pub(super) fn value(text: &str, variables: &Variables) -> String {
+    parse(text).and_then(|it| evaluate(&it, variables).ok()).unwrap_or_default()
+}
+
+/// Returns the names of all variables, including nested ones.
+pub(super) fn names<'t>(parts: &[Part<'t>]) -> Vec<&'t str> {
+    let mut found = Vec::new();
+    for part in parts {
+        if let Part::Variable(variable) = part {
+            found.push(variable.name);
+            found.extend(names(&variable.argument));
+        }
+    }
+    found
+}
+
+/// Like [`names`], for a text.
+pub(super) fn names_in(text: &str) -> Vec<&str> {
+    parse(text).map(|it| names(&it)).unwrap_or_default()
+}
+
+/// Returns a text whose value is `value`.
+pub(super) fn escape(value: &str) -> String {
+    value.replace('$', "$$")
+}
+
+/// Writes the parts as a text again, with the texts in `known` in place of their variables.
+pub(super) fn inline(parts: &[Part], known: &Variables, variables: &Variables) -> String {
+    let part = |part: &Part| match part {
+        Part::Text(text) => escape(text),
+        Part::Variable(it) => {
+            let argument = inline(&it.argument, known, variables);
+            match known.get(it.name) {
+                None => format!("${{{}{}{argument}}}", it.name, it.operator),
+                Some(text) if it.uses_argument(Some(&value(text, variables))) => argument,
+                Some(text) => text.clone(),
+            }
+        }
+    };
+    parts.iter().map(part).collect()
+}

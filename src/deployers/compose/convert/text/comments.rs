@@ -1,0 +1,99 @@
+//! Marks each decision in the stack file with a `# DECIDE:` comment.
+
+use std::collections::BTreeMap;
+
+use crate::deployers::compose::convert::converter::Converter;
+use crate::deployers::compose::convert::{Kind, Note};
+use crate::deployers::tree;
+use crate::secrecy::escape::escaped;
+use crate::source::{SourceId, Sources};
+use crate::yaml::{self, Node};
+
+/// The most lines of the original that a comment repeats.
+const MAX_QUOTED: usize = 12;
+
+/// The width in characters at which the text of a comment is wrapped.
+const WIDTH: usize = 88;
+
+pub(super) fn add_decisions(text: &str, converter: &Converter) -> String {
+    let root = yaml::parse(SourceId::default(), text).root;
+    // For each line of the text, the messages above it with the lines that they quote.
+    let mut comments: BTreeMap<usize, Vec<(&str, Vec<String>)>> = BTreeMap::new();
+    for note in converter.notes.iter().filter(|it| it.kind == Kind::Decision) {
+        let Some(start) = line_for(text, &root, &note.path) else { continue };
+        let here = comments.entry(start).or_default();
+        // A line of an env file may hold a password.
+        let is_quoted = converter.compose_files.contains(&note.span.source);
+        let quoted =
+            if is_quoted { original(note, &text[start..], converter.sources) } else { Vec::new() };
+        match here.iter_mut().find(|it| it.0 == note.message) {
+            Some((_, lines)) if lines.ends_with(&quoted) => {}
+            Some((_, lines)) => lines.extend(quoted),
+            None => here.push((&note.message, quoted)),
+        }
+    }
+    let (mut marked, mut done) = (String::new(), 0);
+    for (start, messages) in comments {
+        let rest = &text[start..];
+        let indent = &rest[..rest.len() - rest.trim_start_matches(' ').len()];
+        marked.push_str(&text[done..start]);
+        for (message, quoted) in messages {
+            let quoted = quoted.into_iter().map(|it| format!("  {it}"));
+            for line in wrapped(&format!("DECIDE: {message}")).into_iter().chain(quoted) {
+                marked.extend([indent, "# ", &escaped(line.trim_end()), "\n"]);
+            }
+        }
+        done = start;
+    }
+    marked + &text[done..]
+}
+
+/// Returns the start of the line of the key at `path`. If it is gone, the first key of its mapping stands in.
+fn line_for(text: &str, root: &Node, path: &[String]) -> Option<usize> {
+    let (mut node, mut found) = (root, None);
+    for name in path.iter().map(String::as_str).chain(path.is_empty().then_some("")) {
+        let own = || {
+            tree::entries(node).iter().filter(|it| it.key.via.is_none() && node.place.via.is_none())
+        };
+        let entry = own().find(|it| it.key.text == name);
+        let Some(at) = entry.or_else(|| own().next()).map(|it| it.key.span.start()) else { break };
+        let start = text[..at].rfind('\n').map_or(0, |it| it + 1);
+        if !text[start..at].trim_start_matches(' ').is_empty() {
+            break;
+        }
+        found = Some(start);
+        let Some(entry) = entry else { break };
+        node = &entry.node;
+    }
+    found
+}
+
+/// Returns the lines of the source that a note is about, unless the entry that starts `below` has them.
+fn original(note: &Note, below: &str, sources: &Sources) -> Vec<String> {
+    let source = sources.get(note.span.source);
+    let first = source.line_of(note.span.start());
+    let last = source.line_of(note.span.end().saturating_sub(1)).max(first);
+    let line = |number: usize| &source.text[source.line_range(number)];
+    let indent = |it: &str| it.len() - it.trim_start_matches(' ').len();
+    let is_inside = |(index, it): &(usize, &str)| {
+        *index == 0 || indent(it) > indent(below) || it.trim_start().starts_with(['-', '#'])
+    };
+    let mut entry = below.lines().enumerate().take_while(is_inside);
+    if first == last && entry.any(|it| it.1.trim() == line(first).trim()) {
+        return Vec::new();
+    }
+    let lines =
+        (first..=last).map(line).filter(|it| !it.trim_start().starts_with('#')).take(MAX_QUOTED);
+    lines.map(|it| it[indent(it).min(indent(line(first)))..].to_owned()).collect()
+}
+
+fn wrapped(text: &str) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut().filter(|it| it.len() + word.len() < WIDTH) {
+            Some(line) => line.extend([" ", word]),
+            None => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}

@@ -1,0 +1,94 @@
+//! Writes the tree of the stack as the text of the first file, with as few edits as it takes.
+
+mod anchors;
+mod comments;
+mod edit;
+mod emit;
+
+use crate::deployers::compose::convert::converter::Converter;
+use crate::deployers::compose::convert::project::File;
+use crate::deployers::compose::convert::text::edit::Editor;
+use crate::deployers::compose::convert::text::emit::Emitter;
+use crate::deployers::tree;
+use crate::source::{SourceId, Sources};
+use crate::yaml::{self, Node};
+
+/// The most bytes that all rounds of edits may parse together.
+const BUDGET: usize = 64 << 20;
+
+/// Returns a text that has the value `root`. The comments in the services of `left_out` go with them.
+pub(super) fn write(
+    converter: &Converter,
+    first: &File,
+    mut root: Node,
+    left_out: &[&str],
+) -> String {
+    let sources = &*converter.sources;
+    anchors::translate_extensions(&first.root, &mut root);
+    let original = without_tags(sources, first);
+    let mut text = original.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    if !text.ends_with('\n') {
+        text.push('\n');
+    }
+    let emitter = Emitter { sources };
+    let edited = edited(text.clone(), &root, &emitter, left_out);
+    let text = edited.unwrap_or_else(|| rewritten(&text, &root, &emitter));
+    let text = comments::add_decisions(&text, converter);
+    if original.contains("\r\n") { text.replace('\n', "\r\n") } else { text }
+}
+
+/// Edits the text until it has the value `root`. Returns `None` for a layout that cannot be edited.
+///
+/// An edit under an anchor changes its aliases, so a round ends there, and the text is parsed again.
+fn edited(mut text: String, root: &Node, emitter: &Emitter, left_out: &[&str]) -> Option<String> {
+    let mut spent = 0;
+    loop {
+        let document = yaml::parse(SourceId::default(), &text);
+        spent += text.len().max(1 << 16);
+        if !document.errors.is_empty() || !document.duplicates.is_empty() || spent > BUDGET {
+            return None;
+        }
+        if edit::is_same(&document.root, root) {
+            return Some(text);
+        }
+        let editor = |inlined| Editor::new(&text, &document, emitter, left_out, inlined);
+        let (mut next, orphans) = editor(Vec::new()).run(root)?;
+        if !orphans.is_empty() {
+            next = editor(orphans).run(&document.root)?.0;
+        }
+        if next == text {
+            return None;
+        }
+        text = next;
+    }
+}
+
+/// Writes the tree anew, below the comments of the text.
+fn rewritten(text: &str, root: &Node, emitter: &Emitter) -> String {
+    let comments = yaml::parse(SourceId::default(), text).comments;
+    let comments = comments.iter().map(|it| text[it.span.range()].to_owned() + "\n");
+    let entries = tree::entries(root).iter().map(|it| emitter.entry(&it.key.text, "", &it.node, 0));
+    comments.chain(entries).collect()
+}
+
+/// Returns the text of a file without `!reset` and `!override`, which the merge has applied.
+fn without_tags(sources: &Sources, file: &File) -> String {
+    let mut text = sources.get(file.source).text.clone();
+    let (mut ranges, mut open) = (Vec::new(), vec![&file.root]);
+    while let Some(node) = open.pop() {
+        for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
+            let rest = entry.key.tag(&text);
+            if let Some(tag) = ["!reset", "!override"].iter().find(|it| rest.starts_with(**it)) {
+                let start = text.len() - rest.len();
+                ranges.push((start - usize::from(text[..start].ends_with(' ')), start + tag.len()));
+            }
+            open.extend(Some(&entry.node).filter(|it| it.place.via.is_none()));
+        }
+    }
+    ranges.sort_unstable();
+    ranges.dedup();
+    for (start, end) in ranges.into_iter().rev() {
+        text.replace_range(start..end, "");
+    }
+    text
+}

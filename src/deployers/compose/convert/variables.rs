@@ -1,0 +1,179 @@
+//! Rewrites the expressions that Docker reads differently than Compose.
+
+use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::template::{self, PROJECT, Part, Variable, Variables};
+use crate::deployers::compose::convert::{Invalid, dotenv};
+use crate::deployers::tree;
+use crate::source::Span;
+use crate::yaml::{Node, Value};
+
+const NO_EFFECT: Topic = (
+    "Docker has no such expression, so a variable no longer has its effect here",
+    "keep the present result, or set the whole value with one new variable",
+);
+
+/// The keys of a service whose values the Engine reads as templates.
+const TEMPLATED: [&str; 3] = ["environment", "hostname", "volumes"];
+
+/// Returns a text that the Engine's templates turn into `text`.
+pub(super) fn without_templates(text: &str) -> String {
+    text.replace("{{", "{{\"{{\"}}")
+}
+
+impl Converter<'_, '_> {
+    /// Returns the present value of a text, or the reason why Compose refuses it.
+    pub(super) fn checked_value(&self, text: &str, span: Span) -> Result<String, Invalid> {
+        let parts = template::parse(text).ok_or_else(|| {
+            Invalid::at(span, "this value has an invalid `${…}`; write `$$` for a dollar sign")
+        })?;
+        let variables = &self.request.variables;
+        let sizes = template::names(&parts).into_iter().filter_map(|it| variables.get(it));
+        if sizes.map(String::len).sum::<usize>() > dotenv::MAX_VALUE {
+            return Err(Invalid::at(span, "the variables make this value too long"));
+        }
+        template::evaluate(&parts, variables).map_err(|name| {
+            Invalid::at(
+                span,
+                format!("the required variable `{name}` has no value; set it in `.env`"),
+            )
+        })
+    }
+
+    /// Fails at the first value that Compose cannot interpolate.
+    pub(super) fn require_variables(&self, node: &Node) -> Result<(), Invalid> {
+        match &node.value {
+            Value::Text(text) if text.contains('$') => {
+                self.checked_value(text, node.span()).map(drop)
+            }
+            Value::List(items) => items.iter().try_for_each(|it| self.require_variables(it)),
+            _ => tree::entries(node).iter().try_for_each(|it| self.require_variables(&it.node)),
+        }
+    }
+
+    /// Translates the variables of the whole tree.
+    pub(super) fn variables(&mut self, root: &mut Node) {
+        for section in tree::entries_mut(root) {
+            if section.key.text.starts_with("x-") {
+                // What a service takes from here is reported for that service.
+                let count = self.notes.len();
+                tree::for_each_scalar(&mut section.node, &mut |it| self.scalar("", it, false));
+                self.notes.truncate(count);
+                continue;
+            }
+            for object in tree::entries_mut(&mut section.node) {
+                self.enter(&[&section.key.text, &object.key.text]);
+                for entry in tree::entries_mut(&mut object.node) {
+                    let key = entry.key.text.as_str();
+                    let is_templated = section.key.text == "services" && TEMPLATED.contains(&key);
+                    tree::for_each_scalar(&mut entry.node, &mut |it| {
+                        self.scalar(key, it, is_templated);
+                    });
+                }
+            }
+        }
+    }
+
+    fn scalar(&mut self, key: &str, node: &mut Node, is_templated: bool) {
+        let Some((text, parts)) = node.as_text().and_then(|it| Some((it, template::parse(it)?)))
+        else {
+            return;
+        };
+        let mut writer = Writer { variables: &self.request.variables, lost: Vec::new() };
+        let mut new = writer.parts(&parts);
+        let mut lost = writer.lost;
+        lost.dedup();
+        if !lost.is_empty() {
+            self.decide(key, node.span(), &lost.join(", "), NO_EFFECT);
+        } else if new != text {
+            self.translated(key, node.span(), "a `$` is rewritten for Docker's variables");
+        }
+        if is_templated && new.contains("{{") {
+            new = without_templates(&new);
+            self.translated(
+                key,
+                node.span(),
+                "`{{` is escaped, because Swarm reads it as a template",
+            );
+        }
+        self.used.extend(template::names_in(&new).into_iter().map(str::to_owned));
+        if new != text {
+            tree::set_text(node, new);
+        }
+    }
+}
+
+/// Writes parts in the syntax of Docker.
+struct Writer<'v, 't> {
+    variables: &'v Variables,
+    /// The variables that have lost a part of their effect.
+    lost: Vec<&'t str>,
+}
+
+impl<'t> Writer<'_, 't> {
+    fn parts(&mut self, parts: &[Part<'t>]) -> String {
+        self.joined(parts, false)
+    }
+
+    /// `is_nested` says that unknown text follows, so that every name needs its braces.
+    fn joined(&mut self, parts: &[Part<'t>], is_nested: bool) -> String {
+        let mut written = String::new();
+        for (index, part) in parts.iter().enumerate() {
+            let text = match (part, parts.get(index + 1)) {
+                (Part::Text(text), _) => template::escape(text),
+                // Docker reads an operator also after a name without braces.
+                (Part::Variable(it), Some(Part::Text(next)))
+                    if !it.is_braced
+                        && !is_nested
+                        && it.name != PROJECT
+                        && (!next.is_empty() || index + 2 == parts.len())
+                        && !next.trim_start_matches(':').starts_with(['-', '?']) =>
+                {
+                    format!("${}", it.name)
+                }
+                (Part::Variable(it), _) => self.variable(it),
+            };
+            written.push_str(&text);
+        }
+        written
+    }
+
+    fn variable(&mut self, variable: &Variable<'t>) -> String {
+        let Variable { name, operator, argument, .. } = variable;
+        let value = self.variables.get(*name);
+        if *name == PROJECT && !variable.uses_argument(value) {
+            return format!("${{{name}:-{}}}", value.map_or("", String::as_str));
+        }
+        let inner = template::names(argument);
+        if operator.is_empty() || operator.ends_with('?') {
+            // Docker takes any `-` in the message for the start of a default.
+            let words = argument.iter().map(|it| match it {
+                Part::Text(text) => text.replace(['-', '{', '}'], " ").replace(":?", ":"),
+                Part::Variable(it) => it.name.to_owned(),
+            });
+            return format!("${{{name}{operator}{}}}", words.collect::<String>());
+        }
+        // Docker takes a default as it is, up to the first `}`. A value of `.env` must not get into it.
+        let is_written = inner.iter().all(|it| *it == PROJECT || !self.variables.contains_key(*it));
+        let default = template::evaluate(argument, self.variables).ok().filter(|it| {
+            is_written && !it.contains('}') && (*operator == ":-" || !it.contains(":-"))
+        });
+        match default.filter(|_| operator.ends_with('-')) {
+            Some(default) => {
+                self.lost.extend(inner.into_iter().filter(|it| *it != PROJECT));
+                format!("${{{name}{operator}{default}}}")
+            }
+            None if variable.uses_argument(value) => {
+                self.lost.push(name);
+                self.joined(argument, true)
+            }
+            None if operator.ends_with('+') => {
+                self.lost.push(name);
+                String::new()
+            }
+            None => {
+                self.lost.extend(if inner.is_empty() { vec![*name] } else { inner });
+                format!("${{{name}{}}}", operator.replace('-', "?"))
+            }
+        }
+    }
+}

@@ -1,0 +1,195 @@
+//! The report of `convert`, for people and as JSON. The JSON types generate `schemas/convert.schema.json`.
+
+use std::collections::BTreeSet;
+use std::io;
+
+use indexmap::IndexMap;
+use serde::Serialize;
+use termcolor::{Color, ColorSpec, WriteColor};
+
+use crate::deployers::convert::{Conversion, Kind, Note};
+use crate::diagnostic::Severity;
+use crate::output::json::{Range, range};
+use crate::output::{escaped, place, wrap_to};
+use crate::plural::count;
+use crate::secrecy::escape::write_json;
+use crate::source::Sources;
+use crate::value::shell;
+
+const SCHEMA: &str = "swarm-plan/convert/1";
+
+/// A conversion whose files are written.
+pub(crate) struct ConversionReport<'a> {
+    pub(crate) conversion: &'a Conversion,
+    pub(crate) sources: &'a Sources,
+}
+
+/// What `convert` wrote, and what is left to do. New versions only add fields.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct Converted<'a> {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
+    schema: &'static str,
+    /// The version of swarm-plan.
+    version: &'static str,
+    /// The name under which the stack finds the volumes of the project.
+    name: &'a str,
+    /// The paths of the written files. The stack file is the last.
+    files: Vec<&'a str>,
+    /// The decisions as warnings, and other differences in a swarm as infos.
+    findings: Vec<Finding<'a>>,
+    /// The changes that keep the meaning.
+    translations: Vec<Finding<'a>>,
+    /// The shell commands that lead to the deploy, in order.
+    next: Vec<String>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct Finding<'a> {
+    /// `decision`, `remark` or `translation`.
+    rule: &'static str,
+    #[cfg_attr(test, schemars(extend("enum" = Severity::ALL.map(Severity::word))))]
+    severity: &'static str,
+    /// The difference, in one line.
+    message: String,
+    /// The path of the source file.
+    path: &'a str,
+    range: Range,
+    /// The service of the finding.
+    service: Option<&'a str>,
+    /// The keys that lead to the location, such as `services.web.ports`.
+    key: String,
+    /// The choices.
+    help: Option<&'a str>,
+}
+
+impl ConversionReport<'_> {
+    pub(crate) fn write_json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
+        let notes = self.conversion.notes.iter();
+        let (translations, findings): (Vec<_>, Vec<_>) =
+            notes.partition(|it| it.kind == Kind::Translation);
+        let report = Converted {
+            schema: SCHEMA,
+            version: env!("CARGO_PKG_VERSION"),
+            name: &self.conversion.name,
+            files: self.conversion.files.iter().map(|it| it.shown.as_str()).collect(),
+            findings: findings.into_iter().map(|it| self.finding(it)).collect(),
+            translations: translations.into_iter().map(|it| self.finding(it)).collect(),
+            next: self.next(),
+        };
+        write_json(out, &report)?;
+        writeln!(out)
+    }
+
+    fn finding<'a>(&'a self, note: &'a Note) -> Finding<'a> {
+        let (rule, severity) = match note.kind {
+            Kind::Decision => ("decision", Severity::Warning),
+            Kind::Remark => ("remark", Severity::Info),
+            Kind::Translation => ("translation", Severity::Hint),
+        };
+        let separator = if note.item.is_empty() { "" } else { ": " };
+        Finding {
+            rule,
+            severity: severity.word(),
+            message: format!("{}{separator}{}", note.message, note.item),
+            path: &self.sources.get(note.span.source).name,
+            range: range(self.sources, note.span),
+            service: note.service(),
+            key: note.path.join("."),
+            help: Some(note.choices).filter(|it| !it.is_empty()),
+        }
+    }
+
+    /// Writes the report for a terminal of `width` columns. `is_verbose` lists the translations.
+    pub(crate) fn write_human(
+        &self,
+        out: &mut dyn WriteColor,
+        width: usize,
+        is_verbose: bool,
+    ) -> io::Result<()> {
+        let width = width.min(100);
+        // Services that share an anchor share its translations.
+        let line = |it: &Note| (it.span, format!("{}: {}", self.place(it), escaped(&it.message)));
+        let translations: BTreeSet<_> = self.of_kind(Kind::Translation).map(line).collect();
+        let hint = if is_verbose || translations.is_empty() { "" } else { "; `-v` lists them" };
+        writeln!(
+            out,
+            "Wrote {} with {}{hint}",
+            escaped(self.stack_file()),
+            count(translations.len(), "translation")
+        )?;
+        for (_, line) in translations.iter().filter(|_| is_verbose) {
+            writeln!(out, "  {line}")?;
+        }
+        for file in &self.conversion.files {
+            if file.is_private {
+                writeln!(
+                    out,
+                    "Wrote {} with the mode 600; it may hold passwords, so keep it out of Git",
+                    escaped(&file.shown)
+                )?;
+            } else if file.shown != self.stack_file() {
+                writeln!(out, "Wrote {}", escaped(&file.shown))?;
+            }
+        }
+        for (kind, label, color) in
+            [(Kind::Decision, "decide", Color::Yellow), (Kind::Remark, "note", Color::Cyan)]
+        {
+            let mut groups: IndexMap<_, Vec<&Note>> = IndexMap::new();
+            for note in self.of_kind(kind) {
+                groups.entry((&note.message, note.choices)).or_default().push(note);
+            }
+            for ((message, choices), notes) in groups {
+                writeln!(out)?;
+                out.set_color(ColorSpec::new().set_bold(true).set_fg(Some(color)))?;
+                write!(out, "{label}")?;
+                out.reset()?;
+                writeln!(out, ": {}", wrap_to(&escaped(message), label.len() + 2, 2, width))?;
+                self.write_places(out, &notes)?;
+                writeln!(out, "  help: {}", wrap_to(choices, 8, 8, width))?;
+            }
+        }
+        writeln!(out, "\nNext:")?;
+        self.next().iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))
+    }
+
+    fn write_places(&self, out: &mut dyn WriteColor, notes: &[&Note]) -> io::Result<()> {
+        let owner = |note: &Note| escaped(note.path.get(1).map_or("", String::as_str)).into_owned();
+        let rows: Vec<_> =
+            notes.iter().map(|it| (self.place(it), owner(it), escaped(&it.item))).collect();
+        let places = rows.iter().map(|it| it.0.chars().count()).max().unwrap_or_default().min(100);
+        let owners = rows.iter().map(|it| it.1.chars().count()).max().unwrap_or_default().min(100);
+        for (place, owner, item) in rows {
+            writeln!(out, "{}", format!("  {place:places$}  {owner:owners$}  {item}").trim_end())?;
+        }
+        Ok(())
+    }
+
+    fn of_kind(&self, kind: Kind) -> impl Iterator<Item = &Note> {
+        self.conversion.notes.iter().filter(move |it| it.kind == kind)
+    }
+
+    fn place(&self, note: &Note) -> String {
+        let (line, column) = place(self.sources, note.span, note.span.start());
+        format!("{}:{line}:{column}", escaped(&self.sources.get(note.span.source).name))
+    }
+
+    fn stack_file(&self) -> &str {
+        self.conversion.files.last().map_or("", |it| &it.shown)
+    }
+
+    fn next(&self) -> Vec<String> {
+        let stack = format!("-c {} {}", shell::word(self.stack_file()), self.conversion.name);
+        let last = [format!("swarm-plan check {stack}"), format!("docker stack deploy {stack}")];
+        self.conversion.preparations.iter().cloned().chain(last).collect()
+    }
+}
+
+#[test]
+fn the_published_schema_is_current() {
+    crate::output::schema::assert_output::<Converted>(
+        "convert",
+        "swarm-plan convert --format json",
+    );
+}
