@@ -4,7 +4,8 @@
 //!
 //! Swarm restarts each task that ends, even after it succeeds, because `condition: any` is the
 //! default. A migration runs again every few seconds. If it first deletes data, it deletes the data
-//! each time.
+//! each time. `restart: "no"` does not reach Swarm, and a service that another awaits with
+//! `service_completed_successfully` is restarted too.
 //!
 //! ## Example
 //!
@@ -33,6 +34,8 @@
 //! Docker's manual, "Compose Deploy Specification": `restart_policy`. SwarmKit's restart
 //! supervisor, `manager/orchestrator/restart/restart.go`. Reported in docker/for-linux#1558.
 
+use std::collections::BTreeSet;
+
 use crate::diagnostic::Severity;
 use crate::edit::{New, Patch};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
@@ -40,8 +43,9 @@ use crate::rules::services::may_be_job;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::field::Field;
-use crate::stack::model::Text;
+use crate::stack::model::{RestartPolicy, Text};
 use crate::stack::{Service, Stack};
+use crate::yaml::{Entry, Node};
 
 pub(crate) const RULE: Rule = Rule {
     id: "one-shot-repeated",
@@ -49,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Rollout,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Stack(check),
     ..Rule::USUAL
 };
 
@@ -70,41 +74,70 @@ const ONE_SHOT_COMMANDS: &[(&str, &[&str])] = &[
     ("superset", &["db upgrade", "init"]),
 ];
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if may_be_job(service) || !is_repeated(service) {
-        return;
+fn check(stack: &Stack, found: &mut Findings) {
+    let awaited = awaited(stack);
+    for service in stack.services.iter().filter(|it| !may_be_job(it) && is_repeated(it)) {
+        let words: Vec<_> = service.entrypoint.iter().chain(&service.command).flatten().collect();
+        // With a policy, another rule reports that `restart` has no effect.
+        let never =
+            service.restart.as_ref().filter(|it| it.value == "no" && policy(service).is_none());
+        let evidence = never.or_else(|| last(&words)).map(|it| it.place);
+        let is_awaited = awaited.contains(service.name.value.as_str());
+        let Some(place) = evidence.or(is_awaited.then_some(service.name.place)) else { continue };
+        let (condition, title) = match never {
+            Some(_) => ("none", "never restart it"),
+            None => ("on-failure", "restart it only after a failure"),
+        };
+        let patch = with_condition(service, condition, found);
+        let name = code(&service.name.value);
+        let finding = found.report(
+            place,
+            format!("Swarm restarts {name} each time it ends, even after it succeeds"),
+        );
+        finding.service = Some(service.name.value.clone());
+        finding.help(format!("set `deploy.restart_policy.condition` to `{condition}`"));
+        finding.fix(Patch::risky(patch, title));
+        if never.is_some() {
+            finding.note("Docker sends no policy for `restart: \"no\"`, so the default applies.");
+        } else if evidence.is_none() {
+            finding.note("Another service awaits its end with `service_completed_successfully`.");
+        }
     }
-    let words: Vec<_> = service.entrypoint.iter().chain(&service.command).flatten().collect();
-    let Some(word) = last(&words) else { return };
-    let patch = on_failure(service, found);
-    found
-        .report(
-            word,
-            format!(
-                "Swarm restarts {} each time it ends, even after it succeeds",
-                code(&service.name.value)
-            ),
-        )
-        .help("set `deploy.restart_policy.condition` to `on-failure`")
-        .fix(Patch::risky(patch, "restart it only after a failure"));
 }
 
-fn on_failure(service: &Named<Service>, found: &Findings) -> Option<Patch> {
-    let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
-    if let Some(condition) = policy.and_then(|it| it.condition.as_ref()) {
-        return found.site(condition.span())?.replace("on-failure");
+/// Returns the names of the services whose end another service awaits under Compose.
+fn awaited(stack: &Stack) -> BTreeSet<&str> {
+    fn entries(node: Option<&Node>) -> &[Entry] {
+        node.and_then(Node::as_map).map_or(&[], |it| &it.entries)
+    }
+    let services = stack.files.iter().flat_map(|it| entries(it.document.root.get("services")));
+    services
+        .flat_map(|it| entries(it.node.get("depends_on")))
+        .filter(|it| {
+            it.node.get("condition").and_then(Node::as_text)
+                == Some("service_completed_successfully")
+        })
+        .map(|it| it.key.text.as_str())
+        .collect()
+}
+
+fn policy(service: &Service) -> Option<&RestartPolicy> {
+    service.deploy.as_ref()?.restart_policy.as_ref()
+}
+
+fn with_condition(service: &Named<Service>, condition: &str, found: &Findings) -> Option<Patch> {
+    if let Some(written) = policy(service).and_then(|it| it.condition.as_ref()) {
+        return found.site(written.span())?.replace(condition);
     }
     let path = ["deploy", "restart_policy", "condition"];
-    found.site(service.name.span())?.insert(&path, New::text("on-failure"))
+    found.site(service.name.span())?.insert(&path, New::text(condition))
 }
 
 /// Returns whether Swarm restarts a task that exits successfully.
 fn is_repeated(service: &Service) -> bool {
-    let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
-    match policy {
+    match policy(service) {
         Some(_) => !service.restart_condition().may_be(|it| !matches!(it.as_str(), "" | "any")),
-        None => !Field::of(&service.restart)
-            .may_be(|it| matches!(it.split(':').next(), Some("no" | "on-failure"))),
+        None => !Field::of(&service.restart).may_be(|it| it.starts_with("on-failure")),
     }
 }
 
