@@ -46,3 +46,24 @@ pub(super) fn may_exist(service: &Service, path: &str) -> bool {
         || service.configs.iter().any(|it| config_path(it) == path)
         || service.volumes.iter().filter_map(|it| it.target.as_ref()).any(|it| below(&it.value))
 }
+
+/// Returns whether two names of secrets differ only in spelling. Another word, as in `db_password` and
+/// `mq_password`, means another purpose.
+pub(super) fn is_same_secret(one: &str, other: &str) -> bool {
+    let words = |name: &str| -> Vec<String> {
+        name.split(|it: char| !it.is_alphanumeric()).map(str::to_lowercase).collect()
+    };
+    let (one, other) = (words(one), words(other));
+    let is_close = |(one, other): (&String, &String)| {
+        let shorter = one.len().min(other.len());
+        let is_numbered = |it: &str| it.ends_with(|it: char| it.is_ascii_digit());
+        let is_typo = || shorter < 64 && strsim::damerau_levenshtein(one, other) <= 1 + shorter / 7;
+        one == other
+            || shorter >= 3
+                && !is_numbered(one)
+                && !is_numbered(other)
+                && (one.starts_with(other) || other.starts_with(one) || is_typo())
+    };
+    one.concat() == other.concat()
+        || one.len() == other.len() && one.iter().zip(&other).all(is_close)
+}

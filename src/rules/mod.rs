@@ -92,8 +92,12 @@ pub use refusals::is_refusal;
 pub(crate) mod id {
     use crate::rules::{compose, refusals, suppressions, swarm, variables};
 
+    pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
+    pub(crate) const DEPENDS_ON_LONG_FORM: &str = refusals::DEPENDS_ON_LONG_FORM.rule.id;
+    pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.rule.id;
     pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.rule.id;
+    pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.rule.id;
     pub(crate) const MERGE_LOSES_ENTRY: &str = compose::merge_loses_entry::RULE.id;
     pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.rule.id;
     pub(crate) const PORT_HELD_BY_ANOTHER_SERVICE: &str =

@@ -10,7 +10,8 @@ use crate::fix::select::Candidate;
 use crate::fix::tree::{Difference, Kind, Step, differences};
 use crate::found::digest;
 use crate::sentence::Sentence;
-use crate::stack::{config_verdict, verdict};
+use crate::stack::problem::FileStep;
+use crate::stack::{Refusal, Step as DeployStep, config_verdict, verdict};
 use crate::swarm::spec::Specs;
 
 /// Compares the analyses from before and after applying `fixes`.
@@ -24,7 +25,7 @@ pub(super) fn check(
     fixes: &[Candidate],
 ) -> Result<(), String> {
     check_syntax(before, after)?;
-    let mut subjects = BTreeSet::new();
+    let (mut subjects, mut is_repaired) = (BTreeSet::new(), false);
     for (old, new) in before.stack.files.iter().zip(&after.stack.files) {
         // If the fix repaired a syntax error or a duplicate key, the old tree is unreliable and
         // cannot be compared.
@@ -32,6 +33,7 @@ pub(super) fn check(
             || new.document.errors.len() < old.document.errors.len()
         {
             subjects.insert((String::new(), None));
+            is_repaired = true;
             continue;
         }
         for it in differences(&old.document.root, &new.document.root) {
@@ -53,7 +55,30 @@ pub(super) fn check(
     if accepts(before) && !accepts(after) || loads(before) && !loads(after) {
         return Err("Docker would refuse the stack afterwards".to_owned());
     }
+    if !is_repaired && adds_refusal(before, after) {
+        return Err("Docker would have a new reason to refuse the stack".to_owned());
+    }
     check_resolved(before, after, fixes)
+}
+
+/// Returns whether the client refuses a key or a type in the files that it did not refuse before.
+fn adds_refusal(before: &Analysis, after: &Analysis) -> bool {
+    let reasons = |analysis: &Analysis| -> BTreeSet<String> {
+        let problems = analysis.stack.problems.iter().chain(&analysis.stack.incomplete);
+        let refusals = problems.filter_map(|it| it.refusal.as_ref());
+        // Later steps read only values that the schema accepts, so a repair can reveal their faults.
+        let is_of_form = |it: &&Refusal| {
+            matches!(
+                it.step,
+                DeployStep::File(_, FileStep::Version | FileStep::Forbidden | FileStep::Schema)
+            )
+        };
+        // The index of a list item changes if an earlier item is removed.
+        let reason = |it: &Refusal| it.text.replace(|it: char| it.is_ascii_digit(), "");
+        refusals.filter(is_of_form).map(reason).collect()
+    };
+    let (old, new) = (reasons(before), reasons(after));
+    !new.is_subset(&old)
 }
 
 /// Checks that no file has more YAML errors or duplicate keys than before.

@@ -8,7 +8,7 @@ use crate::diagnostic::{Diagnostic, Safety};
 use crate::output::human::{WIDTHS, causes, files};
 use crate::output::{Again, CheckView, Checked, escaped};
 use crate::plural;
-use crate::rules;
+use crate::rules::{self, id};
 use crate::value::shell;
 
 pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -26,6 +26,11 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
         } else if let Some(file) = worst_stack(report).filter(|_| by_cause) {
             let one = Again { paths: vec![file], ..again.clone() };
             offer(one.with(&[]), "show the findings of one stack");
+        }
+        if let Some(files) = compose_project(report) {
+            let words: Vec<_> = files.iter().map(|it| shell::argument(it)).collect();
+            let command = format!("swarm-plan convert {}", words.join(" "));
+            offer(escaped(&command).into_owned(), "write a stack file for Swarm");
         }
         let (safe, others) =
             fixable(all().filter(|it| report.show.info || it.severity >= report.least));
@@ -70,6 +75,17 @@ fn worst_stack(report: CheckView) -> Option<String> {
     };
     let (worst, _) = report.stacks.iter().enumerate().rev().max_by_key(badness)?;
     files(report, worst).into_iter().next()
+}
+
+/// The files of the first stack that Docker refuses for several keys of Compose.
+fn compose_project(report: CheckView) -> Option<Vec<String>> {
+    const OF_COMPOSE: [&str; 4] =
+        [id::COMPOSE_ONLY_KEY, id::FORBIDDEN_KEY, id::DEPENDS_ON_LONG_FORM, id::ENV_FILE_LONG_FORM];
+    let is_refused = |stack: &Checked| {
+        let keys = stack.diagnostics.iter().filter(|it| OF_COMPOSE.contains(&it.rule));
+        keys.map(|it| 1 + it.related.len()).sum::<usize>() > 1
+    };
+    Some(files(report, report.stacks.iter().position(is_refused)?))
 }
 
 /// Counts the findings with a safe fix, and those with an unsafe one.

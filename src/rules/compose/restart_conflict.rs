@@ -70,7 +70,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if meant == condition || Field::of(&policy.condition).is_unknown() {
         return;
     }
-    let patch = found.site(key.span).and_then(|it| it.remove());
+    // If Swarm restarts a service that is meant to end, removing the key would only hide that.
+    let patch = found.site(key.span).filter(|_| condition != "any").and_then(|it| it.remove());
     let ignored = code(&format!("restart: {}", restart.value));
     let used = code(&format!("condition: {condition}"));
     found
@@ -79,6 +80,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             format!("Docker ignores {ignored}, because `deploy.restart_policy` has {used}"),
         )
         .related(policy.place.span, "Docker uses this policy")
-        .help("remove `restart`")
+        .help(if condition == "any" {
+            "set `condition`, or remove `restart`"
+        } else {
+            "remove `restart`"
+        })
         .fix(Patch::safe(patch, "remove `restart`").map(Fix::without_effect));
 }

@@ -63,7 +63,9 @@ fn check(stack: &Stack, found: &mut Findings) {
         let Some(driver) = &network.value.driver else { continue };
         if LOCAL.contains(&driver.value.as_str()) && used.contains_key(network.name.value.as_str())
         {
-            let patch = found.site(driver.span()).and_then(|it| it.remove());
+            // Only a bridge does what an overlay does.
+            let site = found.site(driver.span()).filter(|_| driver.value == "bridge");
+            let patch = site.and_then(|it| it.remove());
             found
                 .report(
                     driver,

@@ -38,11 +38,12 @@
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::files::{may_exist, secret_path};
+use crate::rules::files::{is_same_secret, may_exist, secret_path};
 use crate::rules::services::named;
-use crate::rules::words::{code, nearest};
+use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::field::Field;
+use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -58,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_TASKS };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| !it.from_shell) {
         let Field::Known(value) = Field::of(&variable.value) else {
             continue;
@@ -70,10 +71,14 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             continue;
         }
         let paths: Vec<_> = service.secrets.iter().map(secret_path).collect();
-        let near = match paths.as_slice() {
-            [only] => Some(only.as_str()),
-            all => nearest(path, all.iter().map(String::as_str)),
-        };
+        let is_declared = stack.secrets.iter().any(|it| it.name.value == file_name(path));
+        let near = paths.iter().map(String::as_str).find(|it| {
+            file_name(it) == file_name(path)
+                || !is_declared && is_same_secret(file_name(it), file_name(path))
+        });
+        // A secret that the service has under another path is still the one that is meant.
+        let mut sources = service.secrets.iter().map(|it| text(it.source.as_ref())).zip(&paths);
+        let near = sources.find(|it| it.0 == file_name(path)).map(|it| it.1.as_str()).or(near);
         let renamed = near.and_then(|near| {
             let part = value.value.len();
             Patch::part(value.place, &(0..part), near)
@@ -93,4 +98,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             finding.at_most(Severity::Warning);
         }
     }
+}
+
+fn file_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path)
 }

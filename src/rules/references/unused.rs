@@ -10,12 +10,14 @@ use crate::stack::field::has_unknown;
 use crate::stack::model::Text;
 use crate::stack::problem::Object;
 use crate::value::name::is_in;
+use crate::yaml::Node;
 
 /// The name of a declared object, and whether it is external.
 pub(super) type Declared<'a> = (&'a Text, bool);
 
 /// Reports the declared objects that no service uses. Reports nothing if a reference has an unset
-/// variable, and skips names that appear in a value that Docker refuses, because those may be uses.
+/// variable or a part of the project is unread. Skips names that appear in a variable's default or in a
+/// value that Docker refuses, because those may be uses.
 pub(super) fn report<'a>(
     object: Object,
     declared: impl Iterator<Item = Declared<'a>>,
@@ -24,14 +26,18 @@ pub(super) fn report<'a>(
     found: &mut Findings,
 ) {
     let word = object.word();
-    if stack.services.is_empty() || has_unknown(used.iter().copied()) {
+    if stack.services.is_empty() || has_unknown(used.iter().copied()) || has_unread_part(stack) {
         return;
     }
     let refused = stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());
-    let refused: Vec<&str> = refused.map(|it| found.text(it.span)).collect();
+    let mut mentions: Vec<&str> = refused.map(|it| found.text(it.span)).collect();
+    let section = format!("{word}s");
+    let defaults =
+        stack.variables.iter().filter(|it| it.has_default && it.path.get(2) == Some(&section));
+    mentions.extend(defaults.filter_map(|it| Some(found.text(it.span).split_once('-')?.1)));
     for (name, is_external) in declared {
         let is_used = used.iter().any(|it| it.value == name.value);
-        if is_used || refused.iter().any(|it| is_in(it, &name.value)) {
+        if is_used || mentions.iter().any(|it| is_in(it, &name.value)) {
             continue;
         }
         let note = match object {
@@ -49,4 +55,15 @@ pub(super) fn report<'a>(
             finding.at_most(Severity::Info);
         }
     }
+}
+
+/// Returns whether `include` or `extends` names another file of a Compose project, which Docker does not read.
+fn has_unread_part(stack: &Stack) -> bool {
+    let names_file = |root: &Node| {
+        let mut services =
+            root.get("services").and_then(Node::as_map).into_iter().flat_map(|it| &it.entries);
+        root.get("include").is_some()
+            || services.any(|it| it.node.get("extends").is_some_and(|it| it.get("file").is_some()))
+    };
+    !stack.tool.is_merged && stack.files.iter().any(|it| names_file(&it.document.root))
 }

@@ -3,6 +3,7 @@
 use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::amounts::bytes;
+use crate::rules::files::is_same_secret;
 use crate::rules::fixes::declare;
 use crate::rules::refusals::{Words, words};
 use crate::rules::words::{
@@ -64,6 +65,7 @@ pub(super) fn undeclared(
     found: &Findings,
 ) -> Words {
     let (section, meant) = (format!("{}s", object.word()), nearest_object(name, known));
+    let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
     let fix = if found.text(span).contains('$') {
         // The name comes from a variable, which can have another value in the next deploy.
         None

@@ -22,11 +22,40 @@ pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Word
         return words(message, format!("write {}", advice(&format!("${{{name}}}"))))
             .fix(Patch::risky(Some(Patch::raw(end, "}")), "add the missing `}`"));
     }
+    if let Some(words) = meant_as_variable(span, expression, found) {
+        return words;
+    }
     // The expression may hold a secret, which an edit must not repeat.
     let start = Span::new(span.source, span.start(), span.start());
     let patch = found.text(span).starts_with('$').then(|| Patch::raw(start, "$"));
     words(wording(expression), "write `$$` if the container needs a dollar sign")
         .fix(Patch::risky(patch, "write `$$`"))
+}
+
+/// Describes an expression that Compose reads, or a default that lacks its dash. `$$` would turn both into text.
+fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option<Words> {
+    let inside = found.whole_text(dollar).get(dollar.start()..)?.strip_prefix("${")?;
+    let (name, rest) =
+        inside.split_at(inside.find(|c: char| c != '_' && !c.is_ascii_alphanumeric())?);
+    if !name.starts_with(|c: char| c == '_' || c.is_ascii_alphabetic()) {
+        return None;
+    }
+    if rest.starts_with('+') || rest.starts_with(":+") {
+        let help = "only Compose has this form; write its result, or set it in a new variable";
+        return Some(words(wording(expression), help));
+    }
+    let (argument, _) = rest.strip_prefix(':')?.split_once('}')?;
+    // A shell has `${NAME:=value}`, and substrings such as `${NAME:0:8}` and `${NAME: -2}`.
+    let is_offset = argument.chars().all(|c| c.is_ascii_digit() || ":-".contains(c));
+    if argument.starts_with(['=', ' ', '(', '$', ':']) || is_offset && argument.contains(':') {
+        return None;
+    }
+    let colon = dollar.start() + "${".len() + name.len();
+    let after = Span::new(dollar.source, colon + 1, colon + 1);
+    // A short number can be a default or an offset.
+    let patch = (!is_offset || argument.len() > 2).then(|| Patch::raw(after, "-"));
+    let help = "write `:-` before a default, or `$$` if the expression is for a shell";
+    Some(words(wording(expression), help).fix(Patch::risky(patch, "write `:-`")))
 }
 
 /// Returns the variable name after a `${` that has no closing brace.

@@ -1,5 +1,6 @@
 //! Keys that Docker refuses, and what to write instead.
 
+use crate::deployers::convert::{CPU_PERIOD, MOVED_KEYS};
 use crate::diagnostic::Fix;
 use crate::edit::{New, Patch, Site};
 use crate::rule::Findings;
@@ -16,66 +17,40 @@ use crate::stack::problem::Problem;
 
 /// Describes a key of the Compose Specification that `docker stack deploy` does not support.
 pub(super) fn of_compose(span: Span, key: &str, instead: Instead, found: &Findings) -> Words {
-    let fix = found.site(span).and_then(|it| moved(&it, key, instead));
+    let fix = found.site(span).and_then(|site| match instead {
+        Instead::Write(_) => moved(&site, key),
+        Instead::Lose(_) if site.node().as_bool() != Some(false) => None,
+        _ => Patch::risky(site.remove(), format!("remove {}", code(key))),
+    });
     let help = match instead {
-        Instead::Remove(why) => format!("remove {}; {why}", code(key)),
+        Instead::Remove(why) | Instead::Lose(why) => format!("remove {}; {why}", code(key)),
         Instead::Write(what) => what.to_owned(),
     };
     words(format!("`docker stack deploy` does not support {}", code(key)), help).fix(fix)
 }
 
-/// Returns a fix that moves a key to its Swarm equivalent, or removes it if there is none.
-fn moved(site: &Site, key: &str, instead: Instead) -> Option<Fix> {
-    const MOVES: &[(&str, &[&str])] = &[
-        ("cpus", &["deploy", "resources", "limits", "cpus"]),
-        ("mem_reservation", &["deploy", "resources", "reservations", "memory"]),
-        ("pids_limit", &["deploy", "resources", "limits", "pids"]),
-        ("scale", &["deploy", "replicas"]),
-    ];
-    let in_service = site.depth() == 3;
-    if let Some((_, path)) = MOVES.iter().find(|it| it.0 == key && in_service) {
-        let written = site.as_written();
-        let bare = written.trim_matches(['"', '\'']);
-        let whole = ["pids_limit", "scale"].contains(&key);
-        let value = if whole { New::Inline(bare.to_owned()) } else { New::text(bare) };
-        let patch = site.move_as(path, value).filter(|_| site.is_single());
-        return Patch::risky(patch, format!("use `{}`", path.join(".")));
-    }
-    let removed = matches!(instead, Instead::Remove(_)).then(|| site.remove())?;
-    Patch::risky(removed, format!("remove {}", code(key)))
+/// Returns a fix that moves the value of a service's key to the path where it means the same.
+fn moved(site: &Site, key: &str) -> Option<Fix> {
+    let site = Some(site).filter(|it| it.depth() == 3 && it.is_single())?;
+    let bare = site.as_written().trim_matches(['"', '\'']);
+    let (key, value) = match key {
+        "pids_limit" | "scale" => (key, New::Inline(bare.to_owned())),
+        "cpu_quota" if site.up()?.node().get("cpu_period").is_none() => {
+            let quota = bare.parse().ok().filter(|it: &u32| *it > 0)?;
+            ("cpus", New::text(&(f64::from(quota) / CPU_PERIOD).to_string()))
+        }
+        _ => (key, New::text(bare)),
+    };
+    let (_, path) = MOVED_KEYS.iter().find(|it| it.0 == key)?;
+    Patch::risky(site.move_as(path, value), format!("use `{}`", path.join(".")))
 }
 
 /// Describes a key from older Compose formats. `advice` is the client's own, and is used as a
 /// fallback.
 pub(super) fn forbidden(span: Span, key: &str, advice: &str, found: &Findings) -> Words {
-    let fix = found.site(span).and_then(|it| limited(&it, key));
+    let fix = found.site(span).and_then(|it| moved(&it, key));
     words(format!("Docker refuses {} in a stack file", code(key)), instead(key).unwrap_or(advice))
         .fix(fix)
-}
-
-fn limited(site: &Site, key: &str) -> Option<Fix> {
-    let limits = ["deploy", "resources", "limits"];
-    let moved = |name: &str, value: &str| {
-        site.move_as(&[limits[0], limits[1], limits[2], name], New::text(value))
-    };
-    match key {
-        "mem_limit" => {
-            let patch = moved("memory", site.as_written().trim_matches(['"', '\'']));
-            let patch = patch.filter(|_| site.is_single());
-            Patch::risky(patch, "use `deploy.resources.limits.memory`")
-        }
-        "cpu_quota" => {
-            // The quota is in microseconds per 100 ms, unless `cpu_period` is set.
-            let quota: u32 = site.as_written().parse().ok()?;
-            let alone = site.up()?.node().get("cpu_period").is_none() && quota > 0;
-            let patch = moved("cpus", &(f64::from(quota) / 100_000.0).to_string());
-            Patch::risky(patch.filter(|_| alone), "use `deploy.resources.limits.cpus`")
-        }
-        "memswap_limit" | "cpu_shares" | "cpuset" => {
-            Patch::risky(site.remove(), format!("remove {}", code(key)))
-        }
-        _ => None,
-    }
 }
 
 fn instead(key: &str) -> Option<&'static str> {
@@ -108,8 +83,10 @@ pub(super) fn unknown(
             specification::last_key(path).map_or(String::new(), |it| format!(" in {}", code(it)))
         }
     };
-    let site = found.site(span);
     let meant = nearest(key, record);
+    // The version of another format, such as `apiVersion`, is no version of a stack file.
+    let site =
+        found.site(span).filter(|it| meant != Some("version") || it.as_written().contains('3'));
     let patch = meant.and_then(|meant| site?.rename(meant));
     words(format!("unknown key {}{place}", code(key)), help(key, record, violation))
         .fix(Patch::risky(patch, change_to(meant)))

@@ -119,7 +119,7 @@ fn wrong_type(
         reporter.emit_with(&table::INVALID_DURATION, |found| durations::duration(span, found));
     } else if types::is_long_depends_on(violation) {
         reporter.emit_with(&table::DEPENDS_ON_LONG_FORM, |found| {
-            let patch = found.site(span).and_then(|it| it.keys_to_list());
+            let patch = found.site(span).filter(is_only_order).and_then(|it| it.keys_to_list());
             words(
                 "`depends_on` must be a list in a stack file, not a mapping",
                 "remove `depends_on`; Swarm ignores it",
@@ -149,6 +149,27 @@ fn wrong_type(
             other_type(span, violation, expected, what, found)
         });
     }
+}
+
+/// Returns whether a long `depends_on` says nothing but the start order. A list cannot say that a service is
+/// optional, or that it ends.
+fn is_only_order(dependencies: &Site) -> bool {
+    let services = dependencies.up().and_then(|it| it.up());
+    let ends = |name: &str| {
+        let Some(service) = services.as_ref().and_then(|it| it.node().get(name)) else {
+            return false;
+        };
+        let text = |path: &[&str]| path.iter().try_fold(service, |it, key| it.get(key))?.as_text();
+        let condition =
+            text(&["deploy", "restart_policy", "condition"]).or_else(|| text(&["restart"]));
+        condition.is_some_and(|it| it == "none" || it.starts_with("on-failure"))
+            || text(&["deploy", "mode"]).is_some_and(|it| it.ends_with("-job"))
+    };
+    dependencies.node().as_map().into_iter().flat_map(|it| &it.entries).all(|entry| {
+        let condition = entry.node.get("condition").and_then(|it| it.as_text());
+        entry.node.get("required").is_none_or(|it| it.as_bool() == Some(true))
+            && (condition != Some("service_completed_successfully") || ends(&entry.key.text))
+    })
 }
 
 /// Returns a patch that replaces a long-form `env_file` item with its path.

@@ -1,6 +1,6 @@
 //! Keys of the Compose Specification that `docker stack` refuses, and what to do instead.
 
-use self::Instead::{Remove, Write};
+use self::Instead::{Lose, Remove, Write};
 use crate::stack::check::Segment;
 
 /// The kind of mapping that contains a key.
@@ -13,6 +13,8 @@ enum KeyContext {
     Port,
     Attachment,
     Network,
+    Ipam,
+    Subnet,
     Secret,
     Config,
 }
@@ -20,28 +22,26 @@ enum KeyContext {
 /// Advice for an unsupported key.
 #[derive(Clone, Copy)]
 pub(super) enum Instead {
-    /// Remove the key, for the given reason.
+    /// Remove the key, which changes nothing that runs, for the given reason.
     Remove(&'static str),
+    /// Remove the key for the given reason, and do without its effect. Only a person can decide that.
+    Lose(&'static str),
     /// Use the given alternative.
     Write(&'static str),
 }
 
-const NOTHING: Instead = Remove("Swarm has no similar feature");
+const NOTHING: Instead = Lose("Swarm has no similar feature");
 
 /// The unsupported keys, with the mapping that contains them and the advice for them.
 const KEYS: &[(KeyContext, &[&str], Instead)] = &[
     (
         KeyContext::Top,
         &["name"],
-        Remove("`docker stack deploy` gets the name of the stack as an argument"),
+        Lose("`docker stack deploy` gets the name of the stack as an argument"),
     ),
     (KeyContext::Top, &["include"], Write("pass each file with `-c`")),
     (KeyContext::Top, &["models"], NOTHING),
-    (
-        KeyContext::Service,
-        &["annotations", "attach", "models", "provider", "use_api_socket"],
-        NOTHING,
-    ),
+    (KeyContext::Service, &["annotations", "models", "provider", "use_api_socket"], NOTHING),
     (
         KeyContext::Service,
         &["blkio_config", "credential", "mem_swappiness", "oom_kill_disable"],
@@ -55,7 +55,7 @@ const KEYS: &[(KeyContext, &[&str], Instead)] = &[
     (KeyContext::Service, &["cpu_count", "cpu_percent", "cpu_period", "cpu_rt_period"], CPU),
     (KeyContext::Service, &["cpu_rt_runtime"], CPU),
     (KeyContext::Service, &["cgroup"], NOTHING),
-    (KeyContext::Service, &["develop"], Remove("only `docker compose` uses it")),
+    (KeyContext::Service, &["attach", "develop"], Remove("only `docker compose` uses it")),
     (KeyContext::Service, &["device_cgroup_rules", "dns_opt"], NOTHING),
     (
         KeyContext::Service,
@@ -65,7 +65,7 @@ const KEYS: &[(KeyContext, &[&str], Instead)] = &[
     (
         KeyContext::Service,
         &["group_add"],
-        Remove("you can set a group in `user`, such as `1000:2000`"),
+        Lose("you can set a group in `user`, such as `1000:2000`"),
     ),
     (KeyContext::Service, &["label_file"], Write("write the labels in the stack file")),
     (
@@ -81,7 +81,7 @@ const KEYS: &[(KeyContext, &[&str], Instead)] = &[
     ),
     (
         KeyContext::Service,
-        &["post_start", "pre_stop"],
+        &["pre_start", "post_start", "pre_stop"],
         Write("run the command in the entrypoint of the image"),
     ),
     (KeyContext::Service, &["profiles"], Write("move the service to a separate file")),
@@ -103,6 +103,8 @@ const KEYS: &[(KeyContext, &[&str], Instead)] = &[
         BUILD,
     ),
     (KeyContext::Build, &["ssh", "tags", "cache_to", "no_cache", "pull", "privileged"], BUILD),
+    (KeyContext::Build, &["entitlements", "isolation", "no_cache_filter", "provenance"], BUILD),
+    (KeyContext::Build, &["sbom", "ulimits"], BUILD),
     (
         KeyContext::Resources,
         &["devices"],
@@ -110,15 +112,13 @@ const KEYS: &[(KeyContext, &[&str], Instead)] = &[
             "add them to the nodes as generic resources, and reserve them with `generic_resources`",
         ),
     ),
-    (KeyContext::Port, &["host_ip"], Remove("Swarm publishes the port on all addresses of a node")),
+    (KeyContext::Port, &["host_ip"], Lose("Swarm publishes the port on all addresses of a node")),
     (KeyContext::Port, &["name", "app_protocol"], Remove("it has no effect on the port")),
     (KeyContext::Attachment, &["priority", "gw_priority"], NOTHING),
     (KeyContext::Attachment, &["link_local_ips", "mac_address", "interface_name"], NOTHING),
-    (
-        KeyContext::Network,
-        &["enable_ipv6", "enable_ipv4"],
-        Write("create the network with `docker network create`, and declare it as `external`"),
-    ),
+    (KeyContext::Network, &["enable_ipv6", "enable_ipv4"], OWN_NETWORK),
+    (KeyContext::Ipam, &["options"], OWN_NETWORK),
+    (KeyContext::Subnet, &["gateway", "ip_range", "aux_addresses"], OWN_NETWORK),
     (
         KeyContext::Secret,
         &["environment", "content"],
@@ -131,8 +131,10 @@ const KEYS: &[(KeyContext, &[&str], Instead)] = &[
     ),
 ];
 
+const OWN_NETWORK: Instead =
+    Write("create the network with `docker network create`, and declare it as `external`");
 const CPU: Instead = Write("use `deploy.resources.limits.cpus`");
-const BUILD: Instead = Remove("Swarm does not build images");
+const BUILD: Instead = Lose("Swarm does not build images");
 
 /// Returns the advice for a key, or `None` if the Compose Specification has no such key at `path`.
 pub(super) fn advice(path: &[Segment], key: &str) -> Option<Instead> {
@@ -163,6 +165,8 @@ fn level(path: &[Segment]) -> Option<KeyContext> {
         ["services", _, "ports", "[]"] => KeyContext::Port,
         ["services", _, "networks", _] => KeyContext::Attachment,
         ["networks", _] => KeyContext::Network,
+        ["networks", _, "ipam"] => KeyContext::Ipam,
+        ["networks", _, "ipam", "config", "[]"] => KeyContext::Subnet,
         ["secrets", _] => KeyContext::Secret,
         ["configs", _] => KeyContext::Config,
         _ => return None,
