@@ -42,10 +42,25 @@ const SWITCHES: &[&str] = &["auto", "false", "no", "none", "null", "off", "on", 
 /// The schemes of URLs whose authority is not a host.
 const HOSTLESS: &[&str] = &["azblob", "file", "gs", "npipe", "s3", "s3a", "sqlite", "unix"];
 
+/// The protocols whose URLs start with a host. Other schemes can have a token there, as `prowl://KEY` does.
+const PROTOCOLS: &str = "amqp amqps bolt cassandra clickhouse cockroachdb couchbase couchdb dns elasticsearch \
+    etcd fastcgi fcgi ftp ftps git grpc grpcs h2c http https imap imaps influxdb kafka ldap ldaps mariadb \
+    memcache memcached mongo mongodb mqtt mqtts mssql mysql mysql2 mysqli nats neo4j nfs oracle pgsql plaintext \
+    pop3 pop3s postgis postgres postgresql psql pulsar pyamqp redis rediss rsync rtmp rtmps rtsp sasl sentinel \
+    sftp smb smtp smtps socks4 socks5 socks5h spark sqlserver ssh ssl stomp syslog tcp tcp4 tcp6 thrift tls udp \
+    uwsgi valkey valkeys ws wss";
+
+/// Whether a scheme names a known protocol, also with a driver or a transport, as in `postgresql+asyncpg`.
+fn is_protocol(scheme: &str) -> bool {
+    let is_known = |part: &str| PROTOCOLS.split(' ').any(|it| it.eq_ignore_ascii_case(part));
+    // The scheme of `${SCHEME}://host` is unknown, and empty here.
+    scheme.is_empty() || scheme.split(['+', '-', '_', '.']).any(is_known)
+}
+
 /// Returns the host of the first URL or `host:port` in `text`.
 pub(crate) fn first_host(text: &str) -> Option<&str> {
     let mut all = addresses(text, Expect::Address).into_iter();
-    all.find(|it| !it.is_guess).map(|it| &text[it.host])
+    all.find(|it| !it.is_guess || !it.scheme.is_empty()).map(|it| &text[it.host])
 }
 
 /// Returns the addresses in `text`. Skips hosts that contain an unknown value such as `${NAME}`.
@@ -137,7 +152,7 @@ impl Scanner<'_> {
             let number = port.and_then(|it| it.parse().ok());
             if number.is_some() || port.is_none_or(|it| it.is_empty() || it.starts_with(['$', '{']))
             {
-                self.add(scheme, host, number, at > 0 && port.is_none());
+                self.add(scheme, host, number, at > 0 && port.is_none() || !is_protocol(scheme));
             }
         }
     }
@@ -189,7 +204,9 @@ mod tests {
         for (text, expected) in [
             ("jdbc:postgresql://db:5432/shop?ssl=true", "db:5432"),
             ("mongodb://one:27017,two:27017/shop", "one:27017 two:27017"),
-            ("INSIDE://:9094,OUT_SIDE://broker:19092", "broker:19092"),
+            ("INSIDE://:9094,OUT_SIDE://broker:19092", "broker:19092?"),
+            ("postgresql+asyncpg://db/shop SASL_SSL://broker:9093", "db broker:9093"),
+            ("prowl://5c1e9a7f3b20 pover://user@a1b2c3", "5c1e9a7f3b20? a1b2c3?"),
             (r#"["http://one:9200","http://two:9200"]"#, "one:9200 two:9200"),
             ("https://cdn.example.org/chart@4/index.js", "cdn.example.org"),
             ("postgres://app:${PASSWORD}@db:${PORT}/shop", "db"),
