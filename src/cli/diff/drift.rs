@@ -2,8 +2,7 @@
 //! was deployed from.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
-use std::sync::Arc;
+use std::path::{Path, PathBuf};
 
 use crate::analysis::not_checked::Kind;
 use crate::analysis::outcome::DeploySign;
@@ -16,16 +15,19 @@ use crate::cli::error::Error;
 use crate::cli::troubles::troubles;
 use crate::cluster::running::Running;
 use crate::deploy::drift::{self, Differences};
-use crate::deploy::lookups::Lookups;
+use crate::deploy::earlier::EarlierProject;
 use crate::deploy::{CHANGED_BY_HAND, StackDeploy, Workspace};
 use crate::disk::Disk;
-use crate::disk::revision::{Revision, recent};
+use crate::disk::revision::recent;
 use crate::output::{Drift, DriftExtras, Drifted, Origin, Reviewed, ServiceDrift, StackDrift};
 use crate::project;
 use crate::swarm::convert::NAMESPACE_LABEL;
 
-/// The maximum number of revisions to search for each stack.
+/// The maximum number of revisions to search, of the files of a stack and of the whole repository.
 const REVISIONS: usize = 30;
+
+/// The revisions that were opened, by the root of their repository and their id.
+type Revisions = BTreeMap<(PathBuf, String), Option<EarlierProject>>;
 
 /// Compares each stack with the swarm. Stacks that have files come first, then those that only run.
 /// Returns `None` if the services of the swarm cannot be read.
@@ -36,7 +38,7 @@ pub(super) fn drift(
 ) -> Result<Option<(Drift, DriftExtras)>, Error> {
     let Some(running) = running(pairs) else { return Ok(None) };
     let mut stacks = stacks(&running);
-    let mut found = Vec::new();
+    let (mut found, mut revisions) = (Vec::new(), Revisions::new());
     let mut extras = DriftExtras { troubles: troubles(&running), ..DriftExtras::default() };
     for (old, deploy) in pairs.iter().filter_map(|it| Some((&it.old, it.new.as_ref()?))) {
         let about = deploy.about();
@@ -44,7 +46,7 @@ pub(super) fn drift(
         {
             // The deploy may have had variables that are not set here.
             let deploy = deploy.clone().with_unknown_variables();
-            compared(old, &deploy, &mut extras, args, global)?
+            compared(old, &deploy, &mut extras, &mut revisions, args, global)?
         } else {
             Drifted::NotDeployed(about.files)
         };
@@ -113,6 +115,7 @@ fn compared(
     old: &Old,
     deploy: &StackDeploy,
     extras: &mut DriftExtras,
+    revisions: &mut Revisions,
     args: &Arguments,
     global: &Global,
 ) -> Result<Drifted, Error> {
@@ -125,7 +128,7 @@ fn compared(
     if now.is_empty() {
         return Ok(Drifted::No);
     }
-    let origins = origins(deploy, &now);
+    let origins = origins(deploy, &now, revisions, args, global);
     let service = |(name, keys): (String, Vec<String>)| {
         let origin = origins.get(&name).cloned().unwrap_or_default();
         ServiceDrift { name, keys, origin }
@@ -167,39 +170,79 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
     differences
 }
 
-/// Returns the services and configs that match the files of a revision. A revision with missing or
-/// refused files cannot have been deployed.
-fn matching(deploy: &StackDeploy, revision: Revision) -> Option<BTreeSet<String>> {
-    let deploy = StackDeploy { lookups: Lookups::default(), ..deploy.clone() };
-    let inputs = deploy.read_from(&Workspace::disk().with_files(Arc::new(revision))).ok()?;
+/// Returns the services and configs that match a revision, deployed with its own scripts, variables and
+/// settings. A revision with missing or refused files cannot have been deployed.
+fn matching(
+    deploy: &StackDeploy,
+    revision: &mut EarlierProject,
+    args: &Arguments,
+) -> Option<BTreeSet<String>> {
+    let mut old = revision.versions_of(&mut [deploy.clone()], true).ok()?.pop()??;
+    old.env_files.extend(args.stack.env_files.iter().cloned());
+    let (live, requested_flags) = (deploy.live.clone(), deploy.requested_flags);
+    let old = StackDeploy { requested_flags, live, ..old.without_nodes() }.with_unknown_variables();
+    let inputs = old.read_from(&Workspace::disk().with_files(revision.texts())).ok()?;
     let prepared = prepare(&mut inputs.sources.clone(), inputs.context());
     Some(drift::matching(&prepared.diff()?))
 }
 
-/// Returns, for each differing service, the newest revision whose files match the running service.
-fn origins(deploy: &StackDeploy, now: &Differences) -> BTreeMap<String, Origin> {
+/// Returns the ids and days of the revisions to search, and the origin of a service that matches none.
+fn candidates(deploy: &StackDeploy, root: &Path) -> (Vec<(String, String)>, Origin) {
+    let named = deploy.files.iter().chain(deploy.all_env_files());
+    let mut files: Vec<PathBuf> = named.filter_map(|it| std::path::absolute(it).ok()).collect();
+    let mut revisions = recent(root, &files, REVISIONS).unwrap_or_default();
+    if revisions.is_empty() {
+        return (revisions, Origin::Unknown);
+    }
+    files.extend(deploy.script().map(|it| root.join(it)));
+    if let Ok(mut inputs) = deploy.without_nodes().read() {
+        let stack = inputs.load();
+        files.extend(
+            inputs.object_files(&stack).into_iter().chain(inputs.service_env_files(&stack)),
+        );
+    }
+    files.retain(|it| it.starts_with(root));
+    let of_inputs = recent(root, &files, REVISIONS).unwrap_or_default();
+    let of_repository = recent(root, &[], REVISIONS).unwrap_or_default();
+    // A script can take its variables from any file.
+    let has_all = of_repository.len() < REVISIONS
+        || (1..REVISIONS).contains(&of_inputs.len()) && deploy.method.variables.is_empty();
+    for revision in of_inputs.into_iter().chain(of_repository) {
+        if !revisions.contains(&revision) {
+            revisions.push(revision);
+        }
+    }
+    (revisions, if has_all { Origin::ByHand } else { Origin::NotIn(REVISIONS) })
+}
+
+/// Returns, for each differing service, a revision whose deploy matches the running service.
+fn origins(
+    deploy: &StackDeploy,
+    now: &Differences,
+    revisions: &mut Revisions,
+    args: &Arguments,
+    global: &Global,
+) -> BTreeMap<String, Origin> {
     let mut found = BTreeMap::new();
-    let files = deploy.files.iter().chain(deploy.all_env_files());
-    let files: Vec<PathBuf> = files.filter_map(|it| std::path::absolute(it).ok()).collect();
     let Ok(folder) = deploy.directory() else { return found };
     let root = project::root_of(&folder, &Disk);
-    let revisions = recent(&root, &files, REVISIONS).unwrap_or_default();
-    for (id, day) in &revisions {
+    let (candidates, rest) = candidates(deploy, &root);
+    let settings = global.settings.as_ref().and_then(|it| std::path::absolute(it).ok());
+    for (id, day) in &candidates {
         if found.len() == now.len() {
             break;
         }
-        let Ok(Some(revision)) = Revision::open(&root, id) else { continue };
-        let Some(same) = matching(deploy, revision) else { continue };
+        let revision = revisions
+            .entry((root.clone(), id.clone()))
+            .or_insert_with(|| EarlierProject::open(&root, id, settings.clone()).ok());
+        let Some(same) = revision.as_mut().and_then(|it| matching(deploy, it, args)) else {
+            continue;
+        };
         for name in now.keys().filter(|it| same.contains(*it)) {
             let origin = || Origin::Revision { id: id.clone(), day: day.clone() };
             found.entry(name.clone()).or_insert_with(origin);
         }
     }
-    let rest = match revisions.len() {
-        0 => Origin::Unknown,
-        REVISIONS => Origin::NotIn(REVISIONS),
-        _ => Origin::ByHand,
-    };
     for name in now.keys() {
         found.entry(name.clone()).or_insert_with(|| rest.clone());
     }
