@@ -4,7 +4,7 @@ author: swarm-plan
 branding: { icon: check-circle, color: blue }
 inputs:
   args:
-    description: More arguments of `swarm-plan check`, such as paths or `--nodes nodes.yml`
+    description: More arguments of `swarm-plan check`, such as paths or `--nodes nodes.yml`. Quotes and `*` work as in a shell
     default: ""
   fail-on:
     description: "The lowest severity that makes the job fail: hint, info, warning or error"
@@ -70,11 +70,8 @@ runs:
         SWARM_PLAN_SOURCE: ${{ github.action_path }}
         SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
       run: |
-        read -r -d '' -a args <<< "$SWARM_PLAN_ARGS" || true
-        [ -z "$SWARM_PLAN_FAIL_ON" ] || args+=(--fail-on "$SWARM_PLAN_FAIL_ON")
-        [[ " $SWARM_PLAN_ARGS" == *" --images"* ]] || args+=("--images=${SWARM_PLAN_IMAGES:-false}")
         python=$(command -v python3 || command -v python)
-        check() { "$python" "$SWARM_PLAN_SOURCE/.github/isolated.py" "$SWARM_PLAN_PROGRAM" check "${args[@]}" "$@"; }
+        check() { "$python" "$SWARM_PLAN_SOURCE/.github/isolated.py" "$SWARM_PLAN_PROGRAM" check "$@"; }
         code=0
         check --format github || code=$?
         if [ -n "$SWARM_PLAN_SARIF" ] && [ "$code" -lt 2 ]; then
@@ -95,10 +92,8 @@ runs:
         SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
       run: |
         [ -x "$SWARM_PLAN_PROGRAM" ] || exit 0
-        read -r -d '' -a args <<< "$SWARM_PLAN_ARGS" || true
-        [[ " $SWARM_PLAN_ARGS" == *" --images"* ]] || args+=("--images=${SWARM_PLAN_IMAGES:-false}")
         python=$(command -v python3 || command -v python)
-        "$python" -B "$SWARM_PLAN_SOURCE/.github/changes.py" "$SWARM_PLAN_PROGRAM" "${args[@]}"
+        "$python" -B "$SWARM_PLAN_SOURCE/.github/changes.py" "$SWARM_PLAN_PROGRAM"
     - name: Comment on the pull request
       if: always() && inputs.comment == 'true'
       shell: bash
@@ -106,15 +101,15 @@ runs:
       env:
         SWARM_PLAN_ARGS: ${{ inputs.args }}
         SWARM_PLAN_COMMENT: ${{ inputs.comment }}
+        SWARM_PLAN_FAIL_ON: ${{ inputs.fail-on }}
         SWARM_PLAN_FOLDER: ${{ inputs.working-directory }}
         SWARM_PLAN_IMAGES: ${{ inputs.images }}
+        SWARM_PLAN_MATRIX: ${{ toJSON(matrix) }}
         SWARM_PLAN_PROGRAM: ${{ runner.temp }}/swarm-plan/bin/swarm-plan
         SWARM_PLAN_SOURCE: ${{ github.action_path }}
         SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
         TOKEN: ${{ inputs.token }}
       run: |
         [ "$SWARM_PLAN_COMMENT" = true ] && [ -x "$SWARM_PLAN_PROGRAM" ] || exit 0
-        read -r -d '' -a args <<< "$SWARM_PLAN_ARGS" || true
-        [[ " $SWARM_PLAN_ARGS" == *" --images"* ]] || args+=("--images=${SWARM_PLAN_IMAGES:-false}")
         python=$(command -v python3 || command -v python)
-        "$python" -B "$SWARM_PLAN_SOURCE/.github/comment.py" "$SWARM_PLAN_PROGRAM" "$SWARM_PLAN_FOLDER" "${args[@]}"
+        "$python" -B "$SWARM_PLAN_SOURCE/.github/comment.py" "$SWARM_PLAN_PROGRAM" "$SWARM_PLAN_FOLDER"

@@ -15,7 +15,7 @@ PROJECT = pathlib.Path(__file__).resolve().parent.parent
 workspace, temporary, *given = sys.argv[1:]
 action = yaml.safe_load((PROJECT / "action.yml").read_text())
 values = {f"inputs.{name}": it["default"] for name, it in action["inputs"].items()}
-values |= {"github.action_path": str(PROJECT), "runner.temp": temporary}
+values |= {"github.action_path": str(PROJECT), "runner.temp": temporary, "toJSON(matrix)": "null"}
 for it in given:
     name, value = it.split("=", 1)
     values[f"inputs.{name}"] = value

@@ -8,13 +8,17 @@ import os
 import subprocess
 import sys
 
-from isolated import environment
+from isolated import arguments, environment
 
 # The options of `check` that take a value, and those that `diff` has too.
-WITH_VALUE = {"--baseline", "--color", "--fail-on", "--format", "--ignore", "--preset", "--select", "--show"}
+WITH_VALUE = {"--baseline", "--color", "--context", "--fail-on", "--format", "-H", "--host", "--ignore", "--preset",
+              "--select", "--show"}
 SHARED_WITH_VALUE = {"-c", "--compose-file", "-s", "--stack", "-n", "--nodes", "--env-file", "--settings", "--docker",
                      "--resolve-image"}
 SHARED = SHARED_WITH_VALUE | {"--images", "--prune", "--strict", "--with-registry-auth"}
+
+NOT_CHECKED_OUT = ("swarm-plan has not checked this pull request: `pull_request_target` checks out the base branch. "
+                   "Use `on: pull_request`, or check out the head of the pull request.")
 
 
 def git(*args):
@@ -30,16 +34,38 @@ def pull_request():
         return json.load(event).get("pull_request")
 
 
+def head_and_parents():
+    """Returns the commit that is checked out, and its parents. A shallow clone need not have them."""
+    header = (git("cat-file", "-p", "HEAD") or "").partition("\n\n")[0]
+    return (git("rev-parse", "HEAD") or "").strip(), [it[7:] for it in header.splitlines() if it.startswith("parent ")]
+
+
+def is_checked_out(pull):
+    """Returns whether the checkout has the changes of the pull request."""
+    if os.environ.get("GITHUB_EVENT_NAME") != "pull_request_target":
+        return True
+    head, parents = head_and_parents()
+    return pull["head"]["sha"] in [head, *parents]
+
+
+def fetch(*args):
+    return git("fetch", "--quiet", "--no-tags", *args) is not None
+
+
 def base(pull):
-    """Returns the commit to compare with, fetching it if necessary, or None if it cannot be fetched."""
-    commit = pull["base"]["sha"]
-    if git("rev-parse", "HEAD") == os.environ.get("GITHUB_SHA", "") + "\n":
-        # GitHub checks out a merge commit, whose first parent is the current tip of the base branch.
-        parents = [it[7:] for it in (git("cat-file", "-p", "HEAD") or "").splitlines() if it.startswith("parent ")]
-        commit = parents[0] if len(parents) == 2 else commit
-    if git("cat-file", "-e", commit) is None and git("fetch", "--quiet", "--no-tags", "--depth=1", "origin", commit) is None:
-        return None
-    return commit
+    """Returns the commit that the changes start from, fetching it if necessary, or None if it cannot be fetched."""
+    (head, parents), own, commit = head_and_parents(), pull.get("head", {}).get("sha"), pull["base"]["sha"]
+    is_of_event = head == os.environ.get("GITHUB_SHA") and head != own
+    if len(parents) == 2 and (is_of_event or parents[1] == own):
+        # GitHub's merge commit, whose first parent is the current tip of the base branch.
+        has_parent = git("cat-file", "-e", parents[0]) is not None or fetch("--depth=1", "origin", parents[0])
+        return parents[0] if has_parent else None
+    # What the base branch has gained since the merge base is no change of the pull request.
+    if git("rev-parse", "--is-shallow-repository") == "true\n":
+        fetch("--unshallow", "origin", commit, head)
+    elif git("cat-file", "-e", commit) is None:
+        fetch("origin", commit)
+    return (git("merge-base", commit, "HEAD") or "").strip() or None
 
 
 def diff_commands(commit, args):
@@ -50,7 +76,7 @@ def diff_commands(commit, args):
             paths.append([word])
             continue
         value = [next(words, "")] if word in WITH_VALUE | SHARED_WITH_VALUE else []
-        if word.partition("=")[0] in SHARED:
+        if word.partition("=")[0] in SHARED or word[:2] in SHARED:
             options += [word, *value]
     return [["diff", "--git", commit, "--changed", *options, *path] for path in paths or [[]]]
 
@@ -60,7 +86,10 @@ def main():
     pull = pull_request()
     if not pull:
         return 0
-    commit = base(pull)
+    if not is_checked_out(pull):
+        print(f"::error::{NOT_CHECKED_OUT}")
+        return 2
+    args, commit = arguments(args), base(pull)
     if not commit:
         print("::warning::swarm-plan cannot fetch the base of the pull request, so its changes were not checked")
         return 0

@@ -5,6 +5,7 @@ Usage: comment.py SWARM-PLAN FOLDER [ARGUMENTS OF CHECK...], in a GitHub Actions
 distinguishes the comments of different steps. If the comment cannot be posted, the job summary explains why.
 That is not the pull request's fault, so it does not fail the job.
 """
+import hashlib
 import json
 import os
 import re
@@ -14,8 +15,8 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-from changes import base, diff_commands, pull_request
-from isolated import environment
+from changes import NOT_CHECKED_OUT, base, diff_commands, is_checked_out, pull_request
+from isolated import arguments, environment, written_arguments
 
 MOST = 65_000  # GitHub limits a comment to 65,536 characters.
 API = os.environ.get("GITHUB_API_URL", "https://api.github.com")
@@ -86,12 +87,23 @@ def write(number, mark, text):
     return call("POST", f"issues/{number}/comments", text)
 
 
+def mark_of(folder, args):
+    """Returns the first line of the comment, which tells it from those of other jobs and other arguments."""
+    job = [os.environ.get(it, "") for it in ("GITHUB_WORKFLOW", "GITHUB_JOB", "SWARM_PLAN_MATRIX")]
+    identity = [*job, *written_arguments(), *args]
+    digest = " " + hashlib.sha256(json.dumps(identity).encode()).hexdigest()[:12] if any(identity) else ""
+    # The directory name is percent-encoded so that it cannot close the HTML comment.
+    return f"<!-- swarm-plan {urllib.parse.quote(folder)}{digest} -->\n"
+
+
 def main():
     program, folder, *args = sys.argv[1:]
     pull = pull_request()
     if not pull:
         return tell("swarm-plan writes its comment only in workflows `on: pull_request`.")
-    commit = base(pull)
+    if not is_checked_out(pull):
+        return tell(NOT_CHECKED_OUT)
+    mark, args, commit = mark_of(folder, args), arguments(args), base(pull)
     changes = [report(program, "Changes", *it) for it in (diff_commands(commit, args) if commit else [])]
     code, title, check = report(program, "Check", "check", *args)
     parts = under_one_verdict([*changes, (code, title, check)])
@@ -102,8 +114,6 @@ def main():
         # Warnings that the pull request does not add are not its verdict.
         short = re.sub(r"\A### \S+ ", f"**{title}:** ", collapsed(check))
         parts = [*under_one_verdict(changes), short]
-    # The directory name is percent-encoded so that it cannot close the HTML comment.
-    mark = f"<!-- swarm-plan {urllib.parse.quote(folder)} -->\n"
     try:
         write(pull["number"], mark, mark + fitting(parts))
     except urllib.error.HTTPError as error:

@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 """Runs swarm-plan without the variables of the job, which a pull request could put into a stack file.
 
-Usage: isolated.py SWARM-PLAN [ARGUMENTS...]. SWARM_PLAN_VARIABLES lists the variables of the stack: each line is
-`NAME=value`, or names whose values come from the environment.
+Usage: isolated.py SWARM-PLAN COMMAND [ARGUMENTS...]. The inputs of the action add arguments. SWARM_PLAN_VARIABLES lists
+the variables of the stack: each line is `NAME=value`, or names whose values come from the environment.
 """
+import glob
 import os
 import re
+import shlex
 import subprocess
 import sys
 
@@ -30,5 +32,32 @@ def environment():
     return {name: os.environ[name] for name in names if name in os.environ} | values
 
 
+def written_arguments():
+    """Returns the words of the input `args`, with the quotes of a shell. Exits if a quote is not closed."""
+    try:
+        return shlex.split(os.environ.get("SWARM_PLAN_ARGS", ""))
+    except ValueError as error:
+        print(f"::error::the input 'args' of swarm-plan cannot be read: {str(error).lower()}")
+        sys.exit(2)
+
+
+def expanded(word):
+    """Returns the paths that a pattern matches, or else the word itself."""
+    paths = [] if word.startswith("-") or os.path.lexists(word) else sorted(glob.glob(word, recursive=True))
+    # A pull request can name a file like an option.
+    return [f"./{it}" if it.startswith("-") else it for it in paths] or [word]
+
+
+def arguments(more):
+    """Returns the arguments of `check` that the inputs of the action ask for, followed by `more`."""
+    args = [it for word in written_arguments() for it in expanded(word)]
+    given = {it.partition("=")[0] for it in [*args, *more]}
+    if "--fail-on" not in given and os.environ.get("SWARM_PLAN_FAIL_ON"):
+        args += ["--fail-on", os.environ["SWARM_PLAN_FAIL_ON"]]
+    if "--images" not in given:
+        args.append(f"--images={os.environ.get('SWARM_PLAN_IMAGES') or 'false'}")
+    return [*args, *more]
+
+
 if __name__ == "__main__":
-    sys.exit(subprocess.run(sys.argv[1:], env=environment()).returncode)
+    sys.exit(subprocess.run([*sys.argv[1:3], *arguments(sys.argv[3:])], env=environment()).returncode)

@@ -115,6 +115,40 @@ impl Job {
     }
 
     fn run(&self) -> Output {
+        self.run_with(&[])
+    }
+
+    /// Runs a shell script with Git in the checkout, and returns its output.
+    fn git(&self, script: &str) -> String {
+        let mut shell = Command::new("sh");
+        for role in ["AUTHOR", "COMMITTER"] {
+            shell.env(format!("GIT_{role}_NAME"), "a");
+            shell.env(format!("GIT_{role}_EMAIL"), "a@example.com");
+        }
+        let done = shell.args(["-ec", script]).current_dir(self.folder.path()).output().unwrap();
+        assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
+        String::from_utf8(done.stdout).unwrap().trim().to_owned()
+    }
+
+    /// Makes the event name these revisions.
+    fn set_event(&self, base: &str, head: &str) {
+        let [base, head] = [base, head].map(|it| self.git(&format!("git rev-parse {it}")));
+        let pull = json!({ "number": 7, "base": { "sha": base }, "head": { "sha": head } });
+        let event = json!({ "pull_request": pull });
+        fs::write(self.path(".git/event.json"), event.to_string()).unwrap();
+    }
+
+    /// Runs the comparison with the base in a directory, and returns its exit code and its output.
+    fn compare(&self, folder: &str, variables: &[(&str, &str)]) -> (i32, String) {
+        let mut python = Command::new("python3");
+        python.arg("-B").arg(root().join(".github/changes.py"));
+        python.arg(env!("CARGO_BIN_EXE_swarm-plan")).current_dir(self.path(folder));
+        python.env("GITHUB_EVENT_PATH", self.path(".git/event.json"));
+        let done = python.envs(variables.iter().copied()).output().unwrap();
+        (done.status.code().unwrap(), String::from_utf8(done.stdout).unwrap())
+    }
+
+    fn run_with(&self, variables: &[(&str, &str)]) -> Output {
         let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan"));
         let mut python = Command::new("python3");
         python.arg("-B").envs(VARIABLES);
@@ -126,9 +160,12 @@ impl Job {
         python.env("GITHUB_REPOSITORY", "shop/deploy").env("GITHUB_SHA", "");
         python.env("GITHUB_EVENT_PATH", self.path(".git/event.json"));
         python.env("GITHUB_STEP_SUMMARY", self.path(".git/summary.md"));
-        for name in ["http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"] {
+        for name in
+            ["http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY", "GITHUB_WORKFLOW", "GITHUB_JOB"]
+        {
             python.env_remove(name);
         }
+        python.envs(variables.iter().copied());
         let done = python.stdin(Stdio::null()).output().unwrap();
         assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
         done
@@ -314,4 +351,84 @@ fn a_change_that_docker_refuses_fails_the_job_and_opens_the_comment() {
     let comment = job.comments().remove(0);
     assert!(comment.lines().nth(1).unwrap().starts_with("### ❌"), "{comment}");
     assert!(comment.contains("**Check:** ") && !comment.contains('✅'), "{comment}");
+}
+
+#[test]
+fn each_job_and_set_of_arguments_has_its_own_comment() {
+    let job = Job::new();
+    let steps = [
+        ("GITHUB_JOB", "staging"),
+        ("GITHUB_JOB", "production"),
+        ("SWARM_PLAN_MATRIX", "{\"site\": \"east\"}"),
+        ("SWARM_PLAN_ARGS", "stack.yml"),
+        ("SWARM_PLAN_ARGS", "stack.yml --strict"),
+    ];
+    for step in steps.iter().chain(&steps) {
+        job.run_with(&[*step]);
+    }
+    assert_eq!(job.comments().len(), steps.len());
+}
+
+/// Returns a job whose branch `docs` only adds a file, while `base` has made a service global.
+fn diverged() -> Job {
+    let job = Job::new();
+    job.git("git branch -m base; git branch docs");
+    let global = STACK.replace("1.26\"", "1.26\", deploy: {mode: global}");
+    fs::write(job.path("stack.yml"), global).unwrap();
+    job.git("git commit -qam global; git checkout -q docs; echo a > README");
+    job.git("git add README; git commit -qm docs");
+    job.set_event("base", "docs");
+    job
+}
+
+#[test]
+fn changes_of_the_base_branch_are_not_those_of_the_pull_request() {
+    let job = diverged();
+    job.git("git clone -q --depth 1 --branch docs \"file://$PWD\" .git/shallow");
+    for folder in [".", ".git/shallow"] {
+        let (code, output) = job.compare(folder, &[]);
+        assert!(code == 0 && output.contains("::stop-commands::"), "{folder}: {output}");
+    }
+    fs::write(job.path("stack.yml"), STACK.replace("api:1\"", "api:1\", deploy: {mode: global}"))
+        .unwrap();
+    assert_eq!(job.compare(".", &[]).0, 1);
+}
+
+#[test]
+fn pull_request_target_is_refused_unless_the_pull_request_is_checked_out() {
+    let job = diverged();
+    // The base ends with the merge of an earlier pull request.
+    job.git("git checkout -q -b earlier base; git commit -q --allow-empty -m earlier");
+    job.git("git checkout -q base; git merge -q --no-ff -m merge earlier");
+    job.set_event("base", "docs");
+    let tip = job.git("git rev-parse base");
+    let event = [("GITHUB_EVENT_NAME", "pull_request_target"), ("GITHUB_SHA", &tip)];
+    let (code, output) = job.compare(".", &event);
+    assert!(code == 2 && output.starts_with("::error::swarm-plan has not checked"), "{output}");
+    job.run_with(&event);
+    assert!(job.comments().is_empty());
+    for checkout in
+        ["git checkout -q docs", "git checkout -q --detach base; git merge -q -m merge docs"]
+    {
+        job.git(checkout);
+        let (code, output) = job.compare(".", &event);
+        assert!(code == 0 && output.contains("::stop-commands::"), "{checkout}: {output}");
+    }
+}
+
+#[test]
+fn arguments_can_have_quotes_and_patterns() {
+    let action = ci_file("action.yml");
+    let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
+    let script = format!("touch a.yml ./--fix.yml\n{}", script(steps[1].get("run").unwrap()));
+    let calls = calls("bash", &script, &[("SWARM_PLAN_ARGS", "*.yml\n-s 'shop'")]);
+    assert!(calls.starts_with("check ./--fix.yml a.yml -s shop --images=false "), "{calls}");
+
+    let job = Job::new();
+    fs::write(job.path("my nodes.yml"), "nodes: {m1: {role: manager}}\n").unwrap();
+    fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
+    job.run_with(&[("SWARM_PLAN_ARGS", "st*.yml --nodes \"my nodes.yml\"")]);
+    assert!(job.comments()[0].contains("1 service restarts"), "{:?}", job.comments());
+    let (code, output) = job.compare(".", &[("SWARM_PLAN_ARGS", "'stack.yml")]);
+    assert!(code == 2 && output.contains("no closing quotation"), "{output}");
 }
