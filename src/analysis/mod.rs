@@ -22,6 +22,7 @@ mod suppressions;
 pub(crate) mod swarm;
 mod tool_findings;
 mod unparsed;
+pub(crate) mod waiting;
 
 pub(crate) use contents::Contents;
 pub(crate) use judge::{PlanRequest, Scope, judge};

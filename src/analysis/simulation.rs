@@ -184,6 +184,11 @@ impl Simulation {
         self.input.cluster.nodes.len().saturating_mul(services)
     }
 
+    /// What the specs of the stacks cannot say.
+    pub(crate) fn facts(&self) -> &SpecFacts {
+        &self.input.facts
+    }
+
     /// Returns a message if a plan would have too many tasks to fit in memory.
     pub(crate) fn excess(&self) -> Option<String> {
         plan::too_many_tasks(self.input.stacks().specs(), &self.input.cluster)

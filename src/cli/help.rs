@@ -130,7 +130,7 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("As in docker stack deploy", &["prune", "resolve-image", "with-registry-auth"]),
     ("Compare with", &["git", "snapshot", "check"]),
     ("Swarm", &["nodes", "live", "host", "context", "images"]),
-    ("Simulation", &["down", "drain", "add", "assume"]),
+    ("Simulation", &["down", "drain", "maintenance", "add", "assume"]),
     ("Rules", &["select", "ignore", "preset", "fail-on", "baseline"]),
     ("Fixes", &["fix", "unsafe-fixes", "diff"]),
     ("Firewall", &["as", "clients"]),

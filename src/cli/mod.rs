@@ -17,6 +17,7 @@ mod help;
 mod init;
 mod live;
 mod lsp;
+mod maintenance;
 mod nodes;
 mod outcome;
 mod plan;

@@ -16,7 +16,7 @@ use crate::cli::running_stacks;
 use crate::cli::swarm::Joining;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
-use crate::cli::{choose, swarm};
+use crate::cli::{choose, maintenance, swarm};
 use crate::cluster::Cluster;
 use crate::deploy::lookups;
 use crate::output::views::planned::Deploys;
@@ -49,6 +49,9 @@ pub(super) struct Arguments {
     /// Show what happens if this node is drained after the deploy
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     pub drain: Vec<String>,
+    /// Show the steps that drain, reboot and restore each node in turn
+    #[arg(long, conflicts_with_all = ["down", "drain", "show"])]
+    pub maintenance: bool,
     /// Add nodes before the deploy, such as `2x4cpu8GiB,storage=ssd`
     #[arg(long, value_name = "SPEC")]
     pub add: Vec<String>,
@@ -181,7 +184,7 @@ fn of_swarm(
     let succeeds = sign < DeploySign::Fails;
     let format = PlanFormat::from(args.format);
     let is_brief = global.quiet && format == PlanFormat::Human;
-    if !(is_brief && succeeds) {
+    if args.maintenance || !(is_brief && succeeds) {
         let all = if global.verbose { &[Section::All][..] } else { &[] };
         let sections = args.show.iter().chain(all).flat_map(|it| it.shown()).copied().collect();
         if stacks.len() == 1 {
@@ -208,6 +211,19 @@ fn of_swarm(
                 .collect::<Vec<_>>(),
             connections: &planned.connections,
         };
+        if args.maintenance {
+            let report = maintenance::report(
+                &plan,
+                planned.swarm.whole().facts(),
+                extras,
+                &args.live,
+                format,
+            )?;
+            if !(is_brief && report.succeeds()) {
+                report.write(format, width, out)?;
+            }
+            return Ok(report.succeeds());
+        }
         format.write_with(&plan, &PlanView { sections, width }, Some(extras), out)?;
     }
     Ok(succeeds)

@@ -23,6 +23,11 @@ const SCHEMAS: &[(&str, &str, &str)] = &[
     ("diff", "what `diff --format json` prints", include_str!("../../schemas/diff.schema.json")),
     ("diffs", "the same over several stacks", include_str!("../../schemas/diffs.schema.json")),
     (
+        "maintenance",
+        "what `plan --maintenance --format json` prints",
+        include_str!("../../schemas/maintenance.schema.json"),
+    ),
+    (
         "nodes",
         "the inventory of a swarm, `nodes.yml`",
         include_str!("../../schemas/nodes.schema.json"),
@@ -56,7 +61,7 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
     let out = terminal.out();
     let Some(wanted) = &args.name else {
         for (name, what, _) in SCHEMAS {
-            writeln!(out, "{name:10}  {what}")?;
+            writeln!(out, "{name:11}  {what}")?;
         }
         return Ok(Outcome::Clean);
     };

@@ -6,12 +6,17 @@ use std::io;
 use serde::Serialize;
 
 use crate::explain::explain;
-use crate::output::plan::{Page, time};
+use crate::output::plan::{NodeRefusal, Page, time};
+use crate::output::text::column;
 use crate::output::watch::without_secrets;
+use crate::output::watch_release::Release;
 use crate::watch::{Cause, Details, HealthFailure, Progress};
 
 /// An error with more characters than this is printed in full only once.
 const LONG_ERROR: usize = 100;
+
+/// The number of groups of nodes whose reasons are printed for a pending task.
+const MAX_REFUSALS: usize = 8;
 
 /// The step of a suggested `start_period`, in milliseconds.
 const MINUTE: u64 = 60_000;
@@ -21,6 +26,11 @@ const MINUTE: u64 = 60_000;
 pub(crate) struct Evidence {
     /// The latest details of each service, by name.
     pub(crate) details: BTreeMap<String, Details>,
+    /// The latest state of all followed services.
+    pub(crate) progress: Vec<Progress>,
+    /// Why the nodes refuse the pending tasks, by service.
+    pub(crate) refusals: BTreeMap<String, Vec<NodeRefusal>>,
+    pub(crate) release: Release,
     pub(crate) logs: Vec<TaskLog>,
     /// The options with which `diff` finds the stack files, quoted for a shell.
     pub(crate) file_options: Vec<String>,
@@ -35,7 +45,7 @@ pub(crate) struct TaskLog {
     pub(crate) task: String,
     /// The last lines, without secrets.
     pub(crate) lines: Vec<String>,
-    /// The reason why the log could not be read, or null.
+    /// The reason why the log could not be read in full, or null.
     pub(crate) problem: Option<String>,
 }
 
@@ -123,7 +133,25 @@ pub(crate) fn abbreviated(line: &str, progress: &Progress) -> String {
 
 /// Writes the explanations, and then the logs.
 pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) -> io::Result<()> {
-    for Diagnosis { services, means, why, remedy } in diagnoses(failed, evidence) {
+    for (service, refusals) in &evidence.refusals {
+        page.blank()?;
+        page.line(0, &format!("No node takes the pending task of {service}:"))?;
+        let rows =
+            refusals.iter().take(MAX_REFUSALS).map(|it| (column(&it.nodes), it.text.clone()));
+        page.items(2, &rows.collect::<Vec<_>>(), 30)?;
+        if refusals.len() > MAX_REFUSALS {
+            page.line(2, "and more (--format json)")?;
+        }
+    }
+    if !evidence.refusals.is_empty() {
+        page.line(0, "`swarm-plan plan --live` suggests fixes.")?;
+    }
+    // The reasons of the nodes replace the list of all possible causes.
+    let unexplained =
+        failed.iter().copied().filter(|it| !evidence.refusals.contains_key(&it.service));
+    for Diagnosis { services, means, why, remedy } in
+        diagnoses(&unexplained.collect::<Vec<_>>(), evidence)
+    {
         page.blank()?;
         let subject =
             if failed.len() > 1 { format!("{}: ", services.join(", ")) } else { String::new() };
@@ -134,7 +162,8 @@ pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) 
         page.blank()?;
         match problem {
             Some(problem) => {
-                page.line(0, &format!("The log of {task} was not read: {problem}."))?;
+                let part = if lines.is_empty() { "" } else { " in full" };
+                page.line(0, &format!("The log of {task} was not read{part}: {problem}."))?;
             }
             None if lines.is_empty() => page.line(0, &format!("The log of {task} is empty."))?,
             None => page.line(0, &format!("The log of {task} ends with:"))?,

@@ -38,6 +38,7 @@ mod uri;
 pub(crate) mod views;
 mod watch;
 mod watch_note;
+mod watch_release;
 mod xml;
 
 use std::borrow::Cow;
@@ -67,7 +68,7 @@ pub use drift::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 pub use fingerprint::Prints;
 pub(crate) use mask::hidden_in_settings;
 pub use mask::masked;
-pub(crate) use plan::PlanExtras;
+pub(crate) use plan::{MaintenanceReport, NodeRefusal, PlanExtras, node_refusals};
 pub use plan::{PlanFormat, PlanSection, PlanView, write_nodes};
 pub use ports::{Clients, Firewall, Peers, PortsFormat, PortsView};
 pub(crate) use service_note::missing_tasks;
@@ -77,6 +78,7 @@ pub use unused::UnusedReport;
 pub(crate) use watch::without_secrets as masked_task_error;
 pub use watch::{WatchEnd, WatchView};
 pub(crate) use watch_note::WatchNote;
+pub(crate) use watch_release::Release;
 
 /// Returns a path with `/` as separator, relative to `folder` if it is inside that directory.
 pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {

@@ -11,12 +11,13 @@ use termcolor::WriteColor;
 use crate::cluster::hide;
 use crate::output::diagnosis::{self, Diagnosis, Evidence, TaskLog, has_log, long_error};
 use crate::output::escaped;
-use crate::output::plan::{Page, time};
+use crate::output::plan::{NodeRefusal, Page, time};
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::output::watch_note::WatchNote;
+use crate::output::watch_release::{LastState, versions};
 use crate::plural::count;
 use crate::value::shell;
 use crate::watch::{Cause, Details, Progress, Stall, State};
@@ -45,7 +46,10 @@ impl WatchEnd {
     /// Returns the services that did not converge.
     pub(crate) fn unconverged(&self) -> Vec<&Progress> {
         match self {
-            Self::Failed(all) => all.iter().filter(|it| it.state.is_bad()).collect(),
+            Self::Failed(all) => all
+                .iter()
+                .filter(|it| it.state.is_bad() || it.state == State::RollingBack)
+                .collect(),
             Self::TimedOut(all) => {
                 all.iter().filter(|it| it.state.is_bad() || !it.state.is_final()).collect()
             }
@@ -173,6 +177,12 @@ struct EndEvent<'a> {
     /// With `--logs`, the log of one failed task for each service whose program ran.
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     logs: &'a [TaskLog],
+    /// The last state of each service that the deploy changed, or that did not converge.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    states: Vec<LastState<'a>>,
+    /// Why the nodes refuse the pending tasks, by service.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    refusals: &'a BTreeMap<String, Vec<NodeRefusal>>,
     /// Remarks on a deploy whose services all run, such as a task that moved away from its volume.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     notes: Vec<String>,
@@ -365,16 +375,25 @@ impl WatchView {
             differences,
             explanations: diagnosis::diagnoses(&end.unconverged(), evidence),
             logs: &evidence.logs,
+            states: evidence.last_states(),
+            refusals: &evidence.refusals,
             notes: notes.iter().map(|it| it.text(&self.nodes)).collect(),
         };
         writeln!(out, "{}", serde_json::to_string(&event)?)
     }
 
-    /// Describes each service. A long error that several of them have is printed for the first.
-    fn rows(&self, services: &[&Progress], evidence: &Evidence) -> Vec<(String, String)> {
+    /// Describes the services that failed, those that are still updating, and those that are done. A long
+    /// error that several of them have is printed for the first.
+    fn rows(&self, failed: &[&Progress], evidence: &Evidence) -> Vec<(String, String)> {
+        let is_busy = |it: &&Progress| !it.state.is_final() && !failed.contains(it);
+        let busy = evidence.progress.iter().filter(is_busy).map(|it| ("still updating: ", it));
+        let done = evidence.done().into_iter().map(|it| ("done: ", it));
         let mut first_with = BTreeMap::new();
-        let row = |it: &&Progress| {
-            let mut text = self.describe(it, evidence.details.get(&it.service));
+        let row = |(label, it): (&str, &Progress)| {
+            let details = evidence.details.get(&it.service);
+            let version =
+                details.and_then(versions).map(|it| format!("; {it}")).unwrap_or_default();
+            let mut text = format!("{label}{}{version}", self.describe(it, details));
             if let Some(error) = long_error(it) {
                 let first = first_with.entry(error.clone()).or_insert_with(|| it.service.clone());
                 if *first != it.service {
@@ -383,7 +402,7 @@ impl WatchView {
             }
             (it.service.clone(), text)
         };
-        services.iter().map(row).collect()
+        failed.iter().map(|it| ("", *it)).chain(busy).chain(done).map(row).collect()
     }
 
     /// Writes the verdict as text, in lines of `width` columns.
@@ -411,7 +430,8 @@ impl WatchView {
         let (name, took) = (&self.name, time(now / 1000 * 1000));
         let good = |page: &mut Page, text: &str| {
             page.verdict(WatchNote::sign(notes), text)?;
-            notes.iter().try_for_each(|it| page.line(2, &it.text(&self.nodes)))
+            notes.iter().try_for_each(|it| page.line(2, &it.text(&self.nodes)))?;
+            page.items(2, &self.rows(&[], evidence), usize::MAX)
         };
         match end {
             WatchEnd::AsDeclared { with_networks } => {
@@ -426,6 +446,7 @@ impl WatchView {
             WatchEnd::Differs(them) => {
                 let text = format!("{name}: all services run, but not as the files say");
                 page.verdict(Sign::Fails, &text)?;
+                page.items(2, &self.rows(&[], evidence), usize::MAX)?;
                 page.blank()?;
                 let line = |(name, keys): (&String, &Vec<String>)| {
                     let text =
@@ -460,6 +481,7 @@ impl WatchView {
                 page.blank()?;
                 page.items(0, &self.rows(&unconverged, evidence), usize::MAX)?;
                 diagnosis::write(&unconverged, evidence, page)?;
+                evidence.write_ways_out(page)?;
                 let Some(first) = unconverged.iter().find(|it| it.state != State::Removed) else {
                     return Ok(());
                 };

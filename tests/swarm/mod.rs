@@ -16,6 +16,7 @@ mod images;
 mod inventory;
 mod live;
 mod loss;
+mod maintenance;
 mod marked;
 mod mutants;
 mod names;

@@ -227,3 +227,26 @@ fn watch_reports_the_result_of_each_deploy_in_time() {
     swarm.reset();
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn watch_waits_for_a_starting_task_to_free_its_port() {
+    let (swarm, folder) = (Swarm::of_the_lab(), tempfile::tempdir().unwrap());
+    let file = folder.path().join("stack.yml");
+    let with_check = |check: &str| {
+        let more = format!(
+            "    command: [sleep, \"100000\"]\n    ports: [{{target: 80, published: 8081, mode: host}}]\n    \
+             healthcheck: {{test: [CMD, \"{check}\"], interval: 2s, start_period: 2m}}\n"
+        );
+        stack("lab/busybox:1", "placement: {constraints: [node.hostname == n1]}", &more)
+    };
+    let row = DeployCase { name: "repair", old: None, new: with_check("true"), state: "converged" };
+    std::fs::write(&file, with_check("false")).unwrap();
+    swarm.deploy(row.name, &file).unwrap();
+    swarm.quiet(|it| it.state == "starting", Duration::from_secs(2));
+    std::fs::write(&file, &row.new).unwrap();
+    let host = format!("unix://{}", swarm.socket("n1").display());
+    let (events, code, _) = watched(&row, &file, &host, &host);
+    assert_eq!(code, Some(0), "{events:#?}");
+    swarm.reset();
+}

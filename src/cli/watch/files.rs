@@ -1,6 +1,7 @@
 //! Uses the stack files of a watched deploy to estimate its duration and to verify its result.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use crate::analysis::{PlanRequest, Scope, judge, prepare};
 use crate::cli::args::Global;
@@ -8,7 +9,8 @@ use crate::cli::error::Error;
 use crate::cli::swarm_args::Engine;
 use crate::cli::{live, refusal};
 use crate::deploy::drift::{self, Differences};
-use crate::deploy::{Inputs, StackDeploy};
+use crate::deploy::{Inputs, LiveSwarm, StackDeploy};
+use crate::disk::clean;
 use crate::plan::Assumptions;
 use crate::plan::diff::{Change, Remark};
 
@@ -24,6 +26,19 @@ pub(super) struct Match {
     pub sees_networks: bool,
 }
 
+/// Returns the content of the secret files of a deploy, as far as they can be read here.
+pub(super) fn secret_contents(deploy: &StackDeploy) -> Vec<String> {
+    let Ok(mut inputs) = deploy.without_nodes().with_unknown_variables().read() else {
+        return Vec::new();
+    };
+    let stack = inputs.load();
+    let files = stack.secrets.iter().filter_map(|it| it.value.file.as_ref());
+    let directory = inputs.working_dir.join(&stack.working_dir);
+    let contents =
+        files.filter_map(|it| inputs.disk.0.read(&clean(&directory.join(&it.value))).ok());
+    contents.map(|it| String::from_utf8_lossy(&it).into_owned()).collect()
+}
+
 impl DeclaredState {
     /// Reads the stack files and queries the swarm. Returns `None` if the swarm's inventory is invalid.
     pub(super) fn read(
@@ -31,7 +46,10 @@ impl DeclaredState {
         engine: &Engine,
         global: &Global,
     ) -> Result<Option<Self>, Error> {
-        let live = live::asked_for(true, engine, global)?;
+        // The same swarm as for `diff --live`, so that both find the same differences.
+        let mut snapshot = live::snapshot(engine, global)?.without_secrets();
+        snapshot.sort();
+        let live = Some(Arc::new(LiveSwarm::as_snapshot(&snapshot)));
         // The deploy may have had variables that are not set here. Treat their values as unknown,
         // so that they do not count as differences.
         let inputs =

@@ -12,7 +12,10 @@ use crate::cli::watch::show::ProgressPrinter;
 use crate::engine::{List, Session, Target};
 use crate::output::{Evidence, TaskLog, WatchEnd, has_log};
 use crate::plan::moved::{MovedTask, moved_tasks};
-use crate::watch::{Answers, Context, Details, Progress, Service, State, Task, Watch, log_lines};
+use crate::watch::{
+    Answers, Context, Details, Log, LogSecrets, Progress, Service, State, Task, Watch,
+    unreadable_driver,
+};
 
 /// The time between two polls.
 const INTERVAL: Duration = Duration::from_millis(500);
@@ -21,7 +24,10 @@ const INTERVAL: Duration = Duration::from_millis(500);
 const NODE_INTERVAL: Duration = Duration::from_secs(2);
 
 /// How long the other services are followed after one has failed. They can fail for the same reason.
-const GRACE: Duration = Duration::from_secs(2);
+const GRACE: Duration = Duration::from_secs(8);
+
+/// Like [`GRACE`], while Swarm rolls a service back. Its result decides how to undo the deploy.
+const ROLLBACK_GRACE: Duration = Duration::from_secs(60);
 
 /// How long a manager may fail to respond before a notice is printed.
 const SILENCE_NOTICE: Duration = Duration::from_secs(3);
@@ -64,7 +70,10 @@ pub(super) fn follow(
                 let has_failure = latest.iter().any(|it| it.state.is_bad());
                 failed_at = if has_failure { failed_at.or(Some(now)) } else { None };
                 let is_over = latest.iter().all(|it| it.state.is_final());
-                if failed_at.is_some_and(|it| is_over || now.saturating_sub(it) >= GRACE) {
+                let is_rolling_back = latest.iter().any(|it| it.state == State::RollingBack);
+                let grace = if is_rolling_back { ROLLBACK_GRACE } else { GRACE };
+                if failed_at.is_some_and(|it| is_over || is_late || now.saturating_sub(it) >= grace)
+                {
                     return Ok((WatchEnd::Failed(latest), now));
                 }
                 if timeout.is_none() && is_hopeless(&reports) {
@@ -106,8 +115,10 @@ pub(super) struct Manager<'a> {
     /// Host names by node id. Empty if access to the nodes is forbidden.
     node_names: BTreeMap<String, String>,
     nodes_read_at: Option<Instant>,
-    /// The followed services, with the secrets that their logs must not show.
-    followed: Vec<Value>,
+    /// All specs that each followed service had, by its name. Its log must not show their secrets.
+    specs: BTreeMap<String, Vec<Value>>,
+    /// The tasks of the latest response.
+    tasks: Vec<Value>,
 }
 
 impl<'a> Manager<'a> {
@@ -119,7 +130,8 @@ impl<'a> Manager<'a> {
             context,
             node_names: BTreeMap::new(),
             nodes_read_at: None,
-            followed: Vec::new(),
+            specs: BTreeMap::new(),
+            tasks: Vec::new(),
         })
     }
 
@@ -155,34 +167,50 @@ impl<'a> Manager<'a> {
         let mut tasks = self.session.need(List::TasksOf(&existing))?;
         crate::cluster::hide::in_task_errors(&values, &mut tasks, |_| "***".to_owned());
         let current = self.session.need(List::CurrentTasksOf(&existing))?;
-        self.followed = values;
+        for spec in values.iter().flat_map(|it| [it.get("PreviousSpec"), it.get("Spec")]).flatten()
+        {
+            let known = self.specs.entry(text(spec, "/Name").unwrap_or_default()).or_default();
+            known.retain(|it| it != spec);
+            known.push(spec.clone());
+        }
+        self.context.set_tasks(&tasks);
+        self.tasks = tasks;
         Ok(Answers {
             services,
-            tasks: tasks.iter().filter_map(Task::read).collect(),
+            tasks: self.tasks.iter().filter_map(Task::read).collect(),
             current: current.iter().filter_map(|it| text(it, "/ID")).collect(),
         })
     }
 
-    /// Reads the last `count` lines of one failed task for each service whose program ran.
+    /// Reads the last `count` lines of one failed task for each service whose program ran. `files` has the
+    /// content of the secret files.
     pub(super) fn logs(
         &mut self,
         end: &WatchEnd,
         evidence: &Evidence,
+        files: &[String],
         count: usize,
     ) -> Vec<TaskLog> {
         let failed = end.unconverged().into_iter().filter_map(|progress| {
             let cause = progress.cause.as_ref().filter(|it| has_log(it))?;
             let id = evidence.details.get(&progress.service)?.failed_task.as_deref()?;
-            let spec = self.followed.iter().find(|it| it["Spec"]["Name"] == progress.service)?;
-            Some((id, (progress, cause, spec)))
+            Some((id, (progress, cause, self.specs.get(&progress.service)?)))
         });
         let (ids, failed): (Vec<_>, Vec<_>) = failed.unzip();
-        let logs = self.session.logs(&ids, count).into_iter().zip(failed);
-        let logs = logs.map(|(log, (progress, cause, spec))| TaskLog {
-            service: progress.service.clone(),
-            task: cause.task.clone(),
-            lines: log.as_ref().map(|it| log_lines(it, spec, count)).unwrap_or_default(),
-            problem: log.err().map(|it| it.to_string()),
+        let bodies = self.session.logs(&ids, count).into_iter().zip(ids);
+        let logs = bodies.zip(failed).map(|((body, id), (progress, cause, specs))| {
+            let log = body.map(|it| Log::read(&it, LogSecrets { specs, files }, count));
+            let task = self.tasks.iter().find(|it| it["ID"] == id);
+            let driver = task.and_then(|it| unreadable_driver(&it["Spec"]["LogDriver"]));
+            let problem = match (&log, driver) {
+                (Ok(Log { lines, .. }), Some(driver)) if lines.is_empty() => {
+                    Some(format!("with the log driver `{driver}`, Docker keeps no copy of it"))
+                }
+                (Ok(log), _) => log.error.as_ref().map(|it| format!("the manager says \"{it}\"")),
+                (Err(error), _) => Some(error.to_string()),
+            };
+            let (service, task) = (progress.service.clone(), cause.task.clone());
+            TaskLog { service, task, lines: log.unwrap_or_default().lines, problem }
         });
         logs.collect()
     }

@@ -1,5 +1,6 @@
 //! `swarm-plan watch`: follows a deploy until it converges or fails.
 
+mod again;
 mod command;
 mod files;
 mod follow;
@@ -12,8 +13,8 @@ use std::time::Duration;
 
 use clap::Args;
 
+use crate::analysis::waiting;
 use crate::cli::args::{Global, ListFormat, Stack};
-use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
@@ -23,8 +24,9 @@ use crate::cli::watch::command::DeployCommand;
 use crate::cli::watch::files::DeclaredState;
 use crate::cli::watch::follow::{Manager, follow};
 use crate::cli::watch::show::ProgressPrinter;
-use crate::engine::may_hide_objects;
-use crate::output::{WatchEnd, WatchNote};
+use crate::cli::{choose, live};
+use crate::engine::{self, may_hide_objects};
+use crate::output::{NodeRefusal, Release, WatchEnd, WatchNote, node_refusals};
 use crate::value::{duration, shell};
 use crate::watch::{Service, State};
 
@@ -118,18 +120,18 @@ pub(super) fn run(
     let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut printer, terminal)?;
     let rolled_back = rolled_back(&end);
     let mut notes = Vec::new();
-    if end == WatchEnd::Converged || !rolled_back.is_empty() {
-        let mut deploys: Vec<_> =
-            deployed.filter(|_| is_named && files.is_some()).into_iter().collect();
-        // A script does not name its stacks, so they are known only now.
-        for stack in stacks.iter().filter(|_| !is_named && args.files.is_empty()) {
-            deploys.push(
-                find_stack(args, &deploy, Some(stack), global).ok().flatten().unwrap_or_default(),
-            );
-        }
-        if !is_named && deploys.is_empty() {
-            deploys.extend(find_stack(args, &deploy, stacks.first().copied(), global)?);
-        }
+    let again = again::command(&args.command, deployed.as_ref(), &engine, &name);
+    let mut deploys: Vec<_> = deployed.filter(|_| is_named).into_iter().collect();
+    // A script does not name its stacks, so they are known only now.
+    for stack in stacks.iter().filter(|_| !is_named && args.files.is_empty()) {
+        deploys.push(
+            find_stack(args, &deploy, Some(stack), global).ok().flatten().unwrap_or_default(),
+        );
+    }
+    if !is_named && deploys.is_empty() {
+        deploys.extend(find_stack(args, &deploy, stacks.first().copied(), global)?);
+    }
+    if (end == WatchEnd::Converged || !rolled_back.is_empty()) && (!is_named || files.is_some()) {
         let (compared, is_exact) = compare(&deploys, &engine, global)?;
         if rolled_back.is_empty() {
             end = compared;
@@ -142,12 +144,34 @@ pub(super) fn run(
     if end.is_good() {
         notes.extend(manager.moved_data(&services).into_iter().map(WatchNote::Moved));
     }
-    if let Some(count) = args.logs {
-        printer.evidence.logs = manager.logs(&end, &printer.evidence, count.into());
+    if let Some(count) = args.logs.filter(|_| !end.is_good()) {
+        let secrets: Vec<String> = deploys.iter().flat_map(files::secret_contents).collect();
+        printer.evidence.logs = manager.logs(&end, &printer.evidence, &secrets, count.into());
     }
+    printer.evidence.refusals = refusals(&end, &engine);
     printer.evidence.file_options = file_options(args, &deploy);
+    let names = |is_wanted: &dyn Fn(&Service) -> bool| {
+        let wanted = services.iter().filter(|it| !args.command.is_empty() && is_wanted(it));
+        wanted.map(|it| it.name.clone()).collect()
+    };
+    printer.evidence.release = Release {
+        created: names(&|it| !before.contains_key(&it.id)),
+        untouched: names(&|it| before.get(&it.id) == Some(&it.version)),
+        docker: again::docker(&engine),
+        again,
+    };
     printer.end(elapsed, &end, &notes, terminal)?;
     Ok(if end.is_good() { Outcome::Clean } else { Outcome::Findings })
+}
+
+/// Returns why each node refuses the pending tasks, by service. A swarm that cannot be read gives no
+/// reasons.
+fn refusals(end: &WatchEnd, engine: &Engine) -> BTreeMap<String, Vec<NodeRefusal>> {
+    let pending = end.unconverged().into_iter().filter(|it| it.state == State::Pending);
+    let names: Vec<&str> = pending.map(|it| it.service.as_str()).collect();
+    let read = || live::cluster(&engine::read(&engine.target().ok()?).ok()?.snapshot).ok();
+    let Some(cluster) = (!names.is_empty()).then(read).flatten() else { return BTreeMap::new() };
+    waiting::explain(&cluster, &names, node_refusals)
 }
 
 /// Returns the services whose update was rolled back, if all others have converged.

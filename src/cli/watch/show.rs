@@ -20,7 +20,7 @@ pub(super) struct ProgressPrinter {
     bars: Option<(MultiProgress, BTreeMap<String, ProgressBar>)>,
     /// The last printed state and text of each service.
     last: BTreeMap<String, (Progress, String)>,
-    /// The evidence for a failure, which is printed with the verdict.
+    /// The evidence, which is printed with the verdict.
     pub(super) evidence: Evidence,
 }
 
@@ -54,6 +54,7 @@ impl ProgressPrinter {
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
         self.view.nodes.clone_from(nodes);
+        self.evidence.progress = reports.iter().map(|(progress, _)| progress.clone()).collect();
         let millis = now.as_millis() as u64;
         let widths = reports.iter().map(|(progress, _)| progress.service.chars().count());
         let width = widths.max().unwrap_or_default();

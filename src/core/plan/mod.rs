@@ -27,6 +27,8 @@ mod load;
 mod local_data;
 mod lookup;
 #[doc(hidden)]
+pub mod maintenance;
+#[doc(hidden)]
 pub mod moved;
 mod order;
 mod pending;

@@ -159,7 +159,7 @@ fn text(value: &Value, path: &str) -> String {
 }
 
 /// Returns the milliseconds between two timestamps such as `2026-12-23T20:26:49.789204457Z`.
-fn between(from: &str, to: &str) -> Option<u64> {
+pub(super) fn between(from: &str, to: &str) -> Option<u64> {
     let moment = |it: &str| {
         let (day, time) = it.strip_suffix('Z')?.split_once('T')?;
         let mut parts = time.splitn(3, ':');

@@ -1,11 +1,12 @@
-//! The status of nodes and the configured delays of services, which decide how long to wait for a task.
+//! The status of nodes, the configured delays of services, and the versions of services and tasks.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
 use crate::cluster::running::{Activity, activity};
-use crate::watch::{Service, Task};
+use crate::watch::answer::between;
+use crate::watch::{Earlier, Service, Task};
 
 /// Docker's default `stop_grace_period`, in milliseconds.
 const STOP_GRACE_PERIOD: u64 = 10_000;
@@ -16,6 +17,9 @@ const HEALTH_INTERVAL: u64 = 30_000;
 /// Docker's default `retries` of a health check.
 const HEALTH_RETRIES: u64 = 3;
 
+/// An update that ended this many milliseconds before the newest one began is of an earlier deploy.
+const SAME_DEPLOY: u64 = 10 * 60_000;
+
 /// Facts for [`Watch::observe`](super::Watch::observe) that [`Answers`](super::Answers) has no field for.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
@@ -24,6 +28,10 @@ pub struct Context {
     drained_nodes: BTreeSet<String>,
     /// The delays of each service, by its id.
     delays: BTreeMap<String, Delays>,
+    /// The previous spec of each service, by its id.
+    earlier: BTreeMap<String, Earlier>,
+    /// The image of each task, by its id.
+    images: BTreeMap<String, String>,
 }
 
 /// The waiting times that a service's spec allows, in milliseconds.
@@ -44,8 +52,32 @@ impl Context {
 
     /// Reads the items of `GET /services`.
     pub fn set_services(&mut self, services: &[Value]) {
-        let entry = |it: &Value| Some((it.get("ID")?.as_str()?.to_owned(), Delays::read(it)));
-        self.delays = services.iter().filter_map(entry).collect();
+        self.delays = by_id(services, Delays::read);
+        let newest =
+            services.iter().filter_map(|it| it["UpdateStatus"]["StartedAt"].as_str()).max();
+        let is_old = |it: &Value| {
+            let times = it["UpdateStatus"]["CompletedAt"].as_str().zip(newest);
+            times.and_then(|(end, newest)| between(end, newest)).is_some_and(|it| it > SAME_DEPLOY)
+        };
+        self.earlier = by_id(services, |it| match &it["PreviousSpec"] {
+            _ if is_old(it) => Earlier::Same,
+            Value::Null => Earlier::Absent,
+            spec if *spec == it["Spec"] => Earlier::Same,
+            spec => Earlier::Other(image(&spec["TaskTemplate"])),
+        });
+    }
+
+    /// Reads the items of `GET /tasks`.
+    pub fn set_tasks(&mut self, tasks: &[Value]) {
+        self.images = by_id(tasks, |it| image(&it["Spec"]));
+    }
+
+    pub(super) fn earlier(&self, service: &Service) -> Earlier {
+        self.earlier.get(&service.id).cloned().unwrap_or_default()
+    }
+
+    pub(super) fn image(&self, task: &Task) -> Option<&String> {
+        self.images.get(&task.id).filter(|it| !it.is_empty())
     }
 
     pub(super) fn activity(&self, task: &Task) -> Activity {
@@ -60,6 +92,14 @@ impl Context {
     pub(super) fn delays(&self, service: &Service) -> Delays {
         self.delays.get(&service.id).copied().unwrap_or_else(|| Delays::read(&Value::Null))
     }
+}
+
+fn by_id<T>(items: &[Value], read: impl Fn(&Value) -> T) -> BTreeMap<String, T> {
+    items.iter().filter_map(|it| Some((it.get("ID")?.as_str()?.to_owned(), read(it)))).collect()
+}
+
+fn image(template: &Value) -> String {
+    template["ContainerSpec"]["Image"].as_str().unwrap_or_default().to_owned()
 }
 
 impl Delays {

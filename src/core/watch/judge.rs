@@ -188,9 +188,10 @@ impl<'a> ServiceView<'a> {
         counts.filter(|(slot, _)| !self.filled.contains(slot) && !is_gone(slot)).collect()
     }
 
+    /// The tasks that hold their ports and reservations until they stop, even if they never ran.
     fn stopping(&self) -> impl Iterator<Item = &'a Task> {
-        let running = self.tasks.iter().copied().filter(|it| it.state == TaskState::Running);
-        running.filter(|it| self.context.activity(it) == Activity::Stopping)
+        let assigned = self.tasks.iter().copied().filter(|it| it.state >= TaskState::Assigned);
+        assigned.filter(|it| self.context.activity(it) == Activity::Stopping)
     }
 
     /// A job's task on a node that is down. Swarm does not replace it.
@@ -252,10 +253,24 @@ impl<'a> ServiceView<'a> {
         let failed = history.failed_task.as_ref().filter(|_| !is_waiting);
         let health =
             failed.and_then(|it| history.lives.failure(it, self.context.delays(self.service)));
+        let failed_task = failed.map(|it| it.id.clone());
+        let (images, earlier) = (self.images(), self.context.earlier(self.service));
+        let is_rolling_back = self.service.update.starts_with("rollback");
         (
             progress,
-            Details { old_tasks, stall, failed_task: failed.map(|it| it.id.clone()), health },
+            Details { old_tasks, stall, failed_task, health, images, earlier, is_rolling_back },
         )
+    }
+
+    /// Counts the running tasks of each image.
+    fn images(&self) -> BTreeMap<String, u64> {
+        let running =
+            self.fresh.iter().chain(&self.old).filter(|it| it.state == TaskState::Running);
+        let mut images = BTreeMap::new();
+        for image in running.filter_map(|it| self.context.image(it)) {
+            *images.entry(image.clone()).or_default() += 1;
+        }
+        images
     }
 
     fn state(&self, history: &History, now: u64) -> State {

@@ -1,17 +1,26 @@
 //! Turns the log of a task into lines that are safe to print.
 
+use std::ops::Range;
 use std::sync::LazyLock;
 
 use regex::{Captures, Regex};
 use serde_json::{Value, json};
 
 use crate::cluster::hide;
+use crate::secret::{self, Context, Text};
+use crate::watch::generated;
 
 const MASK: &str = "***";
 
 /// The number of characters of a line that are searched for secrets, and the number that are shown.
 const MAX_SEARCHED: usize = 8192;
 const MAX_SHOWN: usize = 400;
+
+/// The minimum length of a part of a secret file that is searched for, in bytes.
+const MIN_SECRET: usize = 4;
+
+/// The stream in which the Engine sends its own errors.
+const ERROR_STREAM: u8 = 3;
 
 /// The escape sequences for colors, which can separate a name from its value.
 static COLOR: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r"\x1b\[[0-9;]*[A-Za-z]").ok());
@@ -23,24 +32,59 @@ static SENTENCE: LazyLock<Option<Regex>> = LazyLock::new(|| {
         .ok()
 });
 
-/// A word that is long enough to be a generated secret or a line of a key.
-static LONG_WORD: LazyLock<Option<Regex>> =
-    LazyLock::new(|| Regex::new("[A-Za-z0-9+/]{12,}=*").ok());
-
-/// Returns the last `count` lines of an answer to `GET /tasks/ID/logs`, without secrets. `service` is the
-/// task's item of `GET /services`.
+/// The end of the log of a task, without secrets.
 #[doc(hidden)]
-pub fn log_lines(body: &[u8], service: &Value, count: usize) -> Vec<String> {
-    let bytes = without_frames(body);
-    let text = String::from_utf8_lossy(&bytes);
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Log {
+    pub lines: Vec<String>,
+    /// The error that the manager sent instead of the log, or of a part of it.
+    pub error: Option<String>,
+}
+
+/// The values that the log of a task must not show.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default)]
+pub struct LogSecrets<'a> {
+    /// The versions of the `Spec` of its service. A rollback replaces the one that the task had.
+    pub specs: &'a [Value],
+    /// The content of the secret files of its stack.
+    pub files: &'a [String],
+}
+
+impl Log {
+    /// Reads the last `count` lines of an answer to `GET /tasks/ID/logs`.
+    pub fn read(body: &[u8], secrets: LogSecrets, count: usize) -> Self {
+        let (output, error) = split_frames(body);
+        let error = last_lines(&error, secrets, 1).pop();
+        Self { lines: last_lines(&output, secrets, count), error }
+    }
+}
+
+/// Returns the name of a `LogDriver` from which Docker cannot read a log. For a remote driver, it keeps a
+/// local copy unless `cache-disabled` is set.
+#[doc(hidden)]
+pub fn unreadable_driver(driver: &Value) -> Option<&str> {
+    let name = driver["Name"].as_str()?;
+    let option = driver["Options"]["cache-disabled"].as_str().unwrap_or_default();
+    let has_no_copy = ["1", "t", "true"].iter().any(|it| it.eq_ignore_ascii_case(option));
+    let is_remote = !["", "journald", "json-file", "local"].contains(&name);
+    (name == "none" || is_remote && has_no_copy).then_some(name)
+}
+
+fn last_lines(bytes: &[u8], secrets: LogSecrets, count: usize) -> Vec<String> {
+    let text = String::from_utf8_lossy(bytes);
     let mut lines: Vec<_> =
         text.lines().rev().take(count).map(|it| cut(it, MAX_SEARCHED)).collect();
     lines.reverse();
     let text = replace(&COLOR, &lines.join("\n"), |_| String::new());
-    let mut tasks = [json!({ "ServiceID": service["ID"], "Status": { "Err": text } })];
-    hide::in_task_errors(std::slice::from_ref(service), &mut tasks, |_| MASK.to_owned());
+    let parts = secrets.files.iter().flat_map(|it| secret_parts(it));
+    let found = parts.flat_map(|it| text.match_indices(it)).map(|(at, it)| at..at + it.len());
+    let text = masked(&text, found.collect());
+    let service = json!({ "ID": "own", "Spec": secrets.specs.last(), "Versions": secrets.specs });
+    let mut tasks = [json!({ "ServiceID": "own", "Status": { "Err": text } })];
+    hide::in_task_errors(&[service], &mut tasks, |_| MASK.to_owned());
     let text = tasks[0]["Status"]["Err"].as_str().unwrap_or_default();
-    // The values of Swarm's secrets cannot be read, so they are known only by their form.
+    // The values of other secrets cannot be read, so they are known only by their form.
     let text = replace(&SENTENCE, text, |it| {
         let is_word = it[2].trim_end_matches(['.', ',', ':']).chars().all(char::is_alphabetic);
         if is_word || it[2].starts_with('/') {
@@ -49,21 +93,63 @@ pub fn log_lines(body: &[u8], service: &Value, count: usize) -> Vec<String> {
             format!("{}{MASK}", &it[1])
         }
     });
-    let text =
-        replace(&LONG_WORD, &text, |it| if is_random(&it[0]) { MASK } else { &it[0] }.to_owned());
-    text.lines().map(|it| cut(it.trim_end(), MAX_SHOWN).replace('\t', "    ")).collect()
+    let shown = |line: &str| {
+        let mut found = in_command(line);
+        found.extend(generated::values(line));
+        cut(masked(line, found).trim_end(), MAX_SHOWN).replace('\t', "    ")
+    };
+    text.lines().map(shown).collect()
 }
 
-/// Joins the frames of standard output and standard error. The log of a task with a terminal has none.
-fn without_frames(mut body: &[u8]) -> Vec<u8> {
-    let mut joined = Vec::new();
-    while let Some(([0..=3, 0, 0, 0, size @ ..], rest)) = body.split_first_chunk::<8>() {
+/// Returns the parts of a secret file that a program can print: each line, and the value that it assigns.
+fn secret_parts(content: &str) -> impl Iterator<Item = &str> {
+    let parts = content.lines().flat_map(|line| {
+        let value =
+            line.split_once(['=', ':']).map(|it| it.1.trim_matches([' ', '"', '\'', ',', ';']));
+        let credentials = secret::shapes(line).into_iter().filter_map(|it| line.get(it));
+        [line.trim()].into_iter().chain(value).chain(credentials)
+    });
+    parts.filter(|it| it.len() >= MIN_SECRET)
+}
+
+/// Returns the credentials of a command in a line. It can follow a prefix, such as the `+` of `set -x`.
+fn in_command(line: &str) -> Vec<Range<usize>> {
+    /// The number of words that a prefix can have.
+    const MAX_PREFIX: usize = 12;
+    let starts = line.match_indices(' ').map(|(at, _)| at + 1).take(MAX_PREFIX);
+    let after = |start: usize| {
+        let text = Text { name: None, value: &line[start..], context: Context::Command };
+        secret::in_deployed(&text).into_iter().map(move |it| start + it.start..start + it.end)
+    };
+    [0].into_iter().chain(starts).flat_map(after).collect()
+}
+
+/// Replaces byte ranges with the mask. They may overlap.
+fn masked(text: &str, mut ranges: Vec<Range<usize>>) -> String {
+    ranges.retain(|it| text.get(it.clone()).is_some_and(|it| !it.is_empty()));
+    ranges.sort_unstable_by_key(|it| it.start);
+    let (mut out, mut done) = (String::new(), 0);
+    for range in ranges {
+        if range.start > done || done == 0 {
+            out.push_str(&text[done..range.start]);
+            out.push_str(MASK);
+        }
+        done = done.max(range.end);
+    }
+    out + &text[done..]
+}
+
+/// Returns the output of the task and the errors of the Engine. The log of a task with a terminal has no
+/// frames.
+fn split_frames(mut body: &[u8]) -> (Vec<u8>, Vec<u8>) {
+    let (mut output, mut errors) = (Vec::new(), Vec::new());
+    while let Some(([stream @ 0..=3, 0, 0, 0, size @ ..], rest)) = body.split_first_chunk::<8>() {
         let (frame, rest) = rest.split_at(rest.len().min(u32::from_be_bytes(*size) as usize));
-        joined.extend_from_slice(frame);
+        if *stream == ERROR_STREAM { &mut errors } else { &mut output }.extend_from_slice(frame);
         body = rest;
     }
-    joined.extend_from_slice(body);
-    joined
+    output.extend_from_slice(body);
+    (output, errors.trim_ascii_end().to_vec())
 }
 
 fn cut(line: &str, most: usize) -> String {
@@ -80,27 +166,17 @@ fn replace(
     regex.as_ref().map_or_else(String::new, |it| it.replace_all(text, with).into_owned())
 }
 
-/// Returns whether digits, small letters and capitals alternate more often than in names and paths.
-fn is_random(word: &str) -> bool {
-    let class = |it: u8| (it.is_ascii_digit(), it.is_ascii_uppercase());
-    let changes = word.as_bytes().windows(2).filter(|it| class(it[0]) != class(it[1])).count();
-    let is_long_hex = word.len() >= 32 && word.bytes().all(|it| it.is_ascii_hexdigit());
-    let is_mixed =
-        word.contains(|it: char| it.is_ascii_digit()) && word.contains(char::is_uppercase);
-    is_long_hex || (is_mixed && changes * 5 >= word.len() * 2)
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
 
-    use super::log_lines;
+    use super::{Log, LogSecrets, unreadable_driver};
 
     fn shown(text: &str) -> String {
-        let container = json!({ "Env": ["DB_PASSWORD=correct horse"] });
-        let service =
-            json!({ "ID": "s", "Spec": { "TaskTemplate": { "ContainerSpec": container } } });
-        log_lines(text.as_bytes(), &service, 20).join("\n")
+        let spec = |env: &str| json!({ "TaskTemplate": { "ContainerSpec": { "Env": [env] } } });
+        let specs = &[spec("DB_PASSWORD=correct horse"), spec("DB_PASSWORD=old staple")];
+        let files = &["tulip\n".to_owned(), "user=al\nphrase = \"red fox\"\n".to_owned()];
+        Log::read(text.as_bytes(), LogSecrets { specs, files }, 20).lines.join("\n")
     }
 
     #[test]
@@ -111,6 +187,15 @@ mod tests {
             ("api_key=\x1b[1mwinter-sun\x1b[0m", "api_key=***"),
             ("the password for shop is 'winter-7'", "the password for shop is '***'"),
             ("Hq4Zt8Lp2Vx9Rm3K", "***"),
+            ("key q7w2m9x4k1z8e5r3t6y0p2a4s6d8f1gh", "key ***"),
+            ("rejected 9f3b7c1e5a2d8046e1b9c7a3.", "rejected ***."),
+            ("seed JBSWY3DPEHPK3PXPKZQW", "seed ***"),
+            ("neither tulip nor red fox works", "neither *** nor *** works"),
+            ("+ mysql -ushop -pb1rch-sun shop", "+ mysql -ushop -p*** shop"),
+            (
+                "12:00:01 running redis-cli -a w1nter-sun ping",
+                "12:00:01 running redis-cli -a *** ping",
+            ),
         ] {
             assert_eq!(shown(line), expected);
         }
@@ -122,6 +207,11 @@ mod tests {
             "FATAL: password authentication failed for user \"shop\"",
             "cannot read the secret /run/secrets/db_password",
             "at org.example.Http2ConnectionHandler.run(/usr/lib/python3/Main.java:12)",
+            "+ mkdir -p /var/lib/shop2",
+            "no module named psycopg2binary in s3bucket2024backup01",
+            "task shop_api.1.k1mb8nqfqjmv2nfeqh4oyfr5l on 3f4a9c2b1d7e at 1798300642000000000",
+            "api@sha256:6af79ae5de407283dcea8b00d5c37ace95441fd58a8b1d2aa1ed93f5511bb18c",
+            "built from commit 5c1e9a7f3b204d6e8f0a1b2c3d4e5f60718293ab",
         ] {
             assert_eq!(shown(line), line);
         }
@@ -130,6 +220,20 @@ mod tests {
     #[test]
     fn frames_are_joined_and_only_the_last_lines_are_kept() {
         let body = b"\x01\0\0\0\0\0\0\x04a\nb\n\x02\0\0\0\0\0\0\x09c\n";
-        assert_eq!(log_lines(body, &json!({}), 2), ["b", "c"]);
+        assert_eq!(Log::read(body, LogSecrets::default(), 2).lines, ["b", "c"]);
+    }
+
+    #[test]
+    fn an_error_of_the_engine_is_no_line_of_the_log() {
+        let log = Log::read(b"\x03\0\0\0\0\0\0\x08no node\n", LogSecrets::default(), 2);
+        assert_eq!(log, Log { lines: Vec::new(), error: Some("no node".to_owned()) });
+    }
+
+    #[test]
+    fn a_remote_driver_is_readable_unless_its_copy_is_disabled() {
+        let driver = |name, off| json!({ "Name": name, "Options": { "cache-disabled": off } });
+        assert_eq!(unreadable_driver(&driver("gelf", "true")), Some("gelf"));
+        assert_eq!(unreadable_driver(&driver("gelf", "false")), None);
+        assert_eq!(unreadable_driver(&driver("local", "true")), None);
     }
 }

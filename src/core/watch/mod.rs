@@ -4,6 +4,7 @@
 mod answer;
 mod context;
 mod failure;
+mod generated;
 mod health;
 mod judge;
 mod log;
@@ -14,7 +15,7 @@ pub use context::Context;
 #[doc(hidden)]
 pub use health::HealthFailure;
 #[doc(hidden)]
-pub use log::log_lines;
+pub use log::{Log, LogSecrets, unreadable_driver};
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -113,6 +114,24 @@ pub struct Details {
     pub failed_task: Option<String>,
     /// Set if that task failed its health check.
     pub health: Option<HealthFailure>,
+    /// The number of running tasks with each image.
+    pub images: BTreeMap<String, u64>,
+    pub earlier: Earlier,
+    /// Whether the last update is a rollback, whatever the state of its tasks.
+    pub is_rolling_back: bool,
+}
+
+/// The spec that a service had before its last update.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Earlier {
+    /// Swarm has none: the service is new, or Swarm has rolled it back.
+    #[default]
+    Absent,
+    /// The update changed nothing, or ended long before the deploy.
+    Same,
+    /// Another spec with this image, which `docker service rollback` restores.
+    Other(String),
 }
 
 /// A period without progress.

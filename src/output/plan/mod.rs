@@ -5,9 +5,11 @@ mod html;
 mod human;
 mod inventory;
 mod json;
+mod maintenance;
 mod markdown;
 mod mermaid;
 mod page;
+mod refusal;
 mod view;
 mod words;
 
@@ -16,10 +18,12 @@ pub(in crate::output) use html::{STYLE, escaped as escaped_html};
 pub(in crate::output) use human::{placement, problems};
 pub use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
+pub(crate) use maintenance::MaintenanceReport;
 pub(in crate::output) use markdown::{
     placement as markdown_placement, problems as markdown_problems,
 };
 pub(in crate::output) use page::{Cell, Page, Table};
+pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub use view::{PlanSection, PlanView};
 pub(in crate::output) use words::{left_out, nowhere, resumes};
 

@@ -77,7 +77,7 @@ pub(super) static TASK: Keep = Of(&[
     ("JobIteration", All),
 ]);
 
-/// A task with its image, its exit status, and the IDs of the objects that it uses.
+/// A task with its image, its log driver, its exit status, and the IDs of the objects that it uses.
 pub(super) static TASK_IN_FULL: Keep = Of(&[
     ("ID", All),
     ("ServiceID", All),
@@ -92,6 +92,7 @@ pub(super) static TASK_IN_FULL: Keep = Of(&[
                 Of(&[("Image", All), ("Configs", All), ("Secrets", All), ("Privileges", All)]),
             ),
             ("Networks", All),
+            ("LogDriver", Of(&[("Name", All), ("Options", Of(&[("cache-disabled", All)]))])),
         ]),
     ),
     ("NetworksAttachments", Of(&[("Network", Of(&[("ID", All)]))])),

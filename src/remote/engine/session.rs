@@ -75,6 +75,13 @@ impl<'a> Session<'a> {
         logs::read(&mut self.engine, ids, lines)
     }
 
+    /// Returns the id of the manager that leads the swarm, or `None` if the nodes do not show one.
+    pub(crate) fn leader(&mut self) -> Result<Option<String>, Error> {
+        let nodes = self.ask(List::Nodes)?.unwrap_or_default();
+        let leader = nodes.iter().find(|it| it["ManagerStatus"]["Leader"] == true);
+        Ok(leader.and_then(|it| it["ID"].as_str()).map(str::to_owned))
+    }
+
     /// Requests a list, without unused fields. Returns `None` if access is denied.
     pub fn ask(&mut self, list: List) -> Result<Option<Vec<Value>>, Error> {
         let end = Clock::start().end;

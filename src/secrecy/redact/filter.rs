@@ -36,10 +36,11 @@ const MAX_VALUES: usize = 10_000;
 const MAX_VALUE_LENGTH: usize = 256;
 
 /// The schemas whose field names and values must survive in JSON.
-const SCHEMAS: [&str; 9] = [
+const SCHEMAS: [&str; 10] = [
     include_str!("../../../schemas/check.schema.json"),
     include_str!("../../../schemas/diff.schema.json"),
     include_str!("../../../schemas/diffs.schema.json"),
+    include_str!("../../../schemas/maintenance.schema.json"),
     include_str!("../../../schemas/nodes.schema.json"),
     include_str!("../../../schemas/plan.schema.json"),
     include_str!("../../../schemas/ports.schema.json"),

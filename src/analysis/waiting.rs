@@ -1,0 +1,44 @@
+//! Explains the tasks that are pending in a running swarm, without a deploy.
+
+use std::collections::BTreeMap;
+
+use crate::cluster::Cluster;
+use crate::plan::{self, Assumptions, Plan, Policy, Reason, WhatIf};
+use crate::scheduler::{self, Fate, Options, Schedule};
+use crate::swarm::spec::Specs;
+
+/// Finds why the nodes refuse another task of each of the services, and passes the reasons to `describe`.
+/// A service is left out if the scheduler finds a node for it, because the swarm then knows more.
+pub(crate) fn explain<T>(
+    cluster: &Cluster,
+    services: &[&str],
+    describe: impl Fn(&Plan, &[Reason]) -> T,
+) -> BTreeMap<String, T> {
+    let (specs, policy, what_if) = (&Specs::default(), &Policy::default(), &WhatIf::default());
+    if cluster.tasks.is_none() || plan::too_many_tasks(Vec::new(), cluster).is_some() {
+        return BTreeMap::new();
+    }
+    let assumptions = Assumptions::default();
+    let plan =
+        plan::brief(&plan::Request { stack: "", specs, cluster, policy, what_if, assumptions });
+    let options = Options::of(specs, cluster);
+    let schedule = scheduler::schedule(&[], cluster, &options);
+    let explained = |name: &&str| {
+        let reasons = match plan.place_of(name).and_then(|it| plan.pending_of(it)) {
+            Some(pending) => pending.reasons.clone(),
+            None => of_extra_task(&schedule, name)?,
+        };
+        Some(((*name).to_owned(), describe(&plan, &reasons)))
+    };
+    services.iter().filter_map(explained).collect()
+}
+
+/// Returns the reasons for a task that no slot lacks: that of a `start-first` update, or the first of a
+/// global service that matches no node.
+fn of_extra_task(schedule: &Schedule, name: &str) -> Option<Vec<Reason>> {
+    let service = schedule.service(name)?;
+    let verdicts = schedule.verdicts(service);
+    let has_room = service.tasks.iter().any(|it| it.fate == Fate::Placed)
+        || verdicts.iter().any(|it| it.refusals.is_empty());
+    (!has_room).then(|| plan::grouped(verdicts))
+}

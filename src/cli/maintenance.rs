@@ -1,0 +1,36 @@
+//! Simulates the maintenance of all nodes, for `plan --maintenance`.
+
+use crate::cli::error::Error;
+use crate::cli::swarm_args::Live;
+use crate::engine::Session;
+use crate::output::{MaintenanceReport, PlanExtras, PlanFormat};
+use crate::plan::Plan;
+use crate::swarm::facts::SpecFacts;
+
+/// Describes the maintenance of the swarm of a plan.
+///
+/// # Errors
+///
+/// If the format is HTML, the nodes are only assumed, the manager cannot be read, or the swarm is too large.
+pub(super) fn report<'a>(
+    plan: &'a Plan,
+    facts: &SpecFacts,
+    extras: PlanExtras<'a>,
+    live: &Live,
+    format: PlanFormat,
+) -> Result<MaintenanceReport<'a>, Error> {
+    if format == PlanFormat::Html {
+        return Err(Error::usage("`--maintenance` has the formats human, markdown and json"));
+    }
+    if extras.assumed_nodes.is_some() {
+        return Err(Error::usage("`--maintenance` needs your nodes: add `--live` or `-n FILE`"));
+    }
+    let leader = if live.live { Session::open(&live.engine.target()?)?.leader()? } else { None };
+    let leader = leader.and_then(|id| plan.cluster.node(&id)).map(|it| it as u32);
+    let maintenance = plan.maintenance(facts, leader).ok_or_else(|| {
+        Error::usage(
+            "the swarm is too large for `--maintenance`; use `--drain NODE` for single nodes",
+        )
+    })?;
+    Ok(MaintenanceReport::new(plan, &maintenance, leader, extras))
+}

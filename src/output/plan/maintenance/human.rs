@@ -1,0 +1,47 @@
+//! A maintenance as text for a terminal.
+
+use std::io;
+
+use crate::analysis::outcome::DeploySign;
+use crate::output::plan::maintenance::step::{Action, Step};
+use crate::output::plan::maintenance::{MaintenanceReport, SPREAD};
+use crate::output::plan::page::Page;
+use crate::output::signs::Sign;
+
+pub(super) fn write(report: &MaintenanceReport, page: &mut Page) -> io::Result<()> {
+    page.verdict(report.sign.into(), &report.headline())?;
+    report.notes.iter().try_for_each(|it| page.line(2, it))?;
+    for (index, step) in report.steps.iter().enumerate() {
+        page.blank()?;
+        page.title(&step.title(index))?;
+        write_step(step, page)?;
+    }
+    if !report.moved.is_empty() {
+        page.blank()?;
+        page.table(&report.table())?;
+    }
+    if !report.spread.is_empty() {
+        page.blank()?;
+        page.line(0, SPREAD)?;
+    }
+    report.spread.iter().try_for_each(|it| page.command(2, it))
+}
+
+fn write_step(step: &Step, page: &mut Page) -> io::Result<()> {
+    for effect in &step.services {
+        let text = format!("{}: {}", effect.service, effect.text);
+        match effect.sign() {
+            DeploySign::Works => page.entry(2, &text)?,
+            sign => page.marked(2, sign.into(), &text)?,
+        }
+    }
+    match &step.quorum {
+        Some(text) if step.has_quorum => page.entry(2, text)?,
+        Some(text) => page.marked(2, Sign::Risk, text)?,
+        None => {}
+    }
+    step.actions.iter().try_for_each(|action| match action {
+        Action::Run(command) => page.command(4, command),
+        Action::Wait(text) => page.entry(4, text),
+    })
+}

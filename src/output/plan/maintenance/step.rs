@@ -1,0 +1,274 @@
+//! The facts and the wording of one step of a maintenance, for all formats.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use crate::analysis::outcome::DeploySign;
+use crate::cluster::Availability;
+use crate::output::connections::Dependents;
+use crate::output::plan::amount::time;
+use crate::output::plan::words;
+use crate::output::text::{few, listed};
+use crate::plan::maintenance::{self, Placement};
+use crate::plan::{Hit, Move, Outcome, Plan};
+use crate::plural::count;
+use crate::value::shell;
+
+/// The maintenance of one node.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(super) struct Step<'a> {
+    pub(super) node: &'a str,
+    #[cfg_attr(test, schemars(extend("enum" = ["worker", "manager", "leader"])))]
+    role: &'static str,
+    /// Whether the other managers have a quorum while the node reboots.
+    pub(super) has_quorum: bool,
+    /// The same as text, or null for a worker in a swarm that has its quorum.
+    pub(super) quorum: Option<String>,
+    /// The services that have tasks on the node.
+    pub(super) services: Vec<Effect<'a>>,
+    /// What to do, in this order.
+    pub(super) actions: Vec<Action>,
+}
+
+/// A command to run, or a state to wait for.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Action {
+    Run(String),
+    Wait(String),
+}
+
+/// The effect of a step on one service.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(super) struct Effect<'a> {
+    pub(super) service: &'a str,
+    /// The number of running tasks before the step.
+    before: usize,
+    /// The number right after the drain.
+    pub(super) at_once: usize,
+    /// The number after the replacements have started, and while the node reboots.
+    drained: usize,
+    /// The number after the node is active again.
+    restored: usize,
+    /// The milliseconds from the drain until the replacements run, or null if there are none.
+    back_after_ms: Option<u64>,
+    /// The number of tasks that move to each node.
+    moves_to: BTreeMap<&'a str, usize>,
+    /// The volumes and directories whose data these tasks leave on the node.
+    left_behind: Vec<String>,
+    /// If no task runs for a time: the services that call it, and the routes that lead to it.
+    affects: Vec<String>,
+    /// The effect as text.
+    pub(super) text: String,
+}
+
+impl<'a> Step<'a> {
+    /// `start` has the placement of each service before the first step.
+    pub(super) fn new(
+        plan: &'a Plan,
+        step: &maintenance::Step,
+        start: &[Placement],
+        leader: Option<u32>,
+        dependents: &Dependents,
+    ) -> Self {
+        let hits = step.drain.hits.iter().zip(&step.restored);
+        let effect = |(hit, restored): (&Hit, &usize)| {
+            let moves = step.drain.moves_of(hit.service);
+            Effect::new(plan, hit, moves, *restored, start[hit.service].len() > 1, dependents)
+        };
+        let services: Vec<Effect> = hits.map(effect).collect();
+        let is_manager = plan.quorum.managers.contains(&step.node);
+        let has_quorum = plan.quorum.survives(&[step.node]);
+        let (left, all) =
+            (plan.quorum.without(&[step.node]), count(plan.quorum.managers.len(), "manager"));
+        let quorum = match (has_quorum, plan.quorum.is_kept()) {
+            (true, _) => is_manager.then(|| format!("The quorum holds, with {left} of {all}.")),
+            (false, true) => Some(format!(
+                "No quorum during the reboot ({left} of {all}): tasks keep running, but Swarm replaces \
+                 none and accepts no command."
+            )),
+            (false, false) => {
+                Some("The swarm has no quorum, so it cannot drain a node.".to_owned())
+            }
+        };
+        let role = match () {
+            () if leader == Some(step.node) => "leader",
+            () if is_manager => "manager",
+            () => "worker",
+        };
+        let actions = actions(plan, step.node, is_manager, &services);
+        Self { node: plan.node(step.node), role, has_quorum, quorum, services, actions }
+    }
+
+    /// Returns a heading such as `2. w1 (worker)`. `index` starts at 0.
+    pub(super) fn title(&self, index: usize) -> String {
+        format!("{}. {} ({})", index + 1, self.node, self.role)
+    }
+
+    pub(super) fn sign(&self) -> DeploySign {
+        let own = if self.has_quorum { DeploySign::Works } else { DeploySign::Risk };
+        self.services.iter().map(Effect::sign).fold(own, Ord::max)
+    }
+}
+
+fn actions(plan: &Plan, index: u32, is_manager: bool, services: &[Effect]) -> Vec<Action> {
+    let (name, node) = (plan.node(index), &plan.cluster.nodes[index as usize]);
+    // A node that has joined again is listed twice under its host name.
+    let is_unique =
+        plan.cluster.nodes.iter().filter(|it| it.hostname.value == node.hostname.value).count()
+            == 1;
+    let known_as =
+        if is_unique && !node.hostname.value.is_empty() { &node.hostname } else { &node.id };
+    let set = |availability: Availability| {
+        let (word, node) = (availability.as_str(), shell::argument(&known_as.value));
+        Action::Run(format!("docker node update --availability {word} {node}"))
+    };
+    let counts = |of: fn(&Effect) -> (usize, usize)| {
+        let growing =
+            services.iter().map(|it| (it.service, of(it))).filter(|(_, (from, to))| to > from);
+        let counts: Vec<String> =
+            growing.map(|(name, (_, to))| format!("{name} at {to}")).collect();
+        (!counts.is_empty()).then(|| format!("`docker service ls` shows {}", few(&counts)))
+    };
+    let is_drained = node.availability.value == Availability::Drain;
+    let mut actions = Vec::new();
+    if !is_drained {
+        actions.push(set(Availability::Drain));
+    }
+    if !services.is_empty() {
+        let moved = counts(|it| (it.at_once, it.drained)).map(|it| format!(", and {it}"));
+        let moved = moved.unwrap_or_default();
+        actions.push(Action::Wait(format!("Wait until no task runs on {name}{moved}.")));
+    }
+    let state = if is_manager { "Ready, and Reachable or Leader" } else { "Ready" };
+    actions.push(Action::Wait(format!(
+        "Reboot {name}, and wait until `docker node ls` shows it {state}."
+    )));
+    if !is_drained {
+        actions.push(set(node.availability.value));
+    }
+    actions.extend(
+        counts(|it| (it.drained, it.restored)).map(|it| Action::Wait(format!("Wait until {it}."))),
+    );
+    actions
+}
+
+impl<'a> Effect<'a> {
+    /// `was_spread` is whether the service ran on several nodes before the first step.
+    fn new(
+        plan: &'a Plan,
+        hit: &Hit,
+        moves: &[Move],
+        restored: usize,
+        was_spread: bool,
+        dependents: &Dependents,
+    ) -> Self {
+        let service = plan.services[hit.service].name;
+        let (mut moves_to, mut left_behind) = (BTreeMap::new(), Vec::new());
+        for task in moves {
+            if let Outcome::To(node) = task.outcome {
+                *moves_to.entry(plan.node(node)).or_default() += 1;
+                left_behind.clone_from(&task.left_behind);
+            }
+        }
+        let affected = (hit.at_once == 0).then(|| dependents.of(service));
+        let affects = affected.iter().flat_map(|it| {
+            it.callers.iter().map(|it| (*it).to_owned()).chain(it.routes.iter().cloned())
+        });
+        let mut effect = Self {
+            service,
+            before: hit.before,
+            at_once: hit.at_once,
+            drained: hit.after,
+            restored,
+            back_after_ms: hit.back_after,
+            moves_to,
+            left_behind,
+            affects: affects.collect(),
+            text: String::new(),
+        };
+        let node = moves.first().map_or("", |it| plan.node(it.from));
+        let mut sentences = vec![effect.course(node, moves)];
+        sentences.extend(effect.losses(node));
+        sentences.extend(words::affected(plan, hit, dependents));
+        if was_spread && hit.at_once == 0 && hit.after > 1 && effect.left_behind.is_empty() {
+            let name = shell::argument(service);
+            sentences
+                .push(format!("To avoid this, run `docker service update --force {name}` first."));
+        }
+        effect.text = sentences.join(" ");
+        effect
+    }
+
+    /// Says what moves, and how many tasks run for how long.
+    fn course(&self, node: &str, moves: &[Move]) -> String {
+        let running = |tasks: usize| match tasks {
+            0 => "down".to_owned(),
+            _ => format!("{tasks} of {} up", self.before),
+        };
+        let mut parts = Vec::new();
+        if let Some(duration) = self.back_after_ms {
+            let (tasks, nodes) =
+                (self.drained - self.at_once, self.moves_to.keys().collect::<Vec<_>>());
+            let verb = if tasks == 1 { "moves" } else { "move" };
+            parts.push(format!("{} {verb} to {}", count(tasks, "task"), few(&nodes)));
+            parts.push(format!("{} for about {}", running(self.at_once), time(duration)));
+        }
+        if self.drained < self.before {
+            let reason = moves.iter().find_map(|it| match it.outcome {
+                Outcome::Pending(_, true) => Some(", as the other nodes are full"),
+                Outcome::Pending(_, false) => Some(", as no other node is suitable"),
+                _ => None,
+            });
+            let end = if self.restored > self.drained {
+                format!("until {node} is back")
+            } else {
+                "from then on".to_owned()
+            };
+            parts.push(format!("{} {end}{}", running(self.drained), reason.unwrap_or_default()));
+        }
+        parts.join("; ") + "."
+    }
+
+    /// Says which tasks and data do not return, and what to do about it.
+    fn losses(&self, node: &str) -> Vec<String> {
+        let mut sentences = Vec::new();
+        if !self.left_behind.is_empty() {
+            let names: Vec<String> = self.left_behind.iter().map(|it| format!("`{it}`")).collect();
+            let unless = if self.loses_volume() { "" } else { ", unless the nodes share it" };
+            sentences.push(format!(
+                "The data in {} stays on {node}{unless}: add a constraint for that node first.",
+                listed(&names)
+            ));
+        }
+        if self.restored < self.before {
+            let name = shell::argument(self.service);
+            let (tasks, command) = (self.before - self.restored, "docker service update --force");
+            let verb = if tasks == 1 { "does" } else { "do" };
+            sentences.push(format!(
+                "{} {verb} not return; `{command} {name}` tries again.",
+                count(tasks, "task")
+            ));
+        }
+        sentences
+    }
+
+    /// Whether a task starts with an empty volume. The nodes may share a directory.
+    fn loses_volume(&self) -> bool {
+        self.left_behind.iter().any(|it| !it.starts_with(['/', '$']))
+    }
+
+    pub(super) fn sign(&self) -> DeploySign {
+        if self.restored < self.before || self.loses_volume() {
+            DeploySign::Fails
+        } else if self.at_once == 0 || !self.left_behind.is_empty() {
+            DeploySign::Risk
+        } else {
+            DeploySign::Works
+        }
+    }
+}

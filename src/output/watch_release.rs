@@ -1,0 +1,127 @@
+//! The end of `watch`: which version each changed service runs, and how to finish or undo a failed deploy.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+
+use serde::Serialize;
+
+use crate::output::diagnosis::Evidence;
+use crate::output::plan::Page;
+use crate::output::text::listed;
+use crate::plural::count;
+use crate::value::shell;
+use crate::watch::{Details, Earlier, Progress, State};
+
+/// What is known about the command that deployed.
+#[derive(Debug, Default)]
+pub(crate) struct Release {
+    /// The services that it created, and those that it did not update. Both are empty if it ran earlier.
+    pub(crate) created: BTreeSet<String>,
+    pub(crate) untouched: BTreeSet<String>,
+    /// `docker` with the options that select the Engine.
+    pub(crate) docker: String,
+    /// The command that repeats the deploy.
+    pub(crate) again: Option<String>,
+}
+
+/// The last state of a service that the deploy changed, or that did not converge.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(super) struct LastState<'a> {
+    service: &'a str,
+    /// As in the event `service`.
+    #[cfg_attr(test, schemars(with = "String"))]
+    state: State,
+    /// The number of running tasks with each image.
+    images: BTreeMap<String, u64>,
+    /// The command that returns it to the state before the deploy, or null if none is needed or known.
+    undo: Option<String>,
+}
+
+impl Evidence {
+    /// Returns the services that converged after a change.
+    pub(super) fn done(&self) -> Vec<&Progress> {
+        self.progress
+            .iter()
+            .filter(|it| it.state == State::Converged && self.is_changed(it))
+            .collect()
+    }
+
+    fn is_changed(&self, progress: &Progress) -> bool {
+        let details = self.details.get(&progress.service);
+        !self.release.untouched.contains(&progress.service)
+            && details.is_some_and(|it| it.earlier != Earlier::Same)
+    }
+
+    pub(super) fn last_states(&self) -> Vec<LastState<'_>> {
+        let shown =
+            self.progress.iter().filter(|it| it.state != State::Converged || self.is_changed(it));
+        let states = shown.map(|it| LastState {
+            service: &it.service,
+            state: it.state,
+            images: self.details.get(&it.service).map(|it| it.images.clone()).unwrap_or_default(),
+            undo: self.undo(it).map(|(command, _)| command),
+        });
+        states.collect()
+    }
+
+    /// Returns the command that undoes the deploy of a service, and its effect.
+    fn undo(&self, progress: &Progress) -> Option<(String, String)> {
+        let details = self.details.get(&progress.service).filter(|_| self.is_changed(progress))?;
+        let (verb, effect) = match (progress.state, &details.earlier) {
+            // After a rollback, another one would restore the failed version.
+            (State::RollingBack | State::RolledBack | State::Removed, _) => return None,
+            (State::RollbackPaused, _) => ("update --detach", "resumes the rollback".to_owned()),
+            _ if details.is_rolling_back => return None,
+            _ if self.release.created.contains(&progress.service) => ("rm", "it is new".to_owned()),
+            (_, Earlier::Other(image)) => {
+                ("rollback --detach", format!("to {}", without_digest(image)))
+            }
+            _ => return None,
+        };
+        let name = shell::argument(&progress.service);
+        Some((format!("{} service {verb} {name}", self.release.docker), effect))
+    }
+
+    /// Writes the commands that finish or undo a failed deploy, unless it has left nothing to undo.
+    pub(super) fn write_ways_out(&self, page: &mut Page) -> io::Result<()> {
+        let undo: Vec<_> = self.progress.iter().filter_map(|it| self.undo(it)).collect();
+        if undo.is_empty() {
+            return Ok(());
+        }
+        page.blank()?;
+        let end = if self.release.again.is_some() { ":" } else { "." };
+        page.line(0, &format!("To finish the release, fix the cause and deploy again{end}"))?;
+        self.release.again.iter().try_for_each(|it| page.command(2, it))?;
+        page.line(0, "To undo it:")?;
+        undo.iter()
+            .try_for_each(|(command, effect)| page.command(2, &format!("{command}  # {effect}")))
+    }
+}
+
+/// Names the images that run: `runs api:2`, or `runs api:1 (2 tasks) and api:2 (1 task)`.
+pub(super) fn versions(details: &Details) -> Option<String> {
+    let tags: BTreeSet<&str> = details.images.keys().map(|it| without_digest(it)).collect();
+    let describe = |(image, tasks): (&String, &u64)| {
+        let tag = without_digest(image);
+        // The start of the digest tells two versions of one tag apart.
+        let end =
+            if tags.len() < details.images.len() { tag.len() + SHORT_DIGEST } else { tag.len() };
+        let name = image.get(..end).unwrap_or(image);
+        match details.images.len() {
+            1 => name.to_owned(),
+            _ => format!("{name} ({})", count(*tasks, "task")),
+        }
+    };
+    let images: Vec<String> = details.images.iter().map(describe).collect();
+    (!images.is_empty()).then(|| format!("runs {}", listed(&images)))
+}
+
+/// The length of `@sha256:` and 12 digits.
+const SHORT_DIGEST: usize = 20;
+
+/// Removes the digest from an image that also has a tag.
+fn without_digest(image: &str) -> &str {
+    let name = image.split('@').next().unwrap_or(image);
+    if name.rsplit('/').next().is_some_and(|it| it.contains(':')) { name } else { image }
+}
