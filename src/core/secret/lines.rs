@@ -5,6 +5,7 @@ use rustc_hash::FxHashSet;
 
 use crate::secret::collector::LeakCollector;
 use crate::secret::command;
+use crate::secret::expression::is_expression;
 use crate::secret::formats;
 use crate::secret::json;
 use crate::secret::name::{Level, level};
@@ -60,6 +61,7 @@ pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollecto
             // The options of a command were checked above.
             if written.is_script && (name.contains(" -") || is_empty_in_script(name, text, &value))
                 || is_switch_in_command(name, &text[value.clone()])
+                || is_upstream(name, text, &value)
             {
                 continue;
             }
@@ -71,7 +73,10 @@ pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollecto
             };
             // `- name: DB_PASSWORD` names the value on the next line.
             named = (name == "name").then(|| &text[value.clone()]);
-            if !is_program || text[..value.start].ends_with(['"', '\'', '`']) {
+            let is_quoted = text[..value.start].ends_with(['"', '\'', '`']);
+            let is_code =
+                || is_program || context == Context::Config && is_expression(&text[value.clone()]);
+            if is_quoted || !is_code() {
                 named::find(name, value, context, written, found);
             }
         }
@@ -186,6 +191,15 @@ fn is_empty_in_script(name: &str, text: &str, value: &Range<usize>) -> bool {
 fn is_switch_in_command(name: &str, value: &str) -> bool {
     let first = value.split([' ', '/', '"', '\'']).next().unwrap_or_default();
     name.contains(' ') && words().booleans.contains(first.to_ascii_lowercase().as_str())
+}
+
+/// Whether an apparent setting is a directive of nginx that names an upstream server, as in
+/// `proxy_pass db:5432;`. In the settings of other programs, `proxy_pass` is a password.
+fn is_upstream(name: &str, text: &str, value: &Range<usize>) -> bool {
+    const AROUND: [char; 4] = [' ', '\t', '"', '\''];
+    matches!(name.split_whitespace().next(), Some("proxy_pass" | "memcached_pass"))
+        && !text[..value.start].trim_end_matches(AROUND).ends_with('=')
+        && text[value.end..].trim_start_matches(AROUND).starts_with(';')
 }
 
 /// Parses an inline map such as `{ user: x, password: y }`.
@@ -330,6 +344,7 @@ mod tests {
             "#!/bin/sh\nmysql -u root -pHarbor17",
             "*/5 3 * * 1-5 mysqldump -uroot -pHarbor17 app",
             "export PGPASSWORD=Harbor17",
+            "proxy_pass = Harbor17",
             "value: Harbor17\n- name: DB_PASSWORD\nvalue: Harbor17",
             "password = \"\"\"Harbor17\"\"\"",
             "import os\npassword = 'Harbor17'",
@@ -364,6 +379,13 @@ mod tests {
             "challengePassword = The password of the request",
             "license = \"Apache-2.0 OR MIT\"",
             "db_password: !secret db_password",
+            "password = sys.env(\"PASSWORD\")",
+            "password = local.file.key.content",
+            "{ user: \"shop\", pwd: _getEnv(\"PASSWORD\") }",
+            "proxy_pass brokers;",
+            "proxy_pass db:5432; # primary",
+            "server { proxy_pass db:5432; }",
+            "upstream_pass: 10.0.0.7:5432",
             "<input type=\"password\" name=\"word\">",
         ] {
             assert_eq!(values(text, Context::Config), [""; 0], "{text}");

@@ -10,6 +10,7 @@ mod deployed;
 mod dollar;
 mod encoded;
 mod encrypted;
+mod expression;
 mod formats;
 mod header;
 mod json;

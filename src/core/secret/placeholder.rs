@@ -9,7 +9,8 @@ pub(super) fn is_placeholder(value: &str) -> bool {
     // Clients of local model servers demand an API key, which the server ignores.
     const IGNORED_KEYS: &[&str] =
         &["lm-studio", "not-needed", "ollama", "sk-local", "sk-no-key-required"];
-    if IGNORED_KEYS.contains(&value) {
+    // The image of SearXNG replaces this key when it starts.
+    if IGNORED_KEYS.contains(&value) || value == "ultrasecretkey" {
         return true;
     }
     is_wrapped(value) || is_filler(value) || is_phrase(value) || is_constant(value)

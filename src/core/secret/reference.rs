@@ -1,6 +1,7 @@
 //! Values that refer to a credential stored elsewhere.
 
 use crate::secret::dollar::{is_random, is_stray};
+use crate::secret::expression::is_lookup;
 use crate::secret::name::{Level, level};
 use crate::secret::reference::Mark::{Begins, Holds, Within};
 use crate::secret::strength::looks_random;
@@ -49,6 +50,14 @@ const MARKS: &[Mark] = &[
     Within("{", "}"),
     Begins("%("),
     Begins("<%"),
+    Within("%{", "}"),
+    Within("@@", "@@"),
+    Within("[[", "]]"),
+    Begins("%env("),
+    Begins("$__"),
+    Begins("$env:"),
+    Begins("$env{"),
+    Begins("_env:"),
     Begins("os.environ"),
     Begins("process.env"),
     // A language model's special token, such as `<|endoftext|>`.
@@ -58,7 +67,8 @@ const MARKS: &[Mark] = &[
 /// Whether the value is fetched from elsewhere.
 pub(super) fn is_reference(value: &str) -> bool {
     // A script that writes a configuration file leaves quotes around the value.
-    let value = value.strip_suffix("\\n").unwrap_or(value).trim_matches(['"', '\'']);
+    let quoted = value.strip_suffix("\\n").unwrap_or(value);
+    let value = quoted.trim_matches(['"', '\'']);
     let has = |mark: &Mark| match mark {
         Begins(start) => value.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start)),
         Holds(part) => value.contains(part),
@@ -67,6 +77,7 @@ pub(super) fn is_reference(value: &str) -> bool {
     MARKS.iter().any(has)
         || value.contains(UNKNOWN) && !is_cut_key(value)
         || is_command(value)
+        || is_lookup(quoted.trim_start_matches(['"', '\'']))
         || starts_with_variable(value)
         || is_tagged(value)
         || is_format(value)

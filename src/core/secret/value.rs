@@ -20,6 +20,7 @@ const HARMLESS: &[(Test, Level)] = &[
     (is_reference, Level::Password),
     (is_public, Level::Password),
     (is_plain_url, Level::Password),
+    (is_socket, Level::Password),
     (is_path, Level::Password),
     (is_duration, Level::Password),
     (is_about_password, Level::Password),
@@ -103,6 +104,19 @@ fn is_plain_url(value: &str) -> bool {
     !rest.is_empty()
         && scheme.starts_with(|it: char| it.is_ascii_alphabetic())
         && scheme.bytes().all(|it| it.is_ascii_alphanumeric() || b"+.-:".contains(&it))
+}
+
+/// Whether the value is a Unix socket, or a domain or an IP address with a port. A single word before
+/// the colon can be a user.
+fn is_socket(value: &str) -> bool {
+    let is_of_host =
+        |it: u8| it.is_ascii_lowercase() || it.is_ascii_digit() || b".-_".contains(&it);
+    value.starts_with("unix:/")
+        || value.split_once(':').is_some_and(|(host, port)| {
+            (host.contains('.') || host == "localhost")
+                && host.bytes().all(is_of_host)
+                && port.parse::<u16>().is_ok()
+        })
 }
 
 pub(super) fn is_number(value: &str) -> bool {

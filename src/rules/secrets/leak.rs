@@ -27,7 +27,8 @@ pub(super) fn report<'f>(
     finding.note(readers(exposure));
     if !is_certain(exposure) {
         let is_replaced = leak.in_default && may_replace_default(exposure, stack);
-        finding.at_most(if is_replaced { Severity::Info } else { Severity::Warning });
+        let is_minor = is_replaced || is_harmless(exposure);
+        finding.at_most(if is_minor { Severity::Info } else { Severity::Warning });
     }
     Some(finding)
 }
@@ -41,6 +42,17 @@ fn may_replace_default(exposure: &Exposure, stack: &Stack) -> bool {
             && span.start() < it.span.end()
     };
     stack.unknown.variables || stack.variables.iter().filter(is_around).any(|it| it.is_set)
+}
+
+/// Whether an uncertain leak most likely gives nothing away: a placeholder in a config, which is usually
+/// filled in later, or a short word such as the name of an account.
+fn is_harmless(exposure: &Exposure) -> bool {
+    let leak = &exposure.leak;
+    match leak.gravity {
+        Gravity::Placeholder => exposure.section == Section::Config,
+        Gravity::Minor => leak.confidence < Confidence::High && leak.length < SHORTEST_SECRET,
+        Gravity::Major => false,
+    }
 }
 
 /// Values with fewer characters are often settings, unless the name says that they are passwords.

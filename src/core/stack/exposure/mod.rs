@@ -2,6 +2,7 @@
 //! key are reported once, at their anchor.
 
 mod references;
+mod replaced;
 
 use std::path::Path;
 
@@ -40,6 +41,11 @@ impl Exposure {
         let found = secret::stray_variables(source, range);
         found.map(|it| Span::new(self.span.source, it.start, it.end)).collect()
     }
+}
+
+/// Whether the format of the value alone shows that it is a secret.
+fn has_shape(leak: &Leak) -> bool {
+    matches!(leak.kind, LeakKind::Token { .. } | LeakKind::Hash { .. } | LeakKind::PrivateKey)
 }
 
 /// The part of a stack that a text belongs to.
@@ -94,6 +100,7 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
     }
     let own = stack.configs.iter().filter(|it| !is_true(&it.external));
     let files: IndexSet<_> = own.filter_map(|it| it.file.as_ref()).map(|it| &it.value).collect();
+    let mut scripts = Vec::new();
     for file in files {
         let path = Path::new(file);
         if !disk.size(path).is_ok_and(|it| it <= LARGEST_CONFIG) {
@@ -101,6 +108,9 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
         }
         let Ok(Ok(text)) = disk.read(path).map(String::from_utf8) else { continue };
         let mut leaks = in_file(SourceId::default(), &text, Section::Config);
+        if text.contains("sed ") {
+            scripts.push(text.clone());
+        }
         if !leaks.is_empty() {
             let source = sources.add(file, text);
             for it in &mut leaks {
@@ -109,6 +119,7 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
             found.append(&mut leaks);
         }
     }
+    replaced::remove(&mut found, stack, sources, &scripts);
     references::remove(&mut found, stack, sources, disk);
     found
 }
@@ -280,11 +291,7 @@ impl<'a> Walk<'a> {
         leak: Leak,
         search: &mut Search,
     ) {
-        let by_shape = matches!(
-            leak.kind,
-            LeakKind::Token { .. } | LeakKind::Hash { .. } | LeakKind::PrivateKey
-        );
-        if section == Section::Comment && !by_shape {
+        if section == Section::Comment && !has_shape(&leak) {
             return;
         }
         let span = if let Written::Verbatim(_) = place.written {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
 
-use super::{Exposure, Section, in_document};
+use super::{Exposure, Section, has_shape, in_document};
 use crate::image::file_variable;
 use crate::secret::{self, Confidence, LeakKind};
 use crate::source::{Files, Sources};
@@ -31,7 +31,7 @@ pub(in crate::stack) fn stray_names(
     names.filter(|it| !is_set(it)).map(str::to_owned).collect()
 }
 
-/// Removes the exposures that are variables of the deploy or names of Docker secrets.
+/// Removes the exposures that are variables of the deploy, addresses of services or names of Docker secrets.
 pub(super) fn remove(
     found: &mut Vec<Exposure>,
     stack: &Stack,
@@ -49,15 +49,15 @@ pub(super) fn remove(
     };
     found.retain_mut(|exposure| {
         let source = &sources.get(exposure.span.source).text;
-        let has_shape = matches!(
-            exposure.leak.kind,
-            LeakKind::Token { .. } | LeakKind::Hash { .. } | LeakKind::PrivateKey
-        );
+        let has_shape = has_shape(&exposure.leak);
         let mut stray = exposure.stray_variables(source).into_iter();
         if !has_shape && stray.any(|it| variables.contains(&source[it.start() + 1..it.end()])) {
             return false;
         }
         let value = source.get(exposure.span.range()).unwrap_or_default();
+        if is_address(exposure, value, stack) {
+            return false;
+        }
         let is_like_name = secret::looks_like_name(value);
         if !(names.contains(value) || is_like_name && is_declared_elsewhere(value)) {
             return true;
@@ -65,6 +65,17 @@ pub(super) fn remove(
         exposure.leak.confidence = Confidence::Low;
         !is_like_name || is_used_as_password(exposure, stack)
     });
+}
+
+/// Whether the value is a service with a port, or a service that a setting such as `PROXY_PASS` names.
+fn is_address(exposure: &Exposure, value: &str, stack: &Stack) -> bool {
+    let name = exposure.leak.name.as_deref().unwrap_or_default();
+    let host = match value.split_once(':') {
+        Some((host, port)) if port.parse::<u16>().is_ok() => host,
+        None if name.to_ascii_lowercase().ends_with("proxy_pass") => value,
+        _ => return false,
+    };
+    stack.service(host.strip_prefix("tasks.").unwrap_or(host)).is_some()
 }
 
 /// Returns the names of the secrets of a stack, and of those that its neighbors use.

@@ -1,0 +1,51 @@
+//! Values that look like credentials, but that are replaced before a program reads them.
+
+use std::ops::Range;
+
+use rustc_hash::FxHashMap;
+
+use super::{Exposure, Section, has_shape};
+use crate::source::{SourceId, Sources};
+use crate::stack::{Stack, marks};
+
+/// Removes the exposures that the deploy fills in, such as `{{ password }}`, and those in configs that a
+/// task replaces when it starts. `scripts` are the contents of the configs that run `sed`.
+pub(super) fn remove(
+    found: &mut Vec<Exposure>,
+    stack: &Stack,
+    sources: &Sources,
+    scripts: &[String],
+) {
+    if found.is_empty() {
+        return;
+    }
+    let words = stack.services.iter().flat_map(|it| it.entrypoint.iter().chain(&it.command));
+    let commands = words.flatten().map(|it| it.value.as_str());
+    let scripts: Vec<&str> = commands.chain(scripts.iter().map(String::as_str)).collect();
+    let all_marks = [&stack.unknown.marks[..], &stack.unknown.suspected_marks[..]].concat();
+    let mut marked: FxHashMap<SourceId, Vec<Range<usize>>> = FxHashMap::default();
+    found.retain(|exposure| {
+        let (source, range) = (exposure.span.source, exposure.span.range());
+        let text = &sources.get(source).text;
+        let marks = marked.entry(source).or_insert_with(|| marks::find(text, &all_marks));
+        let from = marks.partition_point(|it| it.end <= range.start);
+        // A mark that is a plain word, such as `latest`, can occur in a password by chance.
+        let is_marked = marks[from..].iter().take_while(|it| it.start < range.end).any(|mark| {
+            mark.start <= range.start && range.end <= mark.end
+                || !text[mark.clone()].chars().all(char::is_alphanumeric)
+        });
+        let value = text.get(range).unwrap_or_default();
+        let is_edited =
+            exposure.section == Section::Config && scripts.iter().any(|it| substitutes(it, value));
+        has_shape(&exposure.leak) || !(is_marked || is_edited)
+    });
+}
+
+/// Whether a script has a `sed` expression that replaces `value`, such as `s/value/…/`.
+fn substitutes(script: &str, value: &str) -> bool {
+    script.match_indices(value).any(|(at, _)| {
+        let delimiter = script[at + value.len()..].chars().next();
+        let before = delimiter.filter(|it| "/|#@!~,:".contains(*it));
+        before.and_then(|it| script[..at].strip_suffix(it)).is_some_and(|it| it.ends_with('s'))
+    })
+}
