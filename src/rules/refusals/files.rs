@@ -13,6 +13,7 @@ use crate::rules::words::{
 use crate::source::{Span, Unreadable};
 use crate::stack::problem::Object;
 use crate::value::shell;
+use crate::yaml::{Node, Value};
 
 /// Describes an unreadable env file. If Git ignores it, the finding is milder, because the
 /// deploying machine can have it.
@@ -23,6 +24,9 @@ pub(super) fn env_file(
     is_ignored: bool,
     found: &Findings,
 ) -> Words {
+    if path.is_empty() {
+        return words("the path of the env file is empty", "write a path, or remove the entry");
+    }
     let message = format!("env file {} {}", word::path(path), unreadable(reason));
     let words = words(message, correct(found.text(span), is_ignored)).mild(is_ignored);
     if path.trim_start_matches(['.', '/']) == "stack.env" {
@@ -34,26 +38,45 @@ pub(super) fn env_file(
     words
 }
 
-/// Describes a secret or config whose file cannot be read.
+/// The keys that a secret or config without a `file` can have.
+const OTHER_KEYS: &[&str] = &["driver", "driver_opts", "labels", "name", "template_driver"];
+
+/// Whether the definition of a secret or config lacks `file`, and has no mistake that explains this, such as
+/// `content` or a value of the wrong type.
+fn only_lacks_file(definition: &Node) -> bool {
+    definition.as_map().is_some_and(|map| {
+        map.entries.iter().all(|it| match it.key.text.as_str() {
+            "external" => matches!(it.node.value, Value::Bool(_)),
+            key => OTHER_KEYS.contains(&key) || key.starts_with("x-"),
+        })
+    })
+}
+
+/// Describes a secret or config whose file cannot be read. Returns `None` if that follows from another
+/// mistake in its definition.
 pub(super) fn content(
     span: Span,
     (object, path): (Object, &str),
     reason: &Unreadable,
     is_ignored: bool,
     found: &Findings,
-) -> Words {
+) -> Option<Words> {
     let object = object.word();
-    if path.is_empty() {
-        return words(
+    // Without a path, the finding points at the name of the object, and Docker reads the working directory.
+    let site = found.seen(span);
+    let definition = site.as_ref().filter(|it| it.key().is_some_and(|it| it.span == span));
+    if definition.is_some_and(|it| !only_lacks_file(it.node())) {
+        return None;
+    }
+    let is_empty = site.as_ref().is_some_and(|it| it.node().as_text() == Some(""));
+    if path.is_empty() || definition.is_some() || is_empty {
+        return Some(words(
             format!("the {object} has no `file`"),
             format!("add `file` with a path, or `external: true` if the {object} already exists"),
-        );
+        ));
     }
-    words(
-        format!("{object} file {} {}", word::path(path), unreadable(reason)),
-        correct(found.text(span), is_ignored),
-    )
-    .mild(is_ignored)
+    let message = format!("{object} file {} {}", word::path(path), unreadable(reason));
+    Some(words(message, correct(found.text(span), is_ignored)).mild(is_ignored))
 }
 
 /// Describes a reference to an object that the stack does not declare.
@@ -64,6 +87,12 @@ pub(super) fn undeclared(
     known: &[String],
     found: &Findings,
 ) -> Words {
+    if name.is_empty() {
+        let object = object.word();
+        let help =
+            format!("write the name of a declared {object}; in a mapping, its key is `source`");
+        return words(format!("this entry names no {object}"), help);
+    }
     let (section, meant) = (format!("{}s", object.word()), nearest_object(name, known));
     let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
     let fix = if found.text(span).contains('$') {

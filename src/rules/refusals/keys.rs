@@ -129,13 +129,16 @@ fn shown(path: &str) -> String {
     path.replacen("services.*.", "services.NAME.", 1).replace(".*", "[]")
 }
 
-/// Describes a service without an image. Returns `None` if it has a misspelled `image` key, which
-/// `unknown-key` reports.
+/// Describes a service without an image. Returns `None` if it has a misspelled `image` key or a
+/// value of the wrong type, which other rules report.
 pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
     let map = found.site(problem.span).and_then(|it| it.node().as_map());
     let keys = map.iter().flat_map(|it| &it.entries).map(|it| it.key.text.as_str());
     let mut unknown = keys.filter(|it| SERVICE.key(it).is_none() && !it.starts_with("x-"));
-    if unknown.any(|it| nearest(it, &SERVICE) == Some("image")) {
+    let image = map.and_then(|it| it.get("image"));
+    if unknown.any(|it| nearest(it, &SERVICE) == Some("image"))
+        || image.is_some_and(|it| it.as_list().is_some() || it.as_map().is_some())
+    {
         return None;
     }
     if is_part(found.tops().map(|it| it.node())) {
