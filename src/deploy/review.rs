@@ -1,7 +1,5 @@
 //! Tells the findings that a change introduces from those that were there before.
 
-use std::cell::LazyCell;
-
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::analysis::contents::running;
@@ -11,8 +9,9 @@ use crate::deploy::Inputs;
 use crate::deploy::export::Exporter;
 use crate::deploy::old_state::OldState;
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::image::repository;
 use crate::plan::diff::{self, Change, Diff, Field};
-use crate::rule::Check;
+use crate::rule::{Check, Group};
 use crate::rules;
 use crate::source::{Sources, Span};
 use crate::stack::environment::Environment;
@@ -34,8 +33,59 @@ impl Identity {
             rule: finding.rule,
             severity: finding.severity,
             service: finding.service.clone(),
-            words: finding.message().replace(|it: char| it.is_ascii_digit(), ""),
+            words: lasting_words(finding),
         }
+    }
+}
+
+/// Returns the message of a finding without numbers. A warning about an image also loses the tags, which
+/// each release changes.
+fn lasting_words(finding: &Diagnostic) -> String {
+    let drops_tags = finding.severity < Severity::Error && is_about_image(finding);
+    let parts = finding.message().split('`').enumerate();
+    let parts = parts.map(|(at, it)| if drops_tags && at % 2 == 1 { repository(it) } else { it });
+    parts.flat_map(str::chars).filter(|it| !it.is_ascii_digit()).collect()
+}
+
+fn is_about_image(finding: &Diagnostic) -> bool {
+    rules::find(finding.rule).is_some_and(|it| it.rule.group == Group::Image)
+}
+
+/// How often a state has each finding.
+#[derive(Clone, Default)]
+struct Tally(FxHashMap<Identity, usize>);
+
+impl Tally {
+    fn of(findings: impl IntoIterator<Item = Identity>) -> Self {
+        let mut tally = Self::default();
+        for identity in findings {
+            *tally.0.entry(identity).or_default() += 1;
+        }
+        tally
+    }
+
+    /// Removes one such finding, and returns whether there was any.
+    fn take(&mut self, identity: &Identity) -> bool {
+        self.0.get_mut(identity).filter(|it| **it > 0).map(|it| *it -= 1).is_some()
+    }
+}
+
+/// The findings of the exports before and after a deploy.
+struct Exports {
+    before: Tally,
+    /// For each rule and service with a finding afterwards, whether the deploy adds one.
+    grows: FxHashMap<(&'static str, Option<String>), bool>,
+}
+
+impl Exports {
+    fn of(diff: &Diff, inputs: &Inputs) -> Self {
+        let before = Tally::of(findings_in_export(diff.running.clone(), inputs));
+        let (mut unmatched, mut grows) = (before.clone(), FxHashMap::default());
+        for identity in findings_in_export(running(diff.name, diff.specs), inputs) {
+            let is_added = !unmatched.take(&identity);
+            *grows.entry((identity.rule, identity.service)).or_default() |= is_added;
+        }
+        Self { before, grows }
     }
 }
 
@@ -48,53 +98,53 @@ pub(super) fn mark_new(outcome: &mut Judgment, old: &OldState, sources: &Sources
         return;
     }
     if let Some(stack) = &old.stack {
-        let mut counts: FxHashMap<&Identity, usize> = FxHashMap::default();
-        for identity in stack.findings() {
-            *counts.entry(identity).or_default() += 1;
-        }
-        for (finding, is_new) in findings {
-            let count = counts.get_mut(&Identity::of(finding)).filter(|it| **it > 0);
-            *is_new = count.map(|it| *it -= 1).is_none();
-        }
+        let mut before = Tally::of(stack.findings().iter().cloned());
+        findings.for_each(|(finding, is_new)| *is_new = !before.take(&Identity::of(finding)));
     } else {
-        let is_caused = caused_by(diff, sources, inputs);
+        let mut is_caused = caused_by(diff, sources, inputs);
         findings.for_each(|(finding, is_new)| *is_new |= is_caused(finding));
     }
 }
 
 /// Returns a test for the findings that a deploy to a running swarm introduces.
 ///
-/// A swarm has no stack files whose findings could be subtracted. A finding therefore counts if it is
-/// about a new service or a changed line. A change can also cause a finding on another line, or remove
-/// a line. To detect that, both states are exported as stack files and checked, so that whatever an
-/// export omits is missing on both sides.
+/// A swarm has no stack files whose findings could be subtracted. So both states are exported as stack
+/// files and checked, and whatever an export omits is missing on both sides. A finding that the exports
+/// cannot show counts if it is on a changed line.
 fn caused_by<'a>(
     diff: &'a Diff,
     sources: &'a Sources,
     inputs: &'a Inputs,
-) -> impl Fn(&Diagnostic) -> bool {
+) -> impl FnMut(&Diagnostic) -> bool {
     let line = |span: Span| (span.source, sources.get(span.source).line_of(span.start()));
     let created = diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
     let created: FxHashSet<&str> = created.filter_map(|it| it.key.as_deref()).collect();
     let fields = diff.changes().flat_map(|it| it.fields.iter().map(move |field| (it, field)));
     let edited = fields.filter(|(change, field)| is_edited(change, field, diff));
-    let edited: Vec<Option<Span>> = edited.map(|(_, field)| field.span).collect();
+    let edited: Vec<&Field> = edited.map(|it| it.1).collect();
     let is_edit = !(edited.is_empty() && created.is_empty());
-    let changed: Vec<Span> = edited.into_iter().flatten().collect();
-    let lines: FxHashSet<_> = changed.iter().copied().map(line).collect();
-    let only_after = LazyCell::new(|| {
-        let before = findings_in_export(diff.running.clone(), inputs);
-        let after = findings_in_export(running(diff.name, diff.specs), inputs);
-        &after - &before
-    });
+    let mut exports = None;
     move |finding| {
+        if !is_edit || finding.service.as_deref().is_some_and(|it| created.contains(it)) {
+            return is_edit;
+        }
         // A snapshot has hashes instead of secrets, so only the new export shows any.
-        let is_comparable = is_edit && !has_check(finding, |it| matches!(it, Check::Exposure(_)));
-        finding.service.as_deref().is_some_and(|it| created.contains(it))
-            || lines.contains(&line(finding.span))
-            || changed.iter().any(|span| span.contains(finding.span))
-            || is_comparable && only_after.contains(&(finding.rule, finding.service.clone()))
+        if !has_check(finding, |it| matches!(it, Check::Exposure(_))) {
+            let Exports { before, grows } =
+                exports.get_or_insert_with(|| Exports::of(diff, inputs));
+            if let Some(grows) = grows.get(&(finding.rule, finding.service.clone())) {
+                return *grows && !before.take(&Identity::of(finding));
+            }
+        }
+        // Findings about a whole service point at its image.
+        let fields = edited.iter().filter(|it| !is_of_image(it) || is_about_image(finding));
+        let mut spans = fields.filter_map(|it| it.span);
+        spans.any(|it| line(it) == line(finding.span) || it.contains(finding.span))
     }
+}
+
+fn is_of_image(field: &Field) -> bool {
+    field.name == "image" || field.path.contains("Placement.Platforms")
 }
 
 /// Whether a field differs because of the stack file. An image also changes when its tag moves.
@@ -102,15 +152,11 @@ fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
     let old = diff.running.services.get(&change.name).map(|it| &it.spec);
     let new = change.key.as_ref().and_then(|key| diff.specs.services.get(key));
     let [old, new] = [old, new].map(|spec| spec.and_then(|it| it.labels.get(IMAGE_LABEL)));
-    let is_of_image = field.name == "image" || field.path.contains("Placement.Platforms");
-    field.outcome != diff::Outcome::Unknown && (!is_of_image || old != new)
+    field.outcome != diff::Outcome::Unknown && (!is_of_image(field) || old != new)
 }
 
-/// Exports the stack of `inputs` from a state, and returns the rule and service of each finding.
-fn findings_in_export(
-    state: Running,
-    inputs: &Inputs,
-) -> FxHashSet<(&'static str, Option<String>)> {
+/// Exports the stack of `inputs` from a state, and returns its errors and warnings.
+fn findings_in_export(state: Running, inputs: &Inputs) -> Vec<Identity> {
     let mut sources = inputs.sources.clone();
     let text = Exporter::with_defaults(state).export(&inputs.name, true);
     let request = Request {
@@ -123,7 +169,7 @@ fn findings_in_export(
     };
     let analysis = analysis::analyze_among(&mut sources, &request, &inputs.deploy.neighbors);
     let findings = analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning);
-    findings.map(|it| (it.rule, it.service)).collect()
+    findings.map(|it| Identity::of(&it)).collect()
 }
 
 /// Whether the rule of a finding has a check that `matches`.
