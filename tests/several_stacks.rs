@@ -36,19 +36,14 @@ fn reports_an_ingress_port_published_by_two_stacks() {
     for (one, other) in [("shop", "blog"), ("web", "web")] {
         let (a, b) = (service(one, port), service(other, port));
         let found = messages(PORT, WITH_NODES, &a, &b);
-        let expected = [
-            format!(
-                "a.yml:4:14: error: port 8080/tcp is also published by `b_{other}` of `b.yml` [{PORT}]"
-            ),
-            format!(
-                "b.yml:4:14: error: port 8080/tcp is also published by `a_{one}` of `a.yml` [{PORT}]"
-            ),
-        ];
+        let expected = [format!(
+            "a.yml:4:14: error: port 8080/tcp is also published by `b_{other}` of `b.yml` [{PORT}]"
+        )];
         assert_eq!(found, expected);
     }
     // Without an inventory, it is not certain that both stacks go to the same swarm.
     let found = messages(PORT, WITHOUT_NODES, &service("shop", port), &service("blog", port));
-    assert!(found.len() == 2 && found.iter().all(|it| it.contains(" warning: ")), "{found:?}");
+    assert!(found.len() == 1 && found.iter().all(|it| it.contains(" warning: ")), "{found:?}");
     let found = messages(PORT, WITHOUT_NODES, &service("web", port), &service("web", port));
     assert!(found.is_empty(), "these are most likely alternatives: {found:?}");
     for other in ["    ports: [\"8081:80\"]\n", "    ports: [\"8080:80/udp\"]\n", ""] {
@@ -68,12 +63,12 @@ fn reports_a_host_port_only_if_the_tasks_must_share_a_node() {
     let find = |a: &str, b: &str| {
         messages(PORT, WITH_NODES, &service("shop", a), &service("blog", b)).len()
     };
-    assert_eq!(find(&on("w1", ""), &on("w1", "")), 2);
-    assert_eq!(find(&on("", "mode: global, "), &on("w1", "")), 2);
+    assert_eq!(find(&on("w1", ""), &on("w1", "")), 1);
+    assert_eq!(find(&on("", "mode: global, "), &on("w1", "")), 1);
     assert_eq!(find(&on("w1", ""), &on("m1", "")), 0);
     assert_eq!(find(&on("", ""), &on("", "")), 0, "there are 2 nodes");
     let ingress = "    ports: [\"8080:80\"]\n";
-    assert_eq!(find(&on("w1", ""), ingress), 2, "the routing mesh listens on all nodes");
+    assert_eq!(find(&on("w1", ""), ingress), 1, "the routing mesh listens on all nodes");
 }
 
 #[test]
@@ -82,7 +77,7 @@ fn reports_conflicting_aliases_and_subnets_across_stacks() {
         format!("    networks: [{network}]\nnetworks: {{{network}: {{external: true}}}}\n")
     };
     let find = |a: &str, b: &str| messages("alias-conflict", WITH_NODES, a, b).len();
-    assert_eq!(find(&service("db", &on("proxy")), &service("db", &on("proxy"))), 2);
+    assert_eq!(find(&service("db", &on("proxy")), &service("db", &on("proxy"))), 1);
     assert_eq!(find(&service("db", &on("proxy")), &service("db", &on("other"))), 0);
 
     let on = |subnet: &str| {

@@ -47,6 +47,7 @@ mod variables;
 mod yaml;
 
 mod amounts;
+mod built;
 mod caddy;
 mod causes;
 mod constraints;
@@ -90,9 +91,15 @@ pub use refusals::is_refusal;
 
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
-    use crate::rules::{compose, refusals, suppressions, swarm, variables};
+    use crate::rules::{compose, network, refusals, suppressions, swarm, variables};
 
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
+    /// The rules that report a conflict between stacks in each of them.
+    pub(crate) const CONFLICTS: [&str; 3] = [
+        network::alias_conflict::RULE.id,
+        network::traefik_router_conflict::RULE.id,
+        swarm::port_held_by_another_service::RULE.id,
+    ];
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
     pub(crate) const DEPENDS_ON_LONG_FORM: &str = refusals::DEPENDS_ON_LONG_FORM.rule.id;
     pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.rule.id;

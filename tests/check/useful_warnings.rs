@@ -14,11 +14,11 @@ fn levels(folder: &Repository, command: &str, rule: &str) -> Vec<String> {
 }
 
 #[test]
-fn latest_is_a_warning_only_for_images_that_keep_data() {
+fn latest_is_a_warning_only_for_databases_with_data() {
     let stack = "services:
-  db: {image: 'postgres:latest'}
+  db: {image: 'postgres:latest', volumes: ['/srv/pg:/var/lib/postgresql']}
   derived: {image: example/db, volumes: ['/srv/db:/var/lib/mysql']}
-  web: {image: nginx}
+  metrics: {image: prom/prometheus, volumes: ['/srv/metrics:/prometheus']}
   built: {image: example/built, build: .}
   scripted: {image: 'example/scripted:latest'}
 ";
@@ -43,7 +43,7 @@ fn a_sample_default_is_a_warning_only_if_the_deploy_uses_it() {
 }
 
 #[test]
-fn a_setup_step_without_a_memory_limit_is_info() {
+fn a_missing_memory_limit_is_info_unless_the_settings_raise_it() {
     let stack = "services:
   a: &limited {image: 'example/a:1.2', deploy: {resources: {limits: {memory: 1G}}}}
   b: *limited
@@ -52,7 +52,9 @@ fn a_setup_step_without_a_memory_limit_is_info() {
   setup: {image: 'busybox:1.37', command: date, deploy: {restart_policy: {condition: on-failure}}}
 ";
     let folder = Repository::with(&[("stack.yml", stack)]);
-    assert_eq!(levels(&folder, "check", "no-memory-limit"), ["warning", "info"]);
+    assert_eq!(levels(&folder, "check", "no-memory-limit"), ["info"; 2]);
+    folder.write("swarm-plan.toml", "[rules]\nno-memory-limit = \"warning\"\n");
+    assert_eq!(levels(&folder, "check", "no-memory-limit"), ["warning"; 2]);
 }
 
 #[test]

@@ -238,8 +238,8 @@ fn reports_conflicts_between_stacks_of_one_swarm() {
     let mut client = Client::in_folder(&folder);
     let (a, b) = (folder.uri("a/stack.yml"), folder.uri("b/stack.yml"));
     client.open(&a, &stack("web", "a"));
-    assert_eq!(client.short(&a), ["1:2 warning alias-conflict"]);
-    assert_eq!(checked(folder.path()), ["1:2 warning alias-conflict"; 2]);
+    assert_eq!(client.short(&a), ["1:2 info alias-conflict"]);
+    assert_eq!(checked(folder.path()), ["1:2 info alias-conflict"]);
     // An edit to one stack updates the findings of the other.
     client.open(&b, &stack("site", "b"));
     client.until(&a, 0);

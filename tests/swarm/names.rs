@@ -140,3 +140,67 @@ fn names_resolve_as_predicted() {
         }
     }
 }
+
+/// A stack whose `app` is on its own network, which has `OPTIONS`, and on the network `public`.
+const CALLER: &str = "
+services:
+  app:
+    image: lab/busybox:1
+    environment: {DB_HOST: db}
+    networks: [default, public]
+    deploy: {placement: {constraints: [node.hostname == n1]}}
+  db: {image: 'lab/busybox:1'}
+networks: {default: {OPTIONS}, public: {external: true}}
+";
+
+const FORUM: &str = "
+services: {db: {image: 'lab/busybox:1', networks: [public]}}
+networks: {public: {name: public}}
+";
+
+/// Returns the address that the `app` of a stack gets for `host`, once it has a container and an answer.
+fn address_in(swarm: &Swarm, stack: &str, host: &str) -> Option<String> {
+    let id = swarm.docker(&["ps", "-q", "--filter", &format!("name={stack}_app")]).ok()?;
+    let script = format!("busybox nslookup -type=a {host} 2>&1; true");
+    let output = swarm.docker(&["exec", id.lines().next()?, "sh", "-c", &script]).ok()?;
+    let found = output.lines().filter_map(|it| it.strip_prefix("Address:")).map(str::trim);
+    let found: Vec<_> = found.filter(|it| !it.starts_with("127.0.0.11")).collect();
+    Some(found.join(" ")).filter(|it| !it.is_empty())
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn a_short_name_reaches_the_predicted_stack() {
+    let (swarm, folder) = (Swarm::of_the_lab(), tempfile::tempdir().unwrap());
+    let callers =
+        [("blog", "", "blog_db"), ("wiki", "", "forum_db"), ("bank", "internal: true", "forum_db")];
+    let stacks = callers.map(|(name, options, _)| (name, CALLER.replace("OPTIONS", options)));
+    let mut script = String::new();
+    for (name, content) in [("forum", FORUM.to_owned())].into_iter().chain(stacks) {
+        let file = folder.path().join(format!("{name}.yml"));
+        std::fs::write(&file, content).unwrap();
+        swarm.deploy(name, &file).unwrap();
+        writeln!(script, "docker stack deploy -c {name}.yml {name}").unwrap();
+    }
+    std::fs::write(folder.path().join("deploy.sh"), script).unwrap();
+
+    let deadline = Instant::now() + Duration::from_secs(300);
+    for (stack, _, reached) in callers {
+        let address = |host: &str| loop {
+            if let Some(address) = address_in(&swarm, stack, host) {
+                break address;
+            }
+            assert!(Instant::now() < deadline, "{stack} gets no answer for {host}");
+            std::thread::sleep(Duration::from_millis(500));
+        };
+        // Both databases must have their names before the short one is looked up.
+        assert_ne!(address("forum_db"), address(&format!("{stack}_db")));
+        assert_eq!(address("db"), address(reached), "{stack}");
+
+        let mut check = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        check.args(["check", "--format", "short", "-s", stack]).current_dir(folder.path());
+        let report = String::from_utf8(check.output().unwrap().stdout).unwrap();
+        let is_reported = report.contains("warning: `db` leads to `forum_db`");
+        assert_eq!(is_reported, reached == "forum_db", "{stack}: {report}");
+    }
+}

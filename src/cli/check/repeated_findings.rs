@@ -1,10 +1,13 @@
-//! Shows a finding once, however many stacks use its file.
+//! Shows a finding once, however many stacks use its file or take part in its conflict.
+
+use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::diagnostic::Diagnostic;
 use crate::output::few;
+use crate::rules;
 
 /// Identifies a finding across stacks: its file, byte range, rule, message and severity.
 type Key = (String, std::ops::Range<usize>, &'static str, String, &'static str);
@@ -14,9 +17,55 @@ fn key(stack: &CheckedStack, finding: &Diagnostic) -> Key {
     (stack.file_of(*span).to_owned(), span.range(), rule, message.clone(), severity.word())
 }
 
-/// Leaves each finding to the first stack that has it. If some stacks use its file without having the
-/// finding, a note names those that have it.
+/// Leaves each finding to the first stack that has it.
 pub(super) fn show_once(stacks: &mut [CheckedStack]) {
+    show_once_per_file(stacks);
+    show_once_per_conflict(stacks);
+}
+
+/// Hides the findings that report a conflict again from its other side.
+fn show_once_per_conflict(stacks: &mut [CheckedStack]) {
+    let names: BTreeSet<String> = stacks.iter().map(|it| it.about.name.clone()).collect();
+    let mut reporters = FxHashMap::default();
+    for stack in stacks {
+        let own = &stack.about.name;
+        let repeated = stack.diagnostics.extract_if(.., |finding| {
+            rules::id::CONFLICTS.contains(&finding.rule)
+                && sides(&finding.message, own, &names).is_some_and(|sides| {
+                    let key = (finding.rule, finding.severity, sides);
+                    reporters.entry(key).or_insert_with(|| own.clone()) != own
+                })
+        });
+        stack.unshown.extend(repeated);
+    }
+}
+
+/// Returns the stacks in a conflict of the stack `own`, and the rest of its message, which is the same on
+/// each side. Returns `None` if the message names no other stack, by itself or as `STACK_SERVICE`.
+fn sides<'n>(
+    message: &str,
+    own: &str,
+    names: &'n BTreeSet<String>,
+) -> Option<(BTreeSet<&'n String>, String)> {
+    let (mut sides, mut rest) = (BTreeSet::new(), String::new());
+    for (at, part) in message.split('`').enumerate() {
+        let mut prefixes = part.rmatch_indices('_').map(|it| &part[..it.0]);
+        let stack = names.get(part).or_else(|| prefixes.find_map(|it| names.get(it)));
+        match stack.filter(|_| at % 2 == 1) {
+            Some(stack) => drop(sides.insert(stack)),
+            None if matches!(part.rsplit_once('.'), Some((_, "yml" | "yaml"))) => {}
+            None => rest.push_str(part),
+        }
+    }
+    if sides.len() == 1 {
+        sides.extend(names.get(own));
+    }
+    (sides.len() > 1).then_some((sides, rest))
+}
+
+/// Hides the findings that an earlier stack has in the same file. If some stacks use the file without
+/// having the finding, a note names those that have it.
+fn show_once_per_file(stacks: &mut [CheckedStack]) {
     let mut users: FxHashMap<String, usize> = FxHashMap::default();
     for file in stacks.iter().flat_map(CheckedStack::files) {
         *users.entry(file.to_owned()).or_default() += 1;

@@ -134,7 +134,10 @@ pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
             found.with_windows_lines.insert(file.value.clone());
         }
         let content = String::from_utf8_lossy(&bytes);
-        if PLACEHOLDERS.iter().any(|it| content.contains(it)) {
+        let mut settings = content.lines().filter(|it| !it.trim_start().starts_with('#'));
+        if content.contains("{{")
+            && settings.any(|line| PLACEHOLDERS.iter().any(|it| line.contains(it)))
+        {
             found.templates.insert(file.value.clone());
         }
     }

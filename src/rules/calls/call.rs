@@ -172,6 +172,17 @@ pub(crate) struct Target {
     pub shares_network: Option<bool>,
     /// The other services that answer the caller under the same name.
     pub others: Vec<ServiceId>,
+    /// The name in the swarm of the network that answers, if it is known.
+    pub network: Option<String>,
+    /// The service of the caller's stack that has the name too, if only other stacks answer.
+    pub passed_over: Option<ServiceId>,
+}
+
+impl Target {
+    /// Returns all services that answer.
+    pub(crate) fn owners(&self) -> impl Iterator<Item = &ServiceId> {
+        std::iter::once(&self.service).chain(&self.others)
+    }
 }
 
 /// The names under which Docker registers a service.

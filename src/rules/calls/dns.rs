@@ -1,4 +1,5 @@
-//! Resolves hosts as Docker does in a task: first `/etc/hosts`, then the names on the task's networks.
+//! Resolves hosts as Docker does in a task: first `/etc/hosts`, then the first of the task's networks
+//! that has the name.
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
@@ -7,7 +8,9 @@ use std::net::Ipv4Addr;
 use rustc_hash::FxHashMap;
 
 use crate::rules::calls::call::{Answer, Call, NameKind, Resolution, ServiceId, TASKS, Target};
-use crate::rules::calls::networks::{SwarmName, has_key, is_isolated, networks, swarm_name};
+use crate::rules::calls::networks::{
+    SwarmName, has_key, is_internal, is_isolated, networks, swarm_name,
+};
 use crate::source::Named;
 use crate::stack::field::{Field, could_start_with};
 use crate::stack::model::Text;
@@ -37,12 +40,25 @@ pub(super) struct Joined<'a> {
     key: Option<&'a str>,
     /// Its name in the swarm, if that is known.
     pub name: Option<Cow<'a, str>>,
+    /// Whether it is known to have `internal: true`.
+    is_internal: bool,
 }
 
 impl<'a> Joined<'a> {
     /// Returns the network that has this name in the swarm.
     pub(super) fn named(name: &'a str) -> Self {
-        Self { key: None, name: Some(name.into()) }
+        Self { key: None, name: Some(name.into()), is_internal: false }
+    }
+
+    fn is(&self, other: &Self) -> bool {
+        self.key.is_some() && self.key == other.key
+            || self.name.is_some() && self.name == other.name
+    }
+
+    /// Returns a key that sorts networks as Docker asks them (`Endpoint.Less` in libnetwork): internal ones
+    /// last, and otherwise by name. A network with an unknown name may be the first.
+    fn rank(&self) -> (bool, Option<&str>) {
+        (self.is_internal, self.name.as_deref())
     }
 }
 
@@ -90,7 +106,7 @@ impl<'a> Member<'a> {
                         SwarmName::Prefixed(key) => Some(prefixed(key)),
                         SwarmName::Unknown => None,
                     };
-                    Joined { key: Some(key), name }
+                    Joined { key: Some(key), name, is_internal: is_internal(key, stack) }
                 });
                 joined.collect()
             }
@@ -100,7 +116,7 @@ impl<'a> Member<'a> {
                 // A stack need not declare its default network.
                 let is_on_default = alias.is_none() && networks(self.service).contains(&"default");
                 let names = names.chain(is_on_default.then(|| Some(prefixed("default"))));
-                names.map(|name| Joined { key: None, name }).collect()
+                names.map(|name| Joined { key: None, name, is_internal: false }).collect()
             }
         }
     }
@@ -156,23 +172,14 @@ fn without_stack<'n>(name: &'n str, stack: &str) -> Option<&'n str> {
     rest.strip_prefix('_').filter(|_| start.eq_ignore_ascii_case(stack))
 }
 
-/// Whether two lists have a network in common. `None` if an unknown name decides.
-fn have_common(one: &[Joined], other: &[Joined]) -> Option<bool> {
-    let is_same = |a: &Joined, b: &Joined| {
-        a.key.is_some() && a.key == b.key || a.name.is_some() && a.name == b.name
-    };
-    if one.iter().any(|a| other.iter().any(|b| is_same(a, b))) {
-        return Some(true);
-    }
-    one.iter().chain(other).all(|it| it.name.is_some()).then_some(false)
-}
-
 /// A host without the parts that only select among the answers.
 pub(super) struct Query<'h> {
     /// The name of a service, in lower case.
     pub name: &'h str,
     /// Whether `tasks.` precedes it.
     pub wants_tasks: bool,
+    /// The network whose name follows it.
+    network: Option<&'h str>,
 }
 
 impl<'h> Query<'h> {
@@ -181,9 +188,11 @@ impl<'h> Query<'h> {
         let host = host.strip_suffix('.').unwrap_or(host);
         let mut names = networks.iter().filter_map(|it| it.name.as_deref());
         let name = names.find_map(|it| host.strip_suffix(it)?.strip_suffix('.'));
-        let name = name.filter(|it| *it != "tasks").unwrap_or(host);
+        let name = name.filter(|it| *it != "tasks");
+        let network = name.map(|it| &host[it.len() + 1..]);
+        let name = name.unwrap_or(host);
         let of_tasks = name.strip_prefix(TASKS);
-        Self { name: of_tasks.unwrap_or(name), wants_tasks: of_tasks.is_some() }
+        Self { name: of_tasks.unwrap_or(name), wants_tasks: of_tasks.is_some(), network }
     }
 
     fn is_domain(&self) -> bool {
@@ -241,7 +250,8 @@ impl<'a> Dns<'a> {
 
     /// Sets the resolution of the calls of one service.
     pub(super) fn resolve_all(&self, caller: Member<'a>, calls: &mut [Call]) {
-        let networks = caller.networks(None);
+        let mut networks = caller.networks(None);
+        networks.sort_by(|a, b| a.rank().cmp(&b.rank()));
         let is_on_host =
             networks.iter().any(|it| [it.key, it.name.as_deref()].contains(&Some("host")));
         for call in calls {
@@ -268,18 +278,21 @@ impl<'a> Dns<'a> {
         let key = without_stack(query.name, &self.stack.surroundings.stack_name);
         let named = |name: &str| self.index().by_name.get(name).into_iter().flatten().copied();
         let own = named(query.name).chain(key.into_iter().flat_map(named));
-        let mut targets: Vec<Target> = own.filter_map(target).collect();
-        let is_reached = |it: &Target| it.shares_network == Some(true);
-        if !targets.iter().any(|it| is_reached(it) && !it.is_in_other_stack) {
-            targets.extend(self.neighbors().filter_map(target));
-        }
-        targets
-            .sort_by_key(|it| (!is_reached(it), it.is_in_other_stack, it.name != NameKind::Short));
+        let mut targets: Vec<_> = own.chain(self.neighbors()).filter_map(target).collect();
+        targets.sort_by_key(|(turn, it)| {
+            (turn.is_none(), *turn, it.is_in_other_stack, it.name != NameKind::Short)
+        });
         targets.dedup();
-        if let Some((first, rest)) = targets.split_first().filter(|it| is_reached(it.0)) {
-            let others = rest.iter().filter(|it| is_reached(it)).map(|it| it.service.clone());
-            return Resolution::Service(Target { others: others.collect(), ..first.clone() });
+        if let Some(((turn @ Some(_), first), rest)) = targets.split_first() {
+            let others = rest.iter().filter(|it| it.0 == *turn).map(|it| it.1.service.clone());
+            let own = rest.iter().find(|it| first.is_in_other_stack && !it.1.is_in_other_stack);
+            return Resolution::Service(Target {
+                others: others.collect(),
+                passed_over: own.map(|it| it.1.service.clone()),
+                ..first.clone()
+            });
         }
+        let targets: Vec<Target> = targets.into_iter().map(|it| it.1).collect();
         // Many stacks have a service with the same short name.
         let is_meant = |it: &Target| !it.is_in_other_stack || it.name == NameKind::Full;
         let has_open_alias =
@@ -340,8 +353,14 @@ fn from_hosts_file(service: &Service, host: &str) -> Option<Resolution> {
     }
 }
 
-/// Returns `member` as the target of a query, if it has that name on any network.
-fn target(caller: Member, networks: &[Joined], member: Member, query: &Query) -> Option<Target> {
+/// Returns `member` as the target of a query, if it has that name on any network, and the index of the first
+/// of the caller's `networks` on which it answers.
+fn target(
+    caller: Member,
+    networks: &[Joined],
+    member: Member,
+    query: &Query,
+) -> Option<(Option<usize>, Target)> {
     let name = member.name_kind(query.name)?;
     if name == NameKind::Hostname && query.wants_tasks {
         return None;
@@ -360,14 +379,23 @@ fn target(caller: Member, networks: &[Joined], member: Member, query: &Query) ->
     // The default network of another stack can be any network.
     let is_vague =
         |it: Member| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
-    let shares_network = have_common(networks, &theirs)
+    let turn = networks.iter().position(|own| {
+        query.network.is_none_or(|it| own.name.as_deref() == Some(it))
+            && theirs.iter().any(|it| own.is(it))
+    });
+    let are_known = networks.iter().chain(&theirs).all(|it| it.name.is_some());
+    let shares_network = (turn.is_some() || are_known)
+        .then_some(turn.is_some())
         .filter(|it| *it || name != NameKind::Full || !is_vague(caller) && !is_vague(member));
-    Some(Target {
+    let target = Target {
         service: member.id(),
         is_in_other_stack: !member.is_in_stack_of(caller),
         name,
         answer,
         shares_network,
         others: Vec::new(),
-    })
+        network: turn.and_then(|it| networks[it].name.as_deref()).map(str::to_owned),
+        passed_over: None,
+    };
+    Some((turn, target))
 }

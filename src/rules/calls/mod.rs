@@ -18,7 +18,7 @@ pub(crate) mod traefik_rule;
 
 pub(crate) use address::first_host;
 pub(crate) use call::{
-    Answer, Balancing, Call, NameKind, Resolution, Role, ServiceId, Source, TASKS,
+    Answer, Balancing, Call, NameKind, Resolution, Role, ServiceId, Source, TASKS, Target,
 };
 pub(crate) use config::Program;
 pub(crate) use routes::routes;

@@ -42,6 +42,13 @@ pub(crate) fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
     }
 }
 
+/// Whether the stack creates the network with `internal: true`.
+pub(super) fn is_internal(key: &str, stack: &Stack) -> bool {
+    declared(key, stack).is_some_and(|it| {
+        Field::of(&it.internal).is(|it| *it) && !Field::of(&it.external).may_be(|it| *it)
+    })
+}
+
 /// Whether `name` is the name of any stack, `_`, and `key`.
 pub(crate) fn has_key(name: &str, key: &str) -> bool {
     name.strip_suffix(key).is_some_and(|it| it.len() > 1 && it.ends_with('_'))

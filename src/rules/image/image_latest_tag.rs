@@ -38,9 +38,9 @@
 //!     image: example/shop:${TAG:-latest}
 //! ```
 //!
-//! This is a warning for a database or another known image that keeps data, because a new major
-//! version can refuse that data, or convert it for good. For other images it is info. An image that
-//! the stack or a deploy script builds is not reported.
+//! This is a warning for a database with a volume, because a new major version can refuse its data,
+//! or convert it for good. For other images it is info. An image that the repository builds is not
+//! reported.
 //!
 //! ## Source
 //!
@@ -48,9 +48,10 @@
 //! Docker reads the digest during the deploy, unless the option is `--resolve-image never`.
 
 use crate::diagnostic::Severity;
-use crate::image::{keeping, repository};
+use crate::image::{Kind, keeping, repository};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{known, reference};
+use crate::rules::built::is_built;
+use crate::rules::services::{image, is_official, known, reference};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::field::known_items;
@@ -77,7 +78,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let name = repository(&written.value);
-    if stack.images.is_built(service) || stack.surroundings.built_images.contains(name) {
+    if is_built(service, stack) {
         return;
     }
     let (shown, with) = (code(&written.value), |tag: &str| code(&format!("{name}:{tag}")));
@@ -96,16 +97,20 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         Some(_) => return,
     };
     // The rule has the lower level, so that a level in the settings applies to all images.
-    if keeps_data(service) {
+    if is_database_with_data(service) {
         finding.severity = Severity::Warning;
     }
 }
 
-/// Whether the image is known to keep data, or mounts the data directory of one that is.
-fn keeps_data(service: &Service) -> bool {
-    let mut targets = known_items(service.volumes.iter().flat_map(|it| &it.target));
-    known(service).is_some_and(|it| it.is_keeper())
-        || targets.any(|it| keeping(it.value.trim_end_matches('/')).is_some())
+/// Whether the service is a known database with a mount, or mounts the data directory of one.
+fn is_database_with_data(service: &Service) -> bool {
+    if let Some(known) = known(service) {
+        return known.product.kind == Kind::Database && !service.volumes.is_empty();
+    }
+    let targets = known_items(service.volumes.iter().flat_map(|it| &it.target));
+    let mut products = targets.filter_map(|it| keeping(it.value.trim_end_matches('/')));
+    // A plain image such as `busybox` only prepares or copies the data.
+    !image(service).is_some_and(is_official) && products.any(|it| it.product.kind == Kind::Database)
 }
 
 /// Returns whether the interpolated `value` ends with the default of the variable at the end of

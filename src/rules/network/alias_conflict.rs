@@ -3,7 +3,11 @@
 //! ## Why
 //!
 //! Docker looks up names and aliases together. If 2 services have the same name on a network,
-//! clients sometimes connect to one and sometimes to the other.
+//! clients sometimes connect to one and sometimes to the other. If they have it on different
+//! networks of the client, only one network answers, and that can be the one that it shares with
+//! another stack.
+//!
+//! This is a warning where a service calls the name. If none does, it is info.
 //!
 //! ## Example
 //!
@@ -39,103 +43,180 @@
 //!
 //! ## Source
 //!
-//! Docker's name server returns the addresses of all services that have the name.
+//! `Sandbox.ResolveName` and `Endpoint.Less` in libnetwork. Docker asks internal networks last and
+//! the others in the order of their names, and returns all services that have the name on the first.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::networks;
-use crate::rules::words::code;
-use crate::source::{Named, Span};
-use crate::stack::Service;
-use crate::stack::Stack;
-use crate::stack::neighbors::{Neighbor, Tie, names};
+use std::collections::BTreeSet;
+
+use indexmap::IndexMap;
 use rustc_hash::FxHashMap;
+
+use crate::diagnostic::{ALSO_HERE, Severity, Spot};
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::{self, Call, ServiceId, TASKS, Target};
+use crate::rules::services::networks;
+use crate::rules::words::{code, together};
+use crate::source::{Named, Span};
+use crate::stack::neighbors::names;
+use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "alias-conflict",
     summary: "2 services have the same name on a network",
     group: Group::Network,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     preset: Preset::Default,
-    check: Check::Several(&[Check::Stack(check), Check::Service(elsewhere)]),
+    check: Check::Several(&[
+        Check::Stack(at_calls),
+        Check::Stack(in_stack),
+        Check::Stack(elsewhere),
+    ]),
     ..Rule::USUAL
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
-    let mut names: FxHashMap<(&str, &str), (&Named<Service>, Span, bool)> = FxHashMap::default();
-    for service in &stack.services {
-        for network in networks(service) {
-            let own = (service, service.name.span(), false);
-            names.insert((network, service.name.value.as_str()), own);
+/// The maximum number of further calls that a finding points at.
+const MAX_OTHER_CALLS: usize = 5;
+
+/// Returns the target of a call if it has several owners, or is in another stack instead of the caller's.
+fn conflict(call: &Call) -> Option<&Target> {
+    let target = call.target().filter(|_| call.is_connection())?;
+    (!target.others.is_empty() || target.passed_over.is_some()).then_some(target)
+}
+
+/// Returns the name that a call looks up, without `tasks.` and the network.
+fn name_of(call: &Call) -> String {
+    let host = call.host.to_ascii_lowercase();
+    let host = host.strip_prefix(TASKS).unwrap_or(&host);
+    let network = call.target().and_then(|it| it.network.as_deref());
+    network.and_then(|it| host.strip_suffix(it)?.strip_suffix('.')).unwrap_or(host).to_owned()
+}
+
+/// Returns the names for which [`at_calls`] reports one of `calls`.
+fn called_names(calls: &[Call]) -> BTreeSet<String> {
+    calls.iter().filter(|it| conflict(it).is_some()).map(name_of).collect()
+}
+
+/// Reports each conflict at its first call.
+fn at_calls(stack: &Stack, found: &mut Findings) {
+    let has_alias = |it: &Named<Service>| {
+        it.hostname.is_some()
+            || it.networks.iter().flat_map(|it| &it.value).any(|it| !it.aliases.is_empty())
+    };
+    if stack.neighbors.0.is_empty() && !stack.services.iter().any(has_alias) {
+        return;
+    }
+    let mut conflicts: IndexMap<_, (&Target, Vec<&Call>)> = IndexMap::new();
+    for (call, target) in found.calls().iter().filter_map(|it| Some((it, conflict(it)?))) {
+        let key = (name_of(call), target.owners().collect::<BTreeSet<_>>());
+        conflicts.entry(key).or_insert((target, Vec::new())).1.push(call);
+    }
+    for ((name, owners), (target, calls)) in conflicts {
+        let is_in_one_stack = owners.iter().all(|it| it.stack == stack.surroundings.stack_name);
+        let shown =
+            |it: &&ServiceId| if is_in_one_stack { it.service.clone() } else { it.full_name() };
+        let shown: Vec<String> = owners.iter().map(shown).collect();
+        let (host, reached) = (code(&calls[0].host), together(shown.iter().map(String::as_str)));
+        let message = match &target.passed_over {
+            Some(own) => format!("{host} leads to {reached}, not to {}", code(&own.full_name())),
+            None => format!("{host} is the name of {reached}, so calls reach any of them"),
+        };
+        let finding = found.report_call(calls[0], message);
+        if let Some(network) = target.network.as_ref().filter(|_| !is_in_one_stack) {
+            finding.note(format!(
+                "Docker answers from {}, the first of the caller's networks that has the name. It \
+                 asks them in alphabetical order, and internal ones last.",
+                code(network)
+            ));
+        }
+        finding.help(if is_in_one_stack {
+            "use a different name for each service"
+        } else {
+            "call the full name, `STACK_SERVICE`, or keep the other service off this network"
+        });
+        let mut spans = BTreeSet::from([finding.span]);
+        let others = calls.iter().map(|it| Spot::from(*it).span).filter(|it| spans.insert(*it));
+        for span in others.take(MAX_OTHER_CALLS) {
+            finding.related(span, ALSO_HERE);
+        }
+        // Services of one stack can share an alias on purpose, to migrate clients from one to the other.
+        if !is_in_one_stack || owners.iter().any(|it| it.service.eq_ignore_ascii_case(&name)) {
+            finding.at_least(Severity::Warning);
         }
     }
+}
+
+/// Reports the aliases that are also a name of another service of the stack, and that nothing calls.
+fn in_stack(stack: &Stack, found: &mut Findings) {
+    let mut names: FxHashMap<(&str, &str), (&Named<Service>, Span)> = FxHashMap::default();
+    for service in &stack.services {
+        for network in networks(service) {
+            names.insert((network, service.name.value.as_str()), (service, service.name.span()));
+        }
+    }
+    let mut called = None;
     for service in &stack.services {
         for network in &service.networks {
             let aliases = network.value.iter().flat_map(|it| &it.aliases);
             for alias in aliases.filter(|it| !it.place.is_unset()) {
                 let key = (network.name.value.as_str(), alias.value.as_str());
-                let Some((other, span, is_alias)) = names.get(&key) else {
-                    names.insert(key, (service, alias.span(), true));
-                    continue;
-                };
-                if other.name.value == service.name.value {
+                let (other, span) = *names.entry(key).or_insert((service, alias.span()));
+                if other.name.value == service.name.value
+                    || called
+                        .get_or_insert_with(|| called_names(found.calls()))
+                        .contains(&alias.to_ascii_lowercase())
+                {
                     continue;
                 }
-                let finding = found.report(
-                    alias,
-                    format!(
-                        "{} and {} are both called {} on this network",
-                        code(&other.name.value),
-                        code(&service.name.value),
-                        code(&alias.value)
-                    ),
+                let message = format!(
+                    "{} and {} are both called {} on this network",
+                    code(&other.name.value),
+                    code(&service.name.value),
+                    code(&alias.value)
                 );
-                finding
-                    .related(*span, "the other name")
+                found
+                    .report(alias, message)
+                    .related(span, "the other name")
                     .help("use a different name for each service");
-                // Services can share an alias on purpose, to migrate clients from one to the other.
-                if *is_alias {
-                    finding.at_most(Severity::Info);
-                }
             }
         }
     }
 }
 
-/// Reports names that a service of another stack also has on the same network.
-fn elsewhere(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+/// Reports the names that a service of another stack has on the same network, and that nothing calls.
+fn elsewhere(stack: &Stack, found: &mut Findings) {
     if stack.neighbors.0.is_empty() {
         return;
     }
-    for (network, name) in names(service, stack).into_iter().filter(|it| !it.0.is_empty()) {
-        let key = (network, name.to_owned());
-        let has_name = |it: &&Neighbor| it.stack.services.iter().any(|it| it.names.contains(&key));
-        let Some(other) = stack.neighbors.0.iter().find(has_name) else { continue };
-        let aliases = service.networks.iter().filter_map(|it| it.value.as_ref());
-        let alias = aliases.flat_map(|it| &it.aliases).find(|it| it.value == name);
-        let at = alias.filter(|_| name != service.name.value).unwrap_or(&service.name);
-        let other_stack =
-            if other.stack.name.is_empty() { &other.stack.file } else { &other.stack.name };
-        // Most shared networks only connect services to a proxy, which does not resolve them by
-        // name.
-        let is_client = |client: &Named<Service>| {
-            names(client, stack).iter().any(|(network, _)| *network == key.0)
-                && found.calls_of(client).iter().any(|it| it.host == name)
-        };
-        let is_called = stack.services.iter().any(is_client);
-        let finding = found.report(
-            at,
-            format!(
-                "a service of {} also has the name {} on this network",
-                code(other_stack),
-                code(name)
-            ),
-        );
-        finding
-            .note(format!("Requests on {} reach one of the 2 services.", code(&key.0)))
-            .help("give the service another name, or a separate network");
-        if other.tie < Tie::Nodes && !is_called {
-            finding.at_most(Severity::Info);
+    let mut called = None;
+    for service in &stack.services {
+        for (network, name) in names(service, stack).into_iter().filter(|it| !it.0.is_empty()) {
+            let key = (network, name.to_owned());
+            let stacks = stack.neighbors.0.iter().map(|it| &it.stack);
+            let stacks = stacks.filter(|it| it.services.iter().any(|it| it.names.contains(&key)));
+            let mut stacks: BTreeSet<&str> =
+                stacks.map(|it| if it.name.is_empty() { &*it.file } else { &*it.name }).collect();
+            let all_called =
+                || &called_names(found.calls()) | &called_names(&calls::of_neighbors(stack));
+            if stacks.is_empty()
+                || called.get_or_insert_with(all_called).contains(&name.to_ascii_lowercase())
+            {
+                continue;
+            }
+            stacks.insert(&stack.surroundings.stack_name);
+            let aliases = service.networks.iter().filter_map(|it| it.value.as_ref());
+            let alias = aliases.flat_map(|it| &it.aliases).find(|it| it.value == name);
+            let at = alias.filter(|_| name != service.name.value).unwrap_or(&service.name);
+            let message = format!(
+                "services of {} have the name {} on the network {}",
+                together(stacks),
+                code(name),
+                code(&key.0)
+            );
+            let finding = found.report(at, message);
+            finding.service = Some(service.name.value.clone());
+            finding
+                .note("No known service calls this name. A call would reach any of them.")
+                .help("call these services by their full names, `STACK_SERVICE`");
         }
     }
 }

@@ -39,7 +39,7 @@
 use crate::diagnostic::Severity;
 use crate::image::{self, Kind};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{host_port, known, published_at};
+use crate::rules::services::{command_line, host_port, known, published_at};
 use crate::source::Named;
 use crate::source::Place;
 use crate::stack::field::Field;
@@ -73,12 +73,16 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             place = Place { span: target.span().part(at, at + number.len()), ..target.place };
         }
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
-        found
+        let finding = found
             .report(
                 place,
                 format!("everyone who can reach {node} can connect to {}", product.speaks),
             )
             .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
             .help("remove `ports`; services on the same network can connect without it");
+        // A server with its own certificate is meant for clients outside the swarm.
+        if command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on")) {
+            finding.at_most(Severity::Info);
+        }
     }
 }

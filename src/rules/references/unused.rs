@@ -1,6 +1,5 @@
 //! Objects at the top level of a stack file that no service uses.
 
-use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::words::code;
@@ -51,9 +50,6 @@ pub(super) fn report<'a>(
         finding.note(note);
         finding.help(format!("remove {shown}, or add it to the service that needs it"));
         finding.fix(Patch::risky(patch, format!("remove the {word}")));
-        if is_external {
-            finding.at_most(Severity::Info);
-        }
     }
 }
 

@@ -46,7 +46,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "unused-network",
     summary: "network is not used by any service",
     group: Group::References,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     preset: Preset::Default,
     check: Check::Stack(check),
     mark: Mark::Unnecessary,

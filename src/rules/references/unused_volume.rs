@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "unused-volume",
     summary: "volume is not used by any service",
     group: Group::References,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     preset: Preset::Default,
     check: Check::Stack(check),
     mark: Mark::Unnecessary,

@@ -5,9 +5,6 @@
 //! Without a limit, one program can use all memory of its node. The kernel then stops other
 //! processes, possibly Docker itself.
 //!
-//! A service with its own command that restarts only after a failure is often a short setup step, so
-//! it is reported as info.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -56,7 +53,7 @@
 
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::{command_line, head, may_be_job};
+use crate::rules::services::{head, may_be_job};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
@@ -66,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "no-memory-limit",
     summary: "service has no memory limit, but most others have one",
     group: Group::Resources,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     preset: Preset::Default,
     check: Check::Stack(check),
     is_of_absence: true,
@@ -78,10 +75,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         return;
     }
     for service in stack.services.iter().filter(|it| !has_limit(it) && !may_run_once(it)) {
-        let finding = report(service, found);
-        if may_be_setup_step(service) {
-            finding.at_most(Severity::Info);
-        }
+        report(service, found);
     }
 }
 
@@ -113,12 +107,6 @@ pub(super) fn most_have_limits(stack: &Stack) -> bool {
 /// Whether a service may be a job, or may not be restarted after it ends.
 fn may_run_once(service: &Service) -> bool {
     may_be_job(service) || service.restart_condition().may_be(|it| it == "none")
-}
-
-/// Whether a service may be a command that prepares something and ends, such as `chown`.
-fn may_be_setup_step(service: &Service) -> bool {
-    command_line(service).next().is_some()
-        && service.restart_condition().may_be(|it| it == "on-failure")
 }
 
 /// Whether a service has a memory limit.

@@ -6,6 +6,9 @@
 //! counts, and so does each drained node. After the last attempt Swarm never starts the task again,
 //! on any node.
 //!
+//! This is a warning for a service that is meant to stay up: a known server, or one that is published, routed
+//! or called. For others, such as a migration, it is info.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -32,12 +35,17 @@
 //!
 //! SwarmKit's restart supervisor (`manager/orchestrator/restart/restart.go`).
 
-use crate::diagnostic::Severity;
+use rustc_hash::FxHashSet;
+
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::edit::{New, Patch};
+use crate::image::Kind;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::{self, Target};
 use crate::rules::services::{known, may_be_job, mode};
 use crate::rules::words::code;
-use crate::source::Named;
+use crate::rules::{caddy, traefik};
+use crate::source::{Named, Spanned};
 use crate::stack::field::Field;
 use crate::stack::{Service, Stack};
 
@@ -45,24 +53,65 @@ pub(crate) const RULE: Rule = Rule {
     id: "restart-max-attempts",
     summary: "Swarm stops restarting the service after some attempts",
     group: Group::Rollout,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Stack(check),
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(policy) = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref()) else {
-        return;
-    };
-    let Field::Known(most) = Field::of(&policy.max_attempts) else { return };
-    if most.value == 0
+fn check(stack: &Stack, found: &mut Findings) {
+    let mut called = None;
+    for service in &stack.services {
+        let Some(most) = lifetime_limit(service) else { continue };
+        let stays_up = is_server(service)
+            || called
+                .get_or_insert_with(|| called_services(stack, found))
+                .contains(&service.name.value);
+        let finding = report(service, most, found);
+        if stays_up {
+            finding.at_least(Severity::Warning);
+        }
+    }
+}
+
+/// Whether a service has a published port, a route, or the image of a server.
+fn is_server(service: &Service) -> bool {
+    let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
+    !service.ports.is_empty()
+        || !traefik::of_service(service).is_empty()
+        || labels.any(|it| caddy::is_label(&it.name))
+        || service.environment.iter().any(|it| it.name.value == "VIRTUAL_HOST")
+        || known(service)
+            .is_some_and(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())
+}
+
+/// Returns the keys of the services that another service of the swarm connects to.
+fn called_services(stack: &Stack, found: &Findings) -> FxHashSet<String> {
+    let foreign = calls::of_neighbors(stack);
+    let all = found.calls().iter().filter(|it| it.is_connection()).chain(&foreign);
+    let called = all.flat_map(|call| {
+        call.target().into_iter().flat_map(Target::owners).filter(|it| **it != call.caller)
+    });
+    let own = called.filter(|it| it.stack == stack.surroundings.stack_name);
+    own.map(|it| it.service.clone()).collect()
+}
+
+/// Returns `max_attempts` if it counts all restarts of a service that is not a job.
+fn lifetime_limit(service: &Service) -> Option<&Spanned<u64>> {
+    let policy = service.deploy.as_ref()?.restart_policy.as_ref()?;
+    let Field::Known(most) = Field::of(&policy.max_attempts) else { return None };
+    let is_harmless = most.value == 0
         || policy.window.is_some()
         || service.restart_condition().may_be(|it| it == "none")
-        || may_be_job(service)
-    {
-        return;
-    }
+        || may_be_job(service);
+    (!is_harmless).then_some(most)
+}
+
+fn report<'f>(
+    service: &Named<Service>,
+    most: &Spanned<u64>,
+    found: &'f mut Findings,
+) -> &'f mut Diagnostic {
     let restarts = if most.value == 1 { "restart" } else { "restarts" };
     let name = code(&service.name.value);
     let message =
@@ -70,15 +119,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let site = found.site(most.span()).and_then(|it| it.up());
     let patch = site.and_then(|it| it.insert(&["window"], New::text("2m")));
     let finding = found.report(most, message);
+    finding.service = Some(service.name.value.clone());
     finding.fix(Patch::risky(patch, "count only the restarts of the last 2m"));
     finding.help("remove `max_attempts`, or add `window: 2m` to count only recent restarts");
     finding.note(if mode(service) == "global" {
         "Swarm counts all restarts since the service was last changed."
     } else {
         "Swarm counts all restarts since the service was last changed. Draining a node also counts."
-    });
-    // A service without ports or a known image may not be meant to run permanently.
-    if service.ports.is_empty() && known(service).is_none() {
-        finding.at_most(Severity::Info);
-    }
+    })
 }

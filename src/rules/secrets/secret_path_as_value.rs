@@ -6,7 +6,8 @@
 //! itself is the password, and an attacker can guess it.
 //!
 //! For an image that swarm-plan does not know, this is only a warning, and a name that asks for a path,
-//! such as `TLS_KEY`, is accepted.
+//! such as `TLS_KEY`, is accepted. It is info for an image that the repository builds, because that program
+//! may read the file.
 //!
 //! ## Example
 //!
@@ -48,6 +49,7 @@ use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::image::file_variable;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::built::is_built;
 use crate::rules::files::secret_path;
 use crate::rules::fixes::rename_variable;
 use crate::rules::services::{image, known};
@@ -67,7 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let image = image(service).map_or("", |it| it.value.as_str());
     for variable in service.environment.iter().filter(|it| !it.from_shell) {
         let name = variable.name.value.as_str();
@@ -104,7 +106,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                     "{} is set to a path, which most programs use as the {what}",
                     code(name)
                 );
-                found.report(value, message).at_most(Severity::Warning).help(format!(
+                let level =
+                    if is_built(service, stack) { Severity::Info } else { Severity::Warning };
+                found.report(value, message).at_most(level).help(format!(
                     "use {file} if the image supports it, or read the file in an entrypoint script"
                 ));
             }

@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "certificates-unchecked",
     summary: "program accepts any certificate",
     group: Group::Security,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     preset: Preset::Default,
     check: Check::Service(check),
     ..Rule::USUAL

@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! A program with such a capability can leave its container. For example, it can load a kernel
-//! module, mount the disks of the node or read all of its files.
+//! module, mount the disks of the node or read all of its files. Programs that ask for one
+//! usually need it, so only `ALL` is a warning.
 //!
 //! ## Example
 //!
@@ -51,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "dangerous-capability",
     summary: "capability gives root access to the node",
     group: Group::Security,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     preset: Preset::Default,
     check: Check::Service(check),
     ..Rule::USUAL
@@ -63,9 +64,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let name = name.strip_prefix("CAP_").unwrap_or(&name);
         if let Some((_, what)) = CAPABILITIES.iter().find(|it| it.0 == name) {
             let service = named(service);
-            found
-                .report(it, format!("with {}, {service} can {what}", code(name)))
-                .help(format!("add only the capabilities that {service} needs"));
+            let finding = found.report(it, format!("with {}, {service} can {what}", code(name)));
+            finding.help(format!("add only the capabilities that {service} needs"));
+            if name == "ALL" {
+                finding.at_least(Severity::Warning);
+            }
         }
     }
 }

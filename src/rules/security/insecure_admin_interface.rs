@@ -169,9 +169,23 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             let finding = report(place, &format!("{setting} {what}"), help, service, found);
             if name == "api.insecure" && is_published(service, TRAEFIK) {
                 finding.at_least(Severity::Error);
+            } else if name == "api.insecure" && !is_routed_to(service, TRAEFIK) {
+                finding.at_most(Severity::Info);
             }
         }
     }
+}
+
+/// Whether a router of Traefik without middlewares leads to a port of the service.
+fn is_routed_to(service: &Service, port: u32) -> bool {
+    let labels = of_service(service);
+    let has = |end: &str, test: &dyn Fn(&str) -> bool| {
+        labels.iter().any(|it| it.name.to_ascii_lowercase().ends_with(end) && test(&it.value))
+    };
+    has(".rule", &|_| true)
+        && has(".server.port", &|it| it.parse() == Ok(port))
+        && !has(".middlewares", &|_| true)
+        && !has(".service", &|it| it.ends_with("@internal"))
 }
 
 /// Reports a published page or API that has no login.
@@ -187,8 +201,8 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
         .report(published_at(port), format!("everyone who can reach a node can use {} without a login", named(service)))
         .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
         .help("remove the port, or set up a login; services on the same network can connect without `ports`");
-    // Agents are published so that a monitoring server outside the swarm can read them.
-    if is_node_agent(&image.value, false) {
+    // Metrics are published so that a program outside the swarm can read them.
+    if is_node_agent(&image.value, false) || repository(&image.value) == "prom/prometheus" {
         finding.at_most(Severity::Info);
     }
 }

@@ -5,6 +5,9 @@
 //! Everyone who knows the address can use the page. Traefik's own dashboard, Prometheus, cAdvisor, the registry
 //! and others do not ask for a password by default, and no middleware of the router does it for them.
 //!
+//! This is a warning if the host is public. It is info for a private name such as `metrics.lan`, and if Traefik
+//! uses the DNS challenge, as hosts in a LAN do, or has a configuration file, which can add a login.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -49,10 +52,12 @@
 use crate::diagnostic::Severity;
 use crate::image::is_open_page;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::calls::routes;
 use crate::rules::mounts::has_unknown_target;
+use crate::rules::reach::Peer;
 use crate::rules::routing::{Definition, names, of_stack};
 use crate::rules::services::{has_unknown_option, has_unknown_variable, image};
-use crate::rules::traefik::{options, readers_around};
+use crate::rules::traefik::{has_settings_elsewhere, is_traefik, options, readers_around};
 use crate::rules::words::code;
 use crate::stack::{Service, Stack};
 
@@ -60,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "routed-without-login",
     summary: "Traefik makes a page without a login public",
     group: Group::Security,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     preset: Preset::Default,
     check: Check::Stack(check),
     ..Rule::USUAL
@@ -86,6 +91,23 @@ const HARMLESS: &[&str] = &[
     "stripprefixregex",
 ];
 
+/// The labels of host names that are not meant for the internet.
+const PRIVATE_LABELS: &[&str] = &[
+    "corp",
+    "home",
+    "internal",
+    "intranet",
+    "lab",
+    "lan",
+    "local",
+    "localdomain",
+    "localhost",
+    "localtest",
+    "private",
+    "test",
+    "vpn",
+];
+
 /// The maximum nesting depth of middleware chains that is followed.
 const DEPTH: usize = 8;
 
@@ -98,6 +120,10 @@ fn check(stack: &Stack, found: &mut Findings) {
     {
         return;
     }
+    let may_be_private = Peer::find(stack, &is_traefik).into_iter().any(|proxy| {
+        has_settings_elsewhere(proxy.service())
+            || options(proxy.service()).any(|it| it.0.contains(".acme.dnschallenge"))
+    });
     for router in read.iter().filter(|it| it.is("http", "routers")) {
         let Some(rule) = router.value("rule") else { continue };
         let target = router.value("service").map(|it| it.value.as_str());
@@ -117,7 +143,22 @@ fn check(stack: &Stack, found: &mut Findings) {
         let finding = found.report(rule, format!("everyone can use {page} without a login"));
         finding.service = Some(router.owner.name.value.clone());
         finding.help("add a middleware such as `basicauth` to the router");
+        let mut hosts = routes(router.owner).into_iter().filter(|it| rule.contains(&it.host));
+        let is_private = hosts.clone().next().is_some() && hosts.all(|it| is_private(&it.host));
+        if !may_be_private && !is_private {
+            finding.at_least(Severity::Warning);
+        }
     }
+}
+
+/// Whether a host is a single word, a private address, or has a label such as `lan`.
+fn is_private(host: &str) -> bool {
+    if let Ok(address) = host.parse::<std::net::Ipv4Addr>() {
+        return address.is_private() || address.is_loopback();
+    }
+    !host.contains('.')
+        || host.ends_with(".ts.net")
+        || host.split('.').skip(1).any(|it| PRIVATE_LABELS.contains(&it))
 }
 
 /// Whether the service runs a known page or API, and nothing in the stack sets up its login.

@@ -18,8 +18,9 @@ use crate::project::world::World;
 use crate::source::SourceId;
 use crate::yaml::{self, Map, Node, Value};
 
-/// Parts of the names of actions that deploy a stack.
-pub(super) const ACTIONS: [&str; 4] = ["portainer", "stack-deploy", "swarm-deploy", "deploy-stack"];
+/// Parts of the names of actions that deploy a stack or build an image.
+pub(super) const ACTIONS: [&str; 5] =
+    ["portainer", "stack-deploy", "swarm-deploy", "deploy-stack", "build-push-action"];
 
 /// The maximum number of callers for which a reusable workflow is read.
 const MAX_CALLERS: usize = 64;
@@ -340,6 +341,25 @@ impl Reader<'_, '_> {
         }
     }
 
+    /// Records the images that an action builds or computes the tags of, with `*` for each unknown part.
+    fn record_builds(&mut self, action: &str, inputs: &Node, scope: &Scope) {
+        let key = match action.split('@').next() {
+            Some("docker/build-push-action") => "tags",
+            Some("docker/metadata-action") => "images",
+            _ => return,
+        };
+        let Some(list) = inputs.get(key).and_then(Node::as_text).map(expressions) else { return };
+        // A checkout usually has the name of its repository.
+        let name = self.world.tree.root.file_name().unwrap_or_default().to_string_lossy();
+        let own = [("github.repository".to_owned(), format!("*/{name}"))];
+        for state in self.turns(scope) {
+            let list = placeholder::bind(&state.resolve(&list, &self.facts.budget), &own);
+            let list = placeholder::shown(&list).to_lowercase();
+            let images = list.split([',', '\n']).map(|it| crate::image::repository(it.trim()));
+            self.facts.built_images.extend(images.filter(|it| !it.is_empty()).map(str::to_owned));
+        }
+    }
+
     /// Reads the inputs of an action. Returns whether the action deploys a stack.
     fn action(&mut self, action: &str, inputs: &Node, scope: &Scope) -> bool {
         let node = |names: &[&str]| names.iter().find_map(|it| inputs.get(it));
@@ -350,6 +370,7 @@ impl Reader<'_, '_> {
             self.facts.logins.push(Login { registry, user: input(&["username"]).and_then(known) });
         }
         self.record_writes(action, inputs, &scope.state);
+        self.record_builds(action, inputs, scope);
         let is_portainer = action.contains("portainer");
         if !is_portainer && !["stack", "swarm"].iter().any(|it| action.contains(it)) {
             return false;

@@ -31,8 +31,8 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     }
 }
 
-/// Options that made mounts faster on macOS and have no effect on a node.
-const WITHOUT_HARM: &[&str] = &["cached", "consistent", "delegated"];
+/// Options that made mounts faster on macOS, or that matter only on a node with SELinux.
+const WITHOUT_HARM: &[&str] = &["cached", "consistent", "delegated", "z", "Z"];
 
 /// The options of a mount in short form.
 const KNOWN: &[&str] =
