@@ -213,7 +213,7 @@ fn special_files_referenced_by_a_stack_are_reported_without_blocking() {
         ("line", "the line is longer than 64 KiB", "is 2 MiB"),
         ("lines", "", "is 1 MiB"),
         ("binary", "the line is not UTF-8", ""),
-        ("", "is a directory", "is a directory"),
+        ("", "is empty", "has no `file`"),
         (r"\0", "cannot be read", "cannot be read"),
         (r"a\e[31m\nb", "does not exist", "does not exist"),
     ];
