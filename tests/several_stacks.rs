@@ -106,7 +106,7 @@ fn stacks_of_one_run_share_a_swarm() {
     };
     let script = "docker stack deploy -c shop.yml shop\ndocker stack deploy -c blog.yml blog\n";
     let stacks = [("shop.yml", shop.as_str()), ("blog.yml", blog.as_str())];
-    assert_eq!(find(&[&stacks[..], &[("deploy.sh", script)]].concat()), 2);
+    assert_eq!(find(&[&stacks[..], &[("deploy.sh", script)]].concat()), 1);
     // Commands in documentation are only examples.
     let document = format!("```sh\n{script}```\n");
     assert_eq!(find(&[&stacks[..], &[("README.md", document.as_str())]].concat()), 0);
