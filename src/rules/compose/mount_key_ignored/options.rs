@@ -31,7 +31,7 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     }
 }
 
-/// Options that made mounts faster on macOS, or that matter only on a node with SELinux.
+/// Options that made mounts faster on macOS, or that matter only on a node with `SELinux`.
 const WITHOUT_HARM: &[&str] = &["cached", "consistent", "delegated", "z", "Z"];
 
 /// The options of a mount in short form.
