@@ -7,10 +7,12 @@ use serde_json::Value;
 use swarm_plan::diagnostic::Severity;
 use swarm_plan::explain::{ENTRIES, Explanation, explain};
 use swarm_plan::rules;
+use swarm_plan::stack::Object;
+use swarm_plan::stack::refused::{Amount, Choice, HealthTime, NameFault, Refused};
 
 use crate::command_line::{code, err, folder, out, run, with_input};
 use crate::conformance;
-use crate::support::Case;
+use crate::support::{Case, rule_fixtures, wording};
 
 #[test]
 fn every_recorded_example_is_explained_by_its_entry() {
@@ -120,6 +122,109 @@ fn names_the_rule_that_check_reports() {
     }
     assert!(count > 200, "{count} errors");
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn knows_each_refusal_in_the_fixtures_of_rules() {
+    let mut unknown = BTreeSet::new();
+    let mut count = 0;
+    for path in rule_fixtures() {
+        let findings = Case::fixture(&path).check();
+        for problem in &findings.analysis.stack.problems {
+            let Some(answer) = problem.answer().map(|it| it.to_string()) else { continue };
+            count += 1;
+            if !answer.is_empty() && explain(&answer).iter().all(|it| it.rule.is_none()) {
+                let rules: Vec<_> =
+                    wording(problem, &findings.sources).iter().map(|it| it.rule).collect();
+                unknown.insert(format!("{rules:?} {answer}"));
+            }
+        }
+    }
+    assert!(count > 100, "{count} refusals");
+    assert!(unknown.is_empty(), "{unknown:#?}");
+}
+
+/// The fixtures have the refusals of templates and constraints. A stack file cannot cause those of
+/// references, of an attachable ingress network, or of a driver without a name.
+#[test]
+fn knows_each_refusal_of_the_manager() {
+    let name = || "shop_a".to_owned();
+    let mut all = vec![
+        Refused::NameTaken { object: None, name: name() },
+        Refused::DuplicatePort,
+        Refused::MeshPortWithDnsrr,
+        Refused::PortTaken { port: 80, by: name(), is_mesh: true },
+        Refused::PortTaken { port: 80, by: name(), is_mesh: false },
+        Refused::Cpus { nano_cpus: 1 },
+        Refused::Memory { bytes: 1 },
+        Refused::JobUpdate,
+        Refused::FailureRatio,
+        Refused::HealthTime(HealthTime::Interval),
+        Refused::Image { image: String::new() },
+        Refused::Image { image: "A".to_owned() },
+        Refused::MountTaken { target: "/a".to_owned() },
+        Refused::CredentialSources(Vec::new()),
+        Refused::CredentialSources(vec!["file", "registry"]),
+        Refused::CredentialConfig { config: name() },
+        Refused::Subnet { subnet: String::new(), block: None },
+        Refused::Subnet { subnet: "10.1.0.5/24".to_owned(), block: Some("10.1.0.0/24".to_owned()) },
+        Refused::Address { subnet: name(), what: "gateway", address: name(), is_outside: false },
+        Refused::IngressExists { name: name() },
+        Refused::IngressAttached { name: name() },
+    ];
+    for fault in [NameFault::Missing, NameFault::Characters, NameFault::TooLong] {
+        all.push(Refused::ServiceName(fault));
+        all.extend([Object::Network, Object::Secret].map(|it| Refused::ObjectName(it, fault)));
+    }
+    for object in [Object::Secret, Object::Config] {
+        all.extend([
+            Refused::NameTaken { object: Some(object), name: name() },
+            Refused::TargetTaken { object, names: [name(), name()], target: name() },
+            Refused::NotFound { object, names: vec![name()] },
+            Refused::NotFound { object, names: vec![name(), name()] },
+            Refused::Size { object, limit: 512_000 },
+        ]);
+    }
+    let choices = {
+        use Choice::{
+            EndpointMode, FailureAction, MountType, Propagation, RestartCondition, UpdateOrder,
+        };
+        [EndpointMode, FailureAction, MountType, Propagation, RestartCondition, UpdateOrder]
+    };
+    all.extend(choices.map(|it| Refused::Word(it, name())));
+    let amounts = [
+        Amount::Replicas,
+        Amount::MaxConcurrent,
+        Amount::Completions,
+        Amount::UpdateDelay,
+        Amount::UpdateMonitor,
+        Amount::RestartDelay,
+        Amount::RestartWindow,
+        Amount::HealthRetries,
+    ];
+    all.extend(amounts.map(Refused::Negative));
+    let answers = all.iter().map(|it| format!("Error response from daemon: {}", it.answer()));
+    let unknown: Vec<_> =
+        answers.filter(|it| explain(it).iter().all(|it| it.rule.is_none())).collect();
+    assert!(unknown.is_empty(), "{unknown:#?}");
+}
+
+#[test]
+fn recognizes_the_end_of_a_refusal() {
+    for (end, rule) in [
+        ("can't evaluate field Title in type *template.Context", "invalid-template"),
+        ("…ingress mode can't be used with dnsrr mode", "dnsrr-with-ingress-port"),
+        ("already in use by service 'a' (x1) as an ingress port", "port-held-by-another-service"),
+        ("Additional property colour is not allowed", "unknown-key"),
+        ("undefined network \"back\"", "undefined-network"),
+        ("create a swarm-scoped network before the stack is deployed", "missing-external-network"),
+    ] {
+        assert_eq!(explain_one(end).rule, Some(rule), "{end}");
+    }
+    assert!(explain_one("undefined network \"back\"").means.starts_with("`SERVICE` uses"));
+    for text in ["is not allowed", "my app found an undefined network \"back\""] {
+        assert_eq!(explain(text), [], "{text}");
+    }
 }
 
 #[test]

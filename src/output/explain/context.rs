@@ -64,7 +64,18 @@ enum KeyKind {
     Newer,
 }
 
+/// Whether a message can start after this part of a line, which may end with the rest of a word.
+pub(super) fn is_start(before: &str) -> bool {
+    before.split_whitespace().count() <= 1 && !before.ends_with(char::is_alphanumeric)
+        || PREFIX.as_ref().is_some_and(|it| it.is_match(before))
+}
+
 impl Context {
+    /// Whether the words count wherever they are.
+    pub(super) fn is_empty(&self) -> bool {
+        !self.begins && self.with.is_empty() && self.key.is_none()
+    }
+
     /// Returns whether the match at `range` meets the conditions.
     pub(super) fn fits(&self, input: &Input, range: &Range<usize>, words: &Captures) -> bool {
         let lines = input.lines(range);

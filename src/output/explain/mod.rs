@@ -5,6 +5,7 @@
 //! context, a later entry lists the possible causes, or there is no explanation.
 
 mod context;
+mod ending;
 mod pattern;
 
 use std::ops::Range;
@@ -16,12 +17,13 @@ use crate::explain::context::{Context, Input};
 use crate::explain::pattern::{Captures, Pattern};
 
 /// The tables of known messages, with more specific messages first.
-const FILES: [&str; 7] = [
+const FILES: [&str; 8] = [
     include_str!("schema.toml"),
     include_str!("engine.toml"),
     include_str!("container.toml"),
     include_str!("connection.toml"),
     include_str!("swarm.toml"),
+    include_str!("manager.toml"),
     include_str!("values.toml"),
     include_str!("fragments.toml"),
 ];
@@ -129,6 +131,11 @@ pub fn explain(text: &str) -> Vec<Explanation> {
 
 /// Like [`explain`], with all details.
 pub(crate) fn matches(text: &str) -> Vec<Match> {
+    let found = whole_messages(text);
+    if found.is_empty() { ending::matches(text) } else { found }
+}
+
+fn whole_messages(text: &str) -> Vec<Match> {
     let input = Input::new(text);
     let text = input.text.as_str();
     let mut found: Vec<(Range<usize>, Match)> = Vec::new();

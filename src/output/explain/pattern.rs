@@ -23,6 +23,9 @@ const MAX_VALUE_CHARS: usize = 200;
 /// The maximum number of matches of one pattern in the input.
 const MAX_MATCHES: usize = 10;
 
+/// The minimum number of literal letters in the end of a message that identifies it.
+const MIN_END_LETTERS: usize = 15;
+
 /// A message template compiled to a regular expression.
 #[derive(Debug, Default)]
 pub(super) struct Pattern {
@@ -60,6 +63,15 @@ impl Pattern {
         Self { regex: Regex::new(&regex).ok(), names }
     }
 
+    /// Returns the ends of a template that start with a literal word and are still distinctive, longest
+    /// first, each with the number of letters that it leaves out.
+    pub(super) fn ends(template: &str) -> impl Iterator<Item = (&str, usize)> {
+        let ends = template.match_indices(' ').map(|it| &template[it.0 + 1..]);
+        let ends =
+            ends.filter(|it| it.starts_with(char::is_alphabetic) && letters(it) >= MIN_END_LETTERS);
+        ends.map(|it| (it, letters(template) - letters(it)))
+    }
+
     /// Returns the range and the captured values of each match in `text`.
     pub(super) fn find<'a>(&'a self, text: &'a str) -> Vec<(Range<usize>, Captures<'a>)> {
         let Some(regex) = &self.regex else { return Vec::new() };
@@ -70,6 +82,22 @@ impl Pattern {
         });
         found.collect()
     }
+}
+
+/// Counts the letters of a template outside its placeholders.
+fn letters(template: &str) -> usize {
+    let count = |text: &str| text.chars().filter(char::is_ascii_alphabetic).count();
+    let (mut sum, mut rest) = (0, template);
+    while let Some((before, _, after)) = placeholder(rest) {
+        sum += count(before);
+        rest = after;
+    }
+    sum + count(rest)
+}
+
+/// Returns the names of the placeholders in a template.
+pub(super) fn placeholders(template: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(placeholder(template), |it| placeholder(it.2)).map(|it| it.1)
 }
 
 /// Returns whether `text` ends inside a `docker` command in backticks, which the user may copy.

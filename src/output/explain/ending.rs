@@ -1,0 +1,54 @@
+//! Recognizes a refusal by its end, for a line whose start was cut off.
+
+use crate::explain::context::is_start;
+use crate::explain::pattern::{Captures, Pattern, placeholders};
+use crate::explain::{ENTRIES, Entry, Match};
+
+/// The number of lines that are searched.
+const MAX_LINES: usize = 50;
+
+/// The minimum number of words in the end of an example that identifies its message.
+const MIN_WORDS: usize = 7;
+
+/// Explains the first line that starts in the middle of a message that `check` predicts.
+pub(super) fn matches(text: &str) -> Vec<Match> {
+    let mut lines =
+        text.lines().take(MAX_LINES).map(|it| it.split_whitespace().collect::<Vec<_>>().join(" "));
+    lines.find_map(|it| by_template(&it).or_else(|| by_example(&it))).into_iter().collect()
+}
+
+fn entries() -> impl Iterator<Item = &'static Entry> {
+    ENTRIES.iter().filter(|it| it.rule.is_some() && !it.alone && it.context.is_empty())
+}
+
+/// Returns the entry of whose template the line lacks least.
+fn by_template(line: &str) -> Option<Match> {
+    let found = entries().filter_map(|entry| {
+        Pattern::ends(&entry.says).find_map(|(end, lost)| {
+            // Compiling an expression for each end would be slow.
+            if !line.contains(end.split('{').next()?) {
+                return None;
+            }
+            let pattern = Pattern::new(end);
+            let (range, words) =
+                pattern.find(line).into_iter().find(|it| is_start(&line[..it.0.start]))?;
+            Some((lost, explain(entry, &line[range], &words)))
+        })
+    });
+    found.min_by_key(|it| it.0).map(|it| it.1)
+}
+
+/// Returns the only entry with an example that ends like the line. Many templates omit the end.
+fn by_example(line: &str) -> Option<Match> {
+    let end = line.trim_start_matches(['.', '…', ' ']);
+    let mut found = entries().filter(|it| it.examples.iter().any(|it| it.ends_with(end)));
+    let entry = found.next().filter(|_| end.split(' ').count() >= MIN_WORDS)?;
+    found.all(|it| it.rule == entry.rule).then(|| explain(entry, end, &Vec::new()))
+}
+
+/// Explains a part of a message. A value that was cut off is written like `SERVICE`.
+fn explain(entry: &'static Entry, text: &str, words: &Captures) -> Match {
+    let stand_ins: Vec<_> = placeholders(&entry.says).map(|it| (it, it.to_uppercase())).collect();
+    let all = words.iter().copied().chain(stand_ins.iter().map(|it| (it.0, it.1.as_str())));
+    entry.explain(text, &all.collect())
+}
