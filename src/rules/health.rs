@@ -42,8 +42,20 @@ impl<'a> HealthCommand<'a> {
         self.words().any(|it| it.rsplit('/').next() == Some(program))
     }
 
-    /// Returns whether the check may pass although one of its commands fails.
+    /// Returns the program that the check starts first, without its directory and a shell around it.
+    pub(super) fn program(&self) -> Option<&str> {
+        let mut names = self.words().filter_map(|it| it.rsplit('/').next());
+        names.find(|it| !matches!(*it, "sh" | "bash" | "exec" | "-c" | "-ec"))
+    }
+
+    /// Returns whether the check may pass although an address in it does not answer.
     pub(super) fn has_alternative(&self) -> bool {
+        self.has_fallback()
+            || self.words().any(|it| matches!(it, "--resolve" | "--connect-to" | "--unix-socket"))
+    }
+
+    /// Returns whether the check may pass although one of its commands fails.
+    pub(super) fn has_fallback(&self) -> bool {
         let fails = |rest: &str| {
             let mut words =
                 rest.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
@@ -54,9 +66,7 @@ impl<'a> HealthCommand<'a> {
         };
         !self.line.split("||").skip(1).all(fails)
             || self.line.trim_end().ends_with("exit 0")
-            || self
-                .words()
-                .any(|it| matches!(it, "if" | "--resolve" | "--connect-to" | "--unix-socket"))
+            || self.words().any(|it| it == "if")
     }
 }
 

@@ -56,11 +56,13 @@ macro_rules! refusal {
 pub static ALL: &[Entry] = LIST;
 
 pub(super) const LIST: &[Entry] = &[
+    folder!(network::address_filter_behind_mesh),
     entry!(inventory::address_pools_overlap),
     entry!(network::alias_conflict),
     entry!(yaml::anchor_unused),
     entry!(storage::anonymous_volume),
     entry!(storage::bind_mount_unpinned),
+    entry!(network::caddy_admin_published),
     entry!(network::caddy_network_unshared),
     entry!(references::called_service_removed),
     entry!(security::certificates_unchecked),
@@ -228,6 +230,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(resources::no_memory_reservation),
     entry!(resources::no_pids_limit),
     entry!(placement::no_room_for_lost_node),
+    entry!(network::node_agent_in_mesh),
     entry!(placement::node_agent_on_one_node),
     entry!(network::node_service_port),
     refusal!(NON_FINITE_NUMBER),
@@ -251,6 +254,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(style::port_without_quotes),
     entry!(placement::preference_ignored),
     entry!(placement::preference_label_missing),
+    entry!(network::prometheus_record_type),
     entry!(inventory::quorum_lost),
     entry!(rollout::quorum_update_without_pause),
     entry!(compose::quotes_in_value),

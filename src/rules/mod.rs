@@ -63,6 +63,7 @@ mod inventory_facts;
 #[expect(clippy::allow_attributes, reason = "whether an import is unused differs between rules")]
 mod list;
 mod mounts;
+mod node_agent;
 mod nodes;
 mod part;
 mod reach;

@@ -49,7 +49,7 @@ pub(super) fn version(service: &Service) -> Option<u32> {
 
 /// Whether a service runs Traefik.
 pub(super) fn is_traefik(service: &Service) -> bool {
-    image(service).is_some_and(|it| image::repository(&it.value) == "traefik")
+    image(service).is_some_and(|it| image::upstream(&it.value) == "traefik")
 }
 
 /// The kinds of labels that a Traefik instance reads, according to its options.
@@ -202,6 +202,15 @@ pub(super) fn variables(service: &Service) -> impl Iterator<Item = (String, &Tex
 /// The numbers of the version in the tag of a service's image. Empty if the tag has none.
 pub(super) fn tag_version(service: &Service) -> Vec<u32> {
     image(service).and_then(|it| image::tag(&it.value)).map(image::version).unwrap_or_default()
+}
+
+/// Returns the release that a service runs, if its tag shows it. `v2` follows 2.11.
+pub(super) fn release(service: &Service) -> Option<[u32; 2]> {
+    match tag_version(service)[..] {
+        [major, minor, ..] => Some([major, minor]),
+        [2] => Some([2, 11]),
+        _ => None,
+    }
 }
 
 /// Returns the value of an option of the provider that reads services, in its original case, and the

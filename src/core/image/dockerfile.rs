@@ -1,7 +1,8 @@
-//! Reads `HEALTHCHECK`, `USER`, `VOLUME` and `EXPOSE` from a Dockerfile.
+//! Reads `HEALTHCHECK`, `USER`, `VOLUME` and `EXPOSE` from a Dockerfile, and which programs it lacks.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::image::absent_programs;
 use crate::image::facts::{HealthCheck, ImageConfig};
 use crate::value::{duration, shlex};
 
@@ -67,13 +68,19 @@ impl Stage {
         if let Some(stage) = earlier.iter().find(is_base) {
             return Self { name, ..stage.clone() };
         }
-        let config =
-            ImageConfig { base: (base != "scratch").then_some(base), ..Default::default() };
+        let config = ImageConfig {
+            absent_programs: absent_programs(&base),
+            base: (base != "scratch").then_some(base),
+            ..Default::default()
+        };
         Self { name, config, ..Self::default() }
     }
 
     fn apply(&mut self, keyword: &str, arguments: &str) {
         match keyword {
+            "ADD" | "CMD" | "COPY" | "ENTRYPOINT" | "RUN" => {
+                self.config.absent_programs.retain(|it| !may_install(keyword, arguments, it));
+            }
             "ENV" => self.set_variables(arguments),
             "HEALTHCHECK" => self.config.healthcheck = health_check(arguments),
             "USER" => self.config.user = self.values(arguments).pop().unwrap_or_default(),
@@ -108,6 +115,59 @@ impl Stage {
         }
         known
     }
+}
+
+/// Whether an instruction may add a program to the image or to its containers.
+fn may_install(keyword: &str, arguments: &str, program: &str) -> bool {
+    let is_separator = |it: char| it.is_whitespace() || "\"',;&|()[]".contains(it);
+    let words: Vec<_> = arguments.split(is_separator).filter(|it| !it.is_empty()).collect();
+    let has = |names: &[&str]| {
+        arguments.split(|it: char| !it.is_ascii_alphanumeric()).any(|it| names.contains(&it))
+    };
+    match keyword {
+        _ if has(&[program, "busybox"]) => true,
+        "RUN" => {
+            let installs = has(&["apk", "apt", "aptitude", "dpkg"]);
+            let mut commands = arguments.split([';', '&', '|']).filter_map(|it| {
+                it.split(is_separator).find(|it| !it.is_empty() && !it.contains('='))
+            });
+            arguments.contains("<<")
+                || installs && (!has_plain_list(arguments) || has(&["xargs", "deb"]))
+                || commands.any(is_script)
+        }
+        "ADD" | "COPY" => {
+            let Some((target, sources)) = words.split_last() else { return false };
+            let has_programs = matches!(
+                target.trim_end_matches(['/', '.']),
+                "/bin" | "/sbin" | "/usr" | "/usr/bin" | "/usr/local" | "/usr/local/bin"
+            ) || matches!(*target, "/" | "/.");
+            let is_one_file = |it: &&str| {
+                let extension = it.rsplit_once('.').map(|it| it.1);
+                it.starts_with("--")
+                    || matches!(extension, Some("jar" | "js" | "json" | "py" | "sh" | "txt"))
+            };
+            has_programs && !sources.iter().all(is_one_file)
+        }
+        _ => false,
+    }
+}
+
+/// Whether no command that installs packages has a variable, a substitution or a pattern.
+fn has_plain_list(script: &str) -> bool {
+    let mut commands = script.split([';', '&']);
+    !commands
+        .any(|it| (it.contains("install") || it.contains(" add")) && it.contains(['$', '`', '*']))
+}
+
+/// Whether a command runs instructions that the Dockerfile does not show.
+fn is_script(command: &str) -> bool {
+    command.contains(['/', '$'])
+        || command.rsplit('.').next() == Some("sh")
+        || command.starts_with("install-")
+        || matches!(
+            command,
+            "." | "ash" | "bash" | "conda" | "make" | "mamba" | "micromamba" | "source"
+        )
 }
 
 /// Declares the variables of an `ARG` instruction.
@@ -233,6 +293,33 @@ fn heredoc_delimiters(instruction: &str) -> Vec<&str> {
 #[cfg(test)]
 mod tests {
     use super::{Variables, read};
+
+    #[test]
+    fn a_program_is_absent_unless_the_last_stage_may_add_it() {
+        let lacks_curl = |lines: &str| {
+            let config = read(&format!("FROM debian:13 AS a\n{lines}\n"), None, &Variables::new());
+            config.is_some_and(|it| it.absent_programs.contains(&"curl"))
+        };
+        for lines in [
+            "RUN apt-get install -y libcurl4 && rm -rf /var/lib/apt/lists/*",
+            "RUN apt-get install -y curl\nFROM debian:13\nCOPY --from=a /app /app",
+            "COPY start.sh /usr/local/bin/\nCOPY . .\nRUN useradd -u $UID app",
+        ] {
+            assert!(lacks_curl(lines), "{lines}");
+        }
+        for lines in [
+            "RUN apt-get install -y curl\nFROM a",
+            "RUN apt-get install -y $PACKAGES",
+            "RUN xargs apt-get install -y < packages.txt",
+            "RUN cd /app && ./setup",
+            "RUN <<EOF\napt-get install -y curl\nEOF",
+            "COPY --from=tools /usr/bin/ /usr/bin/",
+            "ADD root.tar.gz /",
+            "FROM ${BASE}",
+        ] {
+            assert!(!lacks_curl(lines), "{lines}");
+        }
+    }
 
     #[test]
     fn only_instructions_set_the_user() {

@@ -63,6 +63,12 @@ pub(super) fn supported(name: &str, today: Option<Day>) -> Vec<&'static str> {
     found
 }
 
+/// Returns the major number of each version of an image. Empty if the image is not in the table.
+pub(super) fn majors(name: &str) -> Vec<u32> {
+    let products = table().product.iter().filter(|it| it.images.iter().any(|it| it == name));
+    products.flat_map(|it| it.ends.keys()).filter_map(|it| version(it).first().copied()).collect()
+}
+
 /// Returns the names of all images in the table.
 pub(super) fn images() -> impl Iterator<Item = &'static str> {
     table().product.iter().flat_map(|it| &it.images).map(String::as_str)

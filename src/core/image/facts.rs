@@ -119,6 +119,9 @@ pub struct ImageConfig {
     /// The base image, if the settings come from a Dockerfile. It can add further settings.
     #[serde(skip)]
     pub base: Option<String>,
+    /// The programs that the base image lacks, and that the Dockerfile does not add.
+    #[serde(skip)]
+    pub absent_programs: Vec<&'static str>,
 }
 
 impl ImageConfig {

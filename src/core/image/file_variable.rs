@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::image::{repository, tag, version};
+use crate::image::{known, repository, tag, upstream, version};
 
 /// An image's support for reading one variable from a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,6 +75,18 @@ pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
         modes: &row.modes,
         uid: row.uid,
         not: row.not,
+    })
+}
+
+/// Whether an image is known to read the file that a variable names, such as `POSTGRES_PASSWORD_FILE`.
+pub fn reads_file(image: &str, variable: &str) -> bool {
+    let name = known(image).map_or_else(|| upstream(image), |it| it.name());
+    let version = version(tag(image).unwrap_or_default());
+    rows_of(name).filter(|it| !is_before(&version, &it.since)).any(|row| {
+        match row.file.split_once('*') {
+            Some((start, end)) => variable.strip_prefix(start).is_some_and(|it| it.ends_with(end)),
+            None => row.file == variable,
+        }
     })
 }
 

@@ -2,12 +2,14 @@
 //! Nothing is assumed about images that are not listed.
 
 mod agent;
+mod base;
 #[doc(hidden)]
 pub mod dockerfile;
 mod end_of_life;
 #[doc(hidden)]
 pub mod facts;
 mod file_variable;
+mod mirror;
 mod newest;
 mod offered;
 mod official;
@@ -23,11 +25,17 @@ mod unchecked;
 mod version;
 
 pub use agent::{is_node_agent, is_socket_proxy};
+#[doc(hidden)]
+pub use base::absent_programs;
 pub use end_of_life::{checked, ended_by};
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::ended;
+#[doc(hidden)]
+pub use file_variable::reads_file;
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
+#[doc(hidden)]
+pub use mirror::upstream;
 pub use newest::newest;
 pub use offered::{names, traefik_options, variables, versions};
 pub use official::is_official;
@@ -42,7 +50,7 @@ pub use settings::{Unread, unread, wants_executable, writes_settings};
 pub use traefik::{NEWEST_TRAEFIK, option_since};
 pub use traefik::{Unknown, labels as traefik_labels, unknown_option};
 #[doc(hidden)]
-pub use traefik_install::unknown_install_option;
+pub use traefik_install::{MissingOption, missing_install_option, unknown_install_option};
 pub use unchecked::accepts_any_certificate;
 pub use version::version;
 

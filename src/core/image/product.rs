@@ -4,9 +4,10 @@ use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
 
+use crate::image::mirror::{is_release, possible_originals};
 use crate::image::newest::newest_of;
 use crate::image::products::PRODUCTS;
-use crate::image::{name_and_tag, version, without_registry};
+use crate::image::{name_and_tag, upstream, version};
 
 /// A well-known product and its images. The values come from the Dockerfile and entrypoint script,
 /// and are left unset if they differ between variants.
@@ -66,15 +67,24 @@ pub struct Known<'a> {
     pub tag: Option<&'a str>,
     /// The newest major version, if the tag follows it.
     newest: Option<u32>,
+    /// The name of the image in the table of products.
+    name: &'static str,
+    /// Whether only its name and version suggest that the image is a copy of that one.
+    is_copy: bool,
 }
 
 /// Looks up an image, which may include a registry, tag and digest. Returns `None` if it is not in
-/// the table.
+/// the table. The image can also be in a cache, or be a copy in a private registry.
 pub fn known(image: &str) -> Option<Known<'_>> {
-    let (name, tag) = name_and_tag(image);
-    let name = without_registry(name);
-    let product = by_name().get(name)?;
-    Some(Known { product, tag, newest: newest_of(image, name, tag) })
+    let (name, tag) = (upstream(image), name_and_tag(image).1);
+    if let Some((&name, &product)) = by_name().get_key_value(name) {
+        let newest = newest_of(image, name, tag);
+        return Some(Known { product, tag, newest, name, is_copy: false });
+    }
+    let (&name, &product) = possible_originals(name).find_map(|it| by_name().get_key_value(it))?;
+    // Applications are often named after the server that they are built on, but not after a data store.
+    let is_copy = name.contains('/') || is_release(name, tag).unwrap_or(!product.ports.is_empty());
+    is_copy.then_some(Known { product, tag, newest: None, name, is_copy })
 }
 
 /// Returns the products, indexed by each of their names.
@@ -93,7 +103,7 @@ pub fn keeping(folder: &str) -> Option<Known<'static>> {
         ["/usr/share/", "/var/lib/", "/var/opt/"].iter().any(|it| folder.starts_with(it));
     let keeps = |it: &&Product| it.single_writer && it.data.iter().any(|it| it.1 == folder);
     let product = PRODUCTS.iter().find(keeps).filter(|_| is_named)?;
-    Some(Known { product, tag: None, newest: None })
+    Some(Known { product, tag: None, newest: None, name: product.names.first()?, is_copy: true })
 }
 
 /// Ports that are rarely used by anything but one product.
@@ -109,6 +119,18 @@ pub fn serving(port: u32) -> Option<&'static Product> {
 }
 
 impl Known<'_> {
+    /// Returns the name of the public image, such as `postgres`.
+    #[doc(hidden)]
+    pub fn name(&self) -> &'static str {
+        self.name
+    }
+
+    /// Whether the image is in a private registry, where it may have been changed.
+    #[doc(hidden)]
+    pub fn is_copy(&self) -> bool {
+        self.is_copy
+    }
+
     /// Returns the major version, or `None` if the tag does not contain one.
     pub fn major(&self) -> Option<u32> {
         version(self.tag?).first().copied()
@@ -145,6 +167,7 @@ impl Known<'_> {
     /// Whether a program is known not to be in the image.
     pub fn lacks(&self, program: &str) -> bool {
         let tool = match program {
+            _ if self.is_copy => Tool::Unknown,
             // Caddy's image has curl since 2.11.
             "curl" if self.product.names == ["caddy"] && !self.is_before(&[2, 11]) => Tool::Present,
             "curl" => self.product.curl,
@@ -188,7 +211,25 @@ mod tests {
             assert_eq!(known(image).map(|it| it.product.speaks), Some("PostgreSQL"), "{image}");
         }
         assert!(known("me/postgres:17").is_none());
-        assert!(known("localhost:5000/postgres:17").is_none());
+    }
+
+    #[test]
+    fn images_are_known_behind_a_mirror() {
+        let found = |image| known(image).map(|it| (it.name(), it.is_copy()));
+        assert_eq!(found("cache.example.org/hub/library/nginx"), Some(("nginx", false)));
+        assert_eq!(found("localhost:5000/postgres:17"), Some(("postgres", true)));
+        assert_eq!(found("example.org/a/b/cassandra:5.0"), Some(("cassandra", true)));
+        assert_eq!(found("example.org/a/prom/prometheus"), Some(("prom/prometheus", true)));
+        for image in [
+            "example.org/postgres:1.4",
+            "example.org/postgres:main",
+            "example.org/postgres-backup:17",
+            "example.org/shop/wordpress:1.2",
+            "example.org/cache/bitnami/redis:7.4",
+            "ghcr.io/me/postgres:17",
+        ] {
+            assert_eq!(found(image), None, "{image}");
+        }
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Known limits of single programs. Checked on 2026-12-25 against the reports that the rules cite.
 
-use crate::image::repository;
+use crate::image::{repository, upstream};
 
 const MINIO: &[&str] =
     &["minio/minio", "quay.io/minio/minio", "bitnami/minio", "bitnamilegacy/minio"];
@@ -63,4 +63,9 @@ pub fn sqlite_directory<'a>(
     let program = name.strip_suffix("/server").unwrap_or(name).rsplit('/').next()?;
     let (_, directory, other) = SQLITE.iter().find(|(known, ..)| *known == program)?;
     (other.is_empty() || !variables.any(|it| it.starts_with(other))).then_some(directory)
+}
+
+/// Whether the tasks of an agent pass requests on to each other, so that each answers for all nodes.
+pub fn relays_to_other_nodes(image: &str) -> bool {
+    matches!(upstream(image), "amir20/dozzle" | "ghcr.io/amir20/dozzle" | "portainer/agent")
 }

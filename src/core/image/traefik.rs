@@ -140,14 +140,24 @@ pub const NEWEST_TRAEFIK: [u32; 2] = [3, 7];
 
 /// The recent options and sections, and the first version that has each.
 const SINCE: &[(&str, [u32; 2])] = &[
+    ("http.middlewares.*.compress.encodings", [3, 2]),
     ("http.middlewares.*.encodedcharacters", [3, 7]),
+    ("http.middlewares.*.errors.statusrewrites", [3, 4]),
     ("http.middlewares.*.forwardauth.authsigninurl", [3, 7]),
+    ("http.middlewares.*.grpcweb", [3, 0]),
+    ("http.middlewares.*.ipallowlist", [2, 11]),
+    ("http.middlewares.*.ratelimit.redis", [3, 4]),
     ("http.middlewares.*.retry.disableretryonnetworkerror", [3, 7]),
     ("http.middlewares.*.retry.maxrequestbodybytes", [3, 7]),
     ("http.middlewares.*.retry.retrynonidempotentmethod", [3, 7]),
     ("http.middlewares.*.retry.status", [3, 7]),
     ("http.middlewares.*.retry.timeout", [3, 7]),
+    ("http.routers.*.observability", [3, 3]),
+    ("http.routers.*.rulesyntax", [3, 0]),
+    ("http.services.*.loadbalancer.passivehealthcheck", [3, 6]),
+    ("http.services.*.loadbalancer.strategy", [3, 4]),
     ("http.services.*.middlewares", [3, 7]),
+    ("tcp.middlewares.*.ipallowlist", [2, 11]),
     ("tcp.services.*.loadbalancer.healthcheck", [3, 6]),
 ];
 

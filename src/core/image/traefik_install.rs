@@ -3,6 +3,7 @@
 //!
 //! `traefik_options.txt` has those that the editor offers. `traefik_other_options.txt` completes each of
 //! its sections with the rare and the former ones. Other sections are not checked.
+//! `traefik_releases.txt` has the first and the last release of those that not all releases have.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -37,4 +38,62 @@ pub fn unknown_install_option(option: &str) -> Option<(&str, &'static BTreeSet<S
         }
     }
     None
+}
+
+/// An option or a section that other releases of Traefik have.
+#[derive(Debug, PartialEq, Eq)]
+pub struct MissingOption {
+    /// Its path in lowercase. `*` is a name that the user chooses.
+    pub path: &'static str,
+    /// The next release that has it.
+    pub next: Option<[u32; 2]>,
+    /// The last earlier release that had it.
+    pub last: Option<[u32; 2]>,
+}
+
+/// Returns the shortest start of a lowercase option that `release` does not have, although others do.
+pub fn missing_install_option(option: &str, release: [u32; 2]) -> Option<MissingOption> {
+    let number = |text: &str| {
+        let (major, minor) = text.split_once('.')?;
+        Some([major.parse().ok()?, minor.parse().ok()?])
+    };
+    let is_start = |path: &&str| {
+        let mut words = option.split('.').map(without_index);
+        path.split('.').all(|part| words.next().is_some_and(|it| part == "*" || part == it))
+    };
+    let lines = include_str!("traefik_releases.txt").lines().filter(|it| !it.starts_with('#'));
+    let missing = lines.filter_map(|it| it.split_once(": ")).filter_map(|(ranges, paths)| {
+        let path = paths.split(' ').find(is_start)?;
+        let (mut next, mut last) = (None, None);
+        for (first, end) in ranges.split(' ').filter_map(|it| it.split_once('-')) {
+            match (number(first)?, number(end)) {
+                (first, _) if release < first => next = next.or(Some(first)),
+                (_, Some(end)) if end < release => last = Some(end),
+                _ => return None,
+            }
+        }
+        Some(MissingOption { path, next, last })
+    });
+    missing.min_by_key(|it| it.path.len())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::missing_install_option;
+
+    #[test]
+    fn options_have_a_first_and_a_last_release() {
+        let missing = |option, release| {
+            missing_install_option(option, release).map(|it| (it.path, it.last, it.next))
+        };
+        let jaeger = "tracing.jaeger.disableattemptreconnecting";
+        assert_eq!(missing(jaeger, [2, 11]), None);
+        assert_eq!(missing(jaeger, [3, 0]), Some(("tracing.jaeger", Some([2, 11]), None)));
+        let default = Some(("entrypoints.*.asdefault", None, Some([3, 0])));
+        assert_eq!(missing("entrypoints.web.asdefault", [2, 11]), default);
+        let backported = "entrypoints.web.http.sanitizepath";
+        assert!(missing(backported, [2, 11]).or(missing(backported, [3, 3])).is_none());
+        assert_eq!(missing(backported, [3, 1]).and_then(|it| it.2), Some([3, 3]));
+        assert_eq!(missing("pilot.token", [2, 11]), None);
+    }
 }

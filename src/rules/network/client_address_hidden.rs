@@ -46,6 +46,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     preset: Preset::Pedantic,
     check: Check::Service(check),
+    covered_by: &[super::address_filter_behind_mesh::RULE.id],
     ..Rule::USUAL
 };
 

@@ -1,6 +1,11 @@
 //! Rules for networks, published ports and reverse proxies.
 
+mod mesh;
+mod proxy_config;
+
+pub(super) mod address_filter_behind_mesh;
 pub(super) mod alias_conflict;
+pub(super) mod caddy_admin_published;
 pub(super) mod caddy_network_unshared;
 pub(super) mod client_address_hidden;
 pub(super) mod database_port_published;
@@ -19,7 +24,9 @@ pub(super) mod network_change_ignored;
 pub(super) mod network_driver_not_swarm;
 pub(super) mod network_not_encrypted;
 pub(super) mod no_common_network;
+pub(super) mod node_agent_in_mesh;
 pub(super) mod node_service_port;
+pub(super) mod prometheus_record_type;
 pub(super) mod random_published_port;
 pub(super) mod service_labels_wrong_level;
 pub(super) mod service_name_unresolvable;

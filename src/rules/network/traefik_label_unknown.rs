@@ -43,7 +43,7 @@ use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::image::{NEWEST_TRAEFIK, Unknown, option_since, unknown_option};
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{of_service, only_reader_around, tag_version, version};
+use crate::rules::traefik::{of_service, only_reader_around, release, version};
 use crate::rules::words::{code, guess, listed, nearest};
 use crate::source::Named;
 use crate::stack::model::Text;
@@ -77,12 +77,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let proxy = only_reader_around(stack, |it| it.services);
-    // A tag without a minor version follows the newest release. For `v2`, that is 2.11.
-    let release = match proxy.map(tag_version).as_deref() {
-        Some(&[major, minor, ..]) => Some([major, minor]),
-        Some([2]) => Some([2, 11]),
-        _ => None,
-    };
+    let release = proxy.and_then(release);
     for label in labels.iter().filter(|it| !it.name.place.is_unset()) {
         let name = label.name.value.to_ascii_lowercase();
         if let Some(unknown) = unknown_option(&name) {

@@ -25,21 +25,22 @@
 //!     command: ["--providers.swarm.endpoint=tcp://socket:2375"]
 //! ```
 //!
-//! A misspelled option, such as `--providers.swarm.networks`, is reported too, also in a `TRAEFIK_`
-//! variable. The options up to Traefik 3.7 are known, so the finding is milder if the tag can be newer.
+//! Misspelled options and those of other releases are reported too, also in `TRAEFIK_` variables. The
+//! releases up to 3.7 are known, so a misspelling is milder if the tag can be newer.
 //!
 //! ## Source
 //!
 //! Traefik's "v2 to v3 migration" guide, and its reference of install configuration.
 
 use crate::diagnostic::Severity;
-use crate::image::{NEWEST_TRAEFIK, unknown_install_option};
+use crate::image::{MissingOption, NEWEST_TRAEFIK, missing_install_option, unknown_install_option};
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::command_line;
 use crate::rules::texts;
-use crate::rules::traefik::{has_settings_elsewhere, options, tag_version, version};
+use crate::rules::traefik::{has_settings_elsewhere, options, release, version};
 use crate::rules::words::{code, guess, listed, nearest};
 use crate::source::Named;
+use crate::stack::model::Text;
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -70,15 +71,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     for (option, written) in options(service) {
-        let is_old = option.starts_with("providers.docker.swarmmode");
-        let is_new = option.starts_with("providers.swarm");
-        let (name, help) = match version {
-            3.. if is_old => ("--providers.docker.swarmMode", "use `--providers.swarm`"),
-            2 if is_new => {
-                ("--providers.swarm", "use `--providers.docker.swarmMode`, or run Traefik 3")
-            }
-            _ => continue,
-        };
+        let Some((name, help)) = other_provider(&option, version) else { continue };
         found
             .report(
                 texts::word(written, found),
@@ -87,32 +80,47 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .help(help);
     }
     if version > 1 {
-        check_spelling(service, stack, found);
+        check_options(service, version, stack, found);
+    }
+}
+
+/// Returns the name of an option with which the other major version reads the swarm, and the advice.
+fn other_provider(option: &str, version: u32) -> Option<(&'static str, &'static str)> {
+    match version {
+        3.. if option.starts_with("providers.docker.swarmmode") => {
+            Some(("--providers.docker.swarmMode", "use `--providers.swarm`"))
+        }
+        2 if option.starts_with("providers.swarm") => {
+            Some(("--providers.swarm", "use `--providers.docker.swarmMode`, or run Traefik 3"))
+        }
+        _ => None,
     }
 }
 
 /// The releases that still get patches, which can add options.
 const MAINTAINED: [[u32; 2]; 3] = [[2, 11], [3, 6], NEWEST_TRAEFIK];
 
-/// Reports options that no version of Traefik has.
-fn check_spelling(service: &Service, stack: &Stack, found: &mut Findings) {
+/// Reports options that this release of Traefik does not have.
+fn check_options(service: &Service, version: u32, stack: &Stack, found: &mut Findings) {
     // The options of a wrapper are not those of Traefik.
     let first = command_line(service).next().map(|it| it.value.as_str());
     let is_wrapped = first.is_some_and(|it| !it.starts_with('-') && !it.ends_with("traefik"));
     if is_wrapped || has_settings_elsewhere(service) {
         return;
     }
-    let release = match tag_version(service)[..] {
-        [major, minor, ..] => Some([major, minor]),
-        [2] => Some([2, 11]),
-        _ => None,
-    };
-    let release = release.filter(|it| *it <= NEWEST_TRAEFIK);
+    let release = release(service).filter(|it| *it <= NEWEST_TRAEFIK);
     for (option, written) in options(service) {
         if written.place.is_unset() || stack.is_unknown(written.span()) {
             continue;
         }
         let name = option.split(['=', ' ']).next().unwrap_or_default();
+        if other_provider(name, version).is_some() {
+            continue;
+        }
+        if let Some(missing) = missing_install_option(name, release.unwrap_or(NEWEST_TRAEFIK)) {
+            report_missing(name, written, &missing, found);
+            continue;
+        }
         let Some((word, known)) = unknown_install_option(name) else { continue };
         let known = || known.iter().map(String::as_str);
         let meant = nearest(word, known());
@@ -132,4 +140,29 @@ fn check_spelling(service: &Service, stack: &Stack, found: &mut Findings) {
             ))
             .at_most(severity);
     }
+}
+
+/// Reports an option that only other releases have.
+fn report_missing(name: &str, written: &Text, missing: &MissingOption, found: &mut Findings) {
+    let length = missing.path.split('.').count();
+    // Traefik reads only the variables whose first word it knows.
+    if length == 1 && !written.starts_with("--") {
+        return;
+    }
+    let option = code(&name.split('.').take(length).collect::<Vec<_>>().join("."));
+    let (message, help) = match (missing.next, missing.last) {
+        (Some([major, minor]), _) => (
+            format!("this version of Traefik does not have the option {option} yet"),
+            format!("update Traefik to {major}.{minor} or newer, or remove the option"),
+        ),
+        (None, Some([major, minor])) => (
+            format!("Traefik has the option {option} only up to version {major}.{minor}"),
+            "remove the option; Traefik's migration guide names its replacement".to_owned(),
+        ),
+        (None, None) => return,
+    };
+    found
+        .report(texts::word(written, found), message)
+        .note("Traefik does not start with an option that it does not know.")
+        .help(help);
 }

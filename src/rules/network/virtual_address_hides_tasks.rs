@@ -5,6 +5,7 @@
 //! The name of a service resolves to one virtual address, and Swarm sends each new connection to the next
 //! task. Prometheus then stores the metrics of changing tasks as one series, and never sees the others. A
 //! proxy with sticky sessions sees one upstream, so it cannot send a client to the same task again.
+//! The callers of an agent that runs on each node get the answers of changing nodes.
 //!
 //! ## Example
 //!
@@ -30,7 +31,8 @@
 //!
 //! ## Fix
 //!
-//! `tasks.NAME` resolves to the address of each task. Let the caller look it up again and again:
+//! `tasks.NAME` resolves to the address of each task. As a static target it still gives one task at a time,
+//! so let the caller look up all addresses again and again:
 //!
 //! ```yaml prometheus.yml good
 //! scrape_configs:
@@ -51,7 +53,8 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::calls::{Answer, Balancing, Program, Source};
+use crate::rules::calls::{Answer, Balancing, Call, Program, Source, TASKS};
+use crate::rules::node_agent::speaks_for_node;
 use crate::rules::nodes::Holds;
 use crate::rules::services::{may_skip_virtual_ip, mode, named, replicas};
 use crate::rules::traefik::{is_true, of_service};
@@ -74,35 +77,65 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    for call in found.calls().iter().filter(|it| it.balancing != Balancing::Any) {
+    for call in found.calls() {
         let Some(target) = call.target().filter(|it| it.shares_network == Some(true)) else {
             continue;
         };
-        if target.answer != Answer::VirtualAddress
-            || !target.service.find(stack).is_some_and(|it| has_several_tasks(it, stack))
-        {
-            continue;
-        }
-        let (caller, host) = (code(&call.caller.service), code(&call.host));
+        let is_wanted = |it: &&Named<Service>| has_several_tasks(it, stack);
+        let Some(service) = target.service.find(stack).filter(is_wanted) else { continue };
+        let why = match target.answer {
+            Answer::VirtualAddress => {
+                "The name is one virtual address, and each new connection goes to the next task."
+            }
+            Answer::Tasks if call.balancing != Balancing::Any && !follows_tasks(call) => {
+                if call.source == Source::Config(Program::Nginx) {
+                    "nginx looks the name up only when it starts, and new tasks get new addresses."
+                } else {
+                    "The name has an address for each task, but this setting uses one at a time."
+                }
+            }
+            Answer::Tasks | Answer::Unknown => continue,
+        };
+        let name = call.host.strip_prefix(TASKS).unwrap_or(&call.host);
+        let (caller, host) = (code(&call.caller.service), code(name));
+        let is_of_agent = || {
+            call.is_connection()
+                && call.own_service().is_none()
+                && !call.setting_has(&["SWARM"])
+                && speaks_for_node(service, call.port.map(u32::from)).is_some()
+        };
         let message = match call.balancing {
             Balancing::Scrape => format!("{caller} mixes the metrics of the tasks of {host}"),
-            _ => format!("{caller} cannot keep a client on one task of {host}"),
+            Balancing::Sticky => format!("{caller} cannot keep a client on one task of {host}"),
+            Balancing::Any if is_of_agent() => {
+                format!("{caller} gets the answers of changing nodes from {host}")
+            }
+            Balancing::Any => continue,
         };
-        let tasks = code(&format!("tasks.{}", call.host));
+        let tasks = code(&format!("{TASKS}{name}"));
         let help = match call.source {
+            _ if call.balancing == Balancing::Any => {
+                format!(
+                    "ask each address of {tasks}, or publish the port with `mode: host` and ask one node"
+                )
+            }
             Source::Config(Program::Prometheus) => {
-                format!("use {tasks} with `dns_sd_configs` of `type: A`")
+                format!(
+                    "list {tasks} under `dns_sd_configs` with `type: A`, not under `static_configs`"
+                )
             }
             Source::Config(Program::Caddy) => format!("use {tasks} with `dynamic a`"),
             Source::Config(Program::HaProxy) => format!("use {tasks} with `server-template`"),
             Source::Config(Program::Nginx) => format!("use {tasks} with the option `resolve`"),
             _ => "use labels on the service, so that Traefik finds its tasks".to_owned(),
         };
-        found
-            .report_call(call, message)
-            .note("The name is one virtual address, and each new connection goes to the next task.")
-            .help(help);
+        found.report_call(call, message).note(why).help(help);
     }
+}
+
+/// Whether the setting of a call makes its program use all addresses of a name, and look them up again.
+fn follows_tasks(call: &Call) -> bool {
+    matches!(&*call.setting, "dynamic" | "names" | "resolve" | "server-template")
 }
 
 /// Reports sticky sessions of a service that tells Traefik to use its virtual address.

@@ -31,7 +31,8 @@
 use crate::diagnostic::Severity;
 use crate::image::is_node_agent;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::mounts::bind_source;
+use crate::rules::mounts::{bind_source, holds};
+use crate::rules::node_agent::node_mounts;
 use crate::rules::nodes::Holds;
 use crate::rules::services::{image, may_be_global};
 use crate::rules::words::code;
@@ -48,17 +49,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-/// Directories with the logs and the state of a node.
-const OF_NODE: &[&str] = &["/", "/proc", "/sys", "/var/lib/docker", "/var/log", "/run/log/journal"];
+/// Directories with the logs of a node.
+const LOGS: &[&str] = &["/var/lib/docker", "/var/log", "/run/log/journal"];
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
-    let reads_node = service.volumes.iter().filter_map(bind_source).any(|source| {
-        OF_NODE.iter().any(|it| {
-            source.value == *it
-                || source.value.strip_prefix(it).is_some_and(|rest| rest.starts_with('/'))
-        })
-    });
+    let mut sources = service.volumes.iter().filter_map(bind_source);
+    // A collector also uses the socket to find services.
+    let reads_node = node_mounts(service).any(|it| !it.ends_with("/docker.sock"))
+        || sources.any(|source| LOGS.iter().any(|it| holds(it, source)));
     let moves = stack.surroundings.nodes.let_move(service);
     if moves == Holds::No || may_be_global(service) || !is_node_agent(&image.value, reads_node) {
         return;

@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! Docker mounts each secret at `/run/secrets/` and its name or `target`. The program cannot find
-//! this file, and usually stops.
+//! this file, and usually stops. Other paths that nothing mounts get a warning if the image is known to
+//! read the variable.
 //!
 //! ## Example
 //!
@@ -37,12 +38,13 @@
 
 use crate::diagnostic::Severity;
 use crate::edit::Patch;
+use crate::image::{known, reads_file};
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::files::{is_same_secret, may_exist, secret_path};
-use crate::rules::services::named;
+use crate::rules::services::{command_line, image, named};
 use crate::rules::words::code;
 use crate::source::Named;
-use crate::stack::field::Field;
+use crate::stack::field::{Field, has_unknown};
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
 
@@ -67,7 +69,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let path = value.value.as_str();
         let is_secret = path.starts_with("/run/secrets/") && !path.ends_with('/');
         let is_one = !path.contains([' ', ':', ',', ';', '{', '*']);
-        if !is_secret || !is_one || may_exist(service, path) {
+        let is_read = || is_unmounted(&variable.name, path, service, stack);
+        if !is_one || may_exist(service, path) || !is_secret && !is_read() {
             continue;
         }
         let paths: Vec<_> = service.secrets.iter().map(secret_path).collect();
@@ -94,7 +97,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         finding
             .help(help)
             .fix(Patch::risky(renamed, "use the path of the secret that the service has"));
-        if !variable.name.value.to_lowercase().ends_with("file") {
+        if !is_secret || !variable.name.value.to_lowercase().ends_with("file") {
             finding.at_most(Severity::Warning);
         }
     }
@@ -102,4 +105,34 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 fn file_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
+}
+
+/// The directories in which a container has files that nobody mounts.
+const BUILT_IN: &[&str] = &["/dev/", "/etc/hostname", "/etc/ssl/", "/proc/"];
+
+/// Whether a public image reads the file that a variable names, and has no other way to get it.
+fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) -> bool {
+    let Some(image) = image(service).filter(|it| reads_file(it, variable)) else { return false };
+    let name = path.rsplit('/').next().unwrap_or(path);
+    let may_be_added = stack.images.is_built(service)
+        || known(image).is_some_and(|it| it.is_copy())
+        || service.entrypoint.is_some()
+        || command_line(service).any(|it| it.contains(name) || Field::of(it).is_unknown());
+    // Programs differ in where they look for a relative path.
+    let is_plain = path.starts_with('/') && !path.contains("..") && !path.contains("//");
+    // With both variables, the program ignores the file or stops for that reason.
+    let plain_variable = variable.strip_suffix("_FILE").map(|it| it.trim_end_matches('_'));
+    let has_both = service.environment.iter().any(|it| Some(it.name.as_str()) == plain_variable);
+    if may_be_added
+        || name.is_empty()
+        || !is_plain
+        || has_both
+        || has_unknown(service.environment.iter().map(|it| &it.name))
+    {
+        return false;
+    }
+    // `/var/run` is a link to `/run`.
+    let linked = path.strip_prefix("/var").filter(|it| it.starts_with("/run/"));
+    !BUILT_IN.iter().any(|it| path.starts_with(it))
+        && !linked.is_some_and(|it| may_exist(service, it))
 }

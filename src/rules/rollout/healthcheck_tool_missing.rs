@@ -2,7 +2,8 @@
 //!
 //! ## Why
 //!
-//! Each check fails. Swarm then stops the task and starts a new one, again and again.
+//! Each check fails. Swarm then stops the task and starts a new one, again and again. The rule knows
+//! where `curl` and `wget` are missing, and follows the Dockerfile of `build` to its last stage.
 //!
 //! ## Example
 //!
@@ -31,10 +32,14 @@
 //! The images' Dockerfiles. Reported in graphite-project/docker-graphite-statsd#242.
 
 use crate::diagnostic::Severity;
+use crate::image::absent_programs;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::services::known;
+use crate::rules::health::HealthCommand;
+use crate::rules::services::{command_line, head, image};
 use crate::rules::words::code;
 use crate::source::Named;
+use crate::stack::field::Field;
+use crate::stack::model::{Healthcheck, Text};
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -48,31 +53,50 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let (Some(it), Some(known)) = (&service.healthcheck, known(service)) else { return };
-    // An unknown tag may name a variant that has the program.
-    if stack.images.is_built(service) || service.has_unknown_image_part() {
+    let Some(command) = HealthCommand::for_service(service, stack) else { return };
+    let Some(program) = command.program().filter(|_| !command.has_fallback()) else { return };
+    if may_add(service, program) || service.healthcheck.iter().any(may_be_disabled) {
         return;
     }
-    let words = match it.test.first().map(|it| it.value.as_str()) {
-        Some("CMD") => it.test.get(1).map(|it| it.value.as_str()),
-        Some("CMD-SHELL") => it.test.get(1).and_then(|it| it.value.split_whitespace().next()),
-        _ => None,
+    let (absent, image) = if stack.images.is_built(service) {
+        let Some(config) = stack.images.config(service) else { return };
+        (config.absent_programs.clone(), config.base.as_deref().unwrap_or("scratch"))
+    } else {
+        // An unknown tag may name a variant that has the program.
+        let Some(image) = image(service).filter(|_| !service.has_unknown_image_part()) else { return };
+        (absent_programs(image), image.as_str())
     };
-    let (Some(program), Some(at)) = (words, it.test.get(1)) else { return };
-    if known.lacks(program) && !has_other_way(&at.value) {
-        let image = service.image.as_ref().map_or("", |it| it.value.as_str());
-        found
-            .report(
-                at,
-                format!("the health check runs {}, which is not in {}", code(program), code(image)),
-            )
-            .help("use a program that is in the image, or a different image");
+    if !absent.contains(&program) {
+        return;
     }
+    let message =
+        format!("the health check runs {}, which is not in {}", code(program), code(image));
+    let finding = if command.is_inherited() && stack.images.is_built(service) {
+        // The Dockerfile proves it, whatever the image is called.
+        found.report_known_part(head(service), message)
+    } else {
+        found.report(command.place_of(program), message)
+    };
+    finding.help(if stack.images.is_built(service) {
+        "install it in the last stage of the Dockerfile, or use a program that is in the image"
+    } else {
+        "use a program that is in the image, or a different image"
+    });
 }
 
-/// Returns whether the command has a fallback after `||` that runs if the program is missing.
-fn has_other_way(line: &str) -> bool {
-    line.split("||")
-        .skip(1)
-        .any(|it| !matches!(it.split_whitespace().next(), None | Some("exit" | "false")))
+fn may_be_disabled(check: &Healthcheck) -> bool {
+    Field::of(&check.disable).may_be(|it| *it)
+}
+
+/// Whether the service may install or mount a program when it starts.
+fn may_add(service: &Service, program: &str) -> bool {
+    let mounts = service.volumes.iter().filter_map(|it| it.target.as_ref());
+    let configs = service.configs.iter().filter_map(|it| it.target.as_ref());
+    let is_program =
+        |it: &Text| it.ends_with(program) || it.trim_end_matches('/').ends_with("/bin");
+    let installs = |it: &Text| {
+        it.contains(program) || it.rsplit('.').next() == Some("sh") || Field::of(it).is_unknown()
+    };
+    mounts.chain(configs).any(is_program)
+        || command_line(service).any(|it| !it.starts_with("--") && installs(it))
 }

@@ -1,0 +1,60 @@
+//! Recognizes public images in other registries. Checked on 2026-12-26 against the table of products.
+
+use crate::image::{end_of_life, name_and_tag, version, without_registry};
+
+/// The parts of a path behind which a cache has the names of Docker Hub.
+const HUB_PREFIXES: &[&str] = &[
+    "/library/",
+    "/docker.io/",
+    "/docker-hub/",
+    "/dockerhub/",
+    "/dependency_proxy/containers/",
+    "/registry-1.docker.io/",
+];
+
+/// Registries and namespaces whose owners publish their own builds under the usual names.
+const PUBLISHERS: &[&str] = &[
+    "bitnami",
+    "bitnamilegacy",
+    "cgr.dev",
+    "chainguard",
+    "dhi.io",
+    "ghcr.io",
+    "linuxserver",
+    "mcr.microsoft.com",
+    "public.ecr.aws",
+    "quay.io",
+    "supabase",
+    "ubuntu",
+];
+
+/// Like [`repository`](crate::image::repository), but also removes the address of a cache of Docker Hub,
+/// such as `registry.example.org/hub/library/`.
+pub fn upstream(image: &str) -> &str {
+    let name = without_registry(name_and_tag(image).0);
+    if !has_host(name) {
+        return name;
+    }
+    HUB_PREFIXES.iter().find_map(|it| Some(name.rsplit_once(it)?.1)).unwrap_or(name)
+}
+
+/// Returns the ends of a repository in a private registry, longest first. Each may be the name of the
+/// public image that was copied there.
+pub(super) fn possible_originals(name: &str) -> impl Iterator<Item = &str> {
+    let is_published = name.split('/').any(|it| PUBLISHERS.contains(&it));
+    let ends = name.match_indices('/').filter(move |_| has_host(name)).map(|it| &name[it.0 + 1..]);
+    ends.filter(move |it| it.contains('/') || !is_published)
+}
+
+/// Whether a tag names a version of an official image, and not one of somebody's own build. `None` if the
+/// versions of the image are not known.
+pub(super) fn is_release(name: &str, tag: Option<&str>) -> Option<bool> {
+    let Some(major) = tag.and_then(|it| version(it).first().copied()) else { return Some(false) };
+    let majors = end_of_life::majors(name);
+    // The table can lack the newest release.
+    Some((*majors.iter().min()?..=majors.iter().max()? + 1).contains(&major))
+}
+
+fn has_host(name: &str) -> bool {
+    name.split_once('/').is_some_and(|(host, _)| host.contains(['.', ':']) || host == "localhost")
+}

@@ -1,0 +1,148 @@
+//! Proxy filters by addresses that the routing mesh hides.
+//!
+//! ## Why
+//!
+//! Through the routing mesh, every client has an address of the ingress network, such as 10.0.0.2. A list of
+//! allowed addresses then locks everyone out, or with `10.0.0.0/8` lets everyone in.
+//!
+//! The rule reads nginx's `allow` and `deny`, Traefik's allow lists, Caddy's `remote_ip` and `client_ip`, and
+//! `src` in `haproxy.cfg`. It accepts a proxy that takes the address from a header or the PROXY protocol.
+//!
+//! ## Example
+//!
+//! ```nginx site.conf
+//! server {
+//!   allow 203.0.113.0/24;
+//!   deny all;
+//! }
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   proxy:
+//!     image: nginx:1.27
+//!     ports: ["80:80"]
+//!     configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]
+//! configs:
+//!   site: {file: ./site.conf}
+//! ```
+//!
+//! ## Fix
+//!
+//! Publish the port in host mode, on each node that clients use:
+//!
+//! ```yaml good
+//! services:
+//!   proxy:
+//!     image: nginx:1.27
+//!     ports: [{target: 80, published: 80, mode: host}]
+//!     configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]
+//!     deploy: {mode: global}
+//! configs:
+//!   site: {file: ./site.conf}
+//! ```
+//!
+//! ## Source
+//!
+//! moby/moby#25526.
+
+mod filters;
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::caddy;
+use crate::rules::network::address_filter_behind_mesh::filters::{Filter, Matches};
+use crate::rules::network::mesh::mesh_ports;
+use crate::rules::reach::Peer;
+use crate::rules::services::named;
+use crate::rules::traefik::{has_settings_elsewhere, is_traefik};
+use crate::source::Named;
+use crate::stack::model::Port;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "address-filter-behind-mesh",
+    summary: "proxy filters by addresses that the routing mesh hides",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+
+/// The ports of the dashboard of Traefik and of the admin API of Caddy.
+const ADMIN_PORTS: &[u32] = &[2019, 8080];
+
+fn check(stack: &Stack, found: &mut Findings) {
+    let mut of_labels = Vec::new();
+    if let [proxy] = Peer::find(stack, &is_traefik)[..] {
+        // The settings in the files of another stack are not known.
+        let is_known = matches!(proxy, Peer::Own(_)) || !has_settings_elsewhere(proxy.service());
+        of_labels
+            .extend(is_known.then(|| (proxy, filters::of_traefik_labels(proxy.service(), stack))));
+    }
+    if let [proxy] = caddy::proxies(stack)[..] {
+        of_labels.push((proxy, filters::of_caddy_labels(stack)));
+    }
+    let proxies = stack.services.iter().filter(|it| mesh_ports(it).next().is_some());
+    let of_files = proxies.map(|it| (Peer::Own(it), filters::of_files(it, stack)));
+    let mut reported: Vec<&Named<Service>> = Vec::new();
+    for (proxy, filters) in of_labels.into_iter().chain(of_files) {
+        let service = proxy.service();
+        let hidden = filters.iter().filter_map(|it| Some((it, entrance(service, it)?)));
+        // A filter that lets everyone in is worse, and harder to notice.
+        let Some((filter, port)) = hidden.min_by_key(|it| it.0.matches != Matches::Everyone) else {
+            continue;
+        };
+        if !reported.iter().any(|it| std::ptr::eq(*it, service))
+            && (matches!(proxy, Peer::Neighbor(_)) || !filters::has_real_addresses(service, stack))
+        {
+            reported.push(service);
+            report(proxy, filter, port, found);
+        }
+    }
+}
+
+/// Returns a port in the routing mesh through which requests reach a filter.
+fn entrance<'a>(proxy: &'a Service, filter: &Filter) -> Option<&'a Port> {
+    let is_all_in_mesh =
+        proxy.ports.iter().all(|it| it.mode.as_ref().is_none_or(|it| it.value == "ingress"));
+    let leads_there = |(port, target): &(&Port, u32)| match &filter.ports[..] {
+        [] => {
+            let is_web = |it: u32| matches!(it, 80 | 443);
+            is_web(*target)
+                || port.published.as_ref().is_some_and(|it| is_web(it.value))
+                || is_all_in_mesh && !ADMIN_PORTS.contains(target)
+        }
+        ports => ports.contains(target),
+    };
+    mesh_ports(proxy).find(leads_there).map(|it| it.0)
+}
+
+fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
+    let name = named(proxy.service());
+    let message = match filter.matches {
+        Matches::Everyone => {
+            format!("behind the routing mesh, the address filter of {name} matches every client")
+        }
+        Matches::Nobody => {
+            format!("behind the routing mesh, the address filter of {name} matches no client")
+        }
+    };
+    let finding = match proxy {
+        Peer::Own(service) => {
+            let finding = found.report(port.place, message);
+            finding.service = Some(service.name.value.clone());
+            finding.related(filter.place.span, "the filter")
+        }
+        Peer::Neighbor(_) => found.report(filter.place, message),
+    };
+    if let Some((file, line)) = filter.line {
+        finding.note(format!("The filter is in line {line} of `{file}`."));
+    }
+    finding.note("Every client has an address of the ingress network, such as 10.0.0.2.").help(
+        format!("publish the ports of {name} with `mode: host`, on each node that clients use"),
+    );
+}

@@ -1,0 +1,80 @@
+//! Admin API of Caddy is published.
+//!
+//! ## Why
+//!
+//! The API has no login. Everyone who can reach a node can read and replace the whole configuration.
+//!
+//! ## Example
+//!
+//! The address comes from the option `admin` of the Caddyfile, or else from a variable:
+//!
+//! ```yaml bad
+//! services:
+//!   proxy:
+//!     image: caddy:2.10
+//!     environment: {CADDY_ADMIN: "0.0.0.0:2019"}
+//!     ports: ["443:443", "2019:2019"]
+//! ```
+//!
+//! ## Fix
+//!
+//! Remove the port. Services on the same network can still use the API:
+//!
+//! ```yaml good
+//! services:
+//!   proxy:
+//!     image: caddy:2.10
+//!     environment: {CADDY_ADMIN: "0.0.0.0:2019"}
+//!     ports: ["443:443"]
+//! ```
+//!
+//! ## Source
+//!
+//! Caddy's `admin.go`.
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::Program;
+use crate::rules::network::proxy_config::config_files;
+use crate::rules::services::{published_at, variable};
+use crate::source::Named;
+use crate::stack::field::Field;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "caddy-admin-published",
+    summary: "admin API of Caddy is published",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    if service.ports.is_empty() {
+        return;
+    }
+    let files = config_files(service, stack);
+    let in_file = files.iter().filter(|it| it.program == Program::Caddy).find_map(|file| {
+        // The global options are the first block, which has no name.
+        let mut options = file.directives.iter().take_while(|_| file.directives[0].words == ["{"]);
+        let address = options.find(|it| it.words[0] == "admin")?.words.get(1)?;
+        Some((*address, file.place))
+    });
+    let in_variable = || variable(service, "CADDY_ADMIN").map(|it| (it.as_str(), it.place));
+    let Some((address, place)) = in_file.or_else(in_variable) else { return };
+    let Some(("" | "0.0.0.0" | "[::]", number)) =
+        address.trim_start_matches("tcp/").rsplit_once(':')
+    else {
+        return;
+    };
+    let is_admin = |it: &u32| number.parse() == Ok(*it);
+    let mut ports = service.ports.iter().filter(|it| Field::of(&it.target).is(is_admin));
+    let Some(port) = ports.find(|it| it.transport() == "tcp") else { return };
+    found
+        .report(published_at(port), "everyone who can reach a node can use the admin API of Caddy")
+        .related(place.span, "the API listens on all addresses")
+        .note("The API has no login, and replaces the whole configuration on request.")
+        .help("remove the port; services on the same network can connect without it");
+}

@@ -1,0 +1,70 @@
+//! Any node answers for the agent of a node.
+//!
+//! ## Why
+//!
+//! A global service that mounts the Docker socket, `/`, `/proc` or `/sys` describes the node of each task.
+//! The routing mesh sends a request for one node to the task of any node, so their answers get mixed.
+//! Reverse proxies and ports that receive logs or traces are not reported.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   exporter:
+//!     image: example/exporter:1.8
+//!     ports: ["9100:9100"]
+//!     volumes: ["/proc:/host/proc:ro"]
+//!     deploy: {mode: global}
+//! ```
+//!
+//! ## Fix
+//!
+//! ```yaml good
+//! services:
+//!   exporter:
+//!     image: example/exporter:1.8
+//!     ports: [{target: 9100, published: 9100, mode: host}]
+//!     volumes: ["/proc:/host/proc:ro"]
+//!     deploy: {mode: global}
+//! ```
+//!
+//! ## Source
+//!
+//! Docker manual, "Use Swarm mode routing mesh".
+
+use crate::diagnostic::Severity;
+use crate::image::quirks::relays_to_other_nodes;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::network::mesh::mesh_ports;
+use crate::rules::node_agent::speaks_for_node;
+use crate::rules::nodes::Holds;
+use crate::rules::services::{named, published_at};
+use crate::source::Named;
+use crate::stack::field::Field;
+use crate::stack::{Service, Stack};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "node-agent-in-mesh",
+    summary: "any node answers for the agent of a node",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let moves = stack.surroundings.nodes.let_move(service);
+    if moves == Holds::No || Field::of(&service.image).may_be(|it| relays_to_other_nodes(it)) {
+        return;
+    }
+    let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));
+    let Some((port, mount)) = mesh_ports(service).find_map(is_mixed) else { return };
+    let message =
+        format!("the routing mesh sends requests for one node to {} on any node", named(service));
+    found
+        .report(published_at(port), message)
+        .given(moves)
+        .related(mount.span(), "each task sees only its own node")
+        .help("publish the port with `mode: host`");
+}

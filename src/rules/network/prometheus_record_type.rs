@@ -1,0 +1,79 @@
+//! Scrape job asks for records that Docker does not have.
+//!
+//! ## Why
+//!
+//! In Prometheus, `dns_sd_configs` asks for SRV records unless it has a `type`. Docker has only addresses for
+//! its services, so the job has no targets, and no alert says that they are down.
+//!
+//! ## Example
+//!
+//! ```yaml prometheus.yml
+//! scrape_configs:
+//!   - job_name: api
+//!     dns_sd_configs: [{names: [tasks.api], port: 8080}]
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   metrics:
+//!     image: example/prometheus:3.5
+//!     configs: [{source: scrape, target: /etc/prometheus/prometheus.yml}]
+//!   api:
+//!     image: example/api:1.2
+//! configs:
+//!   scrape: {file: ./prometheus.yml}
+//! ```
+//!
+//! ## Fix
+//!
+//! ```yaml prometheus.yml good
+//! scrape_configs:
+//!   - job_name: api
+//!     dns_sd_configs: [{names: [tasks.api], type: A, port: 8080}]
+//! ```
+//!
+//! ## Source
+//!
+//! Prometheus, `DefaultSDConfig` in `discovery/dns/dns.go`.
+
+use std::collections::BTreeMap;
+
+use crate::diagnostic::Severity;
+use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::{Program, Resolution, Source, TASKS};
+use crate::rules::network::proxy_config::record_types;
+use crate::rules::words::code;
+use crate::stack::Stack;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "prometheus-record-type",
+    summary: "scrape job asks for records that Docker does not have",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+fn check(stack: &Stack, found: &mut Findings) {
+    let mut types = BTreeMap::new();
+    for call in found.calls().iter().filter(|it| it.source == Source::Config(Program::Prometheus)) {
+        let is_of_swarm = call.target().is_some()
+            || call.host.starts_with(TASKS) && call.resolution != Resolution::Outside;
+        let Some(file) = call.file.as_ref().filter(|_| is_of_swarm && !call.is_guess) else {
+            continue;
+        };
+        let Some(content) = stack.surroundings.config_contents.get(&file.path) else { continue };
+        let all = types.entry(&file.path).or_insert_with(|| record_types(content));
+        let Some((_, kind)) = all.iter().find(|it| it.0.contains(&file.range.start)) else {
+            continue;
+        };
+        if kind.as_ref().is_none_or(|it| it.eq_ignore_ascii_case("SRV")) {
+            let (caller, host) = (code(&call.caller.service), code(&call.host));
+            found
+                .report_call(call, format!("{caller} finds no targets under {host}"))
+                .note("It asks for SRV records, and Docker has none.")
+                .help("set `type: A` and `port` in this item of `dns_sd_configs`");
+        }
+    }
+}

@@ -1,0 +1,44 @@
+//! Services whose tasks each speak for their own node, such as exporters of metrics.
+
+use crate::image::Kind;
+use crate::rules::mounts::bind_source;
+use crate::rules::services::{known, mode};
+use crate::stack::Service;
+use crate::stack::field::Field;
+use crate::stack::model::Text;
+
+/// The paths that show the state of a node.
+const OF_NODE: &[&str] =
+    &["", "/proc", "/run/docker.sock", "/sys", "/var/lib/docker", "/var/run/docker.sock"];
+
+/// Ports that receive logs, metrics or traces, which any task can pass on: syslog, Graphite, OTLP, Beats,
+/// `StatsD`, Datadog, Zipkin, GELF, Jaeger and Fluentd.
+const INTAKE_PORTS: &[u32] =
+    &[514, 2003, 4317, 4318, 5044, 5140, 8125, 8126, 9411, 12201, 14250, 14268, 24224];
+
+/// The variables with which a socket proxy passes on requests about the whole swarm.
+const OF_SWARM: &[&str] = &["NODES", "SERVICES", "SWARM", "TASKS"];
+
+/// Returns the sources of the mounts through which a task sees the state of its node.
+pub(super) fn node_mounts(service: &Service) -> impl Iterator<Item = &Text> {
+    let sources = service.volumes.iter().filter_map(bind_source);
+    sources.filter(|it| OF_NODE.contains(&it.trim_end_matches('/')))
+}
+
+/// Returns the mount because of which the tasks of a global service give different answers on a port.
+pub(super) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&Text> {
+    // The socket of each manager gives the same answers about the swarm.
+    let may_be_on_managers =
+        service.constraints().iter().any(|it| it.contains("manager") || Field::of(it).is_unknown());
+    let is_of_node = |it: &&Text| !may_be_on_managers || !it.ends_with("/docker.sock");
+    let mount = node_mounts(service).find(is_of_node).filter(|_| mode(service) == "global")?;
+    // A reverse proxy uses the socket to find the services of the whole swarm.
+    let is_proxy = known(service).is_some_and(|it| it.product.kind == Kind::Proxy)
+        || service.ports.iter().flat_map(|it| &it.published).any(|it| matches!(it.value, 80 | 443));
+    let mut variables =
+        service.environment.iter().filter(|it| OF_SWARM.contains(&it.name.as_str()));
+    let serves_swarm =
+        variables.any(|it| Field::of(&it.value).may_be(|it| it == "1" || it == "true"));
+    (!is_proxy && !serves_swarm && !port.is_some_and(|it| INTAKE_PORTS.contains(&it)))
+        .then_some(mount)
+}
