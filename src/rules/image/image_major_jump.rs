@@ -52,7 +52,6 @@ use crate::plan::diff::{Diff, Object};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::data_mount;
 use crate::rules::services;
-use crate::stack::model::text;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-major-jump",
@@ -92,7 +91,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         }
         let old = field.old.as_ref().and_then(|it| it.as_str()).unwrap_or_default();
-        let name = image::repository(text(service.image.as_ref()));
+        let name = known.name();
         let Some((_, product, max_jump)) = DATABASES.iter().find(|it| it.0 == name) else {
             continue;
         };
@@ -109,6 +108,10 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             format!("{product} {is} does not start with the data of {product} {was}"),
         );
         finding.service.clone_from(&change.key);
+        // A copy in a private registry may migrate the data itself.
+        if known.is_copy() {
+            finding.at_most(Severity::Warning);
+        }
         finding.help(if was < is && *max_jump > 0 {
             "update one major version at a time"
         } else {

@@ -5,7 +5,7 @@
 //! Docker's DNS server knows the names of the services on a network. It cannot find a misspelled
 //! name, the name of an image, or a `container_name`.
 //!
-//! The finding is only an info if another stack can have a service of that name, because the service
+//! A misspelling is only an info if another stack can have a service of that name, because the service
 //! is on an external network.
 //!
 //! ## Example
@@ -81,10 +81,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let same = others().find(|it| is_other_spelling(host, it, stack));
         let similar = || others().find(|it| is_typo(host, &it.name.value) || runs(call, it));
         let Some(meant) = same.or_else(similar) else { continue };
+        // A service that also calls the server by its name means another one here.
+        let is_meant =
+            |it: &Call| it.target().is_some_and(|it| it.service.service == meant.name.value);
+        let is_image = runs(call, meant) && !found.calls_of(service).iter().any(is_meant);
         let finding = found
             .report_call(call, format!("there is no service {} in this stack", code(host)))
             .help(guess(&meant.name.value));
-        if same.is_none() && call.resolution == Resolution::Unseen {
+        if same.is_none() && !is_image && call.resolution == Resolution::Unseen {
             finding.at_most(Severity::Info);
         }
     }
