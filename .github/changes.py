@@ -11,10 +11,9 @@ import sys
 from isolated import arguments, environment
 
 # The options of `check` that take a value, and those that `diff` has too.
-WITH_VALUE = {"--baseline", "--color", "--context", "--fail-on", "--format", "-H", "--host", "--ignore", "--preset",
-              "--select", "--show"}
+WITH_VALUE = {"--baseline", "--color", "--context", "--fail-on", "--format", "-H", "--host", "--show"}
 SHARED_WITH_VALUE = {"-c", "--compose-file", "-s", "--stack", "-n", "--nodes", "--env-file", "--settings", "--docker",
-                     "--resolve-image"}
+                     "--resolve-image", "--ignore", "--preset", "--select"}
 SHARED = SHARED_WITH_VALUE | {"--images", "--prune", "--strict", "--with-registry-auth"}
 
 NOT_CHECKED_OUT = ("swarm-plan has not checked this pull request: `pull_request_target` checks out the base branch. "

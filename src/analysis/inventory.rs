@@ -73,6 +73,8 @@ pub(crate) fn assume<'a>(
     let mut services: Vec<_> = stacks.flat_map(|it| &it.0.services).collect();
     // The services with the most constraints have the fewest choices.
     services.sort_by_key(|it| std::cmp::Reverse(it.constraints().len()));
-    services.into_iter().for_each(|it| nodes.add(it));
+    for it in services {
+        nodes.add(it);
+    }
     nodes
 }

@@ -24,6 +24,7 @@ mod plan;
 mod ports;
 mod project;
 mod refusal;
+mod rule_selection;
 mod rules;
 mod running_stacks;
 mod safety;

@@ -52,7 +52,9 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
     let scope = Scope { is_verdict_only: true, simulation: Some(PlanRequest::default()) };
     let mut placements =
         judge(&prepared, &sources, scope).plan.as_ref().map(of_plan).unwrap_or_default();
-    placements.iter_mut().for_each(|it| it.is_assumed = assumed.is_some());
+    for it in &mut placements {
+        it.is_assumed = assumed.is_some();
+    }
     placements
 }
 

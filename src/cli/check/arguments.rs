@@ -4,7 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::args::{DeployWords, FindingsFormat, Level, Preset, Stack};
+use crate::cli::args::{DeployWords, FindingsFormat, Level, Stack};
+use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
 
 #[derive(Debug, Args)]
@@ -44,15 +45,8 @@ pub(in crate::cli) struct Arguments {
     /// Report only findings that are not in this file, an earlier report with `--format json`
     #[arg(long, value_name = "FILE")]
     pub baseline: Option<PathBuf>,
-    /// Run only these rules, also if the settings turn them off
-    #[arg(long, value_name = "RULE", value_delimiter = ',')]
-    pub select: Vec<String>,
-    /// Do not run these rules
-    #[arg(long, value_name = "RULE", value_delimiter = ',')]
-    pub ignore: Vec<String>,
-    /// The set of rules to use; the settings can change single rules
-    #[arg(long, value_name = "PRESET")]
-    pub preset: Option<Preset>,
+    #[command(flatten)]
+    pub rules: RuleOptions,
     /// The lowest severity that makes the command fail; by default `error`
     #[arg(long, value_name = "SEVERITY")]
     pub fail_on: Option<Level>,

@@ -10,7 +10,6 @@ mod ineffective_overrides;
 mod left_out;
 mod repeated_findings;
 mod repeated_options;
-mod rule_selection;
 mod since_head;
 mod stack_selection;
 

@@ -19,11 +19,11 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
     args.live.engine.host.iter().for_each(|it| add("--host", it));
     args.live.engine.context.iter().for_each(|it| add("--context", it));
     args.baseline.iter().for_each(|it| add("--baseline", &path(it)));
-    let preset = args.preset.and_then(|it| it.to_possible_value());
+    let preset = args.rules.preset.and_then(|it| it.to_possible_value());
     if let Some(preset) = &preset {
         add("--preset", preset.get_name());
     }
-    for (name, rules) in [("--select", &args.select), ("--ignore", &args.ignore)] {
+    for (name, rules) in [("--select", &args.rules.select), ("--ignore", &args.rules.ignore)] {
         if !rules.is_empty() {
             add(name, &rules.join(","));
         }

@@ -10,7 +10,6 @@ use rustc_hash::FxHashSet;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::deleted::staged_deletions;
-use crate::cli::check::rule_selection::RuleSelection;
 use crate::cli::check::{changed_files, ineffective_overrides, left_out};
 use crate::cli::choose;
 use crate::cli::error::Error;
@@ -96,13 +95,8 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
         left_out::report(&selection.left_out);
     }
     let (mut settings_files, mut inventories) = (BTreeSet::new(), BTreeSet::new());
-    let policies: Vec<_> = selection.deploys.iter().flat_map(|it| it.levels.policy_ids()).collect();
-    let rules = RuleSelection::from_args(args, &policies)?;
+    args.rules.apply(&mut selection.deploys)?;
     for deploy in &mut selection.deploys {
-        if let Some(preset) = args.preset {
-            deploy.levels.preset = preset.into();
-        }
-        rules.apply(&mut deploy.levels);
         choose::with_options(deploy, &options);
         deploy.requested_flags = args.deploy.flags(args.prune);
         if args.live.live {

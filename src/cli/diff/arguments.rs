@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::cli::args::{self, Global};
+use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
 use crate::output::View;
 
@@ -32,6 +33,8 @@ pub(in crate::cli) struct Arguments {
     pub prune: Option<bool>,
     #[command(flatten)]
     pub deploy: args::DeployWords,
+    #[command(flatten)]
+    pub rules: RuleOptions,
     /// Exit with code 1 if the deploy changes anything
     #[arg(long)]
     pub exit_code: bool,

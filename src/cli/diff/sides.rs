@@ -60,6 +60,7 @@ pub(super) fn sides(
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);
     }
+    args.rules.apply(&mut deploys)?;
     lookups::enable(&mut deploys, args.deploy.images, None, global.quiet);
     if let Some(path) = old_file {
         let pair = Pair { old: Old::File(path.to_owned()), new: deploys.pop() };

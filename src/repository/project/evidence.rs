@@ -65,7 +65,9 @@ pub(super) fn choose(
 fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: Vec<Discovered>) {
     let mut explained = Explained::default();
     for evidence in [Evidence::Deployed, Evidence::Described, Evidence::Resembles] {
-        chosen.iter().for_each(|it| explained.add(&it.stack));
+        for it in &*chosen {
+            explained.add(&it.stack);
+        }
         let first = chosen.len();
         for mut new in candidates.extract_if(.., |it| it.facts.evidence == evidence) {
             let has_command = !new.facts.routes.is_empty();

@@ -92,7 +92,8 @@ pub(super) fn skip_reason(
         return Some(Reason::Override);
     }
     // Require more evidence if the repository has deployed stacks but none in this directory.
-    let enough = if is_near || context.folders.is_empty() { 1 } else { 2 };
+    let enough =
+        if is_near || context.folders.is_empty() || path::name(folder) == "stacks" { 1 } else { 2 };
     if stack_file.is_for_swarm || stack_file.signs >= enough || is_called_stack(file) {
         return None;
     }

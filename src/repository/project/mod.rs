@@ -258,7 +258,10 @@ fn with_comment(world: &World, stack: Deployment) -> Discovered {
         comments.filter(|(file, it)| it.files.iter().any(|it| path::name(it) == path::name(file)));
     if let Some((_, comment)) = own.next() {
         (found.facts.evidence, found.facts.comment) = (Evidence::Described, Some(comment.line));
-        found.stack.name = Some(comment.name.clone());
+        // A name that Docker would refuse is a slip in the comment, and no fault of the stack.
+        let is_valid =
+            |it: &String| it.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it));
+        found.stack.name = Some(comment.name.clone()).filter(is_valid);
     }
     found
 }

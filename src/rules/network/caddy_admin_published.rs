@@ -35,7 +35,7 @@
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::calls::Program;
-use crate::rules::network::proxy_config::config_files;
+use crate::rules::calls::config::config_files;
 use crate::rules::services::{published_at, variable};
 use crate::source::Named;
 use crate::stack::field::Field;

@@ -1,7 +1,6 @@
 //! Rules for networks, published ports and reverse proxies.
 
 mod mesh;
-mod proxy_config;
 
 pub(super) mod address_filter_behind_mesh;
 pub(super) mod alias_conflict;

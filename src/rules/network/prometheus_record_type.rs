@@ -40,8 +40,8 @@ use std::collections::BTreeMap;
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::calls::config::record_types;
 use crate::rules::calls::{Program, Resolution, Source, TASKS};
-use crate::rules::network::proxy_config::record_types;
 use crate::rules::words::code;
 use crate::stack::Stack;
 

@@ -63,7 +63,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         (config.absent_programs.clone(), config.base.as_deref().unwrap_or("scratch"))
     } else {
         // An unknown tag may name a variant that has the program.
-        let Some(image) = image(service).filter(|_| !service.has_unknown_image_part()) else { return };
+        let Some(image) = image(service).filter(|_| !service.has_unknown_image_part()) else {
+            return;
+        };
         (absent_programs(image), image.as_str())
     };
     if !absent.contains(&program) {

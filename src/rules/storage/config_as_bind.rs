@@ -62,14 +62,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_file = ending(&target.value).is_some_and(|it| FILES.contains(&it));
         let is_shared = stack.surroundings.shared_paths.holds(&source.value);
         if is_file && !is_shared && ending(&source.value) == ending(&target.value) {
-            let message = if stack.surroundings.nodes.let_move(service) != Holds::Yes {
-                format!("the node of {} must have {}", named(service), path(&source.value))
-            } else {
+            let message = if stack.surroundings.nodes.let_move(service) == Holds::Yes {
                 format!(
                     "every node that can run {} must have the same {}",
                     named(service),
                     path(&source.value)
                 )
+            } else {
+                format!("the node of {} must have {}", named(service), path(&source.value))
             };
             found
                 .report(source, message)

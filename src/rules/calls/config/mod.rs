@@ -7,8 +7,11 @@ mod nginx;
 mod prometheus;
 mod tokens;
 mod traefik;
+mod words;
 
 pub(crate) use files::contents;
+pub(crate) use prometheus::record_types;
+pub(crate) use words::{ConfigFile, config_files};
 
 use crate::image::repository;
 use crate::rules::calls::address::{Expect, addresses, range_in};

@@ -59,3 +59,17 @@ fn targets(job: &Node) -> impl Iterator<Item = (&'static str, &Node)> {
         items(job, section).iter().flat_map(move |it| items(it, key)).map(move |it| (key, it))
     })
 }
+
+/// Returns the byte range and the `type` of each item under `dns_sd_configs` in a file of Prometheus.
+pub(crate) fn record_types(content: &str) -> Vec<(std::ops::Range<usize>, Option<String>)> {
+    let root = yaml::parse(SourceId::default(), content).root;
+    let managers = root.get("alerting").into_iter().flat_map(|it| items(it, "alertmanagers"));
+    let jobs = items(&root, "scrape_configs").iter().chain(managers);
+    // An item with a merge key can get its type from elsewhere.
+    let all = jobs.flat_map(|it| items(it, "dns_sd_configs")).filter(|it| it.get("<<").is_none());
+    let row = |it: &Node| {
+        let kind = it.get("type").and_then(Node::as_text).map(str::to_owned);
+        Some((it.get("names")?.span().range(), kind))
+    };
+    all.filter_map(row).collect()
+}

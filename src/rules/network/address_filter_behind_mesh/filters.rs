@@ -4,7 +4,7 @@ use std::net::{IpAddr, Ipv4Addr};
 
 use crate::rules::caddy;
 use crate::rules::calls::Program;
-use crate::rules::network::proxy_config::{ConfigFile, config_files};
+use crate::rules::calls::config::{ConfigFile, config_files};
 use crate::rules::routing::{self, names};
 use crate::rules::traefik::{could_have_option, options};
 use crate::source::Place;

@@ -1,0 +1,62 @@
+//! Selects the rules of a run with `--select`, `--ignore` and `--preset`.
+
+use std::collections::BTreeSet;
+
+use clap::Args;
+
+use crate::cli::args::Preset;
+use crate::cli::error::Error;
+use crate::cli::rules::unknown;
+use crate::deploy::StackDeploy;
+use crate::rules;
+
+/// The rule that `--select` always includes, because no other rule can check invalid YAML.
+const ALWAYS_SELECTED: &str = rules::id::YAML_SYNTAX;
+
+/// The options that select rules.
+#[derive(Debug, Args)]
+pub(super) struct RuleOptions {
+    /// Run only these rules, also if the settings turn them off
+    #[arg(long, value_name = "RULE", value_delimiter = ',')]
+    pub select: Vec<String>,
+    /// Do not run these rules
+    #[arg(long, value_name = "RULE", value_delimiter = ',')]
+    pub ignore: Vec<String>,
+    /// The set of rules to use; the settings can change single rules
+    #[arg(long, value_name = "PRESET")]
+    pub preset: Option<Preset>,
+}
+
+impl RuleOptions {
+    /// Applies the options to each deploy. Former ids are resolved to the current ones.
+    ///
+    /// # Errors
+    ///
+    /// If a name is neither the id of a rule nor that of a policy.
+    pub(super) fn apply(&self, deploys: &mut [StackDeploy]) -> Result<(), Error> {
+        let policies: Vec<_> = deploys.iter().flat_map(|it| it.levels.policy_ids()).collect();
+        let selected =
+            (!self.select.is_empty()).then(|| resolve_ids(&self.select, &policies)).transpose()?;
+        let selected = selected.map(|it| it.into_iter().chain([ALWAYS_SELECTED]).collect());
+        let ignored = resolve_ids(&self.ignore, &policies)?;
+        for levels in deploys.iter_mut().map(|it| &mut it.levels) {
+            levels.preset = self.preset.map_or(levels.preset, Into::into);
+            levels.choose(selected.as_ref(), &ignored);
+        }
+        Ok(())
+    }
+}
+
+fn resolve_ids(
+    names: &[String],
+    policies: &[&'static str],
+) -> Result<BTreeSet<&'static str>, Error> {
+    let names = names.iter().map(|it| it.trim()).filter(|it| !it.is_empty() && !rules::is_gone(it));
+    let policy = |name: &str| policies.iter().copied().find(|it| *it == name);
+    names
+        .map(|name| {
+            let id = rules::find(name).map(|it| it.rule.id);
+            id.or_else(|| policy(name)).ok_or_else(|| unknown(name))
+        })
+        .collect()
+}
