@@ -77,8 +77,7 @@ fn sends_nothing_without_the_option() {
 fn reads_each_image_once_and_then_only_asks_for_its_digest() {
     let registry = public(None);
     let project = project(&registry, "web:1");
-    project
-        .write("other.yml", &format!("services: {{a: {{image: '{}/web:1'}}}}", registry.address));
+    project.write("other.yml", format!("services: {{a: {{image: '{}/web:1'}}}}", registry.address));
     project.run(&format!("{CHECK} stack.yml other.yml")).exits(0).says(READ);
     project.run(&format!("{CHECK} stack.yml")).exits(0).says(READ);
     let methods: Vec<_> = registry.requests().into_iter().map(|it| it.method).collect();
@@ -119,10 +118,10 @@ fn only_a_private_image_needs_the_login_to_be_forwarded() {
         ("web:1", "", false),
     ] {
         let project = project(&registry, image);
-        project.write(".docker/config.json", &auths(&registry));
+        project.write(".docker/config.json", auths(&registry));
         project.write(
             "deploy.sh",
-            &format!("#!/bin/sh\ndocker stack deploy{flag} -c stack.yml shop\n"),
+            format!("#!/bin/sh\ndocker stack deploy{flag} -c stack.yml shop\n"),
         );
         let run = project.run(CHECK).exits(0).says(READ).lacks(PASSWORD).lacks(AUTH);
         assert_eq!(
@@ -188,7 +187,7 @@ fn the_password_does_not_follow_a_redirect() {
         }
     });
     let project = project(&registry, "web:1");
-    project.write(".docker/config.json", &auths(&registry));
+    project.write(".docker/config.json", auths(&registry));
     project.run(CHECK).exits(0).says(READ);
     let sent: Vec<_> =
         storage.requests().iter().map(|it| it.header("authorization").to_owned()).collect();
@@ -200,8 +199,7 @@ fn the_password_does_not_follow_a_redirect() {
 fn assert_unchecked(answer: fn(&Request) -> Response, reason: &str) {
     let registry = Server::start(None, answer);
     let project = project(&registry, "web:2");
-    project
-        .write("old.yml", &format!("services: {{web: {{image: '{}/web:1'}}}}", registry.address));
+    project.write("old.yml", format!("services: {{web: {{image: '{}/web:1'}}}}", registry.address));
     project.write("nodes.yml", "nodes:\n  m1: {role: manager}\n");
     std::thread::scope(|scope| {
         for command in ["check stack.yml", "plan -c stack.yml", "diff old.yml stack.yml"] {
@@ -257,7 +255,7 @@ fn an_update_waits_for_the_health_check_of_the_image() {
             format!("services: {{web: {{{image}, {rest}}}}}")
         };
         let project = project_with(&stack("new"));
-        project.write("old.yml", &stack("old"));
+        project.write("old.yml", stack("old"));
         project.write("nodes.yml", "nodes:\n  m1: {role: manager}\n");
         for command in ["diff old.yml stack.yml", "plan -c stack.yml"] {
             let options = "-s shop -n nodes.yml --images --assume pull=0s";

@@ -31,7 +31,7 @@ fn the_login_is_used_after_a_limit_for_anonymous_clients() {
     for name in ["web", "busy"] {
         let found = project(&registry, &format!("{name}:1"));
         found.run(CHECK).exits(0).says("status 429");
-        found.write(".docker/config.json", &auths(&registry));
+        found.write(".docker/config.json", auths(&registry));
         found.write("deploy.sh", "#!/bin/sh\ndocker stack deploy -c stack.yml shop\n");
         found
             .run(CHECK)
@@ -40,7 +40,7 @@ fn the_login_is_used_after_a_limit_for_anonymous_clients() {
             .lacks("status 429")
             .lacks("registry-login-not-forwarded");
         let missing = project(&registry, &format!("{name}:2"));
-        missing.write(".docker/config.json", &auths(&registry));
+        missing.write(".docker/config.json", auths(&registry));
         missing.run(CHECK).exits(1).says("image-not-found");
     }
 }
@@ -62,7 +62,7 @@ fn a_repository_that_only_a_login_shows_is_not_missing() {
         registry(|_| Some(Response::json(404, &json!({ "errors": [{ "code": "NAME_UNKNOWN" }] }))));
     let project = project(&registry, "web:1");
     project.run(CHECK).exits(0).says("does not exist or is private");
-    project.write(".docker/config.json", &auths(&registry));
+    project.write(".docker/config.json", auths(&registry));
     project.run(CHECK).exits(0).says(READ);
 }
 
@@ -74,7 +74,7 @@ fn a_redirect_to_another_registry_gets_an_anonymous_token() {
         Response::new(307, "").with("Location", &format!("http://{address}{}", request.path))
     });
     let project = project(&front, "web:1");
-    project.write(".docker/config.json", &auths(&front));
+    project.write(".docker/config.json", auths(&front));
     project.run(CHECK).exits(0).says(READ);
     assert!(other.requests().iter().all(|it| !it.header("authorization").contains(AUTH)));
 }

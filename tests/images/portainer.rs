@@ -30,7 +30,7 @@ fn portainer(stack: &str) -> (Server, crate::images::Repository) {
 fn sends_the_headers_of_the_docker_config() {
     let (server, project) = portainer("");
     project
-        .write(".docker/config.json", &json!({ "HttpHeaders": { "X-API-Key": KEY } }).to_string());
+        .write(".docker/config.json", json!({ "HttpHeaders": { "X-API-Key": KEY } }).to_string());
     let run = project.run("snapshot --verbose").exits(0).lacks(KEY);
     assert!(serde_json::from_str::<Value>(&run.out).unwrap()["nodes"].is_array());
     assert!(server.requests().iter().all(|it| it.header("host") == server.address));

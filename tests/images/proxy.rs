@@ -99,7 +99,7 @@ fn an_insecure_registry_uses_the_http_proxy_and_loopback_uses_none() {
     for (address, is_proxied) in [(&address, true), (&registry.address, false)] {
         let project = project(address, &[("HTTP_PROXY", &proxy.url)]);
         let daemon = json!({ "insecure-registries": [address] });
-        project.write(".docker/daemon.json", &daemon.to_string());
+        project.write(".docker/daemon.json", daemon.to_string());
         project.run(CHECK).exits(0).says(READ);
         assert_eq!(!proxy.take_requests().is_empty(), is_proxied);
     }

@@ -33,7 +33,7 @@ fn a_self_signed_certificate_is_trusted_wherever_it_is_installed() {
     for directory in [".docker", ".config/docker"] {
         let project = project(&registry, "web:1");
         let path = format!("{directory}/certs.d/{}/ca.crt", registry.address);
-        project.write(&path, &certificate(&keys));
+        project.write(&path, certificate(&keys));
         project.run(CHECK).exits(0).says(READ);
     }
     if cfg!(target_os = "linux") {
@@ -53,7 +53,7 @@ fn another_name_key_or_an_expired_certificate_is_not_trusted() {
         let registry = public(Some(server_config(served.path())));
         let project = project(&registry, "web:1");
         let path = format!(".docker/certs.d/{}/ca.crt", registry.address);
-        project.write(&path, &certificate(installed));
+        project.write(&path, certificate(installed));
         project.run(CHECK).exits(0).says("not trusted");
         assert!(registry.requests().is_empty());
     }

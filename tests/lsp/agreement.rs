@@ -233,8 +233,8 @@ fn reports_conflicts_between_stacks_of_one_swarm() {
         )
     };
     let folder = Repository::with(&[(".git/HEAD", ""), ("nodes.yml", NODES)]);
-    folder.write("a/stack.yml", &stack("web", "a"));
-    folder.write("b/stack.yml", &stack("web", "b"));
+    folder.write("a/stack.yml", stack("web", "a"));
+    folder.write("b/stack.yml", stack("web", "b"));
     let mut client = Client::in_folder(&folder);
     let (a, b) = (folder.uri("a/stack.yml"), folder.uri("b/stack.yml"));
     client.open(&a, &stack("web", "a"));

@@ -155,7 +155,7 @@ fn lenses_show_a_half_typed_error_only_after_saving() {
     // The editor's file watcher reports a new commit.
     client.replace(&uri, &STACK.replace("nginx:1.27", "nginx:1.28"));
     until(&mut client, ["1 restarts 3 tasks: image changed", "5 no changes"]);
-    folder.write("stack.yml", &STACK.replace("nginx:1.27", "nginx:1.28"));
+    folder.write("stack.yml", STACK.replace("nginx:1.27", "nginx:1.28"));
     commit(folder.path());
     client.unread.clear();
     let changes = json!({ "changes": [{ "uri": folder.uri(".git/logs/HEAD"), "type": 2 }] });

@@ -33,7 +33,7 @@ fn variables_are_unknown_unless_the_user_says_otherwise() {
     for args in ["check --strict", "check -c stack.yml"] {
         assert!(repository.rules(args, "error").contains(&"variable-type".to_owned()), "{args}");
     }
-    repository.run("init").out;
+    repository.run("init");
     assert!(repository.errors().is_empty());
     let settings = fs::read_to_string(repository.path().join("swarm-plan.toml")).unwrap();
     assert!(

@@ -38,7 +38,7 @@ pub(super) fn read(content: &str) -> Reading<'_> {
                 for address in addresses.iter().filter(is_address) {
                     match snippet.zip(argument(address)) {
                         Some((snippet, index)) => {
-                            snippets.entry(snippet).or_default().push((name, index))
+                            snippets.entry(snippet).or_default().push((name, index));
                         }
                         None => reading.add(name, address),
                     }
@@ -59,7 +59,7 @@ pub(super) fn read(content: &str) -> Reading<'_> {
             }
             ["dynamic", "a", name, ..] => reading.add("dynamic", name),
             ["name", name] if matches!(blocks.last(), Some(["dynamic", "a"])) => {
-                reading.add("dynamic", name)
+                reading.add("dynamic", name);
             }
             _ => {}
         }

@@ -147,7 +147,7 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
                 }
                 let Ok(size) = disk.size(Path::new(&path)) else { continue };
                 match (size <= LARGEST).then(|| disk.read(Path::new(&path)).ok()).flatten() {
-                    Some(bytes) => drop(found.insert(path, decode(bytes))),
+                    Some(bytes) => drop(found.insert(path, decode(&bytes))),
                     None => unread.push(path),
                 }
             }
@@ -160,7 +160,7 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
 }
 
 /// Decodes a file. If it is not UTF-8 or UTF-16, each byte outside ASCII becomes `?`.
-fn decode(bytes: Vec<u8>) -> String {
+fn decode(bytes: &[u8]) -> String {
     let ascii = |it: &u8| if it.is_ascii() { char::from(*it) } else { '?' };
-    source::decode(bytes.clone()).unwrap_or_else(|_| bytes.iter().map(ascii).collect())
+    source::decode(bytes.to_vec()).unwrap_or_else(|_| bytes.iter().map(ascii).collect())
 }

@@ -33,6 +33,7 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<
     let is_host = |address: &str| {
         !address.contains("unix:") && !groups.contains(&host(address).to_ascii_lowercase())
     };
+    let is_set = |address: &str| host(address).strip_prefix('$').is_some_and(|it| set.contains(it));
     let (mut block_start, mut is_sticky, mut is_table) = (0, false, false);
     for Directive { words, end } in &directives {
         match (&words[..], end) {
@@ -54,10 +55,8 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<
             {
                 reading.add("set", value);
             }
-            ([name, address], _) if is_pass(name) && is_host(address) => {
-                if !host(address).strip_prefix('$').is_some_and(|it| set.contains(it)) {
-                    reading.add(if address.contains('$') { "resolve" } else { name }, address);
-                }
+            ([name, address], _) if is_pass(name) && is_host(address) && !is_set(address) => {
+                reading.add(if address.contains('$') { "resolve" } else { name }, address);
             }
             _ => {}
         }

@@ -26,7 +26,9 @@ pub(super) fn read(content: &str) -> Reading<'_> {
             let address = rule
                 .get("replacement")
                 .filter(|it| it.as_text().is_some_and(|it| !it.contains('$')));
-            address.into_iter().for_each(|it| add("replacement", it, Balancing::Any));
+            if let Some(address) = address {
+                add("replacement", address, Balancing::Any);
+            }
             continue;
         }
         // The replicas of a Prometheus have the same series.

@@ -1,4 +1,4 @@
-//! Splits the configuration of nginx, Caddy or HAProxy into directives.
+//! Splits the configuration of a proxy into directives.
 
 use crate::rules::calls::config::Reading;
 

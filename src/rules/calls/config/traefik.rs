@@ -121,7 +121,7 @@ fn of_toml(value: &DeValue, range: Range<usize>, keys: &mut Vec<String>, found: 
             }
         }
         DeValue::Array(items) => {
-            items.iter().for_each(|it| of_toml(it.get_ref(), it.span(), keys, found))
+            items.iter().for_each(|it| of_toml(it.get_ref(), it.span(), keys, found));
         }
         _ => found.push(Setting { keys: keys.clone(), range }),
     }
