@@ -121,6 +121,27 @@ impl DeploySign {
     /// The sign of a stack whose files Docker refuses.
     pub(crate) const REFUSED: Self = Self::Fails;
 
+    /// The sign of a step of maintenance during which the managers keep their quorum, or lose it.
+    pub(crate) fn of_quorum(is_kept: bool) -> Self {
+        if is_kept { Self::Works } else { Self::Risk }
+    }
+
+    /// The sign of a service while a node is drained. A task or its data `is_lost` for good, or the service
+    /// `is_disturbed` for a while.
+    pub(crate) fn of_drain(is_lost: bool, is_disturbed: bool) -> Self {
+        if is_lost || is_disturbed { Self::of_concern(is_lost) } else { Self::Works }
+    }
+
+    /// The sign of the maintenance of a swarm whose deploy has this sign. The risks of the deploy do not count.
+    pub(crate) fn with_maintenance(
+        self,
+        has_unknown: bool,
+        steps: impl Iterator<Item = Self>,
+    ) -> Self {
+        let own = Some(self).filter(|it| *it == Self::Fails);
+        steps.chain(own).chain(has_unknown.then_some(Self::Risk)).max().unwrap_or_default()
+    }
+
     /// The sign that its gaps give a comparison. A changed input whose effect is unknown is a risk.
     pub(crate) fn of_gaps(gaps: &NotChecked) -> Self {
         let hides_change =

@@ -148,6 +148,9 @@ fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context
     stack.surroundings = beside::StackContext {
         config_contents,
         unread_configs,
+        is_established: context.node_signs.is_complete
+            && context.is_state_of_seat
+            && context.running().is_none(),
         set_variables: request.environment.keys().take_while(|_| lacks_variable).cloned().collect(),
         nodes: context.inventory().nodes_of(stack),
         shared_paths: context.shared_paths.clone(),

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::diagnostic::Diagnostic;
+use crate::rule::Check;
 use crate::rule::{Group, Rule};
 use crate::source::{Sources, Span};
 use crate::stack::Stack;
@@ -88,7 +89,8 @@ impl<'a> UnparsedLines<'a> {
         finding: &Diagnostic,
         sources: &Sources,
     ) -> bool {
-        if rule.group == Group::Yaml || self.lines.is_empty() {
+        let is_of_inventory = matches!(rule.check, Check::Inventory(_));
+        if rule.group == Group::Yaml || is_of_inventory || self.lines.is_empty() {
             return false;
         }
         let span = finding.span;

@@ -38,6 +38,12 @@ const SETTINGS: &str = include_str!("init/swarm-plan.toml");
 
 const NODES: &str = include_str!("init/nodes.yml");
 
+/// Whether an inventory still starts with the line that says that its nodes are assumed.
+pub(super) fn is_as_written(inventory: &std::path::Path) -> bool {
+    let text = Disk.read(inventory).unwrap_or_default();
+    NODES.lines().next().is_some_and(|it| text.starts_with(it.as_bytes()))
+}
+
 /// The example in the template that is replaced with the stacks of the directory.
 const EXAMPLE: &str = "\
 # [[stacks]]

@@ -9,14 +9,14 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeploySign, PlanBasis};
 use crate::analysis::simulation;
 use crate::cli::args::{self, DeployWords, Global, Stack};
-use crate::cli::error::Error;
+use crate::cli::error::{self, Error};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::running_stacks;
-use crate::cli::swarm::Joining;
+use crate::cli::swarm::{Joining, NodeSource};
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
-use crate::cli::{choose, maintenance, swarm};
+use crate::cli::{choose, init, maintenance, swarm};
 use crate::cluster::Cluster;
 use crate::deploy::lookups;
 use crate::output::views::planned::Deploys;
@@ -139,6 +139,15 @@ fn of_swarm(
 ) -> Result<bool, Error> {
     let (mut cluster, source) =
         swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
+    if let NodeSource::File(path) = &source
+        && !global.quiet
+        && init::is_as_written(path)
+    {
+        terminal::complain(&format!(
+            "{} says that its nodes are assumed; correct them, and remove its first line",
+            error::shown(path)
+        ));
+    }
     let manager = match cluster.running.as_deref().filter(|_| args.live.live) {
         Some(running) => Some((args.live.engine.target()?, running.clone())),
         None => None,

@@ -729,6 +729,7 @@ fn headline_fails_if_one_of_several_stacks_is_refused() {
             let output = folder.run(&format!("plan blog shop -n nodes.yml{options}"));
             assert_eq!(output.code, 1, "{output:?}");
             let first = output.out.lines().next().unwrap().replace('\\', "");
+            let first = first.replace("<code>", "`").replace("</code>", "`");
             let first = first.split("; images").next().unwrap();
             assert!(first.starts_with(sign) && first.ends_with(headline), "{output:?}");
         }

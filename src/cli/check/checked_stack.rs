@@ -83,10 +83,12 @@ impl CheckedStack {
 
     /// Adds the findings of another analysis of the same files, except those that the stack has.
     pub(super) fn add(&mut self, mut findings: Vec<Diagnostic>) {
-        let is_known = |new: &Diagnostic| {
-            self.diagnostics.iter().any(|it| (it.rule, it.span) == (new.rule, new.span))
-        };
-        findings.retain(|it| !is_known(it));
+        let is_same =
+            |one: &Diagnostic, other: &Diagnostic| (one.rule, one.span) == (other.rule, other.span);
+        findings.retain(|new| {
+            !self.diagnostics.iter().any(|it| is_same(it, new) && it.severity >= new.severity)
+        });
+        self.diagnostics.retain(|old| !findings.iter().any(|it| is_same(it, old)));
         // The other analysis has added the same env files to its sources, in the same order.
         self.diagnostics.extend(findings);
         self.diagnostics.sort_by(|a, b| place(a).cmp(&place(b)));

@@ -50,21 +50,16 @@ fn concerns(new: StackDeploy, old: StackDeploy, revision: &Workspace) -> Option<
     let old = OldState::revision(old.read_from(revision).ok()?, "HEAD");
     let lowered = |concern: Concern| {
         let mut finding = concern.finding.clone();
-        finding.at_most(Severity::Warning).note(if concern.sign == DeploySign::Fails {
-            "This stops the deploy if the last commit is what runs."
-        } else {
-            "This applies if the last commit is what runs."
-        });
+        finding.at_most(Severity::Warning);
+        if concern.sign == DeploySign::Fails {
+            finding.note("This stops the deploy if the last commit is what runs.");
+        } else if has_check(concern.finding, |it| matches!(it, Check::Change(_))) {
+            finding.note("This applies if the last commit is what runs.");
+        }
         finding
     };
-    // The check has already run the rules that need no earlier state.
-    let is_added = |it: &Concern| {
-        it.is_new
-            && (it.sign == DeploySign::Fails
-                || has_check(it.finding, |it| matches!(it, Check::Change(_))))
-    };
     let concerns = judge_after(&inputs, &old, None, |_, outcome, _| {
-        outcome.concerns().into_iter().filter(is_added).map(lowered).collect()
+        outcome.concerns().into_iter().filter(|it| it.is_new).map(lowered).collect()
     });
     concerns.ok()
 }

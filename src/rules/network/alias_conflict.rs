@@ -7,8 +7,6 @@
 //! networks of the client, only one network answers, and that can be the one that it shares with
 //! another stack.
 //!
-//! This is a warning where a service calls the name. If none does, it is info.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -40,6 +38,8 @@
 //! networks:
 //!   inner: {}
 //! ```
+//!
+//! This is a warning where a service calls the name. If none does, it is info.
 //!
 //! ## Source
 //!

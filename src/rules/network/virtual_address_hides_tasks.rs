@@ -5,7 +5,6 @@
 //! The name of a service resolves to one virtual address, and Swarm sends each new connection to the next
 //! task. Prometheus then stores the metrics of changing tasks as one series, and never sees the others. A
 //! proxy with sticky sessions sees one upstream, so it cannot send a client to the same task again.
-//! The callers of an agent that runs on each node get the answers of changing nodes.
 //!
 //! ## Example
 //!
@@ -46,6 +45,8 @@
 //! | Caddy | `dynamic a tasks.api 8080` |
 //! | `haproxy` | `server-template api 10 tasks.api:8080`, with `resolvers` |
 //! | Traefik | labels on the service, without `lbswarm` |
+//!
+//! The callers of an agent that runs on each node get the answers of changing nodes.
 //!
 //! ## Source
 //!
@@ -116,7 +117,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let help = match call.source {
             _ if call.balancing == Balancing::Any => {
                 format!(
-                    "ask each address of {tasks}, or publish the port with `mode: host` and ask one node"
+                    "use each address of {tasks}, or publish the port with `mode: host` and ask one node"
                 )
             }
             Source::Config(Program::Prometheus) => {

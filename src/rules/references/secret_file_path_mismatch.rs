@@ -75,8 +75,16 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
         let paths: Vec<_> = service.secrets.iter().map(secret_path).collect();
         let is_declared = stack.secrets.iter().any(|it| it.name.value == file_name(path));
+        // A well-known server with one variable for a file and one secret has no other use for that.
+        let files = service.environment.iter().filter(|it| it.name.ends_with("_FILE"));
+        let is_only_pair = paths.len() == 1
+            && files.count() == 1
+            && image(service).is_some_and(|it| known(it).is_some());
+        let is_of_same_kind =
+            |it: &str| it.rsplit(['_', '-']).next() == path.rsplit(['_', '-']).next();
         let near = paths.iter().map(String::as_str).find(|it| {
             file_name(it) == file_name(path)
+                || !is_declared && is_only_pair && is_of_same_kind(it)
                 || !is_declared && is_same_secret(file_name(it), file_name(path))
         });
         // A secret that the service has under another path is still the one that is meant.

@@ -1,5 +1,6 @@
 //! Objects at the top level of a stack file that no service uses.
 
+use crate::diagnostic::Severity;
 use crate::edit::Patch;
 use crate::rule::Findings;
 use crate::rules::words::code;
@@ -48,6 +49,10 @@ pub(super) fn report<'a>(
         let shown = code(&name.value);
         let finding = found.report(name.place, format!("no service uses the {word} {shown}"));
         finding.note(note);
+        // Nobody has asked about this stack, and it works as it is.
+        if stack.unknown.variables {
+            finding.at_most(Severity::Info);
+        }
         finding.help(format!("remove {shown}, or add it to the service that needs it"));
         finding.fix(Patch::risky(patch, format!("remove the {word}")));
     }

@@ -3,7 +3,7 @@
 //! ## Why
 //!
 //! Docker creates a volume only if a service mounts it. Either it is not needed any more, or a
-//! service writes its data to a different place.
+//! service writes its data to a different place. In a stack that swarm-plan finds by itself, this is info.
 //!
 //! ## Example
 //!
@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "unused-volume",
     summary: "volume is not used by any service",
     group: Group::References,
-    severity: Severity::Info,
+    severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Stack(check),
     mark: Mark::Unnecessary,

@@ -41,7 +41,7 @@ fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option
         return None;
     }
     if rest.starts_with('+') || rest.starts_with(":+") {
-        let help = "only Compose has this form; write its result, or set it in a new variable";
+        let help = "write its result, or set it in a new variable; only Compose has this form";
         return Some(words(wording(expression), help));
     }
     let (argument, _) = rest.strip_prefix(':')?.split_once('}')?;

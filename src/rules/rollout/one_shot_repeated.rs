@@ -3,8 +3,8 @@
 //! ## Why
 //!
 //! Swarm restarts each task that ends, even after it succeeds, because `condition: any` is the
-//! default. A migration runs again every few seconds. If it first deletes data, it deletes the data
-//! each time. `restart: "no"` does not reach Swarm, and a service that another awaits with
+//! default. A migration runs again every few seconds, and if it first deletes data, it does
+//! so each time. `restart: "no"` does not reach Swarm, and a service that another awaits with
 //! `service_completed_successfully` is restarted too.
 //!
 //! ## Example

@@ -6,9 +6,6 @@
 //! counts, and so does each drained node. After the last attempt Swarm never starts the task again,
 //! on any node.
 //!
-//! This is a warning for a service that is meant to stay up: a known server, or one that is published, routed
-//! or called. For others, such as a migration, it is info.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -30,6 +27,9 @@
 //!     deploy:
 //!       restart_policy: {condition: any, max_attempts: 3, window: 2m}
 //! ```
+//!
+//! This is a warning for a service that is meant to stay up: a known server, or one that is published, routed
+//! or called. For others, such as a migration, it is info.
 //!
 //! ## Source
 //!

@@ -5,10 +5,6 @@
 //! The image reads a file only if the name of the variable ends in `_FILE`. Otherwise the path
 //! itself is the password, and an attacker can guess it.
 //!
-//! For an image that swarm-plan does not know, this is only a warning, and a name that asks for a path,
-//! such as `TLS_KEY`, is accepted. It is info for an image that the repository builds, because that program
-//! may read the file.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -40,6 +36,10 @@
 //! volumes:
 //!   data: {}
 //! ```
+//!
+//! For an image that swarm-plan does not know, this is only a warning, and a name that asks for a path,
+//! such as `TLS_KEY`, is accepted. It is info for an image that the repository builds, because that program
+//! can read the file.
 //!
 //! ## Source
 //!

@@ -5,9 +5,6 @@
 //! Everyone who knows the address can use the page. Traefik's own dashboard, Prometheus, cAdvisor, the registry
 //! and others do not ask for a password by default, and no middleware of the router does it for them.
 //!
-//! This is a warning if the host is public. It is info for a private name such as `metrics.lan`, and if Traefik
-//! uses the DNS challenge, as hosts in a LAN do, or has a configuration file, which can add a login.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -43,6 +40,9 @@
 //! volumes:
 //!   metrics: {}
 //! ```
+//!
+//! This is a warning if the host is public. It is info for a private name such as `metrics.lan`, and if Traefik
+//! uses the DNS challenge, as hosts in a LAN do, or has a configuration file, which can add a login.
 //!
 //! ## Source
 //!

@@ -79,7 +79,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 ),
             )
             .help(
-                "compute the value before the deploy, or write `$$` for a shell in the container",
+                "set the whole value before the deploy, or write `$$` for a shell in the container",
             );
     });
 }

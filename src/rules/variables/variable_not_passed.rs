@@ -6,9 +6,6 @@
 //! drops them unless it is configured otherwise. Docker then uses the default or an empty string,
 //! and prints no error.
 //!
-//! The rule also reports a variable without a default that the env file of one environment sets, and that
-//! of another does not.
-//!
 //! ## Example
 //!
 //! ```sh deploy.sh
@@ -30,6 +27,9 @@
 //! export TAG=1.28
 //! docker stack deploy -c stack.yml shop
 //! ```
+//!
+//! The rule also reports a variable without a default that the env file of one environment sets, and that
+//! of another does not.
 //!
 //! ## Source
 //!

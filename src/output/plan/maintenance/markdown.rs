@@ -19,7 +19,7 @@ pub(super) fn write(report: &MaintenanceReport, out: &mut dyn Write) -> io::Resu
             writeln!(out, "- {}{}: {}", mark(it.sign()), code(it.service), with_code(&it.text))?;
         }
         if let Some(text) = &step.quorum {
-            let sign = if step.has_quorum { DeploySign::Works } else { DeploySign::Risk };
+            let sign = DeploySign::of_quorum(step.has_quorum);
             writeln!(out, "- {}{}", mark(sign), plain(text))?;
         }
         for action in &step.actions {

@@ -80,9 +80,8 @@ impl<'a> MaintenanceReport<'a> {
             .map(|it| Step::new(plan, it, &maintenance.before, leader, &dependents));
         let steps: Vec<Step> = steps.collect();
         let deploy_fails = extras.sign == DeploySign::Fails;
-        let of_deploy = if deploy_fails { DeploySign::Fails } else { DeploySign::Works };
-        let of_unknowns = (!extras.assumed.is_empty()).then_some(DeploySign::Risk);
-        let sign = steps.iter().map(Step::sign).chain(of_unknowns).fold(of_deploy, Ord::max);
+        let sign =
+            extras.sign.with_maintenance(!extras.assumed.is_empty(), steps.iter().map(Step::sign));
         let named =
             |it: &Placement| it.iter().map(|(node, tasks)| (plan.node(*node), *tasks)).collect();
         let placements =

@@ -110,7 +110,7 @@ impl<'a> Step<'a> {
     }
 
     pub(super) fn sign(&self) -> DeploySign {
-        let own = if self.has_quorum { DeploySign::Works } else { DeploySign::Risk };
+        let own = DeploySign::of_quorum(self.has_quorum);
         self.services.iter().map(Effect::sign).fold(own, Ord::max)
     }
 }
@@ -263,12 +263,7 @@ impl<'a> Effect<'a> {
     }
 
     pub(super) fn sign(&self) -> DeploySign {
-        if self.restored < self.before || self.loses_volume() {
-            DeploySign::Fails
-        } else if self.at_once == 0 || !self.left_behind.is_empty() {
-            DeploySign::Risk
-        } else {
-            DeploySign::Works
-        }
+        let is_lost = self.restored < self.before || self.loses_volume();
+        DeploySign::of_drain(is_lost, self.at_once == 0 || !self.left_behind.is_empty())
     }
 }

@@ -30,13 +30,18 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         let patch = site.filter(|_| key == "shm_size").and_then(|it| as_tmpfs(&it));
         Patch::risky(patch, "mount a `tmpfs` at `/dev/shm`")
     };
+    // An option that lifts a restriction is needed. A service runs without one that adds a restriction.
+    let hardens = |it: &Node| it.as_text().is_some_and(|it| it.starts_with("no-new-privileges"));
+    let is_dispensable = key == "security_opt"
+        && found.is_established()
+        && value.and_then(Node::as_list).is_some_and(|it| it.iter().all(hardens));
     let finding = found.report(problem, format!("Swarm ignores {}", code(key)));
     let help = value
         .and_then(|it| instead(key, it))
         .filter(|_| !is_default)
         .map_or_else(|| format!("remove {}", code(key)), str::to_owned);
     finding.help(help).fix(fix);
-    if is_harmless {
+    if is_harmless || is_dispensable {
         finding.at_most(Severity::Info);
     }
 }

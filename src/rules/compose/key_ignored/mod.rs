@@ -5,6 +5,9 @@
 //! Docker prints a warning for some of these keys, but not for all. The service runs without them,
 //! even if they are important for security, such as `security_opt`.
 //!
+//! If the repository deploys the stack, `depends_on` and `no-new-privileges` are info, unless a change
+//! adds them.
+//!
 //! ## Example
 //!
 //! ```yaml bad

@@ -31,10 +31,11 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         }
         _ => format!("remove {}", code(key)),
     };
+    let is_dispensable = key == "depends_on" && found.is_established();
     let finding = found.report(problem, format!("Swarm ignores {}", code(key)));
     finding.note("Docker prints no warning about this key.").help(help);
     finding.fix(Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect));
-    if is_harmless {
+    if is_harmless || is_dispensable {
         finding.at_most(Severity::Info);
     }
 }

@@ -184,6 +184,11 @@ impl<'a> Findings<'a> {
         self
     }
 
+    /// Whether the stack evidently runs as it is written.
+    pub(crate) fn is_established(&self) -> bool {
+        self.calls.is_some_and(|it| it.0.surroundings.is_established)
+    }
+
     /// Returns the addresses that the services of the stack name.
     pub(crate) fn calls(&self) -> &'a [Call] {
         self.table().map_or(&[], Calls::all)

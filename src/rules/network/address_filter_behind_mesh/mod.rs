@@ -5,9 +5,6 @@
 //! Through the routing mesh, every client has an address of the ingress network, such as 10.0.0.2. A list of
 //! allowed addresses then locks everyone out, or with `10.0.0.0/8` lets everyone in.
 //!
-//! The rule reads nginx's `allow` and `deny`, Traefik's allow lists, Caddy's `remote_ip` and `client_ip`, and
-//! `src` in `haproxy.cfg`. It accepts a proxy that takes the address from a header or the PROXY protocol.
-//!
 //! ## Example
 //!
 //! ```nginx site.conf
@@ -41,6 +38,9 @@
 //! configs:
 //!   site: {file: ./site.conf}
 //! ```
+//!
+//! The rule reads nginx's `allow` and `deny`, Traefik's allow lists, Caddy's `remote_ip` and `client_ip`, and
+//! `src` in `haproxy.cfg`. It accepts a proxy that takes the address from a header or the PROXY protocol.
 //!
 //! ## Source
 //!
