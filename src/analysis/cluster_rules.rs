@@ -1,7 +1,6 @@
 //! Runs the rules that need an inventory or the running state of the cluster.
 
 use std::borrow::Cow;
-use std::cell::OnceCell;
 use std::sync::OnceLock;
 
 use rustc_hash::FxHashSet;
@@ -139,12 +138,11 @@ struct View<'a> {
     seat: &'a Seat,
     simulation: &'a Simulation,
     deployment: Deployment<'a>,
-    rows: OnceCell<Option<Plan<'a>>>,
 }
 
 impl<'a> View<'a> {
     fn new(seat: &'a Seat, simulation: &'a Simulation, deployment: Deployment<'a>) -> Self {
-        Self { seat, simulation, deployment, rows: OnceCell::new() }
+        Self { seat, simulation, deployment }
     }
 }
 
@@ -155,10 +153,8 @@ impl Simulated for View<'_> {
         (!is_same).then_some(schedule)
     }
 
-    fn plan(&self) -> Option<&Plan<'_>> {
-        let rows =
-            || self.simulation.excess().is_none().then(|| self.seat.rows(self.simulation.plan()));
-        self.rows.get_or_init(rows).as_ref()
+    fn plan(&self) -> Option<Plan<'_>> {
+        self.simulation.excess().is_none().then(|| self.seat.rows(self.simulation.plan()))
     }
 
     fn order(&self) -> Option<OrderMatters> {

@@ -68,7 +68,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         .filter(|_| !deployment.policy.min_available.is_empty())
         .and_then(Simulated::plan)
     {
-        report(plan, deployment, found);
+        report(&plan, deployment, found);
     }
 }
 

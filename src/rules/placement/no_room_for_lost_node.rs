@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if let Some(plan) = found.simulation.and_then(Simulated::plan) {
-        report(plan, deployment, found);
+        report(&plan, deployment, found);
     }
 }
 

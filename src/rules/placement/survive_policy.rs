@@ -73,7 +73,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     if let Some(plan) =
         found.simulation.filter(|_| !deployment.policy.survive.is_empty()).and_then(Simulated::plan)
     {
-        report(plan, deployment, found);
+        report(&plan, deployment, found);
     }
 }
 

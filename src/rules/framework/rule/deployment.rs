@@ -50,13 +50,13 @@ impl<'a> Deployment<'a> {
 }
 
 /// The simulation of a swarm, as one of its stacks sees it. Rules read it, and never start one.
-pub(crate) trait Simulated: std::fmt::Debug {
+pub(crate) trait Simulated: std::fmt::Debug + Sync {
     /// The placement without the services whose unknown values decide how much room they take. `None` if
     /// the stack has no such service.
     fn certain_schedule(&self) -> Option<&Schedule<'_>>;
 
-    /// The plan without those services. Only the services of the stack have keys.
-    fn plan(&self) -> Option<&Plan<'_>>;
+    /// A copy of the plan without those services. Only the services of the stack have keys.
+    fn plan(&self) -> Option<Plan<'_>>;
 
     /// A better and a worse order of the stack's services, if it decides how many tasks run.
     fn order(&self) -> Option<OrderMatters>;
