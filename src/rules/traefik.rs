@@ -49,7 +49,8 @@ pub(super) fn version(service: &Service) -> Option<u32> {
 
 /// Whether a service runs Traefik.
 pub(super) fn is_traefik(service: &Service) -> bool {
-    image(service).is_some_and(|it| image::upstream(&it.value) == "traefik")
+    image(service)
+        .is_some_and(|it| it.contains("traefik") && image::upstream(&it.value) == "traefik")
 }
 
 /// The kinds of labels that a Traefik instance reads, according to its options.

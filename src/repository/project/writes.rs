@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use rustc_hash::FxHashMap;
+
 use crate::project::facts::Discovered;
 use crate::project::path;
 use crate::project::placeholder;
@@ -64,8 +66,12 @@ pub(super) fn rewriters<'f>(
     // Filters that follow Compose in a pipeline are modeled separately and do not replace marks.
     let processing = Some(&found.processing).filter(|_| found.facts.method.pipeline.is_none());
     let is_own = |edit: &FileEdit| found.facts.routes.iter().any(|it| it.run == edit.run);
-    let is_file = |edit: &FileEdit| {
-        refers_to(world, &edit.file, file)
+    // A loop repeats its commands with the same paths, and a pattern is costly to match.
+    let mut known = FxHashMap::default();
+    let mut is_file = |edit: &'f FileEdit| {
+        *known
+            .entry((&edit.file.path, &edit.file.folders))
+            .or_insert_with(|| refers_to(world, &edit.file, file))
             || !is_specific(path::name(&edit.file.path)) && is_own(edit)
     };
     let is_saved = |source: &Source| {

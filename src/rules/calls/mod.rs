@@ -92,13 +92,32 @@ pub(crate) fn of_neighbors(stack: &Stack) -> Vec<Call> {
 
 /// Like [`of_neighbors`], with listeners, public names and guesses.
 pub(crate) fn all_of_neighbors(stack: &Stack) -> Vec<Call> {
+    of_neighbors_where(stack, &|_| true)
+}
+
+/// Like [`of_neighbors`], for the hosts that have one of `names` between their dots. This is much faster.
+pub(crate) fn of_neighbors_to(stack: &Stack, names: &[&str]) -> Vec<Call> {
+    let is_named = |part: &str| names.iter().any(|it| it.eq_ignore_ascii_case(part));
+    let mut calls = of_neighbors_where(stack, &|host| {
+        names.iter().any(|it| it.eq_ignore_ascii_case(host)) || host.split('.').any(is_named)
+    });
+    calls.retain(Call::is_connection);
+    calls
+}
+
+fn of_neighbors_where(stack: &Stack, is_wanted: &dyn Fn(&str) -> bool) -> Vec<Call> {
     let (mut calls, dns) = (Vec::new(), Dns::new(stack));
     for caller in dns.neighbors() {
         let start = calls.len();
         if start > MAX_CALLS {
             break;
         }
-        settings::read(caller, None, &mut calls);
+        let mut own = Vec::new();
+        settings::read(caller, None, &mut own);
+        calls.extend(own.into_iter().filter(|it| is_wanted(&it.host)));
+        if calls.len() == start {
+            continue;
+        }
         // The variables of another stack are not known, so each may be secret.
         calls[start..].iter_mut().filter(|it| it.place.is_interpolated()).for_each(hide::reduce);
         dns.resolve_all(caller, &mut calls[start..]);

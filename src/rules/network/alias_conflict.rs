@@ -195,8 +195,12 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
             let stacks = stacks.filter(|it| it.services.iter().any(|it| it.names.contains(&key)));
             let mut stacks: BTreeSet<&str> =
                 stacks.map(|it| if it.name.is_empty() { &*it.file } else { &*it.name }).collect();
-            let all_called =
-                || &called_names(found.calls()) | &called_names(&calls::of_neighbors(stack));
+            let all_called = || {
+                let shared = stack.services.iter().flat_map(|it| names(it, stack));
+                let shared: Vec<&str> = shared.map(|it| it.1).collect();
+                &called_names(found.calls())
+                    | &called_names(&calls::of_neighbors_to(stack, &shared))
+            };
             if stacks.is_empty()
                 || called.get_or_insert_with(all_called).contains(&name.to_ascii_lowercase())
             {
