@@ -245,10 +245,12 @@ pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<StackDep
     let same: Vec<_> = project.stacks.iter().filter(|it| it.files == files).collect();
     let named = same.iter().find(|it| args.name.is_some() && it.name == args.name);
     let known = named.or(same.first()).copied().cloned();
+    let is_stray = known.is_none();
     let stack = known.unwrap_or(Deployment { files, ..Deployment::default() });
     Ok(StackDeploy {
         files: args.files.clone(),
         strict: true,
+        is_stray,
         ..projects.deploy(&root, &stack)?.with_known_inputs()
     })
 }

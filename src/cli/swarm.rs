@@ -50,13 +50,14 @@ pub(super) fn group(
         deploy.nodes = Some(PathBuf::new());
     }
     let swarms = neighbors::swarms(&mut chosen, &others, &workspace);
+    let is_alone = live.live || chosen.iter().any(|it| it.is_stray);
     let (count, all) = (chosen.len(), [chosen, others].concat());
     let strongest = all.iter().map(|it| it.evidence).max().unwrap_or_default();
     let deploys = swarms
         .into_iter()
         .filter(|it| count == 0 || it.iter().any(|at| *at < count))
         .map(|swarm| {
-            let deploys = swarm.into_iter().filter(|at| *at < count || !live.live);
+            let deploys = swarm.into_iter().filter(|at| *at < count || !is_alone);
             Deploys { all: deploys.map(|at| (all[at].clone(), at < count)).collect(), strongest }
         });
     deploys.collect()

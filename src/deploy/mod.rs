@@ -109,6 +109,9 @@ pub(crate) struct StackDeploy {
     pub node_signs: NodeSigns,
     /// Whether the user names its file, and nothing deploys it. Such stacks probably share a swarm.
     pub is_named: bool,
+    /// Whether `-c` names files that are no stack of their repository. Nothing then says that the
+    /// repository's stacks take room on its nodes.
+    pub is_stray: bool,
     /// The ways in which the repository deploys the stack.
     pub routes: Vec<Route>,
 }

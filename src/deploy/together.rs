@@ -44,7 +44,7 @@ pub(super) fn seats(
     let mut seats = vec![None; deploys.len()];
     let Some((first, _)) = deploys.iter().find(|it| it.1) else { return seats };
     let is_stream = first.nodes.as_ref().is_some_and(|it| is_stdin(it) || is_handed_over(it));
-    if deploys.len() < 2 || is_stream {
+    if deploys.len() < 2 || is_stream || first.is_stray {
         return seats;
     }
     let nodes = StackDeploy {

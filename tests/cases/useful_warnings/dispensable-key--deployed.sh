@@ -5,7 +5,8 @@ put deploy.sh <<< 'docker stack deploy -c stack.yml shop'
 commit
 echo '    security_opt: ["no-new-privileges:true"]' >> stack.yml
 run check --format json; holds 'not warnings'
-run check -c stack.yml; says 'warning.*security_opt'
+mkdir ../other; cp stack.yml ../other
+run check -c ../other/stack.yml; says 'warning.*security_opt'
 run check --changed stack.yml; says 'warning.*security_opt'
 run diff --git main; says '^!'; says security_opt
 commit

@@ -106,5 +106,13 @@ fn check(
 /// Returns the indices of the nodes on which tasks of a service run.
 fn nodes_with_tasks(service: &str, cluster: &Cluster) -> BTreeSet<usize> {
     let own = cluster.tasks.iter().flatten().filter(|it| it.service.value == service);
-    own.filter(|it| it.state <= TaskState::Running).filter_map(|it| it.node_index).collect()
+    let listed = own.filter(|it| it.state <= TaskState::Running).filter_map(|it| it.node_index);
+    // The tasks of a service that the deploy removes first are only in the running state.
+    let running = cluster
+        .running
+        .iter()
+        .filter(|it| it.is_whole)
+        .filter_map(|it| it.services.get(service)?.tasks.as_ref());
+    let up = running.flat_map(|it| &it.all).filter(|it| it.is_up());
+    listed.chain(up.filter_map(|it| cluster.node(&it.node))).collect()
 }
