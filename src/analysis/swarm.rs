@@ -15,6 +15,7 @@ use crate::cluster::Cluster;
 use crate::plan::{self, Assumptions, Plan, Progress, WhatIf};
 use crate::rules;
 use crate::source::Sources;
+use crate::stack::{Problem, Step};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
 
@@ -44,7 +45,15 @@ impl Member {
         // Omitting a service causes no false error: what does not fit without it does not fit with it.
         let refused =
             stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());
-        let refused: FxHashSet<&str> = refused.filter_map(|it| it.service.as_deref()).collect();
+        // A comparison also shows what would run if the manager did not stop the deploy.
+        let is_shown = |problem: &Problem| {
+            let spec = problem.service.as_ref().and_then(|it| prepared.specs.services.get(it));
+            context.running().is_some()
+                && problem.refusal.as_ref().is_some_and(|it| it.step == Step::Manager)
+                && spec.is_some_and(|it| !plan::reserves(it))
+        };
+        let refused: FxHashSet<&str> =
+            refused.filter(|it| !is_shown(it)).filter_map(|it| it.service.as_deref()).collect();
         let mut specs = prepared.stored_specs().clone();
         specs
             .services

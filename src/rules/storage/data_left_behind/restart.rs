@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::{Cluster, TaskState};
+use crate::cluster::TaskState;
 use crate::plan::diff::{Change, Outcome};
 use crate::plan::{local_volumes, replaces_all_tasks};
 use crate::rule::{Deployment, Findings};
@@ -56,7 +56,7 @@ fn check(
     let Some(volume) = kept.next().filter(|_| has_tasks(old) && has_tasks(new)) else { return };
 
     let cluster = deployment.cluster;
-    let homes = nodes_with_tasks(&old.name, cluster);
+    let homes = nodes_with_tasks(&old.name, deployment);
     let can_move = match deployment.schedule.zip(deployment.scheduled(service)) {
         Some((schedule, scheduled)) => {
             let nodes: Vec<usize> =
@@ -104,13 +104,15 @@ fn check(
 }
 
 /// Returns the indices of the nodes on which tasks of a service run.
-fn nodes_with_tasks(service: &str, cluster: &Cluster) -> BTreeSet<usize> {
+fn nodes_with_tasks(service: &str, deployment: &Deployment) -> BTreeSet<usize> {
+    let cluster = deployment.cluster;
     let own = cluster.tasks.iter().flatten().filter(|it| it.service.value == service);
     let listed = own.filter(|it| it.state <= TaskState::Running).filter_map(|it| it.node_index);
     // The tasks of a service that the deploy removes first are only in the running state.
-    let running = cluster
-        .running
-        .iter()
+    let running = deployment
+        .diff
+        .map(|it| it.running)
+        .into_iter()
         .filter(|it| it.is_whole)
         .filter_map(|it| it.services.get(service)?.tasks.as_ref());
     let up = running.flat_map(|it| &it.all).filter(|it| it.is_up());
