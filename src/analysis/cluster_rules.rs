@@ -132,7 +132,7 @@ fn drop_passing_waits(seat: &Seat, simulation: &Simulation, found: &mut Found) {
     found.listed_mut().retain(|it| !is_of_pending(it) || !is_placed(it));
 }
 
-/// What the rules of one stack read of a simulation.
+/// A simulation, as the rules of one stack see it.
 #[derive(Debug)]
 struct View<'a> {
     seat: &'a Seat,

@@ -39,7 +39,7 @@ impl<'a> Inventory<'a> {
         }
     }
 
-    /// What the rules know about the nodes of a stack.
+    /// Returns the facts about a stack's nodes that rules need.
     pub(super) fn nodes_of(self, stack: &Stack) -> Nodes {
         match self {
             Self::Live(cluster) | Self::Given(cluster) => {

@@ -91,10 +91,10 @@ pub(crate) fn sign(
     changes.chain(problems).chain(concerns).max().unwrap_or_default()
 }
 
-/// What the sign of a plan rests on besides the simulation.
+/// The facts besides the simulation that decide the sign of a plan.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PlanBasis {
-    /// The worst sign of the stacks by themselves.
+    /// The worst sign that a stack gets from its own findings and changes.
     pub stacks: DeploySign,
     /// Whether Docker refuses a stack, so that it is not in the plan.
     pub has_refused: bool,

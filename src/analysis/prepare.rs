@@ -38,7 +38,7 @@ pub(crate) struct Context<'a> {
     pub seat: Option<&'a Seat>,
     /// Whether the cluster of the request is the one that `seat` was made for.
     pub is_state_of_seat: bool,
-    /// What the repository shows about its nodes.
+    /// The signs of a second node in the repository.
     pub node_signs: NodeSigns,
     /// The tool that deploys.
     pub method: &'a Method,

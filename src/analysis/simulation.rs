@@ -23,7 +23,7 @@ pub(super) struct Part {
     pub is_whole: bool,
 }
 
-/// What is simulated.
+/// The stacks and the nodes of a simulation.
 struct Input {
     /// In the order of their deploys.
     parts: Vec<Part>,
@@ -35,7 +35,7 @@ struct Input {
     /// The networks of all stacks.
     networks: Specs,
     facts: SpecFacts,
-    /// What the settings of any stack require.
+    /// The `survive` and `min-available` settings of all stacks.
     policy: Policy,
     options: OnceLock<scheduler::Options>,
 }

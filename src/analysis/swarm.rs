@@ -19,7 +19,7 @@ use crate::stack::{Problem, Step};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::Specs;
 
-/// What a deploy brings to its swarm.
+/// The services and requirements that a deploy adds to its swarm.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Member {
     pub name: String,

@@ -105,7 +105,7 @@ pub(crate) struct StackDeploy {
     pub created_earlier: Arc<Created>,
     /// Its place among them, if they share an inventory.
     pub seat: Option<Seat>,
-    /// What the repository shows about its nodes.
+    /// The signs of a second node in the repository.
     pub node_signs: NodeSigns,
     /// Whether the user names its file, and nothing deploys it. Such stacks probably share a swarm.
     pub is_named: bool,
