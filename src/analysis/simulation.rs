@@ -184,7 +184,7 @@ impl Simulation {
         self.input.cluster.nodes.len().saturating_mul(services)
     }
 
-    /// What the specs of the stacks cannot say.
+    /// The facts about the services that their specs have no field for.
     pub(crate) fn facts(&self) -> &SpecFacts {
         &self.input.facts
     }

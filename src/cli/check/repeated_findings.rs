@@ -41,7 +41,7 @@ fn show_once_per_conflict(stacks: &mut [CheckedStack]) {
 }
 
 /// Returns the stacks in a conflict of the stack `own`, and the rest of its message, which is the same on
-/// each side. Returns `None` if the message names no other stack, by itself or as `STACK_SERVICE`.
+/// each side. Returns `None` if the message names neither another stack nor one of its services.
 fn sides<'n>(
     message: &str,
     own: &str,
