@@ -207,7 +207,7 @@ const tests = {
     const rows = await page.locator("[data-pending=shop_db] tr").evaluateAll((them) => them.map((row) => [...row.cells].map((it) => it.innerText.trim() + (it.className === "first" ? " (Swarm's)" : ""))));
     assert.deepEqual(rows[0], ["nodes", "ready", "resources", "constraints"]);
     assert.deepEqual(rows.find((it) => it[0] === "w2"), ["w2", "✓", "✗ has only 2 GiB of memory free (4 GiB needed) (Swarm's)", "✗ does not match node.labels.storage == ssd"]);
-    assert.match(await page.locator("#problems").innerText(), /docker node update --label-add storage=ssd w1/);
+    assert.match(await page.locator("#problems").innerText(), /docker node update --availability active w3/);
     await done();
   },
 
