@@ -11,6 +11,7 @@ use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Scope};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::found::Found;
+use crate::plan::AddressUsage;
 use crate::plan::diff::{Diff, Object};
 use crate::plan::{Plan, Policy, Survive};
 use crate::rule::{self, Deployment, Rule, Simulated, Subjects};
@@ -155,6 +156,10 @@ impl Simulated for View<'_> {
 
     fn plan(&self) -> Option<Plan<'_>> {
         self.simulation.excess().is_none().then(|| self.seat.rows(self.simulation.plan()))
+    }
+
+    fn addresses(&self) -> &AddressUsage {
+        self.seat.simulation().addresses()
     }
 
     fn order(&self) -> Option<OrderMatters> {

@@ -77,6 +77,28 @@ pub fn knows_tasks(cluster: &Cluster, running: &Running) -> bool {
         && (cluster.tasks.is_some() || running.services.is_empty() || !running.is_whole)
 }
 
+impl Prepared<'_> {
+    /// Returns the stack's rows in the plan of its swarm, if the swarm is known well enough.
+    pub(crate) fn plan(&self, sources: &Sources, request: PlanRequest) -> Option<Plan<'_>> {
+        let PlanRequest { assumptions, is_brief } = request;
+        let seat = self.seat(sources).filter(|_| self.refusal().is_none())?;
+        let simulation = seat.simulation();
+        let cluster = simulation.cluster();
+        if cluster.running.as_ref().is_some_and(|it| !knows_tasks(cluster, it))
+            || is_brief && simulation.size() > MAX_PLACED_IN_EDITOR
+            || simulation.excess().is_some()
+        {
+            return None;
+        }
+        let plan = if is_brief {
+            simulation.brief_plan()
+        } else {
+            simulation.plan_with(None, assumptions, &|_| {})
+        };
+        Some(seat.rows(plan))
+    }
+}
+
 /// The state of one deploy while it is judged.
 struct Trial<'a, 's> {
     prepared: &'a Prepared<'a>,
@@ -110,30 +132,12 @@ impl<'a> Trial<'a, '_> {
     }
 
     fn finish(self) -> Judgment<'a> {
-        let (diff, plan) = (self.prepared.diff(), self.plan());
+        let (diff, plan) = (
+            self.prepared.diff(),
+            self.scope.simulation.and_then(|it| self.prepared.plan(self.sources, it)),
+        );
         let report = self.report(diff.as_ref());
         Judgment::new(diff, plan, report)
-    }
-
-    /// Returns the stack's rows in the plan of its swarm, if they are wanted and the swarm is known well enough.
-    fn plan(&self) -> Option<Plan<'a>> {
-        let PlanRequest { assumptions, is_brief } = self.scope.simulation?;
-        let seat =
-            self.prepared.seat(self.sources).filter(|_| self.prepared.refusal().is_none())?;
-        let simulation = seat.simulation();
-        let cluster = simulation.cluster();
-        if cluster.running.as_ref().is_some_and(|it| !knows_tasks(cluster, it))
-            || is_brief && simulation.size() > MAX_PLACED_IN_EDITOR
-            || simulation.excess().is_some()
-        {
-            return None;
-        }
-        let plan = if is_brief {
-            simulation.brief_plan()
-        } else {
-            simulation.plan_with(None, assumptions, &|_| {})
-        };
-        Some(seat.rows(plan))
     }
 
     /// Runs the cluster rules and policies, drops uncertain and redundant findings, and applies the

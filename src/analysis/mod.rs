@@ -34,19 +34,17 @@ use std::sync::Arc;
 
 use crate::analysis::outcome::Report;
 use crate::cluster::{self, Cluster};
-use crate::deployers::{Flags, Method};
 use crate::diagnostic::Diagnostic;
 use crate::found::Unlisted;
 use crate::settings::Levels;
 use crate::source::{Files, SourceId, Sources};
 use crate::stack::environment::Environment;
+use crate::stack::neighborhood::Neighborhood;
 use crate::stack::neighbors::Neighbors;
-use crate::stack::nodes::NodeSigns;
 use crate::stack::{self, Input, Stack};
 use crate::suppression::Silenced;
 use crate::swarm::convert::Existing;
 use crate::swarm::spec::Specs;
-use crate::value::shared_paths::SharedPaths;
 
 /// The inputs for analyzing one stack.
 #[derive(Clone, Copy)]
@@ -124,28 +122,18 @@ pub fn analyze_among(
 
 /// Like [`analyze_among`] for several independent stacks, which is faster than one by one.
 pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<Analysis> {
-    let (method, shared_paths) = (&Method::default(), &SharedPaths::NONE);
-    let deploy = |Subject { sources, request, neighbors }: Subject<'a>| {
-        let (flags, contents) = (Flags::DOCKER, Contents::IfCompared);
-        (
-            sources,
-            Context {
-                request,
-                neighbors,
-                shared_paths,
-                method,
-                flags,
-                contents,
-                earlier: crate::swarm::facts::SpecFacts::NONE,
-                seat: None,
-                is_state_of_seat: false,
-                node_signs: NodeSigns::default(),
-                loaded: None,
-                is_export: false,
-            },
-        )
+    let subjects: Vec<_> = subjects.into_iter().collect();
+    let lists: Vec<_> = subjects.iter().map(|it| it.neighbors).collect();
+    let neighborhoods: Vec<_> = lists.iter().map(|it| Neighborhood::of(it)).collect();
+    let deploy = |(Subject { sources, request, .. }, neighbors): (Subject<'a>, _)| {
+        (sources, Context::plain(request, neighbors))
     };
-    findings_of(subjects.into_iter().map(deploy).collect())
+    let mut analyses = findings_of(subjects.into_iter().zip(&neighborhoods).map(deploy).collect());
+    for (Analysis { stack, .. }, neighbors) in analyses.iter_mut().zip(lists) {
+        stack.neighbors = Arc::clone(neighbors);
+        stack.surroundings.neighborhood.take();
+    }
+    analyses
 }
 
 /// Prepares and judges several deploys, and keeps only their stacks, specs and findings.

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 
 use crate::analysis::contents::Contents;
 use crate::analysis::inventory::Inventory;
@@ -17,7 +17,7 @@ use crate::plan::diff::{self, Circumstances, Diff};
 use crate::rules;
 use crate::rules::calls::{self, Calls};
 use crate::source::Sources;
-use crate::stack::neighbors::Neighbors;
+use crate::stack::neighborhood::Neighborhood;
 use crate::stack::nodes::NodeSigns;
 use crate::stack::{self, Stack, Step, Verdict, beside, exposure};
 use crate::swarm::facts::SpecFacts;
@@ -31,7 +31,7 @@ pub(crate) struct Context<'a> {
     /// The files, and the swarm before the deploy. `cluster.running` is what the deploy is compared with.
     pub request: Request<'a>,
     /// The other stacks of the swarm, as far as they are known.
-    pub neighbors: &'a Arc<Neighbors>,
+    pub neighbors: &'a Neighborhood,
     /// The directories that all nodes mount.
     pub shared_paths: &'a SharedPaths,
     /// The place of the stack among the others of its swarm, if there are any and the nodes are known.
@@ -155,15 +155,34 @@ fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context
         nodes: context.inventory().nodes_of(stack),
         shared_paths: context.shared_paths.clone(),
         built_images: Arc::clone(&context.method.built_images),
+        neighborhood: context.neighbors.clone().into(),
         ..beside::StackContext::read(stack, request.stack_name, request.disk)
     };
-    stack.neighbors = Arc::clone(context.neighbors);
     stack.beside.data_path_port =
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
     stack.exposures = exposure::find(stack, sources, request.disk);
 }
 
 impl<'a> Context<'a> {
+    /// A `docker stack deploy` without options.
+    pub(crate) fn plain(request: Request<'a>, neighbors: &'a Neighborhood) -> Self {
+        static DOCKER: LazyLock<(Method, SharedPaths)> = LazyLock::new(Default::default);
+        Self {
+            request,
+            neighbors,
+            shared_paths: &DOCKER.1,
+            method: &DOCKER.0,
+            flags: Flags::DOCKER,
+            contents: Contents::IfCompared,
+            earlier: SpecFacts::NONE,
+            seat: None,
+            is_state_of_seat: false,
+            node_signs: NodeSigns::default(),
+            loaded: None,
+            is_export: false,
+        }
+    }
+
     /// The nodes of the deploy.
     pub(crate) fn inventory(&self) -> Inventory<'a> {
         Inventory::new(self.request.cluster, self.node_signs)

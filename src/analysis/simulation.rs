@@ -21,6 +21,8 @@ pub(super) struct Part {
     pub member: Arc<Member>,
     /// Whether it includes the services whose unknown values decide how much room they take.
     pub is_whole: bool,
+    /// Whether its rows are read. Otherwise it only takes room, and its updates are not simulated.
+    pub is_shown: bool,
 }
 
 /// The stacks and the nodes of a simulation.
@@ -62,6 +64,7 @@ self_cell!(
 pub(crate) struct Simulation {
     input: Arc<Input>,
     schedule: OnceLock<OwnedSchedule>,
+    addresses: OnceLock<plan::AddressUsage>,
     brief: OnceLock<OwnedPlan>,
     full: OnceLock<OwnedPlan>,
 }
@@ -113,7 +116,13 @@ impl Simulation {
             policy,
             options: OnceLock::new(),
         });
-        Self { input, schedule: OnceLock::new(), brief: OnceLock::new(), full: OnceLock::new() }
+        Self {
+            input,
+            schedule: OnceLock::new(),
+            addresses: OnceLock::new(),
+            brief: OnceLock::new(),
+            full: OnceLock::new(),
+        }
     }
 
     /// The swarm without the services that the deploys remove first.
@@ -132,6 +141,11 @@ impl Simulation {
             })
         };
         self.schedule.get_or_init(schedule).borrow_dependent()
+    }
+
+    /// The addresses that the scheduled tasks use.
+    pub(super) fn addresses(&self) -> &plan::AddressUsage {
+        self.addresses.get_or_init(|| plan::AddressUsage::of(self.schedule()))
     }
 
     /// The placement, and the updates that the deploys themselves make.
@@ -199,7 +213,7 @@ impl Input {
     fn stacks(&self) -> Stacks<'_> {
         // If deploys add to one stack, the last one that has a service decides.
         let mut names = FxHashSet::default();
-        let stacks = self.parts.iter().rev().map(|Part { member, is_whole }| {
+        let stacks = self.parts.iter().rev().map(|Part { member, is_whole, .. }| {
             let services = member
                 .specs
                 .services
@@ -224,7 +238,10 @@ impl Input {
         assumptions: Assumptions,
         watch: &dyn Fn(Progress),
     ) -> Plan<'a> {
-        plan::full(&self.request(what_if, assumptions), &self.facts, &self.stacks(), watch)
+        let shown = self.parts.iter().filter(|it| it.is_shown);
+        let shown: FxHashSet<&str> = shown.flat_map(|it| it.member.names()).collect();
+        let (request, stacks) = (self.request(what_if, assumptions), self.stacks());
+        plan::full(&request, &self.facts, &stacks, &|name| shown.contains(name), watch)
     }
 }
 

@@ -83,7 +83,7 @@ impl Member {
     }
 
     /// The full names of its services.
-    fn names(&self) -> impl Iterator<Item = &str> {
+    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
         self.specs.services.values().map(|it| it.name.as_str())
     }
 }
@@ -104,6 +104,8 @@ pub(crate) struct Swarm {
     entries: Vec<Entry>,
     /// The swarm before the first deploy.
     before: Arc<Cluster>,
+    /// The index of the only stack that has a seat, if the others just take room.
+    focus: Option<usize>,
     /// The simulation of all stacks.
     whole: OnceLock<Simulation>,
     /// The simulation without what rests on a guess, if there is such a thing.
@@ -112,19 +114,30 @@ pub(crate) struct Swarm {
 
 impl Swarm {
     /// Takes the stacks in the order of their deploys.
-    pub(crate) fn new(mut entries: Vec<Entry>, before: Arc<Cluster>) -> Arc<Self> {
+    pub(crate) fn new(entries: Vec<Entry>, before: Arc<Cluster>) -> Arc<Self> {
+        Self::with_focus(entries, before, None)
+    }
+
+    fn with_focus(
+        mut entries: Vec<Entry>,
+        before: Arc<Cluster>,
+        focus: Option<usize>,
+    ) -> Arc<Self> {
         if let [only] = &mut entries[..] {
             only.is_weak = false;
         }
-        Arc::new(Self { entries, before, whole: OnceLock::new(), certain: OnceLock::new() })
+        Arc::new(Self { entries, before, focus, whole: OnceLock::new(), certain: OnceLock::new() })
     }
 
     fn simulate(&self, parts: impl Iterator<Item = (usize, bool)>) -> Simulation {
-        let parts: Vec<_> = parts.map(|(at, is_whole)| (&self.entries[at], is_whole)).collect();
-        let is_ordered = parts.iter().all(|it| it.0.run.is_some() && it.0.run == parts[0].0.run);
-        let parts = parts
-            .into_iter()
-            .map(|(it, is_whole)| Part { member: Arc::clone(&it.member), is_whole });
+        let parts: Vec<_> = parts.collect();
+        let run = |it: &(usize, bool)| &self.entries[it.0].run;
+        let is_ordered = parts.iter().all(|it| run(it).is_some() && run(it) == run(&parts[0]));
+        let parts = parts.into_iter().map(|(at, is_whole)| Part {
+            member: Arc::clone(&self.entries[at].member),
+            is_whole,
+            is_shown: self.focus.is_none_or(|it| it == at),
+        });
         Simulation::new(parts.collect(), is_ordered, &self.before)
     }
 
@@ -198,7 +211,10 @@ impl Seat {
                 let (mut entries, index) =
                     known.map_or_else(|| (alone(), 0), |it| (it.swarm.entries.clone(), it.index));
                 entries[index].member = Arc::new(member);
-                Self::new(&Swarm::new(entries, Arc::new(cluster.clone())), index)
+                Self::new(
+                    &Swarm::with_focus(entries, Arc::new(cluster.clone()), Some(index)),
+                    index,
+                )
             }
         }
     }

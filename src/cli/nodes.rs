@@ -124,7 +124,7 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
     // The inventory is the only source, so it has the first id.
     let source = SourceId::default();
     if let (Some(swarm), Some(cluster)) = (swarm, &ready.cluster) {
-        let (live, _) = swarm.cluster(&mut Sources::default());
+        let live = swarm.cluster(&mut Sources::default());
         ready.inventory.extend(drift(cluster, source, &live));
     }
     let mut found = ready.analyze(&mut sources).diagnostics;

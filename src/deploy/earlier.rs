@@ -182,7 +182,7 @@ impl StackDeploy {
             unknown: Unknown { variables: new.unknown.variables, ..self.unknown.clone() },
             levels: new.levels.clone(),
             nodes: new.nodes.clone(),
-            neighbors: Arc::clone(&new.neighbors),
+            neighbors: new.neighbors.clone(),
             seat: new.seat.clone(),
             node_signs: new.node_signs,
             created_earlier: Arc::clone(&new.created_earlier),

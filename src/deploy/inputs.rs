@@ -47,7 +47,7 @@ pub(crate) struct Inputs {
     /// The files that the stack names.
     pub disk: SharedFiles,
     /// The nodes and what runs on them, if known.
-    pub cluster: Option<Cluster>,
+    pub cluster: Option<Arc<Cluster>>,
     /// The mistakes in the inventory.
     pub inventory: Vec<cluster::Problem>,
     /// The networks, secrets and configs that exist when the deploy starts.
@@ -61,7 +61,13 @@ impl Inputs {
     pub(crate) fn with_cluster(&self, cluster: Cluster) -> Self {
         let existing = self.deploy.existing_in(Some(&cluster));
         let deploy = StackDeploy { seat: None, ..self.deploy.clone() };
-        Self { deploy, cluster: Some(cluster), inventory: Vec::new(), existing, ..self.clone() }
+        Self {
+            deploy,
+            cluster: Some(Arc::new(cluster)),
+            inventory: Vec::new(),
+            existing,
+            ..self.clone()
+        }
     }
 
     /// Returns a copy in which every variable that is not set here is unknown, for comparing with a
@@ -81,7 +87,7 @@ impl Inputs {
             levels: &self.deploy.levels,
             stack_name: &self.name,
             existing: &self.existing,
-            cluster: self.cluster.as_ref(),
+            cluster: self.cluster.as_deref(),
             inventory: &self.inventory,
         }
     }

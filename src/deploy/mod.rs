@@ -13,8 +13,10 @@ pub(crate) mod drift;
 pub(crate) mod earlier;
 mod error;
 pub(crate) mod export;
+pub(crate) mod footprint;
 mod inputs;
 pub(crate) mod lookups;
+mod memory;
 pub(crate) mod neighbors;
 mod not_checked;
 pub(crate) mod old_state;
@@ -29,6 +31,7 @@ pub(crate) mod variables;
 pub(crate) use digests::CHANGED_BY_HAND;
 pub(crate) use error::Error;
 pub(crate) use inputs::Inputs;
+pub(crate) use memory::Memory;
 pub(crate) use paths::{make_names_relative, relative};
 pub(crate) use read::{Texts, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use swarm::LiveSwarm;
@@ -37,8 +40,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use crate::analysis::swarm::Seat;
+use crate::deploy::footprint::Created;
 use crate::deploy::lookups::Lookups;
-use crate::deploy::neighbors::Created;
 use crate::deployers::{Flags, Method};
 use crate::disk;
 use crate::project::{
@@ -46,7 +49,7 @@ use crate::project::{
 };
 use crate::settings::Levels;
 use crate::stack::environment::Given;
-use crate::stack::neighbors::Neighbors;
+use crate::stack::neighborhood::Neighborhood;
 use crate::stack::nodes::NodeSigns;
 use crate::stack::unknown::Unknown;
 use crate::value::shared_paths::SharedPaths;
@@ -100,7 +103,7 @@ pub(crate) struct StackDeploy {
     /// The directories that all nodes mount. Reading the deploy adds those of the inventory.
     pub shared_paths: SharedPaths,
     /// The other stacks of the swarm, as far as they are known.
-    pub neighbors: Arc<Neighbors>,
+    pub neighbors: Neighborhood,
     /// What the deploys of those stacks create before this one runs.
     pub created_earlier: Arc<Created>,
     /// Its place among them, if they share an inventory.

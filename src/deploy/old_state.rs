@@ -52,7 +52,8 @@ impl OldStack {
         self.findings.get_or_init(|| {
             let Some(inputs) = &self.inputs else { return Vec::new() };
             // The new side always has a cluster, so the same rules must run here.
-            let cluster = Cluster { running: None, ..inputs.cluster.clone().unwrap_or_default() };
+            let cluster =
+                Cluster { running: None, ..inputs.cluster.as_deref().cloned().unwrap_or_default() };
             let deploy = (&mut inputs.sources.clone(), inputs.context_on(&cluster));
             let findings = analysis::findings_of(vec![deploy]).into_iter();
             findings.flat_map(|it| it.diagnostics).map(|it| Identity::of(&it)).collect()
@@ -119,7 +120,7 @@ impl OldState {
     /// The swarm before a deploy: the nodes, if they are known, with the tasks that run on them.
     pub(super) fn on(&self, inputs: &Inputs) -> &Cluster {
         self.swarm.get_or_init(|| {
-            let mut cluster = inputs.cluster.clone().unwrap_or_default();
+            let mut cluster = inputs.cluster.as_deref().cloned().unwrap_or_default();
             if let Some(stack) = self.stack.as_ref().filter(|_| inputs.cluster.is_some()) {
                 cluster = swarm::before_deploy(&stack.specs, inputs.deploy.seat.as_ref(), cluster);
             }

@@ -4,8 +4,9 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use crate::cluster::Cluster;
 use crate::cluster::inventory::read_with_shared_paths;
-use crate::cluster::{self, Cluster};
+use crate::deploy::memory::{Memory, ParsedNodes};
 use crate::deploy::{Error, Inputs, StackDeploy, variables};
 use crate::disk::decode::decode;
 use crate::disk::{self, Disk};
@@ -14,6 +15,7 @@ use crate::secrecy::redact;
 use crate::source::{Files, SourceId, Sources};
 use crate::stack::environment::Environment;
 use crate::swarm::convert::Existing;
+use crate::value::shared_paths::SharedPaths;
 
 /// A source of files that threads can share.
 pub(crate) type Texts = Arc<dyn Files + Send + Sync>;
@@ -30,6 +32,7 @@ pub(crate) struct Workspace {
     /// In an editor, the directory of documents that have never been saved. An editor also skips
     /// unreadable files instead of failing, and does not see the variables of the deploy.
     pub editor: Option<PathBuf>,
+    pub memory: Arc<Memory>,
 }
 
 impl Workspace {
@@ -37,7 +40,13 @@ impl Workspace {
     pub(crate) fn disk() -> Self {
         let files: Texts = Arc::new(Disk);
         let inventories = Arc::clone(&files);
-        Self { files, inventories, variables: variables::of_process(), editor: None }
+        Self {
+            files,
+            inventories,
+            variables: variables::of_process(),
+            editor: None,
+            memory: Arc::default(),
+        }
     }
 
     /// Returns a workspace that reads the stack's files from another source, such as a revision.
@@ -118,9 +127,11 @@ impl StackDeploy {
                 if is_stdin(path) { "<stdin>".to_owned() } else { path.display().to_string() };
             files.push(sources.add(name, text));
         }
-        let (cluster, inventory) = self.read_nodes(workspace, &mut sources)?.unzip();
-        let existing = self.existing_in(cluster.as_ref());
-        let release = self.levels.docker(cluster.as_ref());
+        let nodes = self.read_nodes(workspace, &mut sources)?;
+        let (cluster, inventory) =
+            nodes.map(|it| (Arc::clone(&it.cluster), it.problems.clone())).unzip();
+        let existing = self.existing_in(cluster.as_deref());
+        let release = self.levels.docker(cluster.as_deref());
         redact::add_stack(&name, &environment, &sources);
         let inputs = Inputs {
             sources,
@@ -143,16 +154,32 @@ impl StackDeploy {
         &mut self,
         workspace: &Workspace,
         sources: &mut Sources,
-    ) -> Result<Option<(Cluster, Vec<cluster::Problem>)>, Error> {
+    ) -> Result<Option<Arc<ParsedNodes>>, Error> {
         if let Some(swarm) = self.live.clone() {
             self.read_shared_paths(workspace);
-            return Ok(Some(swarm.cluster(sources)));
+            return Ok(Some(swarm.nodes(sources)));
         }
         let Some(path) = &self.nodes else { return Ok(None) };
-        Ok(workspace.text(path, &*workspace.inventories)?.map(|text| {
-            let source = sources.add(path.display().to_string(), text);
-            read_with_shared_paths(source, &sources.get(source).text, &mut self.shared_paths)
-        }))
+        let Some(text) = workspace.text(path, &*workspace.inventories)? else { return Ok(None) };
+        let source = sources.add(path.display().to_string(), text);
+        Ok(Some(self.parse_nodes(source, &sources.get(source).text, workspace)))
+    }
+
+    /// Parses the text of the inventory, and keeps its `shared-paths`.
+    fn parse_nodes(
+        &mut self,
+        source: SourceId,
+        text: &str,
+        workspace: &Workspace,
+    ) -> Arc<ParsedNodes> {
+        let name = self.nodes.as_ref().map(|it| it.to_string_lossy()).unwrap_or_default();
+        let nodes = workspace.memory.nodes((&name, source), text, || {
+            let mut shared_paths = SharedPaths::default();
+            let (cluster, problems) = read_with_shared_paths(source, text, &mut shared_paths);
+            ParsedNodes { cluster: Arc::new(cluster), problems, shared_paths }
+        });
+        self.shared_paths.extend(&nodes.shared_paths);
+        nodes
     }
 
     /// Keeps the `shared-paths` of the inventory, before a swarm or a snapshot replaces it. Docker does
@@ -161,7 +188,7 @@ impl StackDeploy {
         // A stream can be read only once.
         let file = self.nodes.as_ref().filter(|it| !is_stdin(it) && !disk::is_handed_over(it));
         if let Some(Ok(text)) = file.map(|it| read_from(it, &*workspace.inventories)) {
-            read_with_shared_paths(SourceId::default(), &text, &mut self.shared_paths);
+            self.parse_nodes(SourceId::default(), &text, workspace);
         }
     }
 }

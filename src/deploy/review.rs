@@ -2,6 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::analysis::Context;
 use crate::analysis::contents::running;
 use crate::analysis::{self, Judgment, Request};
 use crate::cluster::running::Running;
@@ -167,8 +168,10 @@ fn findings_in_export(state: Running, inputs: &Inputs) -> Vec<Identity> {
         inventory: &[],
         ..inputs.request()
     };
-    let analysis = analysis::analyze_among(&mut sources, &request, &inputs.deploy.neighbors);
-    let findings = analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning);
+    let context = Context::plain(request, &inputs.deploy.neighbors);
+    let analyses = analysis::findings_of(vec![(&mut sources, context)]).into_iter();
+    let findings = analyses.flat_map(|it| it.diagnostics);
+    let findings = findings.filter(|it| it.severity >= Severity::Warning);
     findings.map(|it| Identity::of(&it)).collect()
 }
 

@@ -1,12 +1,16 @@
 //! A running swarm that replaces the inventory. It is read once and shared by all stacks.
 
+use std::sync::Arc;
+
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
-use crate::cluster::{Cluster, Problem, Service, export, inventory};
-use crate::source::{Named, Sources};
+use crate::cluster::{Cluster, Service, export, inventory};
+use crate::deploy::memory::{Memory, ParsedNodes};
+use crate::source::{Named, SourceId, Sources};
+use crate::value::shared_paths::SharedPaths;
 
 /// The state of a running swarm.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub(crate) struct LiveSwarm {
     /// The address of the manager.
     name: String,
@@ -16,6 +20,7 @@ pub(crate) struct LiveSwarm {
     services: Vec<Named<Service>>,
     /// The state that a deploy is compared with, unless the text has it.
     running: Option<Box<Running>>,
+    parsed: Memory,
 }
 
 impl LiveSwarm {
@@ -26,6 +31,7 @@ impl LiveSwarm {
             text: export::inventory(&cluster, source),
             services: cluster.services.unwrap_or_default(),
             running: cluster.running,
+            parsed: Memory::default(),
         }
     }
 
@@ -33,12 +39,27 @@ impl LiveSwarm {
     pub(crate) fn as_snapshot(snapshot: &Snapshot) -> Self {
         // A snapshot holds JSON values, which always serialize.
         let text = serde_json::to_string(snapshot).unwrap_or_default();
-        Self { name: snapshot.source.clone(), text, services: Vec::new(), running: None }
+        Self {
+            name: snapshot.source.clone(),
+            text,
+            services: Vec::new(),
+            running: None,
+            parsed: Memory::default(),
+        }
     }
 
-    /// The swarm as a cluster, and the problems of its description. Adds its text to the sources.
-    pub(crate) fn cluster(&self, sources: &mut Sources) -> (Cluster, Vec<Problem>) {
+    /// The swarm as a cluster. Adds its text to the sources.
+    pub(crate) fn cluster(&self, sources: &mut Sources) -> Arc<Cluster> {
+        Arc::clone(&self.nodes(sources).cluster)
+    }
+
+    /// Like [`Self::cluster`], with the problems of its description.
+    pub(super) fn nodes(&self, sources: &mut Sources) -> Arc<ParsedNodes> {
         let source = sources.add(&self.name, self.text.as_str());
+        self.parsed.nodes(("", source), "", || self.parse(source))
+    }
+
+    fn parse(&self, source: SourceId) -> ParsedNodes {
         let (mut cluster, problems) = inventory::read(source, &self.text);
         for service in cluster.services.iter_mut().flatten() {
             let found = self.services.iter().find(|it| it.name.value == service.name.value);
@@ -49,6 +70,6 @@ impl LiveSwarm {
         if self.running.is_some() {
             cluster.running.clone_from(&self.running);
         }
-        (cluster, problems)
+        ParsedNodes { cluster: Arc::new(cluster), problems, shared_paths: SharedPaths::default() }
     }
 }

@@ -19,9 +19,9 @@ impl StackDeploy {
     }
 
     /// Returns the entry of the stack in a swarm. `strongest` is the strongest evidence of the repository.
-    pub(crate) fn entry(&self, member: Member, strongest: Evidence) -> Entry {
+    pub(crate) fn entry(&self, member: impl Into<Arc<Member>>, strongest: Evidence) -> Entry {
         let run = self.routes.first().filter(|_| self.script().is_some()).map(|it| it.run.clone());
-        Entry { member: Arc::new(member), is_weak: self.evidence < strongest, run }
+        Entry { member: member.into(), is_weak: self.evidence < strongest, run }
     }
 
     /// Returns what the deploy brings to a swarm, or `None` if its files cannot be read.
@@ -35,9 +35,11 @@ impl StackDeploy {
 }
 
 /// Returns the seats of the deploys of one swarm that has an inventory. Each deploy comes with whether the
-/// user has chosen it. A running swarm shows what the others do, so they get no seat there.
+/// user has chosen it. A running swarm shows what the others do, so they get no seat there. `known` takes the
+/// index of a deploy, and returns what it brings if its files need not be read for that.
 pub(super) fn seats(
     deploys: &[(&StackDeploy, bool)],
+    known: &(dyn Fn(usize) -> Option<Arc<Member>> + Sync),
     strongest: Evidence,
     workspace: &Workspace,
 ) -> Vec<Option<Seat>> {
@@ -53,13 +55,16 @@ pub(super) fn seats(
         ..StackDeploy::default()
     };
     let Ok(mut inputs) = nodes.read_from(workspace) else { return seats };
-    let Some(cluster) = inputs.cluster.take().map(Arc::new) else { return seats };
+    let Some(cluster) = inputs.cluster.take() else { return seats };
     let is_live = match Inventory::new(Some(&cluster), first.node_signs) {
         Inventory::Assumed(_) => return seats,
         inventory => matches!(inventory, Inventory::Live(_)),
     };
     let seated: Vec<usize> = (0..deploys.len()).filter(|at| deploys[*at].1 || !is_live).collect();
     let entries = in_parallel(seated.clone(), |at| {
+        if let Some(member) = known(at) {
+            return deploys[at].0.entry(member, strongest);
+        }
         let mut deploy = deploys[at].0.clone();
         deploy.shared_paths.clone_from(&inputs.deploy.shared_paths);
         if first.live.is_some() {

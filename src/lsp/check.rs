@@ -41,7 +41,7 @@ const MAX_SYNCHRONOUS_PLACEMENTS: usize = 60;
 
 /// The maximum number of stacks in a repository for checks across stacks. With more, they would be
 /// too slow while the user types.
-pub(super) const MAX_NEIGHBORS: usize = 50;
+pub(super) const MAX_NEIGHBORS: usize = 250;
 
 /// Checks a stack. Files that cannot be read are skipped.
 pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Overlay) -> Snapshot {

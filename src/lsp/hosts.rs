@@ -11,6 +11,7 @@ use crate::lsp::project::Job;
 use crate::lsp::server::Server;
 use crate::rules::calls::{Call, NameKind, ServiceId};
 use crate::source::Span;
+use crate::stack::neighborhood::StackName;
 
 /// A host in a file, as one service uses it. Several services can share one through an anchor or a file.
 #[derive(Clone, Debug)]
@@ -100,8 +101,8 @@ impl Stacks {
 }
 
 fn is_neighbor(deploy: &StackDeploy, other: &StackDeploy) -> bool {
-    let name = other.stack_name();
-    !deploy.is_apart_from(other) && deploy.neighbors.0.iter().any(|it| it.stack.name == name)
+    let name = StackName(other.stack_name());
+    !deploy.is_apart_from(other) && deploy.neighbors.stacks(name).next().is_some()
 }
 
 fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<Host> {

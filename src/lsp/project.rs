@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use crate::deploy::Memory;
 use crate::deploy::{StackDeploy, Texts, Workspace};
 use crate::disk;
 use crate::disk::discover::{self, Kind};
@@ -68,6 +69,8 @@ pub(super) struct Projects {
     /// The projects discovered so far, by root directory.
     cache: Arc<Mutex<BTreeMap<PathBuf, CachedProject>>>,
     inventories: Arc<Mutex<Inventories>>,
+    /// The inventories and the neighboring stacks that earlier checks have parsed.
+    memory: Arc<Memory>,
 }
 
 /// A project and the time that its discovery took.
@@ -284,6 +287,7 @@ impl Projects {
             files,
             variables: variables.clone(),
             editor: Some(self.folder.clone()),
+            memory: Arc::clone(&self.memory),
         }
     }
 }

@@ -9,8 +9,12 @@ use crate::output::mask::veil;
 use crate::output::text::few;
 use crate::output::{Checked, place};
 use crate::plural::plural;
+use crate::rules::calls::incoming;
 use crate::rules::calls::{self, Balancing, Call, Calls, Resolution, ServiceId};
+use crate::rules::reach::Proxy;
+use crate::source::Named;
 use crate::source::Sources;
+use crate::stack::neighbors::Neighbors;
 use crate::stack::{Service, Stack};
 
 /// Who calls whom, with the services by their names in the swarm.
@@ -100,43 +104,46 @@ impl Connections {
     /// Collects the calls and routes of a stack, and those of other stacks that lead to it. The stacks
     /// for which `has_own_table` holds are left to [`Self::extend`].
     pub(crate) fn of(own: CallingStack, has_own_table: impl Fn(&str) -> bool) -> Self {
-        let neighbors = || own.stack.neighbors.0.iter().map(|it| &it.stack);
         let mut calls: Vec<ShownCall> =
             own.calls.connections().map(|it| ShownCall::of(it, Some(own.line(it)))).collect();
-        if neighbors().any(|it| !has_own_table(&it.name)) {
-            let others = calls::of_neighbors(own.stack).into_iter().filter(|it| {
+        let incoming = own.stack.services.iter().flat_map(|it| incoming::to_service(own.stack, it));
+        let incoming: Vec<Call> = incoming
+            .filter(|it| {
                 !has_own_table(&it.caller.stack) && targets(it).any(|it| it.stack == own.name)
-            });
-            calls.extend(others.map(|it| ShownCall::of(&it, None)));
-        }
-        let services = own.stack.services.iter().map(|it| (own.name, it));
-        let others = neighbors()
-            .flat_map(|stack| stack.services.iter().map(|it| (stack.name.as_str(), &it.service)));
-        let all: Vec<(&str, String, &Service)> = (services.chain(others))
-            .map(|(stack, it)| {
-                (
-                    stack,
-                    ServiceId { stack: stack.to_owned(), service: it.name.value.clone() }
-                        .full_name(),
-                    &it.value,
-                )
             })
             .collect();
-        let proxies: Vec<_> = all.iter().filter(|it| is_traefik(it.2)).collect();
+        calls.extend(incoming.iter().map(|it| ShownCall::of(it, None)));
+        let full_name = |stack: &str, service: &Named<Service>| {
+            ServiceId { stack: stack.to_owned(), service: service.name.value.clone() }.full_name()
+        };
+        let mut all: Vec<_> =
+            own.stack.services.iter().map(|it| (full_name(own.name, it), it)).collect();
+        let neighbors = own.stack.neighborhood();
+        let mut proxies: Vec<_> =
+            all.iter().filter(|it| is_traefik(it.1)).map(|it| it.0.clone()).collect();
+        let has_proxy = !proxies.is_empty();
+        let others = neighbors.services(Proxy::Traefik).take(2);
+        proxies.extend(others.map(|it| full_name(&it.stack.name, &it.service.service)));
         let proxy = proxies.first().filter(|_| proxies.len() == 1);
-        let has_proxy = proxy.is_some_and(|it| it.0 == own.name);
-        let callers: BTreeSet<&str> = calls.iter().map(|it| it.caller.as_str()).collect();
+        // The proxy of this stack routes to all others.
+        let routed =
+            if has_proxy && proxy.is_some() { neighbors.all() } else { Neighbors::default() };
+        for stack in routed.0.iter().map(|it| &it.stack).filter(|it| !has_own_table(&it.name)) {
+            all.extend(
+                stack.services.iter().map(|it| (full_name(&stack.name, &it.service), &it.service)),
+            );
+        }
+        let callers: BTreeSet<&ServiceId> = incoming.iter().map(|it| &it.caller).collect();
+        let callers = callers.into_iter().filter(|_| routed.0.is_empty());
+        all.extend(callers.filter_map(|it| Some((it.full_name(), it.find(own.stack)?))));
         let mut routes = Vec::new();
-        for (stack, name, service) in &all {
-            let is_related = has_proxy || callers.contains(name.as_str());
-            if *stack == own.name || (is_related && !has_own_table(stack)) {
-                routes.extend(calls::routes(service).into_iter().map(|it| ShownRoute {
-                    host: it.host,
-                    path: it.path,
-                    service: name.clone(),
-                    proxy: proxy.map(|it| it.1.clone()),
-                }));
-            }
+        for (name, service) in &all {
+            routes.extend(calls::routes(service).into_iter().map(|it| ShownRoute {
+                host: it.host,
+                path: it.path,
+                service: name.clone(),
+                proxy: proxy.cloned(),
+            }));
         }
         let mut connections = Self::default();
         connections.extend(Self { calls, routes }.masked(own.hidden));

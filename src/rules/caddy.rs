@@ -1,7 +1,6 @@
 //! The labels of `caddy-docker-proxy`.
 
-use crate::rules::reach::Peer;
-use crate::rules::services::program;
+use crate::rules::reach::{Peer, Proxy};
 use crate::stack::Stack;
 
 /// Whether the name of a label is `caddy` or `caddy_NUMBER`, or is below one of them. The text can
@@ -14,5 +13,5 @@ pub(super) fn is_label(text: &str) -> bool {
 
 /// The services that run `caddy-docker-proxy`, in this stack or else in another one.
 pub(super) fn proxies(stack: &Stack) -> Vec<Peer<'_>> {
-    Peer::find(stack, &|service| program(service) == Some("caddy-docker-proxy"))
+    Peer::find(stack, Proxy::Caddy)
 }

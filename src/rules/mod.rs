@@ -66,7 +66,7 @@ mod mounts;
 mod node_agent;
 mod nodes;
 mod part;
-mod reach;
+pub(crate) mod reach;
 mod refusals;
 mod routing;
 mod services;

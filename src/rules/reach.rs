@@ -1,9 +1,13 @@
 //! Which networks a reverse proxy shares with a service, also if the proxy is in another stack.
 
+use crate::image::repository;
 use crate::rules::calls::networks::{SwarmName, has_key, swarm_name};
 use crate::rules::services::{has_unknown_network, networks};
+use crate::rules::services::{image, program};
+use crate::rules::traefik::is_traefik;
 use crate::source::Named;
-use crate::stack::neighbors::NeighborService;
+use crate::stack::neighborhood::Key;
+use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::stack::{Service, Stack};
 
 /// Whether the network with this key can have `name` in the swarm, under any name of the stack.
@@ -15,6 +19,44 @@ pub(super) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
     }
 }
 
+/// A proxy that reads its routes from other services.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Proxy {
+    Traefik,
+    /// `caddy-docker-proxy`.
+    Caddy,
+    /// `nginx-proxy`.
+    Nginx,
+}
+
+const NGINX_PROXY_IMAGES: &[&str] =
+    &["ghcr.io/nginx-proxy/nginx-proxy", "jwilder/nginx-proxy", "nginxproxy/nginx-proxy"];
+
+impl Proxy {
+    pub(crate) fn runs_in(self, service: &Service) -> bool {
+        match self {
+            Self::Traefik => is_traefik(service),
+            Self::Caddy => program(service) == Some("caddy-docker-proxy"),
+            Self::Nginx => {
+                image(service).is_some_and(|it| NGINX_PROXY_IMAGES.contains(&repository(it)))
+            }
+        }
+    }
+
+    /// Returns the proxies of this kind in a stack, followed by those in the other stacks.
+    pub(crate) fn around(self, stack: &Stack) -> Vec<&Named<Service>> {
+        let others = stack.neighborhood().services(self).map(|it| &it.service.service);
+        stack.services.iter().filter(|it| self.runs_in(it)).chain(others).collect()
+    }
+}
+
+impl Key for Proxy {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        let all = [Self::Traefik, Self::Caddy, Self::Nginx].into_iter();
+        all.filter(|proxy| proxy.runs_in(&it.service)).collect()
+    }
+}
+
 /// A service of this stack or of another stack in the swarm.
 #[derive(Clone, Copy)]
 pub(super) enum Peer<'a> {
@@ -23,13 +65,14 @@ pub(super) enum Peer<'a> {
 }
 
 impl<'a> Peer<'a> {
-    /// Returns the matching services of this stack or, if it has none, those of the other stacks.
-    pub(super) fn find(stack: &'a Stack, matches: &dyn Fn(&Service) -> bool) -> Vec<Self> {
-        let own: Vec<_> = stack.services.iter().filter(|it| matches(it)).map(Self::Own).collect();
+    /// Returns the proxies of a kind in this stack or, if it has none, those in the other stacks.
+    pub(super) fn find(stack: &'a Stack, proxy: Proxy) -> Vec<Self> {
+        let own = stack.services.iter().filter(|it| proxy.runs_in(it));
+        let own: Vec<_> = own.map(Self::Own).collect();
         if !own.is_empty() {
             return own;
         }
-        stack.neighbors.services().filter(|it| matches(&it.service)).map(Self::Neighbor).collect()
+        stack.neighborhood().services(proxy).map(|it| Self::Neighbor(it.service)).collect()
     }
 
     pub(super) fn service(self) -> &'a Named<Service> {

@@ -4,7 +4,7 @@ pub(super) use crate::rules::calls::routes::{is_true, labels, of_service, router
 
 use crate::image;
 use crate::rules::calls::routes::PREFIX;
-use crate::rules::reach::Peer;
+use crate::rules::reach::{Peer, Proxy};
 use crate::rules::services::{command_line, image};
 use crate::source::Named;
 use crate::stack::field::{Field, could_be_anything, could_start_with};
@@ -63,17 +63,12 @@ pub(super) struct Reads<'a> {
 
 /// Returns each Traefik service of the stack, with the kinds of labels that it reads.
 pub(super) fn readers(stack: &Stack) -> impl Iterator<Item = (&Service, Reads<'_>)> {
-    proxies(&mut stack.services.iter().map(|it| &it.value)).into_iter()
-}
-
-fn proxies<'a>(services: &mut dyn Iterator<Item = &'a Service>) -> Vec<(&'a Service, Reads<'a>)> {
-    services.filter(|it| is_traefik(it)).map(|it| (it, reads(it))).collect()
+    stack.services.iter().filter(|it| is_traefik(it)).map(|it| (&it.value, reads(it)))
 }
 
 /// Like [`readers`], but includes the other stacks in the swarm.
 pub(super) fn readers_around(stack: &Stack) -> impl Iterator<Item = (&Service, Reads<'_>)> {
-    let others = stack.neighbors.services().map(|it| &it.service.value);
-    proxies(&mut stack.services.iter().map(|it| &it.value).chain(others)).into_iter()
+    Proxy::Traefik.around(stack).into_iter().map(|it| (&it.value, reads(it)))
 }
 
 /// Returns the Traefik service in the swarm that `is_meant` selects, or `None` unless there is
@@ -228,7 +223,7 @@ pub(super) fn provider_option<'a>(proxy: &'a Service, name: &str) -> Option<(&'a
 /// Returns the Traefik services that read the labels of services: those of this stack or, if it has
 /// none, those of the other stacks.
 pub(super) fn swarm_proxies(stack: &Stack) -> Vec<Peer<'_>> {
-    let mut proxies = Peer::find(stack, &is_traefik);
+    let mut proxies = Peer::find(stack, Proxy::Traefik);
     // The settings of a Traefik with a configuration file are not known.
     if proxies.iter().any(|it| has_settings_elsewhere(it.service())) {
         proxies.clear();

@@ -100,10 +100,10 @@ pub(crate) fn listed<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
 /// Formats up to three names for a sentence and counts the rest, as in "`a`, `b`, `c` and 2 more".
 pub(super) fn together<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     const MOST: usize = 3;
-    let mut names: Vec<_> = names.into_iter().map(code).collect();
-    let more = names.len().saturating_sub(MOST);
+    let mut rest = names.into_iter();
+    let mut names: Vec<_> = rest.by_ref().take(MOST).map(code).collect();
+    let more = rest.count();
     let last = if more == 0 { names.pop().unwrap_or_default() } else { format!("{more} more") };
-    names.truncate(MOST);
     if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
 }
 

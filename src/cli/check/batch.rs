@@ -8,7 +8,7 @@ use std::sync::Mutex;
 use crate::analysis::{self, Analysis, Context};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::error::Error;
-use crate::deploy::neighbors::Loaded;
+use crate::deploy::footprint::Loaded;
 use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::hidden::Clues;
 use crate::source::Sources;
@@ -66,11 +66,14 @@ fn load(
 ) -> (Vec<LoadedStack>, Vec<Error>) {
     let (mut loaded, mut errors) = (Vec::new(), Vec::new());
     for (deploy, earlier) in deploys {
+        if let Some(Loaded { inputs, sources, stack, .. }) = earlier {
+            loaded.push(LoadedStack { sources, inputs, parsed: Mutex::new(Some(stack)) });
+            continue;
+        }
         match deploy.read_from(workspace) {
             Ok(mut inputs) => {
-                let (sources, parsed) = earlier.unzip();
-                let sources = sources.unwrap_or(std::mem::take(&mut inputs.sources));
-                loaded.push(LoadedStack { sources, inputs, parsed: Mutex::new(parsed) });
+                let sources = std::mem::take(&mut inputs.sources);
+                loaded.push(LoadedStack { sources, inputs, parsed: Mutex::default() });
             }
             Err(error) => errors.push(error.into()),
         }

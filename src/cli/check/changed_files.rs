@@ -39,6 +39,10 @@ pub(super) fn affects_stack(
 /// Returns the absolute paths of the config, secret and env files that the stack refers to.
 fn referenced_files(deploy: &StackDeploy) -> Result<BTreeSet<PathBuf>, Error> {
     let mut inputs = deploy.without_nodes().read()?;
+    // Most stacks name no file, and need not be parsed.
+    if !inputs.files.iter().any(|it| inputs.sources.get(*it).text.contains("file")) {
+        return Ok(BTreeSet::new());
+    }
     let stack = inputs.load();
     let mut files = inputs.object_files(&stack);
     files.extend(inputs.service_env_files(&stack));

@@ -31,6 +31,7 @@ use crate::cli::live;
 use crate::cli::outcome::Outcome;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
+use crate::deploy::footprint::Loaded;
 use crate::deploy::lookups;
 use crate::deploy::{self, StackDeploy, Workspace, neighbors};
 use crate::diagnostic::{Diagnostic, Severity};
@@ -129,7 +130,7 @@ pub(super) fn run(
 /// Checks or fixes every stack, and prints the errors of those that cannot be read or written.
 /// Returns the results and whether there was such an error.
 fn check_all(
-    deploys: Vec<(StackDeploy, Option<neighbors::Loaded>)>,
+    deploys: Vec<(StackDeploy, Option<Loaded>)>,
     workspace: &Workspace,
     args: &Arguments,
     fixer: Option<&mut Fixer>,

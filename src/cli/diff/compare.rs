@@ -17,8 +17,9 @@ use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::disk::Disk;
 use crate::disk::{Recorded, shown};
-use crate::output::views::compare::{self, Options};
+use crate::output::views::compare::{self, Options, Unchanged};
 use crate::output::{Review, Reviewed};
 use crate::stack::Stack;
 
@@ -51,9 +52,13 @@ pub(super) fn compare<T>(
     global: &Global,
     show: &mut dyn FnMut(&Reviewed) -> Result<T, Error>,
 ) -> Result<Compared<T>, Error> {
-    let Pair { old, new: Some(new) } = pair else { return Ok(Compared::Same) };
-    let files = Arc::new(Recorded::default());
-    let inputs = new.read_from(&Workspace::disk().with_files(files.clone()))?;
+    let Pair { old, new: Some(new), loaded } = pair else { return Ok(Compared::Same) };
+    let (inputs, files, parsed) = if let Some(loaded) = loaded {
+        (loaded.inputs, loaded.files, Some((loaded.sources, loaded.stack)))
+    } else {
+        let files = Arc::new(Recorded::of(Arc::new(Disk)));
+        (new.read_from(&Workspace::disk().with_files(files.clone()))?, files, None)
+    };
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
     }
@@ -83,8 +88,12 @@ pub(super) fn compare<T>(
         };
         let is_shown = if_same != IfSame::Count;
         let options = Options { simulation: simulation.filter(|_| is_shown), ..options };
-        let shown = |it: &Reviewed| if is_shown { show(it) } else { Ok(Compared::Same) };
-        match compare::unchanged(&inputs, name, ask, is_shown, options, shown) {
+        let has_line = |it: &Reviewed| !(args.changed || it.review.concerns.is_empty());
+        let shown =
+            |it: &Reviewed| if is_shown || has_line(it) { show(it) } else { Ok(Compared::Same) };
+        let is_brief = !is_shown && (args.changed || !global.verbose && args.show.is_empty());
+        let how = Unchanged { old_name: name, parsed, with_calls: is_shown, is_brief };
+        match compare::unchanged(&inputs, how, ask, options, shown) {
             Some(compared) => return compared,
             None if args.changed && answer.get() == Some(&true) => return Ok(Compared::Same),
             None => {}

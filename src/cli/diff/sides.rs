@@ -11,6 +11,7 @@ use crate::cli::{choose, live};
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
 use crate::deploy::earlier::EarlierProject;
+use crate::deploy::footprint::Loaded;
 use crate::deploy::lookups;
 use crate::deploy::{self, LiveSwarm, StackDeploy, Texts, Workspace, neighbors};
 use crate::disk::shown;
@@ -20,6 +21,8 @@ pub(super) struct Pair {
     pub old: Old,
     /// `None` if the stack is gone.
     pub new: Option<StackDeploy>,
+    /// The new side, if it has been loaded for its neighbors.
+    pub loaded: Option<Box<Loaded>>,
 }
 
 /// The source of the old side.
@@ -63,14 +66,20 @@ pub(super) fn sides(
     args.rules.apply(&mut deploys)?;
     lookups::enable(&mut deploys, args.deploy.images, None, global.quiet);
     if let Some(path) = old_file {
-        let pair = Pair { old: Old::File(path.to_owned()), new: deploys.pop() };
+        let pair = Pair { old: Old::File(path.to_owned()), new: deploys.pop(), loaded: None };
         return Ok(Sides { pairs: vec![pair], one: true });
     }
     let others = projects.others(&deploys, args.stack.nodes.as_ref());
     let is_named = !(words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none());
     if let Some(revision) = &args.git {
-        neighbors::introduce(&mut deploys, &others, &Workspace::disk());
-        let pairs = at_revision(revision, deploys, is_named, args, projects)?;
+        let loaded = neighbors::introduce(&mut deploys, &others, &Workspace::disk());
+        let mut pairs = at_revision(revision, deploys, is_named, args, projects)?;
+        for (at, loaded) in loaded {
+            // A stack can have got its name from the revision.
+            if pairs[at].new.as_ref().is_some_and(|it| it.name == loaded.inputs.deploy.name) {
+                pairs[at].loaded = Some(Box::new(loaded));
+            }
+        }
         if pairs.is_empty() {
             return Err(choose::none(&args.stack));
         }
@@ -87,7 +96,7 @@ pub(super) fn sides(
     neighbors::introduce(&mut deploys, &others, &Workspace::disk());
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
-    let pair = |new| Pair { old: old.clone(), new: Some(new) };
+    let pair = |new| Pair { old: old.clone(), new: Some(new), loaded: None };
     Ok(Sides { pairs: deploys.into_iter().map(pair).collect(), one })
 }
 
@@ -157,7 +166,11 @@ fn at_revision(
             old.env_files.extend(args.stack.env_files.iter().cloned());
             Box::new(old.map_paths(deploy::relative))
         });
-        Pair { old: Old::Revision { deploy, files: earlier.texts(), name: name.to_owned() }, new }
+        Pair {
+            old: Old::Revision { deploy, files: earlier.texts(), name: name.to_owned() },
+            new,
+            loaded: None,
+        }
     };
     Ok(versions.into_iter().map(pair).collect())
 }

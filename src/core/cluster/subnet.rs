@@ -5,7 +5,7 @@ use crate::value::constraint::Address;
 use std::net::IpAddr;
 
 /// The range of IPv4 or IPv6 addresses in a subnet.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Subnet {
     is_v6: bool,
     first: u128,
@@ -22,6 +22,17 @@ impl Subnet {
 
     pub fn contains(self, address: IpAddr) -> bool {
         address.is_ipv6() == self.is_v6 && (self.first..=self.last).contains(&number(address))
+    }
+
+    /// Returns this subnet, and all that contain it.
+    #[doc(hidden)]
+    pub fn enclosing(self) -> impl Iterator<Item = Self> {
+        std::iter::successors(Some(self), |it| {
+            let hosts = it.last - it.first;
+            let most = if it.is_v6 { u128::MAX } else { u32::MAX.into() };
+            let wider = (hosts < most).then_some(hosts << 1 | 1)?;
+            Some(Self { first: it.first & !wider, last: it.last | wider, ..*it })
+        })
     }
 
     pub fn overlaps(self, other: Self) -> bool {

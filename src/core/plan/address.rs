@@ -11,7 +11,7 @@ use crate::scheduler::Schedule;
 use crate::source::Named;
 use crate::swarm::spec::{PortConfig, ServiceSpec, Specs};
 use rustc_hash::{FxHashMap, FxHashSet};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The name of the routing mesh's network.
 pub const INGRESS: &str = "ingress";
@@ -60,38 +60,103 @@ impl Addresses {
     }
 }
 
+/// The addresses that the services of a swarm use on each network.
+#[doc(hidden)]
+#[derive(Debug, Default)]
+pub struct AddressUsage {
+    /// By the name of the network. Only the services, the tasks, the virtual IPs and the nodes are set.
+    networks: FxHashMap<String, Addresses>,
+    /// The number of tasks of each service that is deployed, by its full name.
+    deployed: FxHashMap<String, u64>,
+}
+
+impl AddressUsage {
+    /// Counts the addresses in a schedule.
+    pub fn of(schedule: &Schedule) -> Self {
+        let services = schedule.services.iter().map(|it| Service {
+            key: it.is_deployed.then_some(it.name),
+            ..Service::of(it, it.spec)
+        });
+        Self::of_services(&services.collect::<Vec<_>>())
+    }
+
+    fn of_services(services: &[Service]) -> Self {
+        let mut all: FxHashMap<&str, (Addresses, FxHashSet<u32>)> = FxHashMap::default();
+        let mut deployed = FxHashMap::default();
+        for (index, service) in services.iter().enumerate() {
+            let tasks = (service.running() + service.waiting()) as u64;
+            deployed.extend(service.key.map(|_| (service.spec.name.clone(), tasks)));
+            let has_address =
+                service.spec.endpoint_spec.as_ref().is_none_or(|it| it.mode != "dnsrr");
+            for name in networks(service.spec) {
+                let (usage, nodes) = all.entry(name).or_default();
+                usage.services.push(index);
+                usage.tasks += tasks;
+                usage.services_with_address += u64::from(has_address);
+                nodes.extend(
+                    service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node),
+                );
+                usage.nodes = nodes.len() as u64;
+            }
+        }
+        let networks = all.into_iter().map(|(name, it)| (name.to_owned(), it.0)).collect();
+        Self { networks, deployed }
+    }
+
+    /// Returns the usage of each overlay network that one of `services` is attached to, if they are updated
+    /// together. `specs` has the networks that their deploy creates.
+    pub fn around<'a>(
+        &self,
+        services: impl Iterator<Item = &'a ServiceSpec>,
+        specs: &Specs,
+        cluster: &Cluster,
+    ) -> Vec<Addresses> {
+        let mut surges: BTreeMap<&str, u64> = BTreeMap::new();
+        for spec in services {
+            let Some(&tasks) = self.deployed.get(&spec.name) else { continue };
+            let surge = match spec.update_config.as_ref().map_or(1, |it| it.parallelism) {
+                _ if spec.mode.is_job() => 0,
+                0 => tasks,
+                at_once => at_once.min(tasks),
+            };
+            networks(spec).into_iter().for_each(|it| *surges.entry(it).or_default() += surge);
+        }
+        let network = |(name, surge): (&str, u64)| {
+            let (subnet, size) = subnet_of(name, specs, cluster)?;
+            let usage = self.networks.get(name)?.clone();
+            // The routing mesh is on every node.
+            let nodes = if name == INGRESS { cluster.nodes.len() as u64 } else { usage.nodes };
+            Some(Addresses { name: name.to_owned(), subnet, size, nodes, surge, ..usage })
+        };
+        surges.into_iter().filter_map(network).collect()
+    }
+}
+
 /// Returns the address usage of each overlay network that a service of the stack is attached to.
 pub(super) fn addresses(services: &[Service], specs: &Specs, cluster: &Cluster) -> Vec<Addresses> {
-    let stack = services.iter().filter(|it| it.key.is_some());
-    let names: BTreeSet<&str> = stack.flat_map(|it| networks(it.spec)).collect();
-    names.into_iter().filter_map(|it| network(it, services, specs, cluster)).collect()
+    let stack = services.iter().filter(|it| it.key.is_some()).map(|it| it.spec);
+    AddressUsage::of_services(services).around(stack, specs, cluster)
 }
 
 /// Returns the address usage of the stack's overlay networks from a schedule, without a full plan.
 pub fn addresses_of(schedule: &Schedule, specs: &Specs, cluster: &Cluster) -> Vec<Addresses> {
-    let keys: FxHashMap<&str, &str> =
-        specs.services.iter().map(|(key, it)| (it.name.as_str(), key.as_str())).collect();
-    let services = schedule.services.iter().map(|it| {
-        let key = keys.get(it.name).copied().filter(|_| it.is_deployed);
-        Service { key, ..Service::of(it, it.spec) }
-    });
-    addresses(&services.collect::<Vec<_>>(), specs, cluster)
+    AddressUsage::of(schedule).around(specs.services.values(), specs, cluster)
 }
 
 /// Returns the networks of a service, including `ingress` if it publishes through the routing mesh.
-fn networks(spec: &ServiceSpec) -> impl Iterator<Item = &str> {
+fn networks(spec: &ServiceSpec) -> BTreeSet<&str> {
     let attached = spec.task_template.networks.iter().map(|it| it.target.as_str());
     let endpoint = spec.endpoint_spec.as_ref().filter(|it| it.mode != "dnsrr");
     let is_published = endpoint.is_some_and(|it| it.ports.iter().any(PortConfig::is_ingress));
-    attached.chain(is_published.then_some(INGRESS))
+    attached.chain(is_published.then_some(INGRESS)).collect()
 }
 
-fn network(
+/// Returns the first subnet of an overlay network and its number of addresses, or `None` for another driver.
+fn subnet_of(
     name: &str,
-    services: &[Service],
     specs: &Specs,
     cluster: &Cluster,
-) -> Option<Addresses> {
+) -> Option<(Option<String>, Option<u64>)> {
     let found: Option<&Named<Network>> =
         cluster.networks.iter().flatten().find(|it| it.name.value == name);
     let made = specs.networks.get(name);
@@ -116,30 +181,5 @@ fn network(
     } else {
         subnets.iter().map(|it| it.size).sum()
     };
-    let subnet = subnets.first().map(|it| it.text.clone());
-    let mut it = Addresses { name: name.to_owned(), subnet, size, ..Addresses::default() };
-    let mut nodes: FxHashSet<u32> = FxHashSet::default();
-    for (index, service) in services.iter().enumerate() {
-        if networks(service.spec).any(|it| it == name) {
-            it.add(index, service);
-            nodes.extend(service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node));
-        }
-    }
-    // The routing mesh is on every node.
-    it.nodes = if name == INGRESS { cluster.nodes.len() } else { nodes.len() } as u64;
-    Some(it)
-}
-
-impl Addresses {
-    fn add(&mut self, index: usize, service: &Service) {
-        let tasks = (service.running() + service.waiting()) as u64;
-        self.services.push(index);
-        self.tasks += tasks;
-        let endpoint = service.spec.endpoint_spec.as_ref();
-        self.services_with_address += u64::from(endpoint.is_none_or(|it| it.mode != "dnsrr"));
-        if service.key.is_some() && !service.spec.mode.is_job() {
-            let at_once = service.spec.update_config.as_ref().map_or(1, |it| it.parallelism);
-            self.surge += if at_once == 0 { tasks } else { at_once.min(tasks) };
-        }
-    }
+    Some((subnets.first().map(|it| it.text.clone()), size))
 }

@@ -50,6 +50,8 @@ mod update_simulation;
 mod what_if;
 mod why;
 
+#[doc(hidden)]
+pub use address::AddressUsage;
 pub use address::{Addresses, INGRESS, addresses_of};
 #[doc(hidden)]
 pub use assume::assume;
@@ -157,16 +159,17 @@ pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
 
 /// Like [`plan`], but reports its progress to `watch`.
 pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> {
-    full(request, SpecFacts::NONE, &Stacks::one(request.specs), watch)
+    full(request, SpecFacts::NONE, &Stacks::one(request.specs), &|_| true, watch)
 }
 
 /// Like [`watched`], with the facts about the specs, for the services of `stacks`. The specs of the request
-/// supply the networks.
+/// supply the networks. `is_shown` takes the full name of a service, and says whether its update is simulated.
 #[doc(hidden)]
 pub fn full<'a>(
     request: &Request<'a>,
     facts: &SpecFacts,
     stacks: &Stacks<'a>,
+    is_shown: &dyn Fn(&str) -> bool,
     watch: &dyn Fn(Progress),
 ) -> Plan<'a> {
     watch(Progress { stage: Stage::Placing, done: 0, of: 0 });
@@ -213,7 +216,8 @@ pub fn full<'a>(
             conditions,
         };
         let settled = Settled::new(&placed.settled, &schedule, &options.networks);
-        let updates = update_simulation::updates(&placed, &deploy, &schedule, &settled, watch);
+        let updates =
+            update_simulation::updates(&placed, &deploy, &schedule, &settled, is_shown, watch);
         (updates, job::jobs(&placed.services, &settled, conditions))
     };
     drop(schedule);

@@ -36,6 +36,7 @@ pub(super) fn updates(
     deploy: &DeployInput,
     schedule: &Schedule,
     settled: &Settled,
+    is_shown: &dyn Fn(&str) -> bool,
     watch: &dyn Fn(Progress),
 ) -> Vec<Update> {
     let timelines =
@@ -46,7 +47,11 @@ pub(super) fn updates(
     let mut updates = Vec::new();
     for (index, service) in placed.services.iter().enumerate() {
         watch(Progress { stage: Stage::Updates, done: index, of: placed.services.len() });
-        if service.key.is_none() || service.spec.mode.is_job() || service.is_refused() {
+        if service.key.is_none()
+            || service.spec.mode.is_job()
+            || service.is_refused()
+            || !is_shown(service.name)
+        {
             continue;
         }
         let update = simulator

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use indexmap::IndexSet;
 
@@ -11,6 +11,7 @@ use crate::secret::is_encrypted;
 use crate::source::{Files, Named};
 use crate::stack::Stack;
 use crate::stack::model::{FileObject, is_true, text};
+use crate::stack::neighborhood::Neighborhood;
 use crate::stack::nodes::Nodes;
 use crate::value::env_file;
 use crate::value::sha256::sha256;
@@ -58,6 +59,8 @@ pub struct StackContext {
     pub shared_paths: SharedPaths,
     /// The images that scripts of the repository build, without their tags.
     pub built_images: Arc<BTreeSet<String>>,
+    /// The other stacks of the swarm. If it is not set, it follows from [`Stack::neighbors`].
+    pub neighborhood: OnceLock<Neighborhood>,
 }
 
 impl StackContext {

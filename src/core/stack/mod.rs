@@ -26,6 +26,8 @@ pub mod loader;
 pub mod marks;
 mod merge;
 pub mod model;
+#[doc(hidden)]
+pub mod neighborhood;
 pub mod neighbors;
 #[doc(hidden)]
 pub mod nodes;

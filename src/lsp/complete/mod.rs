@@ -146,7 +146,7 @@ fn items(
     let (own, trees) = server.completion_trees(path, offset)?;
     // The last snapshot is recent enough, because nodes rarely change.
     let snapshot = server.last_snapshot(path);
-    let cluster = snapshot.as_ref().and_then(|it| it.cluster.as_ref());
+    let cluster = snapshot.as_ref().and_then(|it| it.cluster.as_deref());
     let settings_variables = server.settings_variables(path, &files);
     let line = document.lines.line_of(offset);
     let found_here = snapshot.as_ref().map(|it| it.rules_at(path, line)).unwrap_or_default();

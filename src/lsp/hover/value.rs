@@ -24,7 +24,7 @@ pub(super) fn meaning(server: &mut Server, path: &Path, target: &Target) -> Vec<
     };
     let found = if is_at(target, "services.*.deploy.placement.constraints.*") {
         let snapshot = server.last_snapshot(path);
-        let cluster = snapshot.as_ref().and_then(|it| it.cluster.as_ref());
+        let cluster = snapshot.as_ref().and_then(|it| it.cluster.as_deref());
         constraint_text(&text, cluster)
     } else if is_at(target, "services.*.ports.*") {
         ports(&text)

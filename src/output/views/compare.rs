@@ -1,6 +1,9 @@
 //! The view of `diff` and of the editor's lenses: the outcome of a deploy that follows an earlier state.
 
+use std::sync::Mutex;
+
 use crate::analysis::contents::running;
+use crate::analysis::outcome::Concern;
 use crate::analysis::{self, Contents, Context, PlanRequest, Scope};
 use crate::deploy::compare::{Refused, judge_after, not_checked};
 use crate::deploy::old_state::OldState;
@@ -8,6 +11,9 @@ use crate::deploy::{Inputs, digests};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
 use crate::plan::diff;
+use crate::rule::Stops;
+use crate::rules;
+use crate::source::Sources;
 use crate::stack::Stack;
 
 /// How a comparison is made.
@@ -57,21 +63,33 @@ pub(crate) fn compare<T>(
     })
 }
 
+/// How a stack is shown whose files may be unchanged.
+pub(crate) struct Unchanged<'a> {
+    /// The name of the old state.
+    pub old_name: &'a str,
+    /// The stack and its sources, if it has been loaded.
+    pub parsed: Option<(Sources, Stack)>,
+    /// Whether the calls are listed.
+    pub with_calls: bool,
+    /// Whether the stack gets at most one line, which names its worst problem.
+    pub is_brief: bool,
+}
+
 /// Shows a stack as unchanged without reading its earlier version, which the caller knows to be the
-/// same. `is_same` is asked after the stack has read its files. The calls are listed only `with_calls`.
+/// same. `is_same` is asked after the stack has read its files.
 ///
-/// Returns `None` if it is not the same, or has a finding that concerns a deploy. Only [`compare`] can
-/// describe such a stack.
+/// Returns `None` if it is not the same, or has a problem that only [`compare`] can describe.
 pub(crate) fn unchanged<T>(
     inputs: &Inputs,
-    old_name: &str,
+    Unchanged { old_name, parsed, with_calls, is_brief }: Unchanged,
     is_same: impl FnOnce(&Stack) -> bool,
-    with_calls: bool,
     options: Options,
     show: impl FnOnce(&Reviewed) -> T,
 ) -> Option<T> {
-    let mut sources = inputs.sources.clone();
-    let context = Context { contents: Contents::Read, ..inputs.context() };
+    let (sources, stack) = parsed.unzip();
+    let (mut sources, stack) =
+        (sources.unwrap_or_else(|| inputs.sources.clone()), Mutex::new(stack));
+    let context = Context { contents: Contents::Read, loaded: Some(&stack), ..inputs.context() };
     let prepared = analysis::prepare(&mut sources, context);
     if !is_same(&prepared.stack) || prepared.verdict.is_some() || context.running().is_some() {
         return None;
@@ -80,13 +98,23 @@ pub(crate) fn unchanged<T>(
     let mut outcome = analysis::judge(&prepared, &sources, scope);
     let running = running(old_name, &prepared.specs);
     outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));
-    let diff = outcome.diff.as_ref().filter(|_| outcome.concerns().is_empty())?;
+    let has_concern = !outcome.concerns().is_empty();
+    if has_concern && !is_brief {
+        return None;
+    }
+    let is_of_tasks = |it: &Concern| rules::traits(it.finding.rule).stops == Stops::Tasks;
+    if inputs.cluster.is_some() && outcome.concerns().iter().any(is_of_tasks) {
+        let request = PlanRequest { is_brief: true, ..PlanRequest::default() };
+        outcome.plan = Some(prepared.plan(&sources, request)?);
+    }
+    let is_masked = !options.show_secrets && (has_concern || with_calls);
+    let hidden = is_masked.then(|| inputs.secrets(&sources, &prepared.stack));
     // No value is shown, so there is nothing to mask.
-    let comparison =
-        Comparison { diff, plan: outcome.plan.as_ref(), sources: &sources, hidden: Some(&[]) };
-    let mut review = Review::default();
+    let (diff, plan) = (outcome.diff.as_ref()?, outcome.plan.as_ref());
+    let comparison = Comparison { diff, plan, sources: &sources, hidden: Some(&[]) };
+    let concerns = concerns::describe(&outcome, &sources, hidden.as_ref(), inputs);
+    let mut review = Review { concerns, ..Review::default() };
     if with_calls {
-        let hidden = (!options.show_secrets).then(|| inputs.secrets(&sources, &prepared.stack));
         review.connections =
             connections::describe(&prepared, &sources, hidden.as_ref(), inputs, &[]);
     }

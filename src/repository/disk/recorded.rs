@@ -1,49 +1,67 @@
-//! Records which files are read from the disk, to tell later whether a revision has the same.
+//! Records which files are read, to tell later whether a revision or an editor has the same.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
-use crate::disk::Disk;
 use crate::source::Files;
 
-/// The disk, with the absolute paths that were asked for.
-#[derive(Debug, Default)]
-pub(crate) struct Recorded(Mutex<BTreeSet<PathBuf>>);
+/// A source of files, with what it answered for each absolute path.
+pub(crate) struct Recorded {
+    files: Arc<dyn Files + Send + Sync>,
+    answers: Mutex<BTreeMap<PathBuf, Answer>>,
+}
+
+/// Each holds `None` if the file could not be read.
+enum Answer {
+    Content(Option<Vec<u8>>),
+    Size(Option<u64>),
+}
 
 impl Recorded {
-    /// Whether each file that was asked for has the same content in `other`, or is missing in both.
-    pub(crate) fn are_same_in(&self, other: &dyn Files) -> bool {
-        let paths = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        paths.iter().all(|path| Disk.read(path).ok() == other.read(path).ok())
+    pub(crate) fn of(files: Arc<dyn Files + Send + Sync>) -> Self {
+        Self { files, answers: Mutex::default() }
     }
 
-    fn record(&self, path: &Path) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(path.to_owned());
+    /// Whether each file that was asked for has the same content in `other`, or is missing in both.
+    pub(crate) fn are_same_in(&self, other: &dyn Files) -> bool {
+        let answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
+        answers.iter().all(|(path, answer)| match answer {
+            Answer::Content(content) => *content == other.read(path).ok(),
+            Answer::Size(size) => {
+                let content = other.read(path).ok();
+                content == self.files.read(path).ok()
+                    && content.is_none_or(|it| Some(it.len() as u64) == *size)
+            }
+        })
     }
 }
 
 impl Files for Recorded {
     fn file_names(&self, directory: &Path) -> Vec<String> {
-        Disk.file_names(directory)
+        self.files.file_names(directory)
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        self.record(path);
-        Disk.read(path)
+        let content = self.files.read(path);
+        let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
+        answers.insert(path.to_owned(), Answer::Content(content.as_ref().ok().cloned()));
+        content
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
-        self.record(path);
-        Disk.size(path)
+        let size = self.files.size(path);
+        let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
+        answers.entry(path.to_owned()).or_insert(Answer::Size(size.as_ref().ok().copied()));
+        size
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
-        Disk.is_tracked(path)
+        self.files.is_tracked(path)
     }
 
     fn is_ignored(&self, path: &Path) -> bool {
-        Disk.is_ignored(path)
+        self.files.is_ignored(path)
     }
 }

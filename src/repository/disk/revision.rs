@@ -7,6 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
+use ring::digest::{Context, SHA1_FOR_LEGACY_USE_ONLY, SHA256};
+
 use crate::disk::{Disk, clean};
 use crate::source::Files;
 
@@ -27,9 +29,10 @@ pub struct Revision {
     attributes: OnceLock<Option<Mutex<Git>>>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Debug)]
 enum Entry {
-    File,
+    /// Holds the hash of its content, in hexadecimal.
+    File(String),
     Link,
     Submodule,
 }
@@ -113,7 +116,7 @@ impl Revision {
     ///
     /// Git cannot be run.
     pub fn files(&self) -> io::Result<Vec<String>> {
-        let files = self.entries()?.iter().filter(|it| *it.1 == Entry::File);
+        let files = self.entries()?.iter().filter(|it| matches!(it.1, Entry::File(_)));
         Ok(files.map(|it| it.0.clone()).collect())
     }
 
@@ -126,12 +129,13 @@ impl Revision {
         let lines = output.stdout.split(|it| *it == 0).filter_map(|it| str::from_utf8(it).ok());
         // `100644 blob <hash>\tpath`
         let entries = lines.filter_map(|line| {
-            let entry = match line.get(..2)? {
+            let (head, path) = line.split_once('\t')?;
+            let entry = match head.get(..2)? {
                 "12" => Entry::Link,
                 "16" => Entry::Submodule,
-                _ => Entry::File,
+                _ => Entry::File(head.rsplit(' ').next()?.to_owned()),
             };
-            Some((line.split_once('\t')?.1.to_owned(), entry))
+            Some((path.to_owned(), entry))
         });
         Ok(self.entries.get_or_init(|| entries.collect()))
     }
@@ -146,7 +150,9 @@ impl Revision {
             let text = if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() };
             let mut ends = text.match_indices('/').map(|it| it.0).chain([text.len()]);
             match ends.find_map(|end| Some((end, entries.get(&text[..end])?))) {
-                Some((end, Entry::File)) if end == text.len() => return Ok(Origin::Commit(text)),
+                Some((end, Entry::File(_))) if end == text.len() => {
+                    return Ok(Origin::Commit(text));
+                }
                 Some((end, Entry::Link)) => {
                     let target = String::from_utf8_lossy(&self.show(&text[..end])?).into_owned();
                     let link = self.root.join(&text[..end]);
@@ -158,7 +164,7 @@ impl Revision {
                 None if Disk.size(&path).is_ok() && Disk.is_ignored(&path) => {
                     return Ok(Origin::Disk(path));
                 }
-                Some((_, Entry::File)) | None => break,
+                Some((_, Entry::File(_))) | None => break,
             }
         }
         Ok(Origin::Missing)
@@ -201,10 +207,14 @@ impl Revision {
     /// Returns the content that a checkout gives a file of the commit. For a filtered file, that is
     /// today's content: a filter is a program, and none is run.
     fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
-        let (blob, today) = (self.show(path)?, Disk.read(&self.root.join(path)));
-        if today.as_ref().is_ok_and(|it| *it == blob) {
-            return Ok(blob);
+        let today = Disk.read(&self.root.join(path));
+        // Most files are unchanged, and hashing one is faster than asking Git for it.
+        if let (Some(Entry::File(hash)), Ok(content)) = (self.entries()?.get(path), &today)
+            && has_hash(content, hash)
+        {
+            return today;
         }
+        let blob = self.show(path)?;
         let conversion = self.conversion(path)?;
         if conversion.is_filtered {
             return today;
@@ -242,6 +252,17 @@ impl Revision {
     }
 }
 
+/// Whether Git stores `content` under this hexadecimal hash.
+fn has_hash(content: &[u8], hash: &str) -> bool {
+    let algorithm = if hash.len() == 40 { &SHA1_FOR_LEGACY_USE_ONLY } else { &SHA256 };
+    let mut context = Context::new(algorithm);
+    context.update(format!("blob {}\0", content.len()).as_bytes());
+    context.update(content);
+    let bytes =
+        (0..hash.len()).step_by(2).map(|at| u8::from_str_radix(hash.get(at..at + 2)?, 16).ok());
+    bytes.eq(context.finish().as_ref().iter().copied().map(Some))
+}
+
 impl Files for Revision {
     fn file_names(&self, directory: &Path) -> Vec<String> {
         let files =
@@ -255,7 +276,8 @@ impl Files for Revision {
         let (Some(inside), Ok(entries)) = (inside, self.entries()) else { return Vec::new() };
         let start = if cfg!(windows) { inside.replace('\\', "/") } else { inside.to_owned() };
         let below = entries.range(start.clone()..).take_while(|it| it.0.starts_with(&start));
-        let files = below.filter(|it| *it.1 == Entry::File).map(|it| self.root.join(it.0));
+        let files =
+            below.filter(|it| matches!(it.1, Entry::File(_))).map(|it| self.root.join(it.0));
         files.filter(|it| it.starts_with(&path)).collect()
     }
 

@@ -28,6 +28,7 @@ mod marks;
 mod neighbors;
 mod open;
 mod path;
+mod pattern;
 mod placeholder;
 mod read;
 mod resolve;

@@ -4,11 +4,12 @@
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Bound;
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use regex::Regex;
 
 use crate::project::path;
+use crate::project::pattern::compiled;
 use crate::project::placeholder::{self, Part};
 use crate::project::script::command_name;
 use crate::project::stack_file::StackFile;
@@ -341,7 +342,7 @@ pub(super) fn is_specific(path: &str) -> bool {
 }
 
 /// Compiles a path to a regular expression. Also returns the variable of each capture group.
-fn compile(wanted: &str) -> Option<(Regex, Vec<String>)> {
+fn compile(wanted: &str) -> Option<(Arc<Regex>, Vec<String>)> {
     let (mut pattern, mut names) = ("^".to_owned(), Vec::new());
     for part in placeholder::parts(wanted) {
         match part {
@@ -358,7 +359,7 @@ fn compile(wanted: &str) -> Option<(Regex, Vec<String>)> {
         }
     }
     pattern.push('$');
-    Some((Regex::new(&pattern).ok()?, names))
+    Some((compiled(pattern, 10 << 20)?, names))
 }
 
 fn glob(text: &str, pattern: &mut String) {

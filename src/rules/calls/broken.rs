@@ -14,7 +14,7 @@ pub(crate) struct LostName<'a> {
     /// The full name of the service.
     pub service: &'a str,
     pub network: &'a str,
-    name: &'a str,
+    pub name: &'a str,
 }
 
 /// Returns each name of a service with the network on which it has the name.
@@ -59,7 +59,7 @@ impl LostName<'_> {
             foreign(running, stack).flat_map(names).any(|it| it == (self.network, self.name));
         !stays
             && (was_on_it.is_some_and(|it| names(&it.spec).any(|it| it.0 == self.network))
-                || own.chain(Dns::new(stack).neighbors()).any(is_on_it))
+                || own.chain(Dns::new(stack).in_stack(&call.caller.stack)).any(is_on_it))
     }
 }
 

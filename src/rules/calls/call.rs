@@ -6,6 +6,7 @@ use crate::diagnostic::Spot;
 use crate::rules::calls::address::Address;
 use crate::rules::calls::config::Program;
 use crate::source::{Named, Place, Span};
+use crate::stack::neighborhood::StackName;
 use crate::stack::{Service, Stack};
 
 /// A service of the swarm.
@@ -23,8 +24,8 @@ impl ServiceId {
         if self.stack == stack.surroundings.stack_name {
             return stack.service(&self.service);
         }
-        let stacks = stack.neighbors.0.iter().filter(|it| it.stack.name == self.stack);
-        let mut services = stacks.flat_map(|it| &it.stack.services).map(|it| &it.service);
+        let stacks = stack.neighborhood().stacks(StackName(self.stack.clone()));
+        let mut services = stacks.flat_map(|it| &it.0.services).map(|it| &it.service);
         services.find(|it| it.name.value == self.service)
     }
 

@@ -14,6 +14,7 @@ use crate::rules::calls::networks::{
 use crate::source::Named;
 use crate::stack::field::{Field, could_start_with};
 use crate::stack::model::Text;
+use crate::stack::neighborhood::{Key, Resident, StackName};
 use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::stack::{Service, Stack};
 
@@ -65,6 +66,10 @@ impl<'a> Joined<'a> {
 impl<'a> Member<'a> {
     pub(super) fn own(service: &'a Named<Service>, stack: &'a Stack) -> Self {
         Self { service, home: Home::Own(stack) }
+    }
+
+    pub(super) fn neighbor(stack: &'a NeighborStack, service: &'a NeighborService) -> Self {
+        Self { service: &service.service, home: Home::Neighbor(stack, service) }
     }
 
     fn stack_name(self) -> &'a str {
@@ -121,6 +126,37 @@ impl<'a> Member<'a> {
         }
     }
 
+    /// Returns the names that the service has in the swarm, as keys.
+    pub(super) fn dns_names(self) -> Vec<DnsName> {
+        let mut keys = vec![DnsName::Full(self.id().full_name().to_ascii_lowercase())];
+        let mut add = |name: &str, networks: &[Joined]| {
+            let name = name.to_ascii_lowercase();
+            let networks = networks.iter().map(|it| it.name.as_deref().unwrap_or_default());
+            keys.extend(networks.map(|it| DnsName::On(it.to_owned(), name.clone())));
+            keys.push(DnsName::Anywhere(name));
+        };
+        let networks = self.networks(None);
+        for name in std::iter::once(&self.service.name).chain(&self.service.hostname) {
+            add(name, &networks);
+        }
+        for alias in self.aliases() {
+            add(alias, &self.networks(Some(alias)));
+        }
+        keys
+    }
+
+    /// Returns the networks on which Docker looks for an answer, unless another stack has one: those up to
+    /// the first on which a service of `stack`, the caller's own, answers.
+    pub(super) fn asked_networks(self, stack: &NeighborStack, host: &str) -> Vec<Joined<'a>> {
+        let mut networks = self.networks(None);
+        networks.sort_by(|a, b| a.rank().cmp(&b.rank()));
+        let query = Query::parse(host, &networks);
+        let own = stack.services.iter().map(|it| Member::neighbor(stack, it));
+        let first = own.filter_map(|it| target(self, &networks, it, &query)?.0).min();
+        networks.truncate(first.map_or(networks.len(), |it| it + 1));
+        networks
+    }
+
     fn aliases(self) -> impl Iterator<Item = &'a Text> {
         self.service.value.networks.iter().flat_map(|it| &it.value).flat_map(|it| &it.aliases)
     }
@@ -158,6 +194,29 @@ impl<'a> Member<'a> {
             return !name.starts_with(&self.id().full_name()) || name == host;
         };
         host.starts_with(&name[..start]) && host.ends_with(&name[end + 1..])
+    }
+}
+
+impl<'a> From<Resident<'a>> for Member<'a> {
+    fn from(it: Resident<'a>) -> Self {
+        Self::neighbor(it.stack, it.service)
+    }
+}
+
+/// A name of a service, in lower case.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) enum DnsName {
+    /// A network, which is empty if it is unknown, and a key, an alias or a host name on it.
+    On(String, String),
+    /// Such a name on any network.
+    Anywhere(String),
+    /// The name of the stack, `_`, and the key.
+    Full(String),
+}
+
+impl Key for DnsName {
+    fn of_service(stack: &NeighborStack, service: &NeighborService) -> Vec<Self> {
+        Member::neighbor(stack, service).dns_names()
     }
 }
 
@@ -220,11 +279,33 @@ impl<'a> Dns<'a> {
         Self { stack, index: OnceCell::new() }
     }
 
-    pub(super) fn neighbors(&self) -> impl Iterator<Item = Member<'a>> + use<'a> {
-        self.stack.neighbors.0.iter().map(|it| &*it.stack).flat_map(|stack| {
-            let all = stack.services.iter();
-            all.map(move |it| Member { service: &it.service, home: Home::Neighbor(stack, it) })
-        })
+    /// Returns the services of the other stacks that have this name.
+    pub(super) fn in_stack(&self, name: &str) -> impl Iterator<Item = Member<'a>> + use<'a> {
+        let stacks = self.stack.neighborhood().stacks(StackName(name.to_owned()));
+        stacks.flat_map(|(stack, _)| stack.services.iter().map(|it| Member::neighbor(stack, it)))
+    }
+
+    /// Returns the services of other stacks that can decide how a query from these networks resolves.
+    fn neighbors(&self, caller: Member<'a>, networks: &[Joined], name: &str) -> Vec<Member<'a>> {
+        let others = self.stack.neighborhood();
+        if others.is_alone() {
+            return Vec::new();
+        }
+        let names = networks.iter().filter_map(|it| it.name.as_deref()).chain([""]);
+        let keys = names.map(|it| DnsName::On(it.to_owned(), name.to_owned()));
+        let mut all =
+            others.services_with_any(keys.chain([DnsName::Full(name.to_owned())]).collect());
+        // One is enough to show that a network with an unknown name may have an answer.
+        if networks.iter().any(|it| it.name.is_none()) {
+            let mut anywhere = others.services(DnsName::Anywhere(name.to_owned()));
+            all.extend(anywhere.find(|it| !Member::from(*it).is_in_stack_of(caller)));
+        }
+        let mut all: Vec<_> = all.into_iter().map(Member::from).collect();
+        if let Home::Neighbor(stack, _) = caller.home {
+            all.retain(|it| !it.is_in_stack_of(caller));
+            all.extend(stack.services.iter().map(|it| Member::neighbor(stack, it)));
+        }
+        all
     }
 
     fn index(&self) -> &Index<'a> {
@@ -278,7 +359,11 @@ impl<'a> Dns<'a> {
         let key = without_stack(query.name, &self.stack.surroundings.stack_name);
         let named = |name: &str| self.index().by_name.get(name).into_iter().flatten().copied();
         let own = named(query.name).chain(key.into_iter().flat_map(named));
-        let mut targets: Vec<_> = own.chain(self.neighbors()).filter_map(target).collect();
+        let mut targets: Vec<_> = own.filter_map(target).collect();
+        // Docker asks no network after the first that answers.
+        let last = targets.iter().filter_map(|it| it.0).min().map_or(networks.len(), |it| it + 1);
+        let others = self.neighbors(caller, &networks[..last], query.name);
+        targets.extend(others.into_iter().filter_map(target));
         targets.sort_by_key(|(turn, it)| {
             (turn.is_none(), *turn, it.is_in_other_stack, it.name != NameKind::Short)
         });
@@ -322,10 +407,14 @@ impl<'a> Dns<'a> {
         if !others.is_empty()
             || caller.service.dns_search.is_some()
             || stack.unknown.name && stack.services.iter().any(has_full_name)
-            || self.neighbors().any(|it| it.stack_name().is_empty() && has_full_name(it.service))
+            || self.in_stack("").any(|it| has_full_name(it.service))
         {
             return Resolution::Unknown;
         }
+        let is_in_other_stack = || {
+            let keys = [DnsName::Anywhere, DnsName::Full].map(|it| it(query.name.to_owned()));
+            keys.into_iter().any(|it| stack.neighborhood().services(it).next().is_some())
+        };
         let is_closed = matches!(caller.home, Home::Own(_))
             && is_isolated(caller.service, stack)
             && !stack.tool.adds_networks
@@ -333,7 +422,7 @@ impl<'a> Dns<'a> {
             && caller.service.dns.is_none()
             && of_nodes.is_empty()
             // Under the real name of the stack, another may have joined one of its networks.
-            && !(stack.unknown.name && self.neighbors().any(|it| it.name_kind(query.name).is_some()));
+            && !(stack.unknown.name && is_in_other_stack());
         if is_closed { Resolution::Missing } else { Resolution::Unseen }
     }
 }

@@ -9,6 +9,7 @@ mod call;
 pub(crate) mod config;
 mod dns;
 mod hide;
+pub(crate) mod incoming;
 mod locate;
 pub(crate) mod networks;
 pub(crate) mod routes;
@@ -80,47 +81,4 @@ impl Calls {
     pub(crate) fn connections(&self) -> impl Iterator<Item = &Call> {
         self.calls.iter().filter(|it| it.is_connection())
     }
-}
-
-/// Returns the addresses that the services of the other stacks connect to, as their stack files name
-/// them. The places of these calls are not valid in the sources of `stack`.
-pub(crate) fn of_neighbors(stack: &Stack) -> Vec<Call> {
-    let mut calls = all_of_neighbors(stack);
-    calls.retain(Call::is_connection);
-    calls
-}
-
-/// Like [`of_neighbors`], with listeners, public names and guesses.
-pub(crate) fn all_of_neighbors(stack: &Stack) -> Vec<Call> {
-    of_neighbors_where(stack, &|_| true)
-}
-
-/// Like [`of_neighbors`], for the hosts that have one of `names` between their dots. This is much faster.
-pub(crate) fn of_neighbors_to(stack: &Stack, names: &[&str]) -> Vec<Call> {
-    let is_named = |part: &str| names.iter().any(|it| it.eq_ignore_ascii_case(part));
-    let mut calls = of_neighbors_where(stack, &|host| {
-        names.iter().any(|it| it.eq_ignore_ascii_case(host)) || host.split('.').any(is_named)
-    });
-    calls.retain(Call::is_connection);
-    calls
-}
-
-fn of_neighbors_where(stack: &Stack, is_wanted: &dyn Fn(&str) -> bool) -> Vec<Call> {
-    let (mut calls, dns) = (Vec::new(), Dns::new(stack));
-    for caller in dns.neighbors() {
-        let start = calls.len();
-        if start > MAX_CALLS {
-            break;
-        }
-        let mut own = Vec::new();
-        settings::read(caller, None, &mut own);
-        calls.extend(own.into_iter().filter(|it| is_wanted(&it.host)));
-        if calls.len() == start {
-            continue;
-        }
-        // The variables of another stack are not known, so each may be secret.
-        calls[start..].iter_mut().filter(|it| it.place.is_interpolated()).for_each(hide::reduce);
-        dns.resolve_all(caller, &mut calls[start..]);
-    }
-    calls
 }

@@ -53,11 +53,13 @@ use rustc_hash::FxHashMap;
 
 use crate::diagnostic::{ALSO_HERE, Severity, Spot};
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::calls::{self, Call, ServiceId, TASKS, Target};
+use crate::rules::calls::{Call, ServiceId, TASKS, Target, incoming};
 use crate::rules::services::networks;
 use crate::rules::words::{code, together};
 use crate::source::{Named, Span};
+use crate::stack::neighborhood::Key;
 use crate::stack::neighbors::names;
+use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -102,7 +104,7 @@ fn at_calls(stack: &Stack, found: &mut Findings) {
         it.hostname.is_some()
             || it.networks.iter().flat_map(|it| &it.value).any(|it| !it.aliases.is_empty())
     };
-    if stack.neighbors.0.is_empty() && !stack.services.iter().any(has_alias) {
+    if stack.neighborhood().is_alone() && !stack.services.iter().any(has_alias) {
         return;
     }
     let mut conflicts: IndexMap<_, (&Target, Vec<&Call>)> = IndexMap::new();
@@ -182,31 +184,39 @@ fn in_stack(stack: &Stack, found: &mut Findings) {
     }
 }
 
+/// A network, and a name that a service has on it.
+#[derive(PartialEq, Eq, Hash)]
+struct Owned((String, String));
+
+impl Key for Owned {
+    fn of_service(_: &NeighborStack, service: &NeighborService) -> Vec<Self> {
+        service.names.iter().cloned().map(Self).collect()
+    }
+}
+
 /// Reports the names that a service of another stack has on the same network, and that nothing calls.
 fn elsewhere(stack: &Stack, found: &mut Findings) {
-    if stack.neighbors.0.is_empty() {
+    if stack.neighborhood().is_alone() {
         return;
     }
     let mut called = None;
     for service in &stack.services {
         for (network, name) in names(service, stack).into_iter().filter(|it| !it.0.is_empty()) {
             let key = (network, name.to_owned());
-            let stacks = stack.neighbors.0.iter().map(|it| &it.stack);
-            let stacks = stacks.filter(|it| it.services.iter().any(|it| it.names.contains(&key)));
-            let mut stacks: BTreeSet<&str> =
-                stacks.map(|it| if it.name.is_empty() { &*it.file } else { &*it.name }).collect();
-            let all_called = || {
-                let shared = stack.services.iter().flat_map(|it| names(it, stack));
-                let shared: Vec<&str> = shared.map(|it| it.1).collect();
-                &called_names(found.calls())
-                    | &called_names(&calls::of_neighbors_to(stack, &shared))
-            };
+            let others = stack.neighborhood().services(Owned(key.clone())).map(|it| it.stack);
+            let mut stacks: Vec<&str> =
+                others.map(|it| if it.name.is_empty() { &*it.file } else { &*it.name }).collect();
             if stacks.is_empty()
-                || called.get_or_insert_with(all_called).contains(&name.to_ascii_lowercase())
+                || called
+                    .get_or_insert_with(|| called_names(found.calls()))
+                    .contains(&name.to_ascii_lowercase())
+                || incoming::on_network(stack, &key.0, name).any(|it| conflict(&it).is_some())
             {
                 continue;
             }
-            stacks.insert(&stack.surroundings.stack_name);
+            stacks.push(&stack.surroundings.stack_name);
+            stacks.sort();
+            stacks.dedup();
             let aliases = service.networks.iter().filter_map(|it| it.value.as_ref());
             let alias = aliases.flat_map(|it| &it.aliases).find(|it| it.value == name);
             let at = alias.filter(|_| name != service.name.value).unwrap_or(&service.name);

@@ -54,10 +54,9 @@
 
 use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::reach::Proxy;
 use crate::rules::services::networks;
-use crate::rules::traefik::{
-    could_have_option, has_open_label, is_traefik, of_service, options, router,
-};
+use crate::rules::traefik::{could_have_option, has_open_label, of_service, options, router};
 use crate::rules::words::code;
 use crate::stack::Stack;
 
@@ -77,8 +76,7 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUA
 const DEFAULTS: &[&str] = &["providers.swarm.network", "providers.docker.network", "configfile"];
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let others = stack.neighbors.services().map(|it| &it.service);
-    let all: Vec<_> = stack.services.iter().chain(others).filter(|it| is_traefik(it)).collect();
+    let all = Proxy::Traefik.around(stack);
     let has = |wanted: fn(&str) -> bool| all.iter().any(|it| options(it).any(|it| wanted(&it.0)));
     let could_have_default =
         DEFAULTS.iter().any(|name| all.iter().any(|it| could_have_option(it, name)));

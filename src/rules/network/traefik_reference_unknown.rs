@@ -51,6 +51,8 @@ use crate::rules::words::{code, guess, listed, nearest};
 use crate::source::Place;
 use crate::stack::field::Field;
 use crate::stack::model::Text;
+use crate::stack::neighborhood::{Key, Resident};
+use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
@@ -68,16 +70,35 @@ pub(crate) const TRAITS: Traits =
 
 /// The objects that a stack's labels define, and the known facts about the Traefik that reads them.
 struct Scope<'a> {
-    /// The services of this stack and of the other stacks.
-    services: Vec<&'a Service>,
+    stack: &'a Stack,
     read: Vec<Definition<'a>>,
     hidden: Vec<Definition<'a>>,
-    /// The objects that other stacks of the swarm define.
-    others: Vec<Definition<'a>>,
+    /// Whether Traefik reads only the services that have `traefik.enable`.
+    wants_label: bool,
     /// Whether the Traefik that reads the labels is known.
     has_proxy: bool,
     /// The name of the provider that reads the labels, if it is known.
     provider: Option<&'static str>,
+}
+
+/// An object that the labels of another stack define.
+#[derive(PartialEq, Eq, Hash)]
+enum Defined {
+    /// Holds the start of its labels, such as `traefik.http.middlewares.auth.`.
+    Object(String),
+    /// The name of a label has an unknown part.
+    Unknown,
+}
+
+impl Key for Defined {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        let objects = definitions(&it.service)
+            .into_iter()
+            .map(|it| Self::Object(format!("traefik.{}.{}.{}.", it.protocol, it.section, it.name)));
+        let mut labels = it.service.deploy.iter().flat_map(|it| &it.labels);
+        let is_open = labels.any(|it| Field::of(&it.name).is_unknown());
+        objects.chain(is_open.then_some(Self::Unknown)).collect()
+    }
 }
 
 fn check(stack: &Stack, found: &mut Findings) {
@@ -95,11 +116,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         _ => None,
     });
     let wants_label = wants_label(stack);
-    let others = stack.neighbors.services().filter(|it| !hides(&it.service, wants_label));
-    let others = others.flat_map(|it| definitions(&it.service)).collect();
-    let around = stack.neighbors.services().map(|it| &it.service);
-    let services = stack.services.iter().chain(around).map(|it| &it.value).collect();
-    let scope = Scope { services, read, hidden, others, has_proxy: proxy.is_some(), provider };
+    let scope = Scope { stack, read, hidden, wants_label, has_proxy: proxy.is_some(), provider };
     for it in &scope.read {
         match it.section {
             "routers" => {
@@ -228,10 +245,15 @@ fn look_up(
     let lower = name.to_ascii_lowercase();
     let of_kind = |it: &&Definition| it.is(user.protocol, section);
     let known: Vec<_> = scope.read.iter().filter(of_kind).collect();
-    let mut all = scope.others.iter().filter(of_kind).chain(known.iter().copied());
     let prefix = format!("traefik.{}.{section}.{lower}.", user.protocol);
-    if all.any(|it| it.name == lower)
-        || scope.services.iter().any(|it| could_have_label(it, &prefix))
+    let others = scope.stack.neighborhood();
+    let is_read = |it: Resident| !hides(&it.service.service, scope.wants_label);
+    if known.iter().any(|it| it.name == lower)
+        || others.services(Defined::Object(prefix.clone())).any(is_read)
+        || scope.stack.services.iter().any(|it| could_have_label(it, &prefix))
+        || others
+            .services(Defined::Unknown)
+            .any(|it| could_have_label(&it.service.service, &prefix))
     {
         return;
     }

@@ -44,13 +44,12 @@
 //! Reported in nginx-proxy/nginx-proxy#927 and nginx-proxy/nginx-proxy#1374.
 
 use crate::diagnostic::Severity;
-use crate::image::repository;
 use crate::rule::Deployment;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::placement::placing::eligible;
-use crate::rules::reach::Peer;
-use crate::rules::services::{image, named};
+use crate::rules::reach::{Peer, Proxy};
+use crate::rules::services::named;
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::Service;
@@ -65,19 +64,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-const IMAGES: &[&str] =
-    &["ghcr.io/nginx-proxy/nginx-proxy", "jwilder/nginx-proxy", "nginxproxy/nginx-proxy"];
-
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let Some(host) = service.environment.iter().find(|it| it.name.value == "VIRTUAL_HOST") else {
         return;
     };
-    let is_proxy =
-        |it: &Service| image(it).is_some_and(|it| IMAGES.contains(&repository(&it.value)));
     let has_unparsed = |it: &Named<Service>| parsed_constraints(it).len() < it.constraints().len();
-    let [proxy] = Peer::find(deployment.stack, &is_proxy)[..] else { return };
+    let [proxy] = Peer::find(deployment.stack, Proxy::Nginx)[..] else { return };
     let proxy = proxy.service();
-    if is_proxy(service)
+    if Proxy::Nginx.runs_in(service)
         || service.replicas().may_be(|it| *it == 0)
         || has_unparsed(service)
         || has_unparsed(proxy)

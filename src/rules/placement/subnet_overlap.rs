@@ -44,7 +44,7 @@
 //! [Manage swarm service networks](https://docs.docker.com/engine/swarm/networking/). Reported in
 //! moby/moby#50011.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::subnet::{Subnet, overlaps};
 use crate::diagnostic::Severity;
@@ -53,6 +53,8 @@ use crate::rules::inventory_facts::{node_in, real_name};
 use crate::rules::words::code;
 use crate::source::{Place, Span};
 use crate::stack::field::known_items;
+use crate::stack::neighborhood::Key;
+use crate::stack::neighbors::NeighborStack;
 use crate::stack::neighbors::Tie;
 
 pub(crate) const RULE: Rule = Rule {
@@ -122,18 +124,37 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
+/// A subnet by which the stacks that create it are found.
+#[derive(PartialEq, Eq, Hash)]
+enum Created {
+    Exactly(Subnet),
+    /// The stack creates this subnet, or a part of it.
+    Within(Subnet),
+}
+
+impl Key for Created {
+    fn of_stack(stack: &NeighborStack) -> Vec<Self> {
+        let subnets = stack.subnets.iter().filter_map(|it| Subnet::read(&it.1));
+        subnets.flat_map(|it| it.enclosing().map(Self::Within).chain([Self::Exactly(it)])).collect()
+    }
+}
+
 /// Returns the overlaps with the subnets of other stacks on the same nodes.
 fn with_other_stacks(deployment: &Deployment, all: &[DeclaredSubnet]) -> Conflicts {
     let mut conflicts = Conflicts::new();
-    for neighbor in deployment.stack.neighbors.0.iter().filter(|it| it.tie == Tie::Nodes) {
-        for (network, subnet) in &neighbor.stack.subnets {
-            let is_known = all.iter().any(|it| it.network == *network);
-            let Some(subnet) = Subnet::read(subnet).filter(|_| !is_known) else { continue };
-            for at in
-                (0..all.len()).filter(|it| all[*it].is_new && all[*it].subnet.overlaps(subnet))
-            {
-                let name = format!("{} of {}", code(network), code(&neighbor.stack.file));
-                conflicts.entry(at).or_default().push((name, None));
+    for (at, own) in all.iter().enumerate().filter(|it| it.1.is_new) {
+        let keys =
+            own.subnet.enclosing().map(Created::Exactly).chain([Created::Within(own.subnet)]);
+        let stacks = keys.flat_map(|it| deployment.stack.neighborhood().stacks(it));
+        let mut seen = BTreeSet::new();
+        for (stack, _) in stacks.filter(|it| it.1 == Tie::Nodes && seen.insert(&raw const *it.0)) {
+            for (network, subnet) in &stack.subnets {
+                if Subnet::read(subnet).is_some_and(|it| it.overlaps(own.subnet))
+                    && all.iter().all(|it| it.network != *network)
+                {
+                    let name = format!("{} of {}", code(network), code(&stack.file));
+                    conflicts.entry(at).or_default().push((name, None));
+                }
             }
         }
     }

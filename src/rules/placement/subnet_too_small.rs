@@ -49,7 +49,8 @@
 //! SwarmKit, `manager/allocator/network.go`; moby/moby#37338.
 
 use crate::diagnostic::Severity;
-use crate::plan::{self, Cause};
+use crate::plan::Cause;
+use crate::rule::Simulated;
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::amounts::count;
 use crate::rules::inventory_facts::real_name;
@@ -69,8 +70,9 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
-    let Some(schedule) = deployment.schedule else { return };
-    let all = plan::addresses_of(schedule, deployment.specs, deployment.cluster);
+    let Some(usage) = found.simulation.map(Simulated::addresses) else { return };
+    let Deployment { specs, cluster, .. } = *deployment;
+    let all = usage.around(specs.services.values(), specs, cluster);
     for it in all.iter().filter(|it| it.is_short_in_update()) {
         let Some((size, place)) = it.size.zip(place(&it.name, deployment)) else { continue };
         let (wanted, when) = if it.is_exhausted() {

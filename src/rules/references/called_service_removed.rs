@@ -53,13 +53,15 @@
 //!
 //! Docker manual, "Manage swarm service networks".
 
+use std::collections::BTreeSet;
+
 use rustc_hash::FxHashSet;
 
 use crate::diagnostic::Severity;
 use crate::plan::diff::{Diff, Object, Outcome, Remark};
 use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::calls::broken::{LostName, lost_names};
-use crate::rules::calls::{Call, all_of_neighbors};
+use crate::rules::calls::{Call, incoming};
 use crate::rules::services::services_key;
 use crate::rules::words::code;
 use crate::source::Span;
@@ -82,7 +84,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     if names.is_empty() {
         return;
     }
-    let outside = all_of_neighbors(stack);
+    let lost: BTreeSet<&str> = names.iter().map(|it| it.name).collect();
+    let outside: Vec<_> = lost.into_iter().flat_map(|it| incoming::anywhere(stack, it)).collect();
     let own = found.calls().iter().map(|it| (it, true));
     let mut reported = FxHashSet::default();
     for (call, is_own) in own.chain(outside.iter().map(|it| (it, false))) {

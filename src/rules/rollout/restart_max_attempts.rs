@@ -35,13 +35,11 @@
 //!
 //! SwarmKit's restart supervisor (`manager/orchestrator/restart/restart.go`).
 
-use rustc_hash::FxHashSet;
-
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::edit::{New, Patch};
 use crate::image::Kind;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::calls::{self, Target};
+use crate::rules::calls::{Call, ServiceId, Target, incoming};
 use crate::rules::services::{known, may_be_job, mode};
 use crate::rules::words::code;
 use crate::rules::{caddy, traefik};
@@ -60,13 +58,9 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let mut called = None;
     for service in &stack.services {
         let Some(most) = lifetime_limit(service) else { continue };
-        let stays_up = is_server(service)
-            || called
-                .get_or_insert_with(|| called_services(stack, found))
-                .contains(&service.name.value);
+        let stays_up = is_server(service) || is_called(service, stack, found);
         let finding = report(service, most, found);
         if stays_up {
             finding.at_least(Severity::Warning);
@@ -85,15 +79,16 @@ fn is_server(service: &Service) -> bool {
             .is_some_and(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())
 }
 
-/// Returns the keys of the services that another service of the swarm connects to.
-fn called_services(stack: &Stack, found: &Findings) -> FxHashSet<String> {
-    let foreign = calls::of_neighbors(stack);
-    let all = found.calls().iter().filter(|it| it.is_connection()).chain(&foreign);
-    let called = all.flat_map(|call| {
-        call.target().into_iter().flat_map(Target::owners).filter(|it| **it != call.caller)
-    });
-    let own = called.filter(|it| it.stack == stack.surroundings.stack_name);
-    own.map(|it| it.service.clone()).collect()
+/// Whether another service of the swarm connects to a service.
+fn is_called(service: &Named<Service>, stack: &Stack, found: &Findings) -> bool {
+    let is_it = |it: &ServiceId| {
+        it.service == service.name.value && it.stack == stack.surroundings.stack_name
+    };
+    let reaches_it = |call: &Call| {
+        !is_it(&call.caller) && call.target().into_iter().flat_map(Target::owners).any(is_it)
+    };
+    found.calls().iter().filter(|it| it.is_connection()).any(reaches_it)
+        || incoming::to_service(stack, service).any(|it| reaches_it(&it))
 }
 
 /// Returns `max_attempts` if it counts all restarts of a service that is not a job.

@@ -54,10 +54,10 @@ use crate::image::is_open_page;
 use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::calls::routes;
 use crate::rules::mounts::has_unknown_target;
-use crate::rules::reach::Peer;
+use crate::rules::reach::{Peer, Proxy};
 use crate::rules::routing::{Definition, names, of_stack};
 use crate::rules::services::{has_unknown_option, has_unknown_variable, image};
-use crate::rules::traefik::{has_settings_elsewhere, is_traefik, options, readers_around};
+use crate::rules::traefik::{has_settings_elsewhere, options, readers_around};
 use crate::rules::words::code;
 use crate::stack::{Service, Stack};
 
@@ -120,7 +120,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     {
         return;
     }
-    let may_be_private = Peer::find(stack, &is_traefik).into_iter().any(|proxy| {
+    let may_be_private = Peer::find(stack, Proxy::Traefik).into_iter().any(|proxy| {
         has_settings_elsewhere(proxy.service())
             || options(proxy.service()).any(|it| it.0.contains(".acme.dnschallenge"))
     });

@@ -47,8 +47,9 @@ use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, second_is_refused};
 use crate::stack::Stack;
 use crate::stack::field::Field;
-use crate::stack::neighbors::{Neighbor, NeighborStack, Tie, created};
-use std::sync::Arc;
+use crate::stack::neighborhood::Key;
+use crate::stack::neighbors::{NeighborStack, Tie, created};
+use std::collections::BTreeSet;
 
 pub(crate) const RULE: Rule = Rule {
     id: "network-of-another-stack",
@@ -62,21 +63,41 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { warns_of_failure: true, ..Traits::STOPS_DEPLOY };
 
-fn check(stack: &Stack, found: &mut Findings) {
-    let neighbors = || stack.neighbors.0.iter();
-    if neighbors().next().is_none() {
-        return;
+/// How a stack relates to a network, which is given by its name.
+#[derive(PartialEq, Eq, Hash)]
+enum Use {
+    /// It creates the network with this explicit `name`.
+    Creates(String),
+    /// It creates the network with its own name before this key.
+    Prefixes(String),
+    Joins(String),
+}
+
+impl Key for Use {
+    fn of_stack(stack: &NeighborStack) -> Vec<Self> {
+        let joined = stack.services.iter().flat_map(|it| &it.names).map(|it| it.0.as_str());
+        let joined: BTreeSet<&str> = joined.collect();
+        let keys = joined.iter().filter_map(|name| {
+            name.strip_prefix(&stack.name)?.strip_prefix('_').filter(|_| stack.creates(name))
+        });
+        (stack.networks.iter().cloned().map(Self::Creates))
+            .chain(keys.map(|it| Self::Prefixes(it.to_owned())))
+            .chain(joined.iter().map(|it| Self::Joins((*it).to_owned())))
+            .collect()
     }
+}
+
+fn check(stack: &Stack, found: &mut Findings) {
     check_prefixes(stack, found);
     for name in created(stack) {
-        let creates = |it: &&Neighbor| it.stack.networks.contains(&name.value);
-        let Some(other) = neighbors().find(creates) else { continue };
+        let mut creators = stack.neighborhood().stacks(Use::Creates(name.value.clone()));
+        let Some((other, tie)) = creators.next() else { continue };
         let finding = found.report(
             name,
-            format!("{} also creates the network {}", code(&other.stack.file), code(&name.value)),
+            format!("{} also creates the network {}", code(&other.file), code(&name.value)),
         );
         finding.help("add `external: true` in one of the stacks, and deploy the other stack first");
-        second_is_refused(finding, other.tie > Tie::Named);
+        second_is_refused(finding, tie > Tie::Named);
         finding.note(format!(
             "Docker's error: failed to create network {0}: Error response from daemon: network with name \
              {0} already exists",
@@ -87,25 +108,15 @@ fn check(stack: &Stack, found: &mut Findings) {
 
 /// Reports an external network that no stack creates, while one creates it with its own prefix.
 fn check_prefixes(stack: &Stack, found: &mut Findings) {
-    let neighbors = || stack.neighbors.0.iter().map(|it| &it.stack);
+    let first = |key: Use| stack.neighborhood().stacks(key).next().map(|it| it.0);
     for network in stack.networks.iter().filter(|it| Field::of(it.external.as_ref()).is(|it| *it)) {
         let Field::Known(name) = Field::of(network.value.name.as_ref()) else { continue };
-        let prefixed = |other: &NeighborStack| format!("{}_{}", other.name, name.value);
-        let has_prefixed = |other: &&Arc<NeighborStack>| {
-            let name = prefixed(other);
-            other.services.iter().flat_map(|it| &it.names).any(|it| it.0 == name)
-                && other.creates(&name)
-        };
-        let Some(other) = neighbors().find(has_prefixed) else { continue };
+        let Some(other) = first(Use::Prefixes(name.value.clone())) else { continue };
         // If other stacks expect the same name, someone creates it by hand.
-        if neighbors()
-            .flat_map(|it| &it.services)
-            .flat_map(|it| &it.names)
-            .any(|it| it.0 == name.value)
-        {
+        if first(Use::Joins(name.value.clone())).is_some() {
             continue;
         }
-        let (file, real) = (code(&other.file), prefixed(other));
+        let (file, real) = (code(&other.file), format!("{}_{}", other.name, name.value));
         found
             .report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
             .at_most(Severity::Warning)

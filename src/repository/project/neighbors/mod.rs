@@ -9,7 +9,6 @@
 //!
 //! Only stacks with the strongest evidence of their repository can be more than probably together.
 
-mod interests;
 mod variants;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,11 +18,12 @@ use std::sync::Arc;
 use crate::project::Evidence;
 use crate::project::deployment::Origin;
 use crate::project::kind::{Kind, kind};
-use crate::project::neighbors::variants::{StackTraits, common_folder};
+use crate::project::neighbors::variants::{Numbering, StackTraits, common_folder};
 use crate::project::route::Route;
 use crate::stack::field::known_items;
 use crate::stack::model::text;
-use crate::stack::neighbors::{Neighbor, NeighborStack, Neighbors, Tie};
+use crate::stack::neighborhood::{Directory, Neighborhood, Relation};
+use crate::stack::neighbors::{NeighborStack, Neighbors, Tie};
 
 /// The facts that determine which swarm a stack runs in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -51,23 +51,23 @@ pub fn deployed_by(origin: &Origin) -> Option<&str> {
 }
 
 /// A stack that may have neighbors.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Member<'a> {
-    pub(crate) home: &'a Home,
+#[derive(Clone, Debug)]
+pub(crate) struct Member {
+    pub(crate) home: Home,
     /// The ways in which scripts deploy it.
-    pub(crate) routes: &'a [Route],
+    pub(crate) routes: Vec<Route>,
     /// Whether it may be on a network that another stack uses.
     pub(crate) may_share_network: bool,
     pub(crate) evidence: Evidence,
     /// The file and the line of the evidence.
-    pub(crate) place: Option<(&'a str, usize)>,
+    pub(crate) place: Option<(String, usize)>,
 }
 
 /// How the stacks of a run relate to each other. All indexes are those of the members.
 #[derive(Debug, Default)]
 pub(crate) struct Relations {
     /// The neighbors of each chosen member.
-    pub(crate) neighbors: Vec<Vec<Neighbor>>,
+    pub(crate) neighbors: Vec<Neighborhood>,
     /// The members that run on one swarm at the same time, in the order of their deploys. Empty if no grouping was asked for.
     pub(crate) swarms: Vec<Vec<usize>>,
 }
@@ -83,34 +83,31 @@ enum Bond<'a> {
     Network(&'a str),
 }
 
-/// In a larger group, a stack is compared only with those that use something that it does too.
-const MAX_COMPARED_IN_FULL: usize = 200;
-
 /// Returns the neighbors of each stack. `load` must return the stacks at the given indexes of
 /// `homes`, in the same order.
 pub fn neighbors(
     homes: &[Home],
     load: impl Fn(&[usize]) -> Vec<NeighborStack>,
 ) -> Vec<Arc<Neighbors>> {
-    let member = |home| Member {
-        home,
-        routes: &[],
+    let member = |home: &Home| Member {
+        home: home.clone(),
+        routes: Vec::new(),
         may_share_network: false,
         evidence: Evidence::Deployed,
         place: None,
     };
-    let members: Vec<_> = homes.iter().map(member).collect();
-    let related = related_stacks(&members, homes.len(), false, load).neighbors.into_iter();
-    related.map(|all| Arc::new(Neighbors(all))).collect()
+    let load = |all: &[usize]| load(all).into_iter().map(Arc::new).collect();
+    let related = related_stacks(homes.iter().map(member).collect(), homes.len(), false, load);
+    related.neighbors.iter().map(|it| Arc::new(it.all())).collect()
 }
 
 /// Returns the neighbors of the first `chosen` members. All members are grouped into swarms if one has an
 /// inventory, or if the caller `needs_swarms`. `load` is called once.
 pub(crate) fn related_stacks(
-    members: &[Member],
+    members: Arc<[Member]>,
     chosen: usize,
     needs_swarms: bool,
-    load: impl FnOnce(&[usize]) -> Vec<NeighborStack>,
+    load: impl FnOnce(&[usize]) -> Vec<Arc<NeighborStack>>,
 ) -> Relations {
     let mut groups: BTreeMap<Bond, Vec<usize>> = BTreeMap::new();
     for (at, member) in members.iter().enumerate() {
@@ -120,80 +117,100 @@ pub(crate) fn related_stacks(
     let mut wanted: BTreeSet<usize> = groups.values().flatten().copied().collect();
     wanted.extend((0..members.len()).filter(|_| needs_swarms));
     let wanted: Vec<usize> = wanted.into_iter().collect();
-    let stacks: BTreeMap<usize, _> =
-        wanted.iter().copied().zip(load(&wanted).into_iter().map(Arc::new)).collect();
-
-    let on_networks = groups.remove(&Bond::Network("")).unwrap_or_default();
-    let on_networks = on_networks.iter().filter_map(|at| Some((*at, &**stacks.get(at)?)));
-    groups.extend(interests::by_network(on_networks).map(|(name, all)| (Bond::Network(name), all)));
-    let mut candidates = vec![BTreeSet::new(); chosen];
-    for group in groups.values().collect::<BTreeSet<_>>() {
-        if group.len() > MAX_COMPARED_IN_FULL {
-            let group = group.iter().filter_map(|at| Some((*at, &**stacks.get(at)?)));
-            interests::add_pairs(&group.collect::<Vec<_>>(), &mut candidates);
-            continue;
-        }
-        for own in group.iter().filter(|it| **it < chosen) {
-            candidates[*own].extend(group);
-        }
+    let common = common_folder(wanted.iter().flat_map(|at| &members[*at].home.files));
+    let mut stacks = vec![Arc::default(); members.len()];
+    let mut traits: Vec<_> = members.iter().map(|_| None).collect();
+    let mut numbering = Numbering::default();
+    for (at, stack) in wanted.iter().copied().zip(load(&wanted)) {
+        traits[at] = Some(StackTraits::of(&members[at].home, &stack, &common, &mut numbering));
+        stacks[at] = stack;
     }
 
-    let common = common_folder(wanted.iter().flat_map(|at| &members[*at].home.files));
-    let traits =
-        stacks.iter().map(|(at, it)| (*at, StackTraits::of(members[*at].home, it, &common)));
-    let traits: BTreeMap<usize, StackTraits> = traits.collect();
-    // A guess that two stacks are variants of one counts only if no command says otherwise.
-    let are_variants = |own: usize, at: usize, tie: Tie| {
-        let are_deployed = members[own].home.by.is_some() && members[at].home.by.is_some();
-        let traits = traits.get(&own).zip(traits.get(&at));
+    let on_networks = groups.remove(&Bond::Network("")).unwrap_or_default();
+    groups.extend(by_network(&on_networks, &stacks).map(|(name, all)| (Bond::Network(name), all)));
+    let mut bonds = vec![Vec::new(); members.len()];
+    for (number, group) in groups.values().filter(|it| it.len() > 1).enumerate() {
+        group.iter().for_each(|at| bonds[*at].push(number));
+    }
+    let has_bond: Vec<bool> = bonds[..chosen].iter().map(|it| !it.is_empty()).collect();
+    let strongest = members.iter().map(|it| it.evidence).max().unwrap_or_default();
+    let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
+    let swarm_of = vec![0; members.len()];
+    let mut ties = Ties { members, traits, bonds, swarm_of, strongest };
+    let swarms = if is_grouped { ties.swarms(&stacks) } else { Vec::new() };
+    for (number, swarm) in swarms.iter().enumerate() {
+        swarm.iter().for_each(|at| ties.swarm_of[*at] = number);
+    }
+    let directory = Directory::new(stacks, Box::new(move |own, at| ties.relation(own, at)));
+    let around = |own| if has_bond[own] { directory.around(own) } else { Neighborhood::default() };
+    Relations { neighbors: (0..chosen).map(around).collect(), swarms }
+}
+
+/// What decides whether two members share a swarm. Each list has an item for each member.
+struct Ties {
+    members: Arc<[Member]>,
+    /// `None` for a stack that was not loaded.
+    traits: Vec<Option<StackTraits>>,
+    /// The numbers of its bonds, sorted.
+    bonds: Vec<Vec<usize>>,
+    /// The number of its swarm.
+    swarm_of: Vec<usize>,
+    strongest: Evidence,
+}
+
+impl Ties {
+    fn relation(&self, own: usize, at: usize) -> Option<Relation> {
+        if !self.bonds[at].iter().any(|it| self.bonds[own].binary_search(it).is_ok()) {
+            return None;
+        }
+        let (one, other) = (&self.members[own], &self.members[at]);
+        let tie = one.tie(other)?;
+        let is_copy = self.are_variants(own, at, tie);
+        if is_copy && !self.traits[own].as_ref()?.is_copy_of(self.traits[at].as_ref()?) {
+            return None;
+        }
+        let is_certain = one.evidence.min(other.evidence) == self.strongest
+            && (self.swarm_of[own] == self.swarm_of[at] || one.has_target_of(other));
+        Some(Relation { tie: if is_certain { tie } else { Tie::Named }, is_copy })
+    }
+
+    /// A guess that two stacks are variants of one counts only if no command says otherwise.
+    fn are_variants(&self, own: usize, at: usize, tie: Tie) -> bool {
+        let are_deployed = [own, at].iter().all(|it| self.members[*it].home.by.is_some());
+        let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
         !(tie > Tie::Named && are_deployed)
             && traits.is_some_and(|it| it.0.is_variant_of(it.1, tie))
-    };
-    let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
-    let swarms = if is_grouped {
-        let ports: BTreeMap<_, _> =
-            stacks.iter().map(|(at, it)| (*at, ingress_ports(it))).collect();
+    }
+
+    fn swarms(&self, stacks: &[Arc<NeighborStack>]) -> Vec<Vec<usize>> {
+        let ports: Vec<_> = stacks.iter().map(|it| ingress_ports(it)).collect();
+        let members = &self.members;
         swarms(members, |own, at| match members[own].tie(&members[at]) {
             // Nothing says that they share a swarm, and they cannot.
-            Some(Tie::Named)
-                if ports
-                    .get(&own)
-                    .zip(ports.get(&at))
-                    .is_some_and(|it| !it.0.is_disjoint(it.1)) =>
-            {
-                false
-            }
-            Some(tie) => !are_variants(own, at, tie),
+            Some(Tie::Named) if !ports[own].is_disjoint(&ports[at]) => false,
+            Some(tie) => !self.are_variants(own, at, tie),
             None => members[own].adds_to(&members[at]),
         })
-    } else {
-        Vec::new()
-    };
-    let swarm_of: BTreeMap<usize, usize> = swarms
-        .iter()
-        .enumerate()
-        .flat_map(|(swarm, all)| all.iter().map(move |it| (*it, swarm)))
-        .collect();
-    let strongest = members.iter().map(|it| it.evidence).max();
-    let neighbor = |own: usize, at: usize| {
-        let (one, other) = (&members[own], &members[at]);
-        let (tie, stack) = (one.tie(other).filter(|_| own != at)?, stacks.get(&at)?);
-        let stack = if !are_variants(own, at, tie) {
-            Arc::clone(stack)
-        } else if traits.get(&own)?.is_copy_of(traits.get(&at)?) {
-            // Copies differ in their variables, so only the names of their services are certain.
-            Arc::new(stack.names_only())
-        } else {
-            return None;
-        };
-        let is_certain = Some(one.evidence.min(other.evidence)) == strongest
-            && (one.has_target_of(other) || swarm_of.get(&own) == swarm_of.get(&at));
-        Some(Neighbor { stack, tie: if is_certain { tie } else { Tie::Named } })
-    };
-    let all = candidates.into_iter().enumerate();
-    let neighbors =
-        all.map(|(own, others)| others.into_iter().filter_map(|at| neighbor(own, at)).collect());
-    Relations { neighbors: neighbors.collect(), swarms }
+    }
+}
+
+/// Returns those of the stacks at these indexes that are on each network, for the networks that at least
+/// one of them declares as external.
+fn by_network<'a>(
+    indexes: &[usize],
+    stacks: &'a [Arc<NeighborStack>],
+) -> impl Iterator<Item = (&'a str, Vec<usize>)> + use<'a> {
+    let mut networks: BTreeMap<&str, (bool, Vec<usize>)> = BTreeMap::new();
+    for (at, stack) in indexes.iter().map(|at| (*at, &stacks[*at])) {
+        let names = stack.services.iter().flat_map(|it| &it.names).map(|it| it.0.as_str());
+        let is_shared = |it: &&str| !["", "host", "bridge", "none"].contains(it);
+        for name in names.filter(is_shared).collect::<BTreeSet<_>>() {
+            let (is_external, all) = networks.entry(name).or_default();
+            *is_external |= !stack.creates(name);
+            all.push(at);
+        }
+    }
+    networks.into_iter().filter(|it| it.1.0).map(|(name, it)| (name, it.1))
 }
 
 /// Returns the known ports that a stack publishes on all nodes, each with its protocol.
@@ -213,9 +230,10 @@ fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static str)> {
 fn swarms(members: &[Member], can_meet: impl Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
     let mut order: Vec<usize> = (0..members.len()).collect();
     order.sort_by_key(|at| {
-        let Member { home, routes, evidence, place, .. } = members[*at];
+        let Member { home, routes, evidence, place, .. } = &members[*at];
+        let place = place.as_ref().map(|it| (it.0.as_str(), it.1));
         (
-            std::cmp::Reverse(evidence),
+            std::cmp::Reverse(*evidence),
             routes.first().map(|it| (it.run.as_str(), it.position)).or(place),
             &home.files,
             &home.name,
@@ -233,9 +251,9 @@ fn swarms(members: &[Member], can_meet: impl Fn(usize, usize) -> bool) -> Vec<Ve
     swarms
 }
 
-impl<'a> Member<'a> {
-    fn bonds(&self) -> BTreeSet<Bond<'a>> {
-        let Home { nodes, by, is_named, .. } = self.home;
+impl Member {
+    fn bonds(&self) -> BTreeSet<Bond<'_>> {
+        let Home { nodes, by, is_named, .. } = &self.home;
         let bonds = [
             nodes.as_deref().map(Bond::Nodes),
             by.as_deref().map(Bond::Script),
@@ -246,7 +264,7 @@ impl<'a> Member<'a> {
     }
 
     /// Returns the pairs of routes on which both stacks can reach one swarm.
-    fn meetings(&self, other: &Self) -> impl Iterator<Item = (&'a Route, &'a Route)> {
+    fn meetings<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = (&'a Route, &'a Route)> {
         let pairs = self.routes.iter().flat_map(|own| other.routes.iter().map(move |it| (own, it)));
         pairs.filter(|(own, other)| own.meets(other))
     }
@@ -272,7 +290,7 @@ impl<'a> Member<'a> {
 
     /// Returns how sure it is that two stacks with a common bond share a swarm. `None` if they do not.
     pub(crate) fn tie(&self, other: &Self) -> Option<Tie> {
-        let (own, others) = (self.home, other.home);
+        let (own, others) = (&self.home, &other.home);
         let has_routes = !self.routes.is_empty() && !other.routes.is_empty();
         let inventories = own.nodes.as_ref().zip(others.nodes.as_ref());
         let is_apart = !own.name.is_empty() && own.name == others.name

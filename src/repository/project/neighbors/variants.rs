@@ -4,6 +4,8 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use rustc_hash::FxHashMap;
+
 use crate::image;
 use crate::project::neighbors::Home;
 use crate::stack::model::text;
@@ -33,43 +35,70 @@ const ENVIRONMENTS: &[&[&str]] = &[
 /// Words that mark a file as a variant of another file.
 const VARIANTS: &[&str] = &["alternative", "backup", "base", "copy", "new", "old", "override"];
 
-/// The features used to decide whether two stacks are variants of one stack.
-pub(super) struct StackTraits<'a> {
-    home: &'a Home,
-    /// The environments that its name and path mention, as indexes into [`ENVIRONMENTS`].
-    environments: BTreeSet<usize>,
-    /// The words of its path.
-    words: Vec<String>,
-    /// The words of its path that name neither an environment nor a variant.
-    own_words: Vec<String>,
-    /// The names of its services, each with the repository of its image.
-    services: BTreeSet<(&'a str, &'a str)>,
+/// Gives equal texts the same number, which is faster to compare.
+#[derive(Default)]
+pub(super) struct Numbering(FxHashMap<String, usize>);
+
+impl Numbering {
+    fn of(&mut self, text: &str) -> usize {
+        let next = self.0.len();
+        self.0.get(text).copied().unwrap_or_else(|| *self.0.entry(text.to_owned()).or_insert(next))
+    }
 }
 
-impl<'a> StackTraits<'a> {
-    pub(super) fn of(home: &'a Home, stack: &'a NeighborStack, folder: &Path) -> Self {
+/// The features used to decide whether two stacks are variants of one stack. Texts are numbered.
+pub(super) struct StackTraits {
+    /// `None` if the stack has no name.
+    name: Option<usize>,
+    files: Vec<usize>,
+    /// The script that deploys it.
+    by: Option<usize>,
+    /// The environments that its name and path mention, with a bit for each of [`ENVIRONMENTS`].
+    environments: u8,
+    /// The words of its path.
+    words: usize,
+    /// The words of its path that name neither an environment nor a variant.
+    own_words: usize,
+    /// The names of its services, sorted, each with the repository of its image.
+    services: Vec<(usize, usize)>,
+}
+
+impl StackTraits {
+    pub(super) fn of(
+        home: &Home,
+        stack: &NeighborStack,
+        folder: &Path,
+        numbers: &mut Numbering,
+    ) -> Self {
         let file = home.files.first().map_or(Path::new(""), PathBuf::as_path);
-        let words = words(file.strip_prefix(folder).unwrap_or(file));
+        let mut words = words(file.strip_prefix(folder).unwrap_or(file));
         let named = self::words(Path::new(&home.name));
-        let environments = words.iter().chain(&named).filter_map(|it| environment(it)).collect();
-        let is_distinctive =
-            |it: &&String| environment(it).is_none() && !VARIANTS.contains(&it.as_str());
-        let own_words = words.iter().filter(is_distinctive).cloned().collect();
-        let services = stack.services.iter().map(|it| &it.service);
-        let services = services
-            .map(|it| (it.name.value.as_str(), image::repository(text(it.image.as_ref()))))
-            .collect();
-        Self { home, environments, words, own_words, services }
+        let environments = words.iter().chain(&named).filter_map(|it| environment(it));
+        let environments = environments.fold(0, |all, it| all | 1 << it);
+        let all_words = numbers.of(&words.join(" "));
+        words.retain(|it| environment(it).is_none() && !VARIANTS.contains(&it.as_str()));
+        let services = stack.services.iter().map(|it| {
+            let repository = image::repository(text(it.service.image.as_ref()));
+            (numbers.of(&it.service.name), numbers.of(repository))
+        });
+        let services = services.collect::<BTreeSet<_>>().into_iter().collect();
+        Self {
+            name: (!home.name.is_empty()).then(|| numbers.of(&home.name)),
+            files: home.files.iter().map(|it| numbers.of(&it.to_string_lossy())).collect(),
+            by: home.by.as_ref().map(|it| numbers.of(&it.to_string_lossy())),
+            environments,
+            words: all_words,
+            own_words: numbers.of(&words.join(" ")),
+            services,
+        }
     }
 
     /// Returns whether the two are the same stack for different environments, or alternatives of
     /// which only one is deployed.
     pub(super) fn is_variant_of(&self, other: &Self, tie: Tie) -> bool {
-        let (home, others) = (self.home, other.home);
-        let has_name = !home.name.is_empty() && home.name == others.name;
         let is_same_path = self.words != other.words && self.own_words == other.own_words;
-        has_name
-            || home.files.iter().any(|it| others.files.contains(it))
+        self.name.is_some() && self.name == other.name
+            || self.files.iter().any(|it| other.files.contains(it))
             || self.is_apart_from(other)
             || is_same_path
             || self.is_like(other, tie)
@@ -77,18 +106,17 @@ impl<'a> StackTraits<'a> {
 
     /// Returns whether the stacks are for different environments.
     fn is_apart_from(&self, other: &Self) -> bool {
-        !self.environments.is_empty()
-            && !other.environments.is_empty()
-            && self.environments.is_disjoint(&other.environments)
+        self.environments != 0
+            && other.environments != 0
+            && self.environments & other.environments == 0
     }
 
     /// Returns whether one script deploys both stacks under different names to the same
     /// environment.
     pub(super) fn is_copy_of(&self, other: &Self) -> bool {
-        let (home, others) = (self.home, other.home);
-        home.by.is_some()
-            && home.by == others.by
-            && home.name != others.name
+        self.by.is_some()
+            && self.by == other.by
+            && self.name != other.name
             && self.environments == other.environments
     }
 
@@ -97,13 +125,14 @@ impl<'a> StackTraits<'a> {
     /// With a shared inventory, every service of the smaller stack must match by name and image.
     /// Otherwise, more than half of them must match by name.
     fn is_like(&self, other: &Self, tie: Tie) -> bool {
-        let fewest = self.services.len().min(other.services.len());
+        let (own, others) = (&self.services, &other.services);
+        let fewest = own.len().min(others.len());
         if tie == Tie::Nodes {
-            return fewest > 1 && self.services.intersection(&other.services).count() == fewest;
+            let same = own.iter().filter(|it| others.binary_search(it).is_ok());
+            return fewest > 1 && same.count() == fewest;
         }
-        let has_name =
-            |name: &str| other.services.range((name, "")..).next().is_some_and(|it| it.0 == name);
-        2 * self.services.iter().filter(|it| has_name(it.0)).count() > fewest
+        let has_name = |name| others.binary_search_by_key(&name, |it| it.0).is_ok();
+        2 * own.iter().filter(|it| has_name(it.0)).count() > fewest
     }
 }
 

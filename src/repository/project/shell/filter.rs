@@ -1,7 +1,10 @@
 //! Simulates text filters in pipelines, such as `sed`, `grep` and `cut`.
 
-use regex::{Regex, RegexBuilder};
+use std::sync::Arc;
 
+use regex::Regex;
+
+use crate::project::pattern::compiled;
 use crate::project::placeholder::{self, Part};
 use crate::project::script::budget::MAX_VALUE;
 
@@ -25,7 +28,7 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
             let is_extended = program == "egrep" || letters.contains('E');
             let count = if letters.contains('e') { MAX_COMMANDS } else { 1 };
             let patterns = arguments.iter().map(|it| regex(it, is_extended));
-            let patterns: Vec<Regex> =
+            let patterns: Vec<Arc<Regex>> =
                 (arguments.len() <= count).then(|| patterns.collect::<Option<_>>())??;
             Some(keep_lines(text, |_, line| !patterns.iter().any(|it| it.is_match(line))))
         }
@@ -74,10 +77,10 @@ fn keep_lines(text: &str, keep: impl Fn(usize, &str) -> bool) -> String {
     kept.map(|(_, line)| line).collect::<Vec<_>>().join("\n")
 }
 
-fn regex(pattern: &str, is_extended: bool) -> Option<Regex> {
+fn regex(pattern: &str, is_extended: bool) -> Option<Arc<Regex>> {
     let pattern = if is_extended { pattern.to_owned() } else { extended(pattern) };
     let pattern = Some(pattern).filter(|it| it.len() < 1024)?;
-    RegexBuilder::new(&pattern).size_limit(1 << 18).build().ok()
+    compiled(pattern, 1 << 18)
 }
 
 /// Splits `text` at the first unescaped delimiter.
@@ -158,9 +161,9 @@ fn substitute<'s>(
 /// An `s` command of `sed` or Perl.
 pub(in crate::repository::project) struct Substitution {
     /// The lines to which it applies, or `None` for all.
-    pub(in crate::repository::project) address: Option<Regex>,
+    pub(in crate::repository::project) address: Option<Arc<Regex>>,
     /// An unknown part of the pattern matches any word.
-    pub(in crate::repository::project) pattern: Regex,
+    pub(in crate::repository::project) pattern: Arc<Regex>,
 }
 
 /// Returns the substitutions of a command, or `None` if they are not known. A `c` command replaces whole lines.
@@ -177,7 +180,7 @@ pub(in crate::repository::project) fn substitutions(
         let pieces = parts.into_iter().map(|it| match it {
             Part::Known(text) if is_extended => text.to_owned(),
             Part::Known(text) => extended(text),
-            _ => r"\w+".to_owned(),
+            _ => r"[[:word:]]+".to_owned(),
         });
         regex(&pieces.collect::<String>(), true)
     };

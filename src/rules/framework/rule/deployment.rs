@@ -1,6 +1,7 @@
 //! The input of rules that check a stack against an inventory.
 
 use crate::cluster::Cluster;
+use crate::plan::AddressUsage;
 use crate::plan::Plan;
 use crate::plan::Policy;
 use crate::plan::diff::Diff;
@@ -57,6 +58,9 @@ pub(crate) trait Simulated: std::fmt::Debug + Sync {
 
     /// A copy of the plan without those services. Only the services of the stack have keys.
     fn plan(&self) -> Option<Plan<'_>>;
+
+    /// The addresses that the tasks of the swarm use.
+    fn addresses(&self) -> &AddressUsage;
 
     /// A better and a worse order of the stack's services, if it decides how many tasks run.
     fn order(&self) -> Option<OrderMatters>;

@@ -9,6 +9,8 @@ use crate::rules::routing::{self, names};
 use crate::rules::traefik::{could_have_option, options};
 use crate::source::Place;
 use crate::stack::field::{Field, known_items};
+use crate::stack::neighborhood::Key;
+use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::stack::{Service, Stack};
 
 /// An address in Docker's default ingress network.
@@ -133,14 +135,31 @@ pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>>
     found
 }
 
+/// The name of a middleware that a label applies, in lower case and without its provider.
+#[derive(PartialEq, Eq, Hash)]
+struct Applied(String);
+
+impl Applied {
+    fn by(service: &Service) -> Vec<Self> {
+        let labels = service.deploy.iter().flat_map(|it| &it.labels);
+        let lists = labels.filter(|it| it.name.to_ascii_lowercase().ends_with(".middlewares"));
+        let names = lists.flat_map(|it| names(&it.value)).filter_map(|it| it.split('@').next());
+        names.map(|it| Self(it.to_ascii_lowercase())).collect()
+    }
+}
+
+impl Key for Applied {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        Self::by(&it.service)
+    }
+}
+
 /// Whether a label or an option of Traefik applies a middleware.
 fn is_used(name: &str, proxy: &Service, stack: &Stack) -> bool {
-    let own = stack.services.iter().map(|it| &it.value);
-    let services = own.chain(stack.neighbors.services().map(|it| &it.service.value));
-    let labels = services.flat_map(|it| &it.deploy).flat_map(|it| &it.labels);
-    let lists = labels.filter(|it| it.name.to_ascii_lowercase().ends_with(".middlewares"));
+    let key = Applied(name.to_ascii_lowercase());
     let is_it = |it: &str| it.split('@').next().is_some_and(|it| it.eq_ignore_ascii_case(name));
-    lists.flat_map(|it| names(&it.value)).any(is_it)
+    stack.services.iter().any(|it| Applied::by(it).contains(&key))
+        || stack.neighborhood().services(key).next().is_some()
         || options(proxy).any(|(it, _)| {
             it.split_once(".middlewares=").is_some_and(|it| it.1.split(',').any(is_it))
         })

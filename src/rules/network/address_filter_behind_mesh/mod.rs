@@ -53,9 +53,9 @@ use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::caddy;
 use crate::rules::network::address_filter_behind_mesh::filters::{Filter, Matches};
 use crate::rules::network::mesh::mesh_ports;
-use crate::rules::reach::Peer;
+use crate::rules::reach::{Peer, Proxy};
 use crate::rules::services::named;
-use crate::rules::traefik::{has_settings_elsewhere, is_traefik};
+use crate::rules::traefik::has_settings_elsewhere;
 use crate::source::Named;
 use crate::stack::model::Port;
 use crate::stack::{Service, Stack};
@@ -77,7 +77,7 @@ const ADMIN_PORTS: &[u32] = &[2019, 8080];
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mut of_labels = Vec::new();
-    if let [proxy] = Peer::find(stack, &is_traefik)[..] {
+    if let [proxy] = Peer::find(stack, Proxy::Traefik)[..] {
         // The settings in the files of another stack are not known.
         let is_known = matches!(proxy, Peer::Own(_)) || !has_settings_elsewhere(proxy.service());
         of_labels

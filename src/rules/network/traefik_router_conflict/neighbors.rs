@@ -1,7 +1,7 @@
 //! Routers, services and hosts that another stack of the swarm defines too. Traefik has one set of
 //! names for the whole swarm.
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashSet;
 
 use crate::rule::Findings;
 use crate::rules::traefik::{of_service, router};
@@ -9,6 +9,8 @@ use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::field::Field;
 use crate::stack::model::Text;
+use crate::stack::neighborhood::Key;
+use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::stack::{Service, Stack};
 
 /// Something that only one stack can define.
@@ -49,21 +51,23 @@ fn claims(service: &Service) -> Vec<(Claim, &Named<Text>)> {
     found
 }
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
-    if stack.neighbors.0.is_empty() || stack.services.iter().all(|it| claims(it).is_empty()) {
-        return;
+impl Key for Claim {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        claims(&it.service).into_iter().map(|it| it.0).collect()
     }
-    let mut taken: FxHashMap<Claim, &str> = FxHashMap::default();
-    for other in stack.neighbors.0.iter().map(|it| &it.stack) {
-        for (claim, _) in other.services.iter().flat_map(|it| claims(&it.service)) {
-            taken.entry(claim).or_insert(&other.name);
-        }
+}
+
+pub(super) fn check(stack: &Stack, found: &mut Findings) {
+    let others = stack.neighborhood();
+    if others.is_alone() {
+        return;
     }
     for service in &stack.services {
         // One copied block of labels is one mistake.
         let mut reported = FxHashSet::default();
         for (claim, label) in claims(service) {
-            let Some(other) = taken.get(&claim).filter(|it| reported.insert(**it)) else {
+            let other = others.services(claim.clone()).next().map(|it| it.stack.name.as_str());
+            let Some(other) = other.filter(|it| reported.insert(*it)) else {
                 continue;
             };
             let (what, effect) = match &claim {

@@ -1,7 +1,5 @@
 //! A port is published by a service of another stack in the same swarm.
 
-use std::collections::BTreeMap;
-
 use crate::cluster::Cluster;
 use crate::rule::{Deployment, Findings};
 use crate::rules::placement::placing::eligible;
@@ -9,6 +7,8 @@ use crate::rules::services::{mode, replicas};
 use crate::rules::words::{code, second_is_refused};
 use crate::source::{Named, Place};
 use crate::stack::model::{Port, text};
+use crate::stack::neighborhood::{Key, Resident};
+use crate::stack::neighbors::NeighborService;
 use crate::stack::neighbors::{NeighborStack, Tie};
 use crate::stack::{Service, Stack};
 
@@ -18,6 +18,7 @@ struct PortOwner<'a> {
     service: &'a Named<Service>,
     port: PublishedPort,
     tie: Tie,
+    order: (usize, usize),
 }
 
 /// A port that a service publishes under a known number.
@@ -28,6 +29,26 @@ struct PublishedPort {
     /// Whether only the nodes of its tasks listen on it.
     is_host: bool,
     at: Place,
+}
+
+/// A [`PublishedPort`] without its place.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct PortKey {
+    number: u32,
+    transport: &'static str,
+    is_host: bool,
+}
+
+impl PublishedPort {
+    fn key(self) -> PortKey {
+        PortKey { number: self.number, transport: self.transport, is_host: self.is_host }
+    }
+}
+
+impl Key for PortKey {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        published(&it.service).map(PublishedPort::key).collect()
+    }
 }
 
 /// Checks against the other stacks that use the same inventory.
@@ -41,22 +62,23 @@ pub(super) fn by_one_script(stack: &Stack, found: &mut Findings) {
 }
 
 fn check(stack: &Stack, cluster: Option<&Cluster>, found: &mut Findings) {
-    if stack.neighbors.0.is_empty() || stack.services.iter().all(|it| it.ports.is_empty()) {
+    if stack.neighborhood().is_alone() {
         return;
     }
-    let users = users(stack, cluster);
     for service in &stack.services {
         for port in published(service) {
-            let Some(all) = users.get(&(port.number, port.transport)) else { continue };
-            match (all.iter().find(|it| !(it.port.is_host && port.is_host)), cluster) {
+            let users = |is_host| users(stack, cluster, PortKey { is_host, ..port.key() });
+            let on_host = (!port.is_host).then(|| users(true).next()).flatten();
+            let first = users(false).next().into_iter().chain(on_host).min_by_key(|it| it.order);
+            match (&first, cluster) {
                 (Some(user), _) => {
                     // The deploy of the other stack may set a variable to another value.
                     let is_sure = user.tie > Tie::Named && !user.port.at.is_interpolated();
                     refused(service, port, user, is_sure, found);
                 }
                 (None, Some(cluster)) => {
-                    if let Some(user) = all.iter().find(|it| are_crowded(service, it, cluster)) {
-                        pending(service, port, user, found);
+                    if let Some(user) = users(true).find(|it| are_crowded(service, it, cluster)) {
+                        pending(service, port, &user, found);
                     }
                 }
                 (None, None) => {}
@@ -65,28 +87,22 @@ fn check(stack: &Stack, cluster: Option<&Cluster>, found: &mut Findings) {
     }
 }
 
-/// Returns the services of other stacks, keyed by published port. Services that the inventory lists
-/// as running are omitted, because the `listed` check reports them.
+/// Returns the services of other stacks that publish a port. Services that the inventory lists as running
+/// are omitted, because the `listed` check reports them.
 fn users<'a>(
     stack: &'a Stack,
-    cluster: Option<&Cluster>,
-) -> BTreeMap<(u32, &'static str), Vec<PortOwner<'a>>> {
-    let running = cluster.iter().flat_map(|it| &it.services).flatten();
-    let running: Vec<&str> = running.map(|it| it.name.value.as_str()).collect();
-    let mut users: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    let neighbors =
-        stack.neighbors.0.iter().filter(|it| (it.tie == Tie::Nodes) == cluster.is_some());
-    for (stack, tie) in neighbors.map(|it| (&*it.stack, it.tie)) {
-        for service in stack.services.iter().map(|it| &it.service) {
-            for port in published(service) {
-                let user = PortOwner { stack, service, port, tie };
-                if !running.contains(&user.name().as_str()) {
-                    users.entry((port.number, port.transport)).or_default().push(user);
-                }
-            }
-        }
-    }
-    users
+    cluster: Option<&'a Cluster>,
+    key: PortKey,
+) -> impl Iterator<Item = PortOwner<'a>> {
+    let all = stack.neighborhood().services(key);
+    let all = all.filter(move |it| (it.tie == Tie::Nodes) == cluster.is_some());
+    all.filter_map(move |Resident { stack, service, tie, order }| {
+        let service = &service.service;
+        let port = published(service).find(|it| it.key() == key)?;
+        let user = PortOwner { stack, service, port, tie, order };
+        let (name, running) = (user.name(), cluster.iter().flat_map(|it| &it.services));
+        running.flatten().all(|it| it.name.value != name).then_some(user)
+    })
 }
 
 impl PortOwner<'_> {

@@ -1,0 +1,199 @@
+//! Finds the neighbors of a stack by what they have, such as a port or a name, without visiting the others.
+//!
+//! All stacks of a run share one [`Directory`]. It has an index for each type of [`Key`], which is built
+//! when the first stack asks for such a key.
+
+use std::any::{Any, TypeId};
+use std::fmt;
+use std::hash::Hash;
+use std::panic::RefUnwindSafe;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+
+use rustc_hash::FxHashMap;
+
+use crate::stack::Stack;
+use crate::stack::neighbors::{Neighbor, NeighborService, NeighborStack, Neighbors, Tie};
+
+/// Something that a stack or a service has, and by which other stacks find it.
+pub trait Key: Eq + Hash + Send + Sync + Sized + 'static {
+    /// Returns the keys by which [`Neighborhood::services`] finds a service.
+    fn of_service(_stack: &NeighborStack, _service: &NeighborService) -> Vec<Self> {
+        Vec::new()
+    }
+
+    /// Returns the keys by which [`Neighborhood::stacks`] finds a stack.
+    fn of_stack(_stack: &NeighborStack) -> Vec<Self> {
+        Vec::new()
+    }
+}
+
+/// How one stack sees another in its swarm.
+#[derive(Clone, Copy, Debug)]
+pub struct Relation {
+    pub tie: Tie,
+    /// Whether it is a copy with other variables, so that only the names of its services are certain.
+    pub is_copy: bool,
+}
+
+/// Takes the indexes of a stack and of another one. Returns `None` if they do not share a swarm.
+type Relate = Box<dyn Fn(usize, usize) -> Option<Relation> + Send + Sync + RefUnwindSafe>;
+
+/// The owners of each key, in the order of the stacks. Each is the index of a stack and of its service.
+type Index<K> = FxHashMap<K, Arc<Vec<(usize, Option<usize>)>>>;
+
+/// The stacks of a run.
+pub struct Directory {
+    stacks: Vec<Arc<NeighborStack>>,
+    /// Each of `stacks` with only the names of its services.
+    copies: Vec<OnceLock<Arc<NeighborStack>>>,
+    relate: Relate,
+    /// An [`Index`] for each type of key.
+    indexes: Mutex<FxHashMap<TypeId, Box<dyn Any + Send>>>,
+}
+
+impl Directory {
+    /// `relate` takes two indexes into `stacks`, and says how the first stack sees the second.
+    pub fn new(stacks: Vec<Arc<NeighborStack>>, relate: Relate) -> Arc<Self> {
+        let copies = stacks.iter().map(|_| OnceLock::new()).collect();
+        Arc::new(Self { stacks, copies, relate, indexes: Mutex::default() })
+    }
+
+    /// Returns the neighbors of the stack at this index.
+    pub fn around(self: &Arc<Self>, own: usize) -> Neighborhood {
+        Neighborhood { directory: Some(Arc::clone(self)), own }
+    }
+
+    fn owners<K: Key>(&self, key: &K) -> Option<Arc<Vec<(usize, Option<usize>)>>> {
+        let mut indexes = self.indexes.lock().unwrap_or_else(PoisonError::into_inner);
+        let index = indexes.entry(TypeId::of::<K>()).or_insert_with(|| Box::new(self.index::<K>()));
+        index.downcast_ref::<Index<K>>()?.get(key).cloned()
+    }
+
+    fn index<K: Key>(&self) -> Index<K> {
+        let mut index = Index::default();
+        let mut add = |keys: Vec<K>, owner| {
+            for key in keys {
+                let owners: &mut Vec<_> = Arc::make_mut(index.entry(key).or_default());
+                if owners.last() != Some(&owner) {
+                    owners.push(owner);
+                }
+            }
+        };
+        for (at, stack) in self.stacks.iter().enumerate() {
+            add(K::of_stack(stack), (at, None));
+            for (position, service) in stack.services.iter().enumerate() {
+                add(K::of_service(stack, service), (at, Some(position)));
+            }
+        }
+        index
+    }
+}
+
+/// The other stacks of the swarm of one stack. By default, there are none.
+#[derive(Clone, Default)]
+pub struct Neighborhood {
+    directory: Option<Arc<Directory>>,
+    own: usize,
+}
+
+impl fmt::Debug for Neighborhood {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Neighborhood").field(&self.own).finish()
+    }
+}
+
+/// A service of another stack that has a key.
+#[derive(Clone, Copy, Debug)]
+pub struct Resident<'a> {
+    pub stack: &'a NeighborStack,
+    pub service: &'a NeighborService,
+    pub tie: Tie,
+    /// Sorts services by their stacks, and then as their stack lists them.
+    pub order: (usize, usize),
+}
+
+impl Neighborhood {
+    /// Takes a list of all neighbors.
+    pub fn of(neighbors: &Neighbors) -> Self {
+        if neighbors.0.is_empty() {
+            return Self::default();
+        }
+        let (stacks, ties): (Vec<_>, Vec<_>) =
+            neighbors.0.iter().map(|it| (Arc::clone(&it.stack), it.tie)).unzip();
+        let own = stacks.len();
+        let relate = move |_, at: usize| Some(Relation { tie: ties[at], is_copy: false });
+        Directory::new(stacks, Box::new(relate)).around(own)
+    }
+
+    /// Whether it is known without a search that there is no neighbor.
+    pub fn is_alone(&self) -> bool {
+        self.directory.is_none()
+    }
+
+    /// Lists all neighbors. This visits every stack of the run.
+    pub fn all(&self) -> Neighbors {
+        let all = 0..self.directory.as_ref().map_or(0, |it| it.stacks.len());
+        let all = all.filter_map(|at| self.view(at));
+        Neighbors(
+            all.map(|(stack, it)| Neighbor { stack: Arc::clone(stack), tie: it.tie }).collect(),
+        )
+    }
+
+    /// Returns the neighbors that have a key.
+    pub fn stacks<K: Key>(&self, key: K) -> impl Iterator<Item = (&NeighborStack, Tie)> {
+        self.owners(&key).filter(|it| it.1.is_none()).filter_map(move |(at, _)| {
+            let (stack, Relation { tie, is_copy }) = self.view(at)?;
+            (!is_copy || K::of_stack(stack).contains(&key)).then_some((&**stack, tie))
+        })
+    }
+
+    /// Returns the services of the neighbors that have a key.
+    pub fn services<K: Key>(&self, key: K) -> impl Iterator<Item = Resident<'_>> {
+        self.owners(&key).filter_map(move |(at, position)| {
+            let (order, (stack, Relation { tie, is_copy })) = ((at, position?), self.view(at)?);
+            let service = &stack.services[order.1];
+            let resident = Resident { stack, service, tie, order };
+            (!is_copy || K::of_service(stack, service).contains(&key)).then_some(resident)
+        })
+    }
+
+    /// Returns the services that have one of the keys, each once and in order.
+    pub fn services_with_any<K: Key>(&self, keys: Vec<K>) -> Vec<Resident<'_>> {
+        let mut all: Vec<_> = keys.into_iter().flat_map(|it| self.services(it)).collect();
+        all.sort_by_key(|it| it.order);
+        all.dedup_by_key(|it| it.order);
+        all
+    }
+
+    fn owners<K: Key>(&self, key: &K) -> impl Iterator<Item = (usize, Option<usize>)> + use<K> {
+        let owners = self.directory.as_ref().and_then(|it| it.owners(key));
+        let mut indexes = 0..;
+        std::iter::from_fn(move || owners.as_ref()?.get(indexes.next()?).copied())
+    }
+
+    /// Returns as much of the stack at this index as is certain, if it is a neighbor.
+    fn view(&self, at: usize) -> Option<(&Arc<NeighborStack>, Relation)> {
+        let directory = self.directory.as_ref().filter(|_| at != self.own)?;
+        let (relation, stack) = ((directory.relate)(self.own, at)?, &directory.stacks[at]);
+        let copy = || directory.copies[at].get_or_init(|| Arc::new(stack.names_only()));
+        Some((if relation.is_copy { copy() } else { stack }, relation))
+    }
+}
+
+impl Stack {
+    /// The other stacks of the swarm.
+    #[doc(hidden)]
+    pub fn neighborhood(&self) -> &Neighborhood {
+        self.surroundings.neighborhood.get_or_init(|| Neighborhood::of(&self.neighbors))
+    }
+}
+
+/// The name of a stack. It is empty if it is not known.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub struct StackName(pub String);
+
+impl Key for StackName {
+    fn of_stack(stack: &NeighborStack) -> Vec<Self> {
+        vec![Self(stack.name.clone())]
+    }
+}

@@ -1,0 +1,182 @@
+//! Loads a stack once: for the other stacks of its swarm, and for its own check.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex};
+
+use crate::analysis::swarm::Member;
+use crate::analysis::{self, Context, prepare};
+use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
+use crate::disk::{Recorded, is_handed_over};
+use crate::source::{Named, Sources};
+use crate::stack::model::{Text, is_true, text};
+use crate::stack::neighbors::{NeighborStack, of_stack};
+use crate::stack::{FileObject, Stack};
+use crate::swarm::convert::Existing;
+
+/// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
+const MAX_KEPT_BYTES: usize = 32 << 10;
+
+/// The names of the objects that deploys create.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Created {
+    pub(super) networks: BTreeSet<String>,
+    pub(super) secrets: BTreeSet<String>,
+    pub(super) configs: BTreeSet<String>,
+}
+
+impl Created {
+    /// Returns the objects of a stack called `name` that are external, or else those that it creates.
+    fn of(stack: &Stack, name: &str, external: bool) -> Self {
+        let real = |key: &str, own: Option<&Text>| match text(own) {
+            "" => format!("{name}_{key}"),
+            own => own.to_owned(),
+        };
+        let objects = |all: &[Named<FileObject>]| {
+            let all = all.iter().filter(|it| is_true(&it.external) == external);
+            all.map(|it| real(&it.name, it.value.name.as_ref())).collect()
+        };
+        // Docker creates only the networks that services use.
+        let attached = stack.services.iter().flat_map(|it| &it.networks);
+        let mut used: BTreeSet<&str> = attached.map(|it| it.name.as_str()).collect();
+        used.extend(stack.services.iter().any(|it| it.networks.is_empty()).then_some("default"));
+        let networks = used.into_iter().filter_map(|key| {
+            let declared =
+                stack.networks.iter().find(|it| it.name.value == key).map(|it| &it.value);
+            let is_wanted = declared.is_some_and(|it| is_true(&it.external)) == external;
+            is_wanted.then(|| real(key, declared.and_then(|it| it.name.as_ref())))
+        });
+        Self {
+            networks: networks.collect(),
+            secrets: objects(&stack.secrets),
+            configs: objects(&stack.configs),
+        }
+    }
+
+    pub(super) fn lists(&self) -> [&BTreeSet<String>; 3] {
+        [&self.networks, &self.secrets, &self.configs]
+    }
+
+    /// Adds the objects to the lists of a swarm. An unknown list stays unknown.
+    pub(crate) fn add_to(&self, existing: &mut Existing) {
+        if let Some(networks) = &mut existing.networks {
+            for name in &self.networks {
+                networks.entry(name.clone()).or_insert_with(|| "swarm".to_owned());
+            }
+        }
+        let lists =
+            [(&mut existing.secrets, &self.secrets), (&mut existing.configs, &self.configs)];
+        for (list, created) in lists {
+            if let Some(list) = list {
+                let missing: Vec<_> = created.iter().filter(|it| !list.contains(it)).collect();
+                list.extend(missing.into_iter().cloned());
+            }
+        }
+    }
+
+    /// Whether a deploy creates a network, secret or config of this name.
+    pub(crate) fn contains(&self, name: &str) -> bool {
+        self.lists().iter().any(|it| it.contains(name))
+    }
+}
+
+/// The facts that other deploys need about one. The default is that of a stack that cannot be read.
+#[derive(Default)]
+pub(super) struct Footprint {
+    pub stack: Arc<NeighborStack>,
+    pub created: Created,
+    pub needed: Created,
+    /// Its part in the simulation of its swarm, if it was loaded for [`Purpose::Seat`].
+    pub member: Option<Arc<Member>>,
+}
+
+/// The use of a stack after its neighbors know it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Purpose {
+    None,
+    /// It takes room on the nodes of its inventory.
+    Seat,
+    /// It is judged itself.
+    Check,
+}
+
+/// A stack as its deploy loads it.
+pub(crate) struct Loaded {
+    pub inputs: Inputs,
+    /// The sources of `inputs`, followed by the env files of the services.
+    pub sources: Sources,
+    pub stack: Stack,
+    /// The files of `inputs`.
+    pub files: Arc<Recorded>,
+}
+
+impl Loaded {
+    /// Reads and loads a deploy.
+    ///
+    /// # Errors
+    ///
+    /// As [`StackDeploy::read`].
+    pub(crate) fn read(deploy: StackDeploy, workspace: &Workspace) -> Result<Self, super::Error> {
+        let files = Arc::new(Recorded::of(Arc::clone(&workspace.files)));
+        let inputs = deploy.read_from(&workspace.with_files(files.clone()))?;
+        let mut sources = inputs.sources.clone();
+        let stack = analysis::load(&mut sources, &inputs.request(), true);
+        Ok(Self { inputs, sources, stack, files })
+    }
+
+    /// Takes over what `deploy`, from which it was loaded, has since learned about the other stacks.
+    pub(super) fn meet(&mut self, deploy: &StackDeploy) {
+        let own = &mut self.inputs.deploy;
+        own.neighbors = deploy.neighbors.clone();
+        own.created_earlier = Arc::clone(&deploy.created_earlier);
+        self.inputs.existing = own.existing_in(self.inputs.cluster.as_deref());
+    }
+
+    /// Prepares a copy of the stack, and returns what it brings to its swarm.
+    pub(super) fn member(&self) -> Member {
+        member(&self.inputs, self.sources.clone(), self.stack.clone())
+    }
+}
+
+fn member(inputs: &Inputs, mut sources: Sources, stack: Stack) -> Member {
+    let stack = Mutex::new(Some(stack));
+    let prepared = prepare(&mut sources, Context { loaded: Some(&stack), ..inputs.context() });
+    Member::of(&prepared, &sources)
+}
+
+impl Footprint {
+    /// Loads a stack, unless it comes from a pipe, which can be read only once. For [`Purpose::Check`], also
+    /// returns the stack if its check would load the same.
+    pub(super) fn load(
+        deploy: &StackDeploy,
+        purpose: Purpose,
+        workspace: &Workspace,
+    ) -> (Self, Option<Loaded>) {
+        // Stacks can share their first file.
+        let Some(last) = deploy.files.last().filter(|_| deploy.is_repeatable()) else {
+            return Default::default();
+        };
+        let is_stream = deploy.nodes.as_ref().is_some_and(|it| is_stdin(it) || is_handed_over(it));
+        let is_whole = purpose != Purpose::None && !is_stream && deploy.lookups.are_off();
+        let whole = is_whole.then(|| Loaded::read(deploy.clone(), workspace).ok()).flatten();
+        let purpose = if whole.is_some() { purpose } else { Purpose::None };
+        let Some(loaded) = whole.or_else(|| Loaded::read(deploy.without_nodes(), workspace).ok())
+        else {
+            return Default::default();
+        };
+        let Loaded { inputs, stack, .. } = &loaded;
+        // An editor has absolute paths, which are too long for a message.
+        let file = last.file_name().filter(|_| inputs.in_editor).unwrap_or(last.as_os_str());
+        let [created, needed] = [false, true].map(|it| Created::of(stack, &inputs.name, it));
+        let bytes: usize = inputs.files.iter().map(|it| inputs.sources.get(*it).text.len()).sum();
+        let stack = Arc::new(of_stack(stack, &inputs.name, &file.to_string_lossy()));
+        let footprint = Self { stack, created, needed, member: None };
+        match purpose {
+            Purpose::Seat => {
+                let member = member(&loaded.inputs, loaded.sources, loaded.stack);
+                (Self { member: Some(Arc::new(member)), ..footprint }, None)
+            }
+            Purpose::Check if bytes < MAX_KEPT_BYTES => (footprint, Some(loaded)),
+            Purpose::Check | Purpose::None => (footprint, None),
+        }
+    }
+}
